@@ -1,26 +1,20 @@
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { postgresPath } from './test/support/postgres.ts';
-import { leftOut, startingPostgres } from './test/support/tell-left-out.ts';
 
-const all = 'test/**/*.test.ts';
-
-/**
- * What runs a second time, with its stores on PostgreSQL: the store, the API, fuzzed as well, replication and classes,
- * without rules that know no store and without what starts a PostgreSQL itself. The HTTP side and the REST routes are asked once:
- * they read and write through the same schema, and all of them twice would take longer than CI may. `npm run
- * test:postgresql` runs all tests so.
- */
-const again = {
-  include: ['test/{classes,fuzz,graphql,inventory,replication,store}/**/*.test.ts'],
-  exclude: ['test/*/{lineage,plan,policy}/**', ...startingPostgres],
-};
-const onPostgres = process.env['TEST_STORE'] === 'postgresql' ? { include: [all] } : again;
+// The file name suffix selects the tier:
+//   *.test.ts            sqlite               needs only Node (`npm test`)
+//   *.store.test.ts      sqlite, postgresql   runs on both databases
+//   *.e2e.test.ts        e2e                  starts the application, a process, a browser or its own PostgreSQL
+//   *.store.e2e.test.ts  e2e, postgresql
+// `npm test` runs every project whose name starts with "sqlite".
+const allTests = 'test/**/*.test.ts';
+const e2eTests = 'test/**/*.e2e.test.ts';
+const storeTests = 'test/**/*.store.{test,e2e.test}.ts';
 
 export default defineConfig({
-  // graphql 17 chooses its build by export condition: the same choice for bundled and for external modules keeps it a
-  // single copy. 'import' must not be forced on external ones, or CommonJS packages would require ES modules.
+  // graphql 17 selects its build by export condition. Using the same conditions for bundled and external modules loads
+  // a single copy. Do not add 'import': CommonJS packages would then require ES modules.
   ssr: {
     resolve: {
       conditions: ['node', 'module-sync', 'default'],
@@ -29,31 +23,28 @@ export default defineConfig({
   },
   test: {
     projects: [
-      { extends: true, test: { name: 'sqlite', include: [all], exclude: leftOut } },
-      ...(postgresPath === undefined
-        ? []
-        : [
-            {
-              extends: true as const,
-              test: {
-                ...onPostgres,
-                name: 'postgresql',
-                globalSetup: './test/support/start-for-all.ts',
-                env: { TEST_STORE: 'postgresql' },
-              },
-            },
-          ]),
+      { extends: true, test: { name: 'sqlite', include: [allTests], exclude: [e2eTests] } },
+      { extends: true, test: { name: 'e2e', include: [e2eTests] } },
+      {
+        extends: true,
+        test: {
+          name: 'postgresql',
+          include: [storeTests],
+          globalSetup: './test/support/start-for-all.ts',
+          env: { TEST_STORE: 'postgresql' },
+        },
+      },
     ],
-    // Much of the time is waiting for processes and clocks: one worker more than the machines that run this have processors.
+    // Tests often wait for processes and timers, so three workers keep two cores busy.
     maxWorkers: 3,
-    // Test files share a process: reading all sources again for each of them would take a third of the time.
+    // Test files share a process: importing the sources again for each file would dominate the run time.
     isolate: false,
-    reporters: ['default', './test/support/tell-left-out.ts'],
-    // Commands are started some hundred times: what Node has compiled of them is kept.
+    // The tests start the CLI several hundred times.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), 'template-hub-compile-cache') },
+    // Time limits detect hangs. They are generous so that a loaded machine does not fail a test.
     testTimeout: 30_000,
-    // Pages and servers beside a full run of tests take their time.
     expect: { poll: { timeout: 15_000 } },
     hookTimeout: 60_000,
+    coverage: { include: ['src/**/*.{ts,tsx}'], reporter: ['text-summary', 'html'] },
   },
 });

@@ -18,5 +18,7 @@ export const chromiumPath = findProgram(['chromium', 'chromium-browser', 'google
 
 /** Starts Chromium without a window. */
 export async function openBrowser(): Promise<Browser> {
+  if (chromiumPath === undefined)
+    throw new Error('Chromium was not found. Install chromium, or set CHROMIUM to its executable.');
   return chromium.launch({ executablePath: chromiumPath, args: switches });
 }

@@ -22,7 +22,7 @@ export const pgbouncerPath = findProgram(['pgbouncer'], {
 /** Starts a pgbouncer before the PostgreSQL server of a URL; `settings` are lines of its configuration. */
 export async function startPgbouncer(url: string, settings: readonly string[] = []): Promise<Pgbouncer> {
   if (pgbouncerPath === undefined)
-    throw new Error('there is no pgbouncer here: install it, or name its program by PGBOUNCER');
+    throw new Error('PgBouncer was not found. Install pgbouncer, or set PGBOUNCER to its executable.');
   const { hostname, port: behind } = new URL(url);
   const port = await findFreePort();
   const folder = mkdtempSync(join(tmpdir(), 'hub-pgbouncer-'));

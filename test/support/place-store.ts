@@ -1,3 +1,6 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import pg from 'pg';
 import { openStore } from '../../src/store/store.ts';
 
@@ -10,9 +13,13 @@ export const isOnPostgresql = server !== undefined;
 /** The key of its secrets: SQLite makes one of its own, PostgreSQL has to be given one. */
 export const secretKeys = isOnPostgresql ? ['a key of the tests'] : undefined;
 
-/** The URL of an empty store for one test: the file, or a database of its own where all tests run on PostgreSQL. */
+/** Returns the URL of an empty, migrated database: `file`, or a new database in the PostgreSQL tier. */
 export async function placeStore(file: string): Promise<string> {
-  if (server === undefined) return `file:${file}`;
+  if (server === undefined) {
+    const contents = await (migratedSqlite ??= migrateSqlite());
+    if (!existsSync(file)) writeFileSync(file, contents, { mode: 0o600 });
+    return `file:${file}`;
+  }
   const name = `hub_${process.pid}_${(count += 1)}`;
   await createDatabase(server, { name, like: await makePattern(server) });
   return nameDatabase(server, name);
@@ -20,6 +27,18 @@ export async function placeStore(file: string): Promise<string> {
 
 let count = 0;
 let pattern: Promise<string> | undefined;
+let migratedSqlite: Promise<Buffer> | undefined;
+
+async function migrateSqlite(): Promise<Buffer> {
+  const folder = mkdtempSync(join(tmpdir(), 'template-hub-migrated-'));
+  const file = join(folder, 'hub.db');
+  const store = await openStore({ url: `file:${file}` });
+  await store.prisma.$queryRawUnsafe('PRAGMA wal_checkpoint(TRUNCATE)');
+  await store.close();
+  const contents = readFileSync(file);
+  rmSync(folder, { recursive: true });
+  return contents;
+}
 
 /** Migrating takes longer than most tests: it is done once in each process, and copied. */
 function makePattern(url: string): Promise<string> {

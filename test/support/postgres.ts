@@ -53,7 +53,7 @@ function listDebianFolders(): string[] {
 export async function startPostgres(): Promise<PostgresServer> {
   if (postgresPath === undefined)
     throw new Error(
-      'there is no PostgreSQL server here: install postgresql, or name its program by POSTGRES',
+      'PostgreSQL was not found. Install postgresql, or set POSTGRES to the server executable.',
     );
   const binaries = dirname(postgresPath);
   const folder = mkdtempSync(join(tmpdir(), 'hub-postgres-'));

@@ -1,4 +1,4 @@
-import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createLinks, type LinkService } from '../../../src/links/create-links.ts';
@@ -19,7 +19,7 @@ import { openStore, type Store } from '../../../src/store/store.ts';
 import type { Clock, Random } from '../../../src/time/clock.ts';
 import { DrivenClock } from '../../../src/time/driven-clock.ts';
 import { createSimulatorTransport } from '../../proxmox/simulator-transport.ts';
-import { isOnPostgresql, placeStore, secretKeys } from '../../support/place-store.ts';
+import { placeStore, secretKeys } from '../../support/place-store.ts';
 import { driveUntil } from './drive-until.ts';
 import { Life, type KillPoint, type Stall } from './life.ts';
 import { createRandom } from './random.ts';
@@ -155,24 +155,10 @@ function hostOf(clusterId: string): string {
   return `${clusterId}.test`;
 }
 
-let pristine: Promise<string> | undefined;
-
-/** A migrated, empty database is made once and copied: migrating takes longer than most runs. */
 async function openFresh(folder: string, number: number, clusterIds: readonly string[]): Promise<Store> {
   const file = join(folder, `hub-${number}.db`);
-  if (!isOnPostgresql) copyFileSync(await (pristine ??= makePristine()), file);
   const store = await openStore({ url: await placeStore(file), secretKeys });
   for (const id of clusterIds)
     await store.prisma.cluster.create({ data: { id, name: id, host: hostOf(id) } });
   return store;
-}
-
-async function makePristine(): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), 'template-hub-pristine-'));
-  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-  const file = join(folder, 'hub.db');
-  const store = await openStore({ url: `file:${file}` });
-  await store.prisma.$queryRawUnsafe('PRAGMA wal_checkpoint(TRUNCATE)');
-  await store.close();
-  return file;
 }

@@ -2,14 +2,13 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { worldSchema, type World, type WorldInput } from '../../src/simulator/world.ts';
-import { chromiumPath } from '../browser/open-browser.ts';
 import { buildTemplate, password, user } from '../replication/support/small-world.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
 const oddName = '<i>Büro & Söhne</i>, 100 % "alles", was hier je gewesen ist';
 const longName = `template-${'x'.repeat(51)}`;
 
-describe.skipIf(chromiumPath === undefined)('in wide clusters with odd names', { timeout: 120_000 }, () => {
+describe('in wide clusters with odd names', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   let page: Page;
   beforeAll(async () => {
@@ -90,7 +89,7 @@ describe.skipIf(chromiumPath === undefined)('in wide clusters with odd names', {
   test('nothing breaks a rule', () => expect(dashboard.offences).toEqual([]));
 });
 
-describe.skipIf(chromiumPath === undefined)('a matrix longer than the page', { timeout: 60_000 }, () => {
+describe('a matrix longer than the page', { timeout: 60_000 }, () => {
   test('has the places of rows that are in sight, or that keys lead to', async () => {
     const guests = Array.from({ length: 90 }, (_, index) =>
       buildTemplate(9000 + index, 'pve1', { storage: 'data', bytes: 2 ** 30 }),
@@ -115,7 +114,7 @@ describe.skipIf(chromiumPath === undefined)('a matrix longer than the page', { t
   });
 });
 
-describe.skipIf(chromiumPath === undefined)('a server that does nothing', { timeout: 60_000 }, () => {
+describe('a server that does nothing', { timeout: 60_000 }, () => {
   test('without clusters says how to get one', async () => {
     const dashboard = await openDashboard({ config: { clusters: [] } });
     const page = await dashboard.open('/');

@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { chromiumPath } from '../browser/open-browser.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
@@ -39,7 +38,7 @@ const family = {
   version: { pattern: 'debian-(?<version>.+)' },
 };
 
-describe.skipIf(chromiumPath === undefined)('axe finds nothing', { timeout: 120_000 }, () => {
+describe('axe finds nothing', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   beforeAll(async () => {
     dashboard = await openDashboard({ speed: 200, config: { families: [family] } });

@@ -1,10 +1,9 @@
 /** What a page shows when the stream, the server or a cluster is away. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { chromiumPath } from '../browser/open-browser.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
-describe.skipIf(chromiumPath === undefined)('a page stays current', { timeout: 120_000 }, () => {
+describe('a page stays current', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   beforeAll(async () => {
     dashboard = await openDashboard({ speed: 200 });

@@ -2,11 +2,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Secret } from '../../src/config/secret.ts';
 import { worldSchema } from '../../src/simulator/world.ts';
-import { chromiumPath } from '../browser/open-browser.ts';
 import { northToSouth, readSites } from '../links/support/two-sites.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
-describe.skipIf(chromiumPath === undefined)('a link between clusters', { timeout: 60_000 }, () => {
+describe('a link between clusters', { timeout: 60_000 }, () => {
   let dashboard: Dashboard;
   beforeAll(async () => {
     const link = northToSouth();

@@ -1,12 +1,11 @@
 /** Who may do what on the pages of a server that wants to know who looks. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Secret } from '../../src/config/secret.ts';
-import { chromiumPath } from '../browser/open-browser.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
 const apiToken = 'a-token-that-is-long-enough-for-this-test';
 
-describe.skipIf(chromiumPath === undefined)('a server with tokens', { timeout: 120_000 }, () => {
+describe('a server with tokens', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   let viewer: string;
   beforeAll(async () => {

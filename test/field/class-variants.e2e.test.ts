@@ -1,4 +1,4 @@
-/** The cases of `class-removals.test.ts` where the machines are containers, and where one machine alone may not be touched. */
+/** The cases of `class-removals.e2e.test.ts` where the machines are containers, and where one machine alone may not be touched. */
 import { afterEach, describe, expect, it } from 'vitest';
 import { guestSchema, type WorldCluster } from '../../src/simulator/world.ts';
 import { openField, type Field } from './support/open-field.ts';

@@ -1,10 +1,9 @@
 /** A replication as somebody watches it: the page is opened once, and shows everything by itself. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { chromiumPath } from '../browser/open-browser.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
-describe.skipIf(chromiumPath === undefined)('the matrix', { timeout: 120_000 }, () => {
+describe('the matrix', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   let page: Page;
   beforeAll(async () => {

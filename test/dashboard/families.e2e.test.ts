@@ -1,7 +1,6 @@
 /** What people do with versions and channels on the page of a family, and what a clone is made of then. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { chromiumPath } from '../browser/open-browser.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
 /** Templates of the simulated clusters, as versions of one thing. */
@@ -11,7 +10,7 @@ const family = {
   version: { pattern: '[a-z]+-(?<version>.+)' },
 };
 
-describe.skipIf(chromiumPath === undefined)('somebody', { timeout: 120_000 }, () => {
+describe('somebody', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   let page: Page;
   beforeAll(async () => {

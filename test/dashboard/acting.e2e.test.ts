@@ -2,10 +2,9 @@
 import { createServer, type Server } from 'node:http';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { chromiumPath } from '../browser/open-browser.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
-describe.skipIf(chromiumPath === undefined)('somebody', { timeout: 120_000 }, () => {
+describe('somebody', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   let page: Page;
   let receiver: Server;
