@@ -39,6 +39,6 @@ test('replicates at boot and serves the replicas over GraphQL and REST', { timeo
   expect(clones).toBeGreaterThan(0);
   expect(nodes.filter((template) => template.is_replica)).toHaveLength(clones);
 
-  const rest = await fetch(`${url}/api/templates/`);
+  const rest = await fetch(`${url}/api/templates`);
   expect(new Set(templates.parse(await rest.json()))).toEqual(new Set(nodes));
 });
