@@ -225,6 +225,7 @@ function readSettings(config: Config): ServerSettings {
     dashboard,
     graphiql,
     introspection,
+    sqlPlanner: config.sqlPlanner,
     persistedOperations,
     scanInterval,
     auditKeep,

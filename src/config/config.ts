@@ -99,6 +99,8 @@ export interface Config<Policy = unknown> {
   /** GraphiQL and introspection are served. */
   readonly graphiql: boolean;
   readonly introspection: boolean;
+  /** Whether eligible queries are compiled to SQL. If false, resolvers execute every query. Default true. */
+  readonly sqlPlanner?: boolean;
   readonly persistedOperations?: PersistedOperations;
   /** Set where the server speaks HTTPS itself. */
   readonly certificate?: OwnCertificate;

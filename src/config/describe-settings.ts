@@ -39,6 +39,7 @@ const shown: { readonly [Name in keyof Settings]: (config: Config) => Shown } = 
   DASHBOARD: ({ dashboard }) => dashboard,
   GRAPHIQL: ({ graphiql }) => graphiql,
   INTROSPECTION: ({ introspection }) => introspection,
+  SQL_PLANNER: ({ sqlPlanner }) => sqlPlanner ?? true,
   PERSISTED_OPERATIONS: ({ persistedOperations }) =>
     persistedOperations && `${persistedOperations.documents.size} documents`,
   PERSISTED_ONLY: ({ persistedOperations }) => persistedOperations?.only ?? false,

@@ -45,6 +45,7 @@ const environmentSchema = z.object({
   DASHBOARD: flag(true),
   GRAPHIQL: flag(true),
   INTROSPECTION: flag(true),
+  SQL_PLANNER: flag(true),
   PERSISTED_OPERATIONS: optionalText(),
   PERSISTED_ONLY: flag(false),
   TLS_CERT_FILE: optionalText(),

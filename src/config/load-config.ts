@@ -99,6 +99,7 @@ function composeConfig<Policy>(
     dashboard: settings.DASHBOARD,
     graphiql: settings.GRAPHIQL,
     introspection: settings.INTROSPECTION,
+    sqlPlanner: settings.SQL_PLANNER,
     webhookAllow: settings.WEBHOOK_ALLOW,
     trustProxy: settings.TRUST_PROXY,
     streams: { each: settings.STREAMS_OF_ONE, all: settings.STREAMS_OF_ALL },

@@ -84,7 +84,7 @@ export function createApp(options: HubServerOptions, closing: AbortSignal): HubA
     introspection: settings.introspection ?? true,
     logger,
     clock,
-    planner: createPlanner(schema, store),
+    planner: (settings.sqlPlanner ?? true) ? createPlanner(schema, store) : undefined,
   });
   const graphiql = settings.graphiql ?? true;
   const server = createServerState({ store, clock, graphiql, settings: settings.shown });

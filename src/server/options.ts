@@ -35,6 +35,8 @@ export interface ServerSettings {
   readonly graphiql?: boolean;
   /** Whether clients may ask for the schema. Default true. */
   readonly introspection?: boolean;
+  /** Whether eligible queries are compiled to SQL. If false, resolvers execute every query. Default true. */
+  readonly sqlPlanner?: boolean;
   /** Documents that clients may name, and whether only those are executed. */
   readonly persistedOperations?: PersistedOperations;
   /** Bytes of answers that are kept in memory; 0 keeps none. Default 8 MB. */

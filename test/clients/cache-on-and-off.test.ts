@@ -11,6 +11,7 @@ import { systemClock } from '../../src/time/clock.ts';
 import { createChoice } from '../fuzz/generate/choice.ts';
 import { writeOperation } from '../fuzz/generate/document.ts';
 import { startHub, type StartedHub } from '../server/start-hub.ts';
+import { sqlPlanner } from '../support/sql-planner.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 const cases = z
@@ -32,7 +33,7 @@ let uncached: HubServer;
 beforeAll(async () => {
   cached = await startHub({ clock, settings: { cacheBytes: 64_000_000 } });
   uncached = createHubServer({
-    settings: { host: '127.0.0.1', port: 0, cacheBytes: 0 },
+    settings: { host: '127.0.0.1', port: 0, sqlPlanner, cacheBytes: 0 },
     store: cached.store,
     services: {},
     logger: createLogger({ level: 'fatal', format: 'json' }),

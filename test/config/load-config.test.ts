@@ -69,6 +69,7 @@ describe('an empty environment', () => {
       dashboard: true,
       graphiql: true,
       introspection: true,
+      sqlPlanner: true,
       openFiles: [],
       secretKeys: [],
       warnings: [],

@@ -13,6 +13,7 @@ import { createHubServer } from '../../src/server/server.ts';
 import { openStore } from '../../src/store/store.ts';
 import { systemClock } from '../../src/time/clock.ts';
 import { placeStore, secretKeys } from '../support/place-store.ts';
+import { sqlPlanner } from '../support/sql-planner.ts';
 
 const clusters = [
   { id: 'cluster1', name: 'Main', host: '10.220.15.249', port: 8006 },
@@ -31,7 +32,13 @@ await importLegacy({
 const logger = createLogger({ level: 'error', format: 'json' });
 const classes = createClassService({ store, clients: new Map(), clock, random: Math.random, logger });
 const server = createHubServer({
-  settings: { host: '127.0.0.1', port: 0, cacheBytes: 4_000_000, perMinute: { requests: 0, mutations: 0 } },
+  settings: {
+    host: '127.0.0.1',
+    port: 0,
+    sqlPlanner,
+    cacheBytes: 4_000_000,
+    perMinute: { requests: 0, mutations: 0 },
+  },
   store,
   services: { classes },
   logger,

@@ -5,6 +5,7 @@ import { createLogger } from '../../src/log/logger.ts';
 import { createHubServer, type HubServer } from '../../src/server/server.ts';
 import { clusterId, original, stranger } from '../classes/support/class-world.ts';
 import { openClassroom, type Classroom } from '../classes/support/classroom.ts';
+import { sqlPlanner } from '../support/sql-planner.ts';
 
 let room: Classroom;
 let server: HubServer;
@@ -15,7 +16,7 @@ beforeAll(async () => {
   room = await openClassroom({ storage: 'nas', nodes: 2, bytes: 2 ** 20 });
   const { replicator, classes, store, clock } = room;
   const logger = createLogger({ level: 'fatal', format: 'json' });
-  const settings = { host: '127.0.0.1', port: 0 };
+  const settings = { host: '127.0.0.1', port: 0, sqlPlanner };
   server = createHubServer({ settings, store, services: { replicator, classes }, logger, clock });
   await server.listen();
   pump = keepTimeGoing();

@@ -11,7 +11,7 @@ import { watchStatements } from '../support/watch-statements.ts';
 let hub: StartedHub;
 const schema = createSchema();
 beforeAll(async () => {
-  hub = await startHub({ settings: { cacheBytes: 0 } });
+  hub = await startHub({ settings: { cacheBytes: 0, sqlPlanner: true } });
   // What is nearest is only planned where the node is known; an imported database knows none.
   await hub.store.prisma.node.create({ data: { clusterId: 'cluster1', name: 'pve2', state: 'ONLINE' } });
   await hub.query('{ __typename }');
@@ -46,6 +46,14 @@ test.each([
 ])('%s: a planned query takes one statement for each of its fields', async (_name, document, statements) => {
   const ask = async () => expect((await hub.query(document)).errors).toBeUndefined();
   expect(await countStatements(ask)).toBe(statements);
+});
+
+test('resolvers return the same result when the SQL planner is off', async ({ onTestFinished }) => {
+  const unplanned = await startHub({ settings: { cacheBytes: 0, sqlPlanner: false } });
+  onTestFinished(() => unplanned.close());
+  const document = '{ templates(first: 30) { totalCount nodes { name vmid } } }';
+  expect(await unplanned.query(document)).toEqual(await hub.query(document));
+  expect(await countStatements(() => unplanned.query(document))).toBe(3);
 });
 
 /** Answers by the resolvers, as queries are that the planner leaves alone. */

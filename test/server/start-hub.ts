@@ -12,6 +12,7 @@ import type { StandbyAddress } from '../../src/store/read-elsewhere.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { systemClock, type Clock } from '../../src/time/clock.ts';
 import { placeStore, secretKeys } from '../support/place-store.ts';
+import { sqlPlanner } from '../support/sql-planner.ts';
 
 /** A server on a store of its own. */
 export interface StartedHub {
@@ -76,7 +77,7 @@ export async function startHub(options: StartOptions = {}): Promise<StartedHub> 
     await importLegacy({ file, store, clusters, clock });
   }
   const server = createHubServer({
-    settings: { host: '127.0.0.1', port: 0, ...options.settings },
+    settings: { host: '127.0.0.1', port: 0, sqlPlanner, ...options.settings },
     store,
     services: options.createServices?.(store) ?? options.services ?? {},
     logger: options.logger ?? createLogger({ level: 'fatal', format: 'json' }),

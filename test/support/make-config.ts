@@ -1,10 +1,12 @@
 import type { Config } from '../../src/config/config.ts';
+import { sqlPlanner } from './sql-planner.ts';
 
 /** The configuration of a hub on loopback that does nothing by itself, and says nothing; `given` says what is to be otherwise. */
 export function makeConfig(given: Partial<Config> & Pick<Config, 'databaseUrl' | 'clusters'>): Config {
   return {
     host: '127.0.0.1',
     port: 0,
+    sqlPlanner,
     offline: false,
     replicateAtStart: false,
     auditKeep: 0,

@@ -3,7 +3,7 @@ import { startHub, type StartedHub } from '../../server/start-hub.ts';
 
 let hub: StartedHub;
 beforeAll(async () => {
-  hub = await startHub({ settings: { cacheBytes: 0 } });
+  hub = await startHub({ settings: { cacheBytes: 0, sqlPlanner: true } });
 });
 afterAll(() => hub.close());
 

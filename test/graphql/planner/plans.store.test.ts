@@ -9,7 +9,7 @@ import { fillStore } from './fill-store.ts';
 let hub: StartedHub;
 let comparison: Comparison;
 beforeAll(async () => {
-  hub = await startHub();
+  hub = await startHub({ settings: { sqlPlanner: true } });
   await fillStore(hub.store);
   comparison = createComparison(hub.store);
 });
