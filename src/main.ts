@@ -106,7 +106,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     server,
     start: async () => {
       const { url } = await server.listen();
-      if (await isOpen(config, store)) logger.warn(openWarning);
+      if (await isOpen(config, store)) logger.warn(config.trustProxy.length > 0 ? proxyWarning : openWarning);
       sender.start();
       await workshops.start();
       return { url };
@@ -239,3 +239,6 @@ function readSettings(config: Config): ServerSettings {
     shown: describeSettings(config),
   };
 }
+
+const proxyWarning =
+  'TRUST_PROXY is set but no token exists, so all API requests are denied. Run "hub token create <name> --role admin" or set API_TOKEN.';

@@ -1,9 +1,10 @@
 import type { Clock } from '../time/clock.ts';
+import { replyError, type Reply } from './answers/reply.ts';
 
 /** How much of one caller is served in a minute; 0 = any number. */
 export interface RequestLimits {
   readonly requests: number;
-  /** Fields of mutations: a document with several counts as often. */
+  /** Mutation fields and browser logins, each of which writes an audit row. */
   readonly mutations: number;
 }
 
@@ -38,4 +39,10 @@ export function createAllowance(most: number, clock: Pick<Clock, 'now'>): Allowa
       return undefined;
     },
   };
+}
+
+/** Returns the 429 response for a caller who may retry after `seconds`. */
+export function tooManyRequests(seconds: number): Reply {
+  const message = `this is more than one caller may ask for in a minute: ask again in ${seconds} s`;
+  return replyError(429, message, { 'retry-after': String(seconds) });
 }

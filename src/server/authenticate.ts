@@ -4,10 +4,10 @@ import { nobody, writeSight, type Caller } from '../access/caller.ts';
 import type { Logger } from '../log/logger.ts';
 import { replyError, type Reply } from './answers/reply.ts';
 import { sendReply } from './answers/send-reply.ts';
-import type { Allowance } from './allowance.ts';
+import { tooManyRequests, type Allowance } from './allowance.ts';
 import type { JudgeRequest, Judged } from './judged.ts';
 import { nameAsker } from './name-asker.ts';
-import { isOpenPath, livePath } from './open-paths.ts';
+import { isOpenPath, livePath, readyPath } from './open-paths.ts';
 
 declare module 'fastify' {
   interface FastifyRequest {
@@ -49,8 +49,8 @@ export function installAuthentication(
       if (!isKnown) return refuse(request, reply, judged.refused);
       next();
     };
-    if (request.url === livePath) {
-      // It costs nothing, and who is not answered here is ended.
+    if (request.url === livePath || request.url === readyPath) {
+      // Probes bypass the rate limit: a 429 would take a healthy server out of service.
       admit(request, nobody);
       return next();
     }
@@ -86,11 +86,6 @@ function describeRequest({ caller, ip: origin, method, url }: FastifyRequest, co
 function admit(request: FastifyRequest, caller: Caller): void {
   request.caller = caller;
   request.sight = writeSight(caller);
-}
-
-function tooManyRequests(seconds: number): Reply {
-  const message = `this is more than one caller may ask for in a minute: ask again in ${seconds} s`;
-  return replyError(429, message, { 'retry-after': String(seconds) });
 }
 
 function refuse(request: FastifyRequest, reply: FastifyReply, refused: Reply): void {

@@ -73,6 +73,7 @@ export function createApp(options: HubServerOptions, closing: AbortSignal): HubA
   metrics.install(app);
   traceRequests(app, options.tracing ?? noTracing);
   const limits = settings.perMinute ?? defaultLimits.perMinute;
+  const mutations = createAllowance(limits.mutations, clock);
   const requests = createAllowance(limits.requests, clock);
   const { judge, audit, sessions, signOn } = installEntrance(app, options, { revision, requests });
   answerKnown(app, cache, metrics);
@@ -99,7 +100,7 @@ export function createApp(options: HubServerOptions, closing: AbortSignal): HubA
     executor,
     persistedOperations: settings.persistedOperations,
     logger,
-    mutations: createAllowance(limits.mutations, clock),
+    mutations,
   });
   void app.register(graphqlRoute, {
     ...shared,
@@ -115,7 +116,7 @@ export function createApp(options: HubServerOptions, closing: AbortSignal): HubA
   void app.register(probeRoutes, probes);
   void app.register(metricsRoute, { metrics });
   void app.register(openapiRoute);
-  void app.register(authRoutes, { sessions, signOn, vault: store.vault, audit, clock, logger });
+  void app.register(authRoutes, { sessions, signOn, vault: store.vault, audit, mutations, clock, logger });
   if (graphiql) void app.register(graphiqlRoute, { storeFor });
   const dashboard = (settings.dashboard ?? true) ? findDashboard() : undefined;
   if (dashboard !== undefined) void app.register(dashboardRoute, { folder: dashboard });

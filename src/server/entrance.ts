@@ -34,10 +34,18 @@ export function installEntrance(
 ): Entrance {
   const book = createTokenBook({ store, revision, clock, logger });
   app.addHook('onClose', () => book.settle());
-  const sessions = createSessions({ vault: store.vault, clock });
+  const sessions = createSessions({ store, clock });
   const signOn = createSignOn(settings.signOn, { clock, logger });
   const { apiToken } = settings;
-  const judge = createJudge({ apiToken, isLocal: isLoopback(settings.host), book, clock, sessions, signOn });
+  const judge = createJudge({
+    apiToken,
+    isLocal: isLoopback(settings.host),
+    isBehindProxy: Boolean(settings.trustProxy?.length),
+    book,
+    clock,
+    sessions,
+    signOn,
+  });
   const audit = createAuditBook({ store, clock, logger, keep: settings.auditKeep ?? 0 });
   app.addHook('onClose', () => audit.settle());
   installAuthentication(app, { judge, logger, audit, requests });

@@ -1,25 +1,26 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { isLoopbackAddress } from '../names/address-rule.ts';
 
-/** Tells why a request is not answered; undefined when it is. */
-export type FindForeignSite = (headers: IncomingHttpHeaders) => string | undefined;
+/** Matches the lower-case names of headers that reverse proxies, CDNs and tunnels add. */
+const forwardingHeader = /^via$|forwarded|(?:real|client|connecting)-ip$/;
 
 /**
- * Makes the check of requests to a server without any token. A page of another site could reach
- * it from a browser on this machine: under a name of its own that was made to point here (Host), or at this address
- * (Origin).
+ * Checks that a request to a server without authentication originates on this machine. A loopback connection does not
+ * prove that: it may come from a reverse proxy, or from a browser that shows another site (Origin), possibly through
+ * DNS rebinding (Host).
+ *
+ * @param isBehindProxy - Whether `TRUST_PROXY` is set. A proxy need not add headers, so every request is denied.
+ * @returns The reason to deny the request, or undefined if it is allowed.
  */
-export function createSiteCheck(): FindForeignSite {
-  let lastGood: string | undefined;
-  return ({ host, origin }) => {
-    if (host !== lastGood) {
-      if (host !== undefined && !isAddressOrLocal(host)) return foreignHost;
-      lastGood = host;
-    }
-    return origin === undefined || isOwnOrigin(origin, host) ? undefined : foreignOrigin;
-  };
+export function checkLocalRequest(headers: IncomingHttpHeaders, isBehindProxy: boolean): string | undefined {
+  const { host, origin } = headers;
+  if (isBehindProxy || Object.keys(headers).some((name) => forwardingHeader.test(name))) return proxied;
+  if (host !== undefined && !isAddressOrLocal(host)) return foreignHost;
+  return origin === undefined || isOwnOrigin(origin, host) ? undefined : foreignOrigin;
 }
 
+const proxied =
+  'Access through a proxy requires authentication, but this server has no token. Run "hub token create <name> --role admin" on the server, or set API_TOKEN.';
 const foreignHost =
   'without a token this server answers to localhost and to addresses only, not to other names';
 const foreignOrigin = 'without a token this server answers no pages of other sites';

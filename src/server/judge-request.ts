@@ -4,7 +4,7 @@ import type { TokenBook, Tokens } from '../access/token-book.ts';
 import { hashSecret, parseToken } from '../access/token-text.ts';
 import type { Clock } from '../time/clock.ts';
 import { replyError } from './answers/reply.ts';
-import { createSiteCheck } from './foreign-site.ts';
+import { checkLocalRequest } from './foreign-site.ts';
 import type { AskedRequest, Judged, JudgeRequest } from './judged.ts';
 import { readAuthorization } from './read-authorization.ts';
 import { refuseUnknown } from './refuse-unknown.ts';
@@ -20,6 +20,8 @@ export interface JudgeOptions {
   readonly apiToken: string | undefined;
   /** Only this machine reaches the server: without any token it is open. */
   readonly isLocal: boolean;
+  /** Whether `TRUST_PROXY` is set, which disables access without a token. */
+  readonly isBehindProxy: boolean;
   readonly book: TokenBook;
   readonly clock: Clock;
   readonly sessions: Sessions;
@@ -36,14 +38,13 @@ interface GivenToken {
 /**
  * Makes the judge of all requests. A token is given as a bearer token, or (for browsers) as the password of basic
  * authentication; browsers that signed in have a cookie. As long as no token was ever made, there is none in the
- * environment and no single sign-on, the server is bound to loopback and answers whoever asks from this machine; a page
- * of another site is refused.
+ * environment and no single sign-on, the server is bound to loopback and answers whoever asks from this machine.
+ * Proxied and cross-site requests are denied.
  */
 export function createJudge(options: JudgeOptions): JudgeRequest {
   const { apiToken, isLocal, book, clock, sessions, signOn } = options;
   const expected = apiToken === undefined ? undefined : hashSecret(apiToken);
   const isClosed = expected !== undefined || signOn !== undefined;
-  const findForeignSite = createSiteCheck();
   const refuse = (message: string, request: AskedRequest): Judged => ({
     refused: refuseUnknown(message, request, signOn?.config.client !== undefined),
   });
@@ -51,7 +52,7 @@ export function createJudge(options: JudgeOptions): JudgeRequest {
     refuse(request.headers.authorization === undefined ? wantsToken : reasons.UNKNOWN, request);
   const judgeWith = (tokens: Tokens, given: GivenToken | undefined, request: AskedRequest): Judged => {
     if (isLocal && !isClosed && tokens.size === 0) {
-      const foreign = findForeignSite(request.headers);
+      const foreign = checkLocalRequest(request.headers, options.isBehindProxy);
       return foreign === undefined ? { caller: anyoneHere } : { refused: replyError(403, foreign) };
     }
     if (!given) return refuseStranger(request);
@@ -76,8 +77,10 @@ export function createJudge(options: JudgeOptions): JudgeRequest {
   };
   return (request) => {
     const { authorization, cookie } = request.headers;
-    const session = authorization === undefined && cookie !== undefined ? sessions.read(request) : undefined;
-    if (session) return judgeSession(session, request);
+    if (authorization === undefined && cookie !== undefined)
+      return sessions
+        .read(request)
+        .then((session) => (session ? judgeSession(session, request) : judgeGiven(undefined, request)));
     const given = readAuthorization(authorization);
     if (expected !== undefined) {
       if (given === undefined) return refuseStranger(request);

@@ -3,10 +3,13 @@ import { isDashboardUrl } from './dashboard-paths.ts';
 /** Asks nothing of the store. */
 export const livePath = '/livez';
 
+/** Readiness probe; checks the database. */
+export const readyPath = '/readyz';
+
 /** Routes that need no token: orchestrators are told the state and nothing else, and people sign in. */
 const openPaths: ReadonlySet<string> = new Set([
   livePath,
-  '/readyz',
+  readyPath,
   '/auth/login',
   '/auth/callback',
   '/auth/logout',

@@ -30,6 +30,7 @@ export type Database = Pick<
   | 'webhook'
   | 'webhookDelivery'
   | 'apiToken'
+  | 'revokedSession'
   | 'auditEvent'
   | '$queryRawUnsafe'
   | '$executeRaw'

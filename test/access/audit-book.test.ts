@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createAuditBook } from '../../src/access/audit/audit-book.ts';
-import { ownProcess } from '../../src/access/caller.ts';
+import { nobody, ownProcess } from '../../src/access/caller.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { systemClock } from '../../src/time/clock.ts';
 
@@ -77,4 +77,21 @@ it('a mutation that throws is FAILED, and throws', async () => {
   const judge = (ended: object) => ({ outcome: 'error' in ended ? ('FAILED' as const) : ('DONE' as const) });
   await expect(book.follow(asked, work, judge)).rejects.toThrow('a bug');
   expect(await store.prisma.auditEvent.findFirst()).toMatchObject({ outcome: 'FAILED', who: 'command line' });
+});
+
+it.each([
+  ['unknown', undefined],
+  ['nobody', nobody],
+  ['noisy', { ...nobody, name: 'noisy', tokenId: 1 }],
+])('records other callers in full during a flood of denials for %s', async (who, caller) => {
+  const audit = createAuditBook({ store, clock, logger, keep: 0 });
+  for (let index = 0; index < 110; index += 1)
+    audit.refuse({ caller, origin: `10.0.0.${index}`, what: `GET /${index}`, code: 'FORBIDDEN' });
+  const denial = { origin: '10.0.1.1', what: 'removeReplicas', code: 'FORBIDDEN' };
+  audit.refuse({ ...denial, caller: { ...nobody, name: 'ci', tokenId: 2 } });
+  await audit.settle();
+  expect(await store.prisma.auditEvent.findMany({ orderBy: { id: 'asc' }, skip: 100 })).toMatchObject([
+    { who, what: 'requests', count: 10 },
+    { who: 'ci', tokenId: 2, ...denial },
+  ]);
 });

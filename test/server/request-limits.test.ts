@@ -83,6 +83,25 @@ describe('a server whose callers ask too much', () => {
 
   const remove = 'deleteWebhook(input: { id: 99 }) { userErrors { code } }';
 
+  it('serves probes after anonymous requests have reached the limit', async () => {
+    await start({ requests: 1, mutations: 0 });
+    const statuses: number[] = [];
+    for (const path of ['/readyz', '/metrics', '/metrics', '/readyz', '/livez'])
+      statuses.push((await ask(path)).status);
+    expect(statuses).toEqual([200, 401, 429, 200, 200]);
+  });
+
+  it('counts token logins as mutations', async () => {
+    const [busy, quiet] = await start({ requests: 0, mutations: 2 });
+    await hub.query(`mutation { ${remove} }`, {}, bearer(busy));
+    const responses: Response[] = [];
+    for (const token of [busy, busy, quiet])
+      responses.push(await fetch(`${hub.url}/auth/session`, { method: 'POST', headers: bearer(token) }));
+    expect(responses.map(({ status }) => status)).toEqual([200, 429, 200]);
+    expect(responses.map(({ headers }) => headers.has('set-cookie'))).toEqual([true, false, true]);
+    expect(await hub.store.prisma.auditEvent.count({ where: { what: 'login' } })).toBe(2);
+  });
+
   it.each(['application/json', 'application/graphql-response+json'])(
     'counts each field of a mutation, and answers queries all the same (%s)',
     async (accept) => {

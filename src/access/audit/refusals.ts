@@ -2,7 +2,7 @@ import type { AuditOptions, Refusal } from './audit.ts';
 
 /** The same refusals of one address within so long are one row, milliseconds. */
 const window = 60_000;
-/** Rows of refusals within that time; what comes beyond is counted in one more. */
+/** Detailed rows per caller and window. Further denials share one row per code. Anonymous clients count as one caller. */
 const most = 100;
 
 /** How often the number of a row is written, milliseconds. */
@@ -23,7 +23,7 @@ export function createRefusals({ store, clock, logger }: AuditOptions): {
   settle: () => Promise<void>;
 } {
   let began = Number.NEGATIVE_INFINITY;
-  let counted = new Map<string, Counted>();
+  const rowsByCaller = new Map<number | string | undefined, Map<string, Counted>>();
   let writing: Promise<unknown> = Promise.resolve();
   const write = async <Result>(work: () => Promise<Result>): Promise<Result | undefined> => {
     try {
@@ -63,15 +63,14 @@ export function createRefusals({ store, clock, logger }: AuditOptions): {
     note: (refusal) => {
       if (Math.abs(clock.now() - began) >= window) {
         began = clock.now();
-        counted = new Map();
+        rowsByCaller.clear();
       }
-      const named = counted.size < most ? refusal : { origin: null, what: 'requests', code: refusal.code };
-      const key = JSON.stringify([
-        named.origin,
-        named.what,
-        named.code,
-        refusal.caller?.tokenId ?? refusal.caller?.name,
-      ]);
+      const callerKey = refusal.caller?.tokenId ?? refusal.caller?.name;
+      const counted = rowsByCaller.get(callerKey) ?? new Map<string, Counted>();
+      rowsByCaller.set(callerKey, counted);
+      const isDetailed = counted.size < most || counted.has(rowKey(refusal));
+      const named = isDetailed ? refusal : { ...refusal, origin: null, what: 'requests' };
+      const key = rowKey(named);
       const known = counted.get(key);
       if (!known) {
         counted.set(key, { count: 1, written: 1, row: enqueue(() => create(named)) });
@@ -81,8 +80,13 @@ export function createRefusals({ store, clock, logger }: AuditOptions): {
       known.count += 1;
     },
     settle: async () => {
-      await Promise.all([...counted.values()].map((one) => enqueue(() => countUp(one))));
+      const rows = [...rowsByCaller.values()].flatMap((counted) => Array.from(counted.values()));
+      await Promise.all(rows.map((one) => enqueue(() => countUp(one))));
       await writing;
     },
   };
+}
+
+function rowKey({ origin, what, code }: Refusal): string {
+  return JSON.stringify([origin, what, code]);
 }

@@ -6,7 +6,7 @@ import type { Clock } from '../../time/clock.ts';
 import { replyJson, type Reply } from '../answers/reply.ts';
 import { judgeClusters, type Judgement } from '../judge-clusters.ts';
 import { readConfiguredClusters, type ClusterFacts } from '../metrics/store-facts.ts';
-import { livePath } from '../open-paths.ts';
+import { livePath, readyPath } from '../open-paths.ts';
 import { readRoute } from './read-route.ts';
 
 export interface ProbeOptions {
@@ -36,8 +36,13 @@ const noStore = { 'cache-control': 'no-store' };
 /** /livez: the process runs. /readyz: the store answers and its migrations are applied; `degraded` when a cluster was not scanned as it should be. */
 export async function probeRoutes(app: FastifyInstance, options: ProbeOptions): Promise<void> {
   readRoute(app, livePath, () => replyJson(200, { status: 'ok' }, noStore));
-  readRoute(app, '/readyz', async () => {
-    const { status } = await readState(options);
+  // The route has no authentication or rate limit, so concurrent requests share one database check.
+  let pending: Promise<HubState> | undefined;
+  readRoute(app, readyPath, async () => {
+    pending ??= readState(options).finally(() => {
+      pending = undefined;
+    });
+    const { status } = await pending;
     return replyState(status, {});
   });
 }

@@ -1,4 +1,4 @@
-import { errors, jwtVerify } from 'jose';
+import { errors, jwtVerify, type JWTPayload } from 'jose';
 import { LRUCache } from 'lru-cache';
 import { hashSecret } from '../../access/token-text.ts';
 import type { SignOnConfig } from '../../config/sign-on.ts';
@@ -46,6 +46,8 @@ export function createJwtReader({ config, issuer, clock }: JwtReaderOptions): Jw
       clockTolerance,
       currentDate: new Date(clock.now()),
     });
+    if (hasOtherPurpose(payload))
+      throw new errors.JWTClaimValidationFailed('The JWT is not an access token', payload, 'typ');
     const until = ((payload.exp ?? 0) + clockTolerance) * 1000;
     return { identity: readIdentity(payload, config), until };
   };
@@ -64,10 +66,19 @@ export function createJwtReader({ config, issuer, clock }: JwtReaderOptions): Jw
   };
 }
 
+/**
+ * Detects JWTs that are marked as something other than an access token, by `typ` (Keycloak) or `token_use` (Cognito).
+ * The `at+jwt` header of RFC 9068 cannot be required, because many issuers do not set it.
+ */
+function hasOtherPurpose({ typ, token_use: use }: JWTPayload): boolean {
+  return [typ, use].some((type) => typeof type === 'string' && /^(?:id|refresh|offline|logout)$/i.test(type));
+}
+
 function describeFault(error: errors.JOSEError): string {
   if (error instanceof errors.JWTExpired) return 'the token of the issuer has expired: ask it for another';
   if (error instanceof errors.JWTClaimValidationFailed) {
     if (error.claim === 'aud') return 'the token was made for others: its audience is not this server';
+    if (error.claim === 'typ') return 'the JWT is an ID, refresh or logout token: send an access token';
     if (error.claim === 'iss') return 'the token is of another issuer';
   }
   return 'the token is none that the issuer signed';

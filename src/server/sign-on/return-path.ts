@@ -10,7 +10,8 @@ const longest = 2000;
 export function chooseReturnPath(wanted: unknown): string {
   const here = 'http://here.invalid';
   const url = typeof wanted === 'string' ? URL.parse(wanted, here) : null;
-  if (url?.origin !== here) return start;
+  // A blob: URL has the origin of the URL it wraps, and that whole URL as its path.
+  if (url?.origin !== here || url.protocol !== 'http:') return start;
   const path = `${url.pathname}${url.search}`;
   // `/.//elsewhere` has this origin, and its path alone is another's address.
   return path.length > longest || /^\/(?:[/\\]|auth\/)/.test(path) ? start : path;

@@ -3,7 +3,7 @@ import { fastifyCookie, type CookieSerializeOptions } from '@fastify/cookie';
 import type { FastifyRequest } from 'fastify';
 import { LRUCache } from 'lru-cache';
 import { z } from 'zod';
-import type { Vault } from '../../secrets/vault.ts';
+import type { Store } from '../../store/store.ts';
 import type { Clock } from '../../time/clock.ts';
 import { identitySchema } from './identity.ts';
 import { createSealed } from './sealed.ts';
@@ -31,32 +31,36 @@ export interface NewCookie {
   readonly options: CookieSerializeOptions;
 }
 
-/** Sessions of browsers. The cookie holds all of them, sealed: they outlive a restart, and no table is read. */
+/** Browser sessions. The encrypted cookie contains the session; the database stores only revocations. */
 export interface Sessions {
-  /** The session that a request's cookie tells of; undefined when there is none, or it is over. */
-  read(request: CookieRequest): Session | undefined;
+  /**
+   * Returns the request's session, or undefined if it is missing, expired or revoked.
+   * Rejects if the database is unavailable.
+   */
+  read(request: CookieRequest): Promise<Session | undefined>;
   begin(request: CookieRequest, proof: Proof): NewCookie;
-  /** Ends it for everybody who has its cookie. */
-  end(session: Session): void;
+  /** Revokes the session on all servers, and deletes the revocations of expired sessions. */
+  end(session: Session): Promise<void>;
 }
 
 /** A session is over after so long, whatever it began with, milliseconds. */
 const longest = 12 * 3_600_000;
 /** Cookies that are not opened again at each request, and for how long, milliseconds. */
 const remembered = { max: 1000, ttl: 5000 };
-/** Sessions that were ended before their time. */
-const mostEnded = 100_000;
+/** How long a revocation outlives its session, in milliseconds, in case another server's clock is behind. */
+const clockSkewMargin = 3_600_000;
 
-/** Makes them. */
-export function createSessions({ vault, clock }: { vault: Vault; clock: Clock }): Sessions {
-  const sealed = createSealed(vault.forPurpose('sessions'), sessionSchema);
+/** Creates the session service. */
+export function createSessions({
+  store,
+  clock,
+}: {
+  store: Pick<Store, 'prisma' | 'vault'>;
+  clock: Clock;
+}): Sessions {
+  const { revokedSession } = store.prisma;
+  const sealed = createSealed(store.vault.forPurpose('sessions'), sessionSchema);
   const opened = new LRUCache<string, Session>(remembered);
-  const ended = new LRUCache<string, true>({
-    // Not `max`: room for all of them would be taken at once.
-    maxSize: mostEnded,
-    sizeCalculation: () => 1,
-    ttl: longest,
-  });
   const open = (text: string): Session | undefined => {
     const known = opened.get(text);
     if (known) return known;
@@ -65,16 +69,24 @@ export function createSessions({ vault, clock }: { vault: Vault; clock: Clock })
     return session;
   };
   return {
-    read: (request) => {
+    read: async (request) => {
       const text = readCookie(request, 'session');
       const session = text === undefined ? undefined : open(text);
-      return session && clock.now() < session.until && !ended.has(session.id) ? session : undefined;
+      if (!session || clock.now() >= session.until) return undefined;
+      // Not cached, so that a logout takes effect on every server immediately.
+      return (await revokedSession.findUnique({ where: { id: session.id } })) ? undefined : session;
     },
     begin: (request, proof) => {
       const session = { id: randomUUID(), until: clock.now() + longest, proof };
       return makeCookie(request, { kind: 'session', value: sealed.seal(session), life: longest });
     },
-    end: ({ id }) => void ended.set(id, true),
+    end: async ({ id, until }) => {
+      const expiresAt = new Date(until);
+      await revokedSession.upsert({ where: { id }, create: { id, expiresAt }, update: { expiresAt } });
+      await revokedSession.deleteMany({
+        where: { expiresAt: { lt: new Date(clock.now() - clockSkewMargin) } },
+      });
+    },
   };
 }
 

@@ -67,6 +67,18 @@ describe('a bearer token of the issuer', () => {
     expect([status, body]).toEqual([401, { error: expect.stringMatching(words) }]);
   });
 
+  it.each([
+    [{ typ: 'Bearer' }, 200],
+    [{ token_use: 'access' }, 200],
+    [{ typ: 'ID' }, 401],
+    [{ typ: 'Refresh' }, 401],
+    [{ typ: 'Offline' }, 401],
+    [{ typ: 'Logout' }, 401],
+    [{ token_use: 'id' }, 401],
+  ])('with the type claim %j gets status %i', async (claims, status) => {
+    expect((await whoAsks(await issuer.sign({ ...admin, ...claims }))).status).toBe(status);
+  });
+
   it('is refused when it expires, though it was good a moment before', async () => {
     let now = Date.now();
     const clock = { now: () => now, sleep: () => new Promise<void>(() => undefined) };

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { createTokenService } from '../../../src/access/token-service.ts';
 import { systemClock } from '../../../src/time/clock.ts';
 import { Browser } from '../../support/browser.ts';
@@ -120,6 +120,15 @@ describe('a login', () => {
     const { end } = await signIn('ada', to);
     const after = end.way[end.way.findIndex((place) => place.startsWith(`${hub.url}/auth/callback`)) + 1];
     expect(after).toBe(hub.url + path);
+  });
+
+  it('counts as a mutation', async () => {
+    const settings = { signOn: trust(issuer), perMinute: { requests: 0, mutations: 1 } };
+    const limited = await startHub({ settings, empty: true });
+    onTestFinished(() => limited.close());
+    const login = async () => (await new Browser().open(`${limited.url}/auth/login?to=/health/live`)).status;
+    expect([await login(), await login()]).toEqual([200, 429]);
+    expect(await limited.store.prisma.auditEvent.count({ where: { what: 'login' } })).toBe(1);
   });
 
   it('that another browser began signs nobody in', async () => {

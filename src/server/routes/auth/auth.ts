@@ -4,6 +4,7 @@ import type { AuditBook } from '../../../access/audit/audit-book.ts';
 import type { Logger } from '../../../log/logger.ts';
 import type { Vault } from '../../../secrets/vault.ts';
 import type { Clock } from '../../../time/clock.ts';
+import type { Allowance } from '../../allowance.ts';
 import { pendingLoginSchema } from '../../sign-on/pending-login.ts';
 import { createSealed } from '../../sign-on/sealed.ts';
 import type { Sessions } from '../../sign-on/sessions.ts';
@@ -19,6 +20,8 @@ export interface AuthOptions {
   readonly signOn: SignOn | undefined;
   readonly vault: Vault;
   readonly audit: AuditBook;
+  /** Mutation rate limiter. A login counts as one mutation. */
+  readonly mutations: Allowance;
   readonly clock: Clock;
   readonly logger: Pick<Logger, 'warn'>;
 }

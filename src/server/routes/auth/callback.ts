@@ -9,7 +9,9 @@ import type { AuditBook } from '../../../access/audit/audit-book.ts';
 import { nobody } from '../../../access/caller.ts';
 import type { Logger } from '../../../log/logger.ts';
 import type { Clock } from '../../../time/clock.ts';
+import { tooManyRequests, type Allowance } from '../../allowance.ts';
 import { replyError, type Reply } from '../../answers/reply.ts';
+import { nameAsker } from '../../name-asker.ts';
 import { judgeIdentity, readIdentity, type Claims } from '../../sign-on/identity.ts';
 import { findReason, IssuerError } from '../../sign-on/issuer.ts';
 import type { PendingLogin } from '../../sign-on/pending-login.ts';
@@ -24,6 +26,8 @@ export interface CallbackOptions {
   readonly sessions: Sessions;
   readonly logins: Sealed<PendingLogin>;
   readonly audit: AuditBook;
+  /** Mutation rate limiter. A login counts as one mutation. */
+  readonly mutations: Allowance;
   readonly clock: Clock;
   readonly logger: Pick<Logger, 'warn'>;
 }
@@ -33,7 +37,7 @@ const largestCookie = 4000;
 
 /** /auth/callback: where the issuer sends browsers back to. Who has a role here has a session from then on. */
 export async function callbackRoute(app: FastifyInstance, options: CallbackOptions): Promise<void> {
-  const { signOn, sessions, audit } = options;
+  const { signOn, sessions, audit, mutations } = options;
   readRoute(app, '/auth/callback', async (request, reply) => {
     const pending = readPending(request, options);
     if (!pending) return begunElsewhere;
@@ -47,6 +51,10 @@ export async function callbackRoute(app: FastifyInstance, options: CallbackOptio
       request.caller = { ...nobody, name: identity.name };
       return replyError(403, standing.reason, noStore);
     }
+    // Names the user in the audit log if the login is denied below.
+    request.caller = standing.caller;
+    const wait = mutations.take(nameAsker(standing.caller, request.ip), 1);
+    if (wait !== undefined) return tooManyRequests(wait);
     const cookie = sessions.begin(request, { by: 'issuer', issuer: signOn.config.issuer, identity });
     if (cookie.value.length > largestCookie) return replyError(403, tooManyClusters, noStore);
     const asked = { caller: standing.caller, origin: request.ip, what: 'login', input: {} };

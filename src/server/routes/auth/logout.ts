@@ -21,8 +21,8 @@ export interface LogoutOptions {
 export async function logoutRoute(app: FastifyInstance, { sessions, signOn }: LogoutOptions): Promise<void> {
   app.post('/auth/logout', async (request, reply) => {
     if (!isFromOwnPage(request)) return sendReply(reply, replyError(403, foreignPage));
-    const session = sessions.read(request);
-    if (session) sessions.end(session);
+    const session = await sessions.read(request);
+    if (session) await sessions.end(session);
     const { name, value, options } = makeCookie(request, { kind: 'session', value: '', life: 0 });
     void reply.setCookie(name, value, options);
     const next = await findNext(session, signOn);
