@@ -39,6 +39,13 @@ describe.each([
     });
   });
 
+  test("an ID that ends in /health does not reach Yoga's health check", async () => {
+    const response = await fetch(`${hub.url}/graphql?documentId=cluster/health`);
+    expect(await response.json()).toMatchObject({
+      errors: [{ extensions: { code: 'PERSISTED_QUERY_NOT_FOUND' } }],
+    });
+  });
+
   test('other documents are executed unless there is an allow-list', async () => {
     expect(await post({ query: documents.get('count') })).toEqual(answer);
     const other = await post({ query: '{ stats { totalTemplates } }' });

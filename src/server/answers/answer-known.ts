@@ -4,14 +4,12 @@ import { keyOfRequest, type AnswerCache } from './answer-cache.ts';
 import { answerCondition } from './condition.ts';
 import type { KnownAnswer } from './known-answer.ts';
 import { makeReady, writeReady } from './ready-reply.ts';
-import { createTurns } from './turns.ts';
 
 /**
  * Answers what is known before any route is asked: a GET when its head is there, a POST when its body is. What Fastify
  * and a route do for a request costs several times what a known answer does.
  */
 export function answerKnown(app: FastifyInstance, cache: AnswerCache, metrics: Metrics): void {
-  const waitForTurn = createTurns();
   app.addHook('onRequest', (request, reply, next) => {
     const { method } = request.raw;
     if (method === 'GET' || method === 'HEAD') answer(request, reply, next);
@@ -22,12 +20,10 @@ export function answerKnown(app: FastifyInstance, cache: AnswerCache, metrics: M
     else next();
   });
   function answer(request: FastifyRequest, reply: FastifyReply, next: (error?: Error) => void): void {
-    waitForTurn(() => {
-      const known = cache.find(keyOfRequest(request));
-      metrics.countLookup(known ? 'hit' : 'miss');
-      if (known) write(known, request, reply);
-      else next();
-    });
+    const known = cache.find(keyOfRequest(request));
+    metrics.countLookup(known ? 'hit' : 'miss');
+    if (known) write(known, request, reply);
+    else next();
   }
 }
 

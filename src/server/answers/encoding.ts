@@ -1,4 +1,5 @@
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
+import Negotiator from 'negotiator';
 import type { Reply } from './reply.ts';
 
 /** Ways to send an answer in fewer bytes, the better one first. */
@@ -26,16 +27,18 @@ export function isCompressible({ headers, body }: Reply): boolean {
   );
 }
 
+/** Adds the `preferred` option of negotiator 1.0, which `@types/negotiator` lacks. */
+interface EncodingNegotiator {
+  encoding(available: string[], options: { preferred: string[] }): string | undefined;
+}
+
 /** The best encoding that a client takes, by its header Accept-Encoding; undefined for none. */
 export function chooseEncoding(accepted: string | string[] | undefined): Encoding | undefined {
   if (accepted === undefined) return undefined;
-  const refused = /;\s*q=0(\.0*)?\s*$/;
-  const taken = String(accepted)
-    .toLowerCase()
-    .split(',')
-    .filter((one) => !refused.test(one))
-    .map((one) => one.replace(/;.*/, '').trim());
-  return encodings.find((encoding) => taken.includes(encoding));
+  const negotiator: EncodingNegotiator = new Negotiator({ headers: { 'accept-encoding': String(accepted) } });
+  const available = [...encodings, 'identity'];
+  const best = negotiator.encoding(available, { preferred: available });
+  return encodings.find((encoding) => encoding === best);
 }
 
 /**

@@ -1,16 +1,14 @@
 import { GraphQLError } from 'graphql';
-import { YogaServer } from 'graphql-yoga';
-import { z } from 'zod';
+import { createYoga, type YogaServerInstance } from 'graphql-yoga';
 import type { PersistedOperations } from '../../config/config.ts';
 import type { Executor } from '../../graphql/execution/executor.ts';
 import type { Logger } from '../../log/logger.ts';
 import type { Allowance } from '../allowance.ts';
 import { useExecutor } from './plugins/use-executor.ts';
 import { useJsonOnly } from './plugins/use-json-only.ts';
-import { usePersistedOperations } from './plugins/use-persisted-operations.ts';
+import { createPersistedOperationPlugins } from './plugins/use-persisted-operations.ts';
 import { useWellFormedParams } from './plugins/use-well-formed-params.ts';
 import type { YogaContext } from './yoga-context.ts';
-import { webRequest, webResponse, YogaResponse, type YogaRequest } from './yoga-messages.ts';
 
 /** What yoga is made of here. */
 export interface HubYogaOptions {
@@ -21,25 +19,20 @@ export interface HubYogaOptions {
   readonly mutations: Allowance;
 }
 
-/** Yoga as this server asks it. */
-export interface HubYoga {
-  answer(request: YogaRequest, context: YogaContext): Promise<YogaResponse>;
-}
+/** The Yoga instance behind /graphql. */
+export type HubYoga = YogaServerInstance<YogaContext, object>;
 
-/**
- * GraphQL over HTTP: requests, media types, statuses and server-sent events are yoga's; the rest are plugins. Yoga is
- * asked without its adapter to HTTP servers: Fastify is one, and what the adapter does once more for each request (another
- * context, another signal, the web's messages) takes a fifth of the time of a page of templates.
- */
+/** Creates the GraphQL-over-HTTP handler. Yoga handles media types, status codes and server-sent events. */
 export function createHubYoga({ executor, persistedOperations, logger, mutations }: HubYogaOptions): HubYoga {
-  const yoga = new YogaServer<YogaContext, object>({
+  return createYoga<YogaContext, object>({
     schema: executor.schema,
-    fetchAPI: { Response: webResponse.parse(YogaResponse) },
     graphqlEndpoint: '/graphql',
+    // Yoga's health check cannot be disabled and matches the end of the query string too. No URL contains a space.
+    healthCheckEndpoint: '/not used',
     plugins: [
       useJsonOnly(),
       useWellFormedParams(),
-      usePersistedOperations(persistedOperations),
+      ...createPersistedOperationPlugins(persistedOperations),
       useExecutor(executor, mutations),
     ],
     extraParamNames: ['documentId'],
@@ -54,17 +47,6 @@ export function createHubYoga({ executor, persistedOperations, logger, mutations
     landingPage: false,
     logging: false,
   });
-  return {
-    answer: async (request, context) =>
-      answered.parse(await yoga.handle(webRequest.parse(request), { ...context, waitUntil: refuseToWait })),
-  };
-}
-
-const answered = z.instanceof(YogaResponse);
-
-/** Nothing that yoga is asked here goes on after its answer. */
-function refuseToWait(): void {
-  throw new TypeError('nothing outlives its request');
 }
 
 /** Errors of execution come masked from the executor; what is left is told by yoga itself, or is a fault. */

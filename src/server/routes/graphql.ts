@@ -7,7 +7,6 @@ import { sendReply } from '../answers/send-reply.ts';
 import { streamBody, type StreamedAnswer } from '../answers/stream-body.ts';
 import type { HubYoga } from '../graphql/hub-yoga.ts';
 import type { YogaContext } from '../graphql/yoga-context.ts';
-import { YogaRequest } from '../graphql/yoga-messages.ts';
 import type { StreamPlaces } from '../stream-places.ts';
 import type { StreamWatch } from '../stream-watch.ts';
 import { watchClient } from '../watch-client.ts';
@@ -87,20 +86,31 @@ async function askYoga(
 ): Promise<CacheableReply | EventStream> {
   const context = createContext(request, signal);
   const asked: YogaContext = { hub: { context, closing, keep: false, models: [] } };
-  const { status, headers, body } = await yoga.answer(readRequest(request), asked);
+  const response = await yoga.fetch(`http://localhost${request.url}`, toRequestInit(request), asked);
+  const headers: Record<string, string> = {};
+  response.headers.forEach((value, key) => {
+    const name = key.toLowerCase();
+    // These headers are set when the response is sent, possibly compressed or from the cache.
+    if (name !== 'content-length' && name !== 'connection') headers[name] = value;
+  });
   const { keep, models, ended, cost } = asked.hub;
-  if (typeof body !== 'string')
-    return { headers: { 'x-accel-buffering': 'no', ...headers }, body, end: () => ended?.abort() };
+  if (/^(text\/event-stream|multipart\/mixed)/.test(headers['content-type'] ?? '') && response.body)
+    return {
+      headers: { 'x-accel-buffering': 'no', ...headers },
+      body: response.body,
+      end: () => ended?.abort(),
+    };
   const told = cost === undefined ? headers : { ...headers, 'x-query-cost': String(cost) };
-  return { status, headers: told, body, keep, models };
+  return { status: response.status, headers: told, body: await response.text(), keep, models };
 }
 
-/** What yoga looks at; the rest is the server's own business. */
-function readRequest({ method, url, headers, body }: FastifyRequest): YogaRequest {
-  return new YogaRequest({
-    method: method === 'HEAD' ? 'GET' : method,
-    url,
-    headers: { accept: headers.accept, 'content-type': headers['content-type'] },
-    body: Buffer.isBuffer(body) ? body.toString('utf8') : '',
-  });
+/** Passes on only the parts of a request that Yoga needs. */
+function toRequestInit({
+  method,
+  headers: { accept, 'content-type': type },
+  body,
+}: FastifyRequest): RequestInit {
+  const headers = { ...(accept && { accept }), ...(type && { 'content-type': type }) };
+  if (method !== 'POST') return { method: 'GET', headers };
+  return { method, headers, body: Buffer.isBuffer(body) ? body.toString('utf8') : '' };
 }

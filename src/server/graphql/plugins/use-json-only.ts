@@ -1,5 +1,4 @@
 import type { GraphQLParams, Plugin } from 'graphql-yoga';
-import { z } from 'zod';
 import { refuse } from './refuse.ts';
 
 /**
@@ -19,15 +18,12 @@ export function useJsonOnly(): Plugin {
   };
 }
 
-/** What the parameters have to be is yoga's to check. */
-const paramsSchema = z.custom<GraphQLParams>((body) => typeof body === 'object' && body !== null);
-
 /** Yoga's own parser takes whatever has a `then` for a promise, and fails. */
 function readParams(text: string): GraphQLParams {
-  const params = paramsSchema.safeParse(parseJson(text));
-  if (!params.success) throw refuse(400, 'the body has to be a JSON object');
-  if ('then' in params.data) throw refuse(400, 'there is no parameter "then"');
-  return params.data;
+  const params = parseJson(text);
+  if (typeof params !== 'object' || params === null) throw refuse(400, 'the body has to be a JSON object');
+  if ('then' in params) throw refuse(400, 'there is no parameter "then"');
+  return params;
 }
 
 function parseJson(text: string): unknown {

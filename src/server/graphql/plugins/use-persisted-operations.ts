@@ -1,49 +1,45 @@
-import { createHash } from 'node:crypto';
-import { createGraphQLError, type GraphQLParams, type Plugin } from 'graphql-yoga';
-import { z } from 'zod';
+import {
+  defaultExtractPersistedOperationId,
+  usePersistedOperations,
+} from '@graphql-yoga/plugin-persisted-operations';
+import type { GraphQLParams, Plugin } from 'graphql-yoga';
 import type { PersistedOperations } from '../../../config/config.ts';
-
-const persistedQuery = z.object({ persistedQuery: z.object({ sha256Hash: z.string() }) });
+import { refuse } from './refuse.ts';
 
 /**
- * Lets clients name a persisted operation instead of sending it: `documentId`, or Apollo's `extensions.persistedQuery`.
- * As an allow-list it executes nothing else, but takes the same documents sent in full.
+ * Lets clients send the ID of a persisted operation, as `documentId` or Apollo's `extensions.persistedQuery`. With
+ * `only`, other operations are rejected, but the full text of a persisted operation is still accepted.
  */
-export function usePersistedOperations(persisted: PersistedOperations | undefined): Plugin {
-  const documents = persisted?.documents ?? new Map<string, string>();
-  const allowed = new Set([...documents.values()].map(hash));
-  return {
-    onParams({ params, request, setParams }) {
-      const name = readName(params, request);
-      const known = name === undefined ? undefined : documents.get(name);
-      if (known !== undefined) return setParams({ ...params, query: known });
-      if (name !== undefined && !params.query)
-        throw refuse('PERSISTED_QUERY_NOT_FOUND', 'there is no persisted operation of this name');
-      if (persisted?.only && params.query && !allowed.has(hash(params.query)))
-        throw refuse('PERSISTED_QUERY_ONLY', 'only persisted operations are executed here');
+export function createPersistedOperationPlugins(persisted: PersistedOperations | undefined): Plugin[] {
+  const idsByText = new Map([...(persisted?.documents ?? [])].map(([id, text]) => [text, id]));
+  const replaceTextWithId: Plugin = {
+    onParams({ params, setParams }) {
+      const byId = { ...params, query: undefined, documentId: idsByText.get(params.query ?? '') };
+      if (byId.documentId !== undefined) setParams(byId);
     },
   };
+  const http = { spec: true, status: 400 };
+  const lookUpId = usePersistedOperations({
+    allowArbitraryOperations: !persisted?.only,
+    getPersistedOperation: (id) => persisted?.documents.get(id) ?? null,
+    extractPersistedOperationId: (params, request, context) =>
+      readDocumentId(params, request) ?? defaultExtractPersistedOperationId(params, request, context),
+    customErrors: {
+      keyNotFound: () => refuse(400, 'The request has no operation. Send "query" or "documentId".'),
+      notFound: {
+        message: 'No persisted operation has this ID.',
+        extensions: { code: 'PERSISTED_QUERY_NOT_FOUND', http },
+      },
+      persistedQueryOnly: {
+        message: 'This server executes only persisted operations. Send "documentId".',
+        extensions: { code: 'PERSISTED_QUERY_ONLY', http },
+      },
+    },
+  });
+  return persisted?.only ? [replaceTextWithId, lookUpId] : [lookUpId];
 }
 
-function readName(
-  params: GraphQLParams & { documentId?: unknown },
-  { method, url }: Request,
-): string | undefined {
-  if (method === 'GET') {
-    const id = new URL(url).searchParams.get('documentId');
-    if (id !== null) return id;
-  }
-  if (typeof params.documentId === 'string') return params.documentId;
-  const extensions: unknown = params.extensions;
-  if (typeof extensions !== 'object' || extensions === null || !('persistedQuery' in extensions))
-    return undefined;
-  return persistedQuery.safeParse(extensions).data?.persistedQuery.sha256Hash;
-}
-
-function refuse(code: string, message: string) {
-  return createGraphQLError(message, { extensions: { code, http: { spec: true, status: 400 } } });
-}
-
-function hash(document: string): string {
-  return createHash('sha256').update(document).digest('hex');
+function readDocumentId(params: GraphQLParams, { method, url }: Request): string | null {
+  if ('documentId' in params && typeof params.documentId === 'string') return params.documentId;
+  return method === 'GET' ? new URL(url).searchParams.get('documentId') : null;
 }
