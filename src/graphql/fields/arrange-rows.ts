@@ -1,4 +1,3 @@
-import { z } from 'zod';
 import { asList } from '../../store/sql/json-value.ts';
 import { readFact, writeFacts, type FactValue } from '../../store/sql/fact.ts';
 import { RowRef } from '../../store/sql/row-ref.ts';
@@ -24,7 +23,6 @@ export function arrangeRows<Args, Values, Row extends { readonly id: number }, S
   { columns, conditions = {}, read, isDoubtful, arrange }: Arrangement<Args, Values, Row, Source>,
 ): ArrangedRead<Args, Values, Row, Source> {
   const names = [...columns, ...Object.keys(conditions)];
-  const parsed = z.custom<Row>();
   return {
     kind: 'arranged',
     read,
@@ -42,7 +40,8 @@ export function arrangeRows<Args, Values, Row extends { readonly id: number }, S
         const name = names[place] ?? '';
         row[name] = readFact(table?.columns.get(name) ?? { type: 'Boolean' }, value);
       }
-      return parsed.parse(row);
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the columns and conditions are the keys of Row
+      return row as Row;
     },
     // Sorted here: SQLite takes longer to make ready for that than for all else.
     arrange: (rows, values) => arrange(rows.toSorted(byId), values),

@@ -1,4 +1,3 @@
-import { z } from 'zod';
 import { askTime, type GraphqlContext } from '../context.ts';
 import { describeField, type Facts } from './field-read.ts';
 
@@ -10,14 +9,14 @@ export function computed<Row, Value>(
   select: { readonly [Column in keyof Row]: true },
   compute: (row: Row, now: () => number) => Value,
 ) {
-  const row = z.custom<Row>();
   return {
     select,
     resolve: (parent: Row, _args: object, context: GraphqlContext) => compute(parent, () => askTime(context)),
     extensions: describeField({
       kind: 'computed',
       columns: Object.keys(select),
-      compute: (facts: Facts, now) => compute(row.parse(facts), now),
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the selected columns are the keys of Row
+      compute: (facts: Facts, now) => compute(facts as Row, now),
     }),
   };
 }

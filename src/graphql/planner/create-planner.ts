@@ -1,5 +1,4 @@
 import { GraphQLError, type DocumentNode, type GraphQLSchema } from 'graphql';
-import { z } from 'zod';
 import type { Store } from '../../store/store.ts';
 import { KeptFacts } from './kept-facts.ts';
 import { createKeptPlans, KnownOperation, type ReadyPlan } from './known-operation.ts';
@@ -50,8 +49,6 @@ export function createPlanner(schema: GraphQLSchema, kept: Pick<Store, 'revision
   };
 }
 
-const foundRows = z.custom<Found[]>(Array.isArray);
-
 /** What a plan is executed with. */
 interface Execution {
   readonly store: Store;
@@ -78,7 +75,6 @@ async function read(
   const values = statement.bind(leaves);
   // Taken out of what Prisma found: V8 keeps that until its next full collection, for the sake of a getter of
   // Prisma's promise, and an answer is large.
-  const ask = async () =>
-    foundRows.parse(await store.prisma.$queryRawUnsafe(statement.text, ...values)).splice(0);
+  const ask = async () => (await store.prisma.$queryRawUnsafe<Found[]>(statement.text, ...values)).splice(0);
   return keep ? facts.read(`${keep.statement}${JSON.stringify(values)}`, keep.models, ask) : ask();
 }

@@ -61,12 +61,12 @@ export function planPage(
   return {
     statement,
     write: (found, values) =>
-      write(readPage(answer.parse(found)[0], { ...asked, values: pageValues.parse(values) })),
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- askRoot returns these values for a page
+      write(readPage(answer.parse(found)[0], { ...asked, values: values as typeof asked.values })),
   };
 }
 
 const answer = z.tuple([z.object({ found: z.string().nullable(), total: z.coerce.number() })]);
-const pageValues = z.custom<AskedPage<unknown>['values']>();
 
 function selectRows(columns: PageColumns, list: PageRead['list'], asked: AskedPage<unknown>): Sql {
   if (!columns.hasRows) return sql`NULL`;

@@ -1,4 +1,3 @@
-import { z } from 'zod';
 import type { RootRead } from '../fields/root-read.ts';
 import { readPage, type AskedPage, type PageReader } from '../rows/page.ts';
 import type { GraphQLSchema } from 'graphql';
@@ -10,10 +9,6 @@ import type { Asked, RootField, RootPlan } from './root-plan.ts';
 
 /** The arguments of a field, as GraphQL has checked them against its definition. */
 export type Arguments = Readonly<Record<string, unknown>>;
-
-const checked = z.custom<never>();
-const askedPage = z.custom<AskedPage<unknown>>();
-const askedNode = z.custom<AskedNode>();
 
 /**
  * Reads what a field of Query is asked.
@@ -31,7 +26,8 @@ export function askRoot(
     case 'node':
       return askNode(args['id'], schema, reader.target);
     default:
-      return { form: null, values: read.read(checked.parse(args)) };
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- GraphQL validated the arguments
+      return { form: null, values: read.read(args as never) };
   }
 }
 
@@ -39,9 +35,11 @@ export function askRoot(
 export function planRoot(read: RootRead, field: RootField): RootPlan | undefined {
   switch (read.kind) {
     case 'page':
-      return planPage(read, { ...field, asked: askedPage.parse(field.asked) });
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- askRoot returns this type for a page
+      return planPage(read, { ...field, asked: field.asked as AskedPage<unknown> });
     case 'node':
-      return planNode({ ...field, asked: askedNode.parse(field.asked) });
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- askRoot returns this type for a node
+      return planNode({ ...field, asked: field.asked as AskedNode });
     case 'arranged':
       return planArranged(read, field);
     default:

@@ -7,7 +7,6 @@ import {
   type GraphQLObjectType,
   type GraphQLOutputType,
 } from 'graphql';
-import { z } from 'zod';
 import { asList, asRecord } from '../../store/sql/json-value.ts';
 import { findFieldRead } from '../fields/field-read.ts';
 import { isPlainType } from '../fields/plain-type.ts';
@@ -81,12 +80,11 @@ function writeField(
   return write && ((object) => write(resolve(object)));
 }
 
-const resolver = z.custom<(object: unknown, args: object) => unknown>((value) => typeof value === 'function');
-
 /** What a field of a plain type makes of its object: what it shows of it, or what its resolver works out. */
 function findResolver(field: GraphQLField<unknown, unknown>): (object: unknown) => unknown {
   const read = findFieldRead(field);
   if (read?.kind === 'column' && read.none === undefined) return (object) => asRecord(object)[read.column];
-  const resolve = resolver.parse(field.extensions['pothosOriginalResolve'] ?? field.resolve);
+  const resolve = field.extensions['pothosOriginalResolve'] ?? field.resolve;
+  if (typeof resolve !== 'function') throw new TypeError(`Field ${field.name} has no resolver`);
   return (object) => resolve(object, {});
 }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { TemplateState } from '../../../prisma/generated/sqlite/enums.ts';
+import { TemplateState } from '../../../prisma/generated/sqlite/enums.ts';
 import { writeFacts } from '../../store/sql/fact.ts';
 import { RowRef } from '../../store/sql/row-ref.ts';
 import { all, join, sql } from '../../store/sql/sql.ts';
@@ -34,18 +34,18 @@ export interface CountedTemplates {
 /** What templates are counted by, in the order of the index that has it all. */
 const headings = ['clusterId', 'node', 'isReplica', 'isClassTemplate', 'state'] as const;
 
-const groupFacts = z.custom<
-  [
-    clusterId: string | null,
-    node: string | null,
-    isReplica: boolean | 0 | 1,
-    isClassTemplate: boolean | 0 | 1,
-    state: TemplateState,
-    clusterIp: string | null,
-    count: number,
-    bytes: string | number,
-  ]
->(Array.isArray);
+/** SQLite returns booleans as 0 and 1. */
+const sqlBoolean = z.literal([true, false, 0, 1]);
+const groupFacts = z.tuple([
+  z.string().nullable(), // clusterId
+  z.string().nullable(), // node
+  sqlBoolean, // isReplica
+  sqlBoolean, // isClassTemplate
+  z.enum(TemplateState),
+  z.string().nullable(), // clusterIp
+  z.number(), // count
+  z.union([z.number(), z.string()]), // bytes
+]);
 
 /**
  * Counts all templates of a cluster, or of all. Those that are missing are groups of their own. Addresses of clusters and
