@@ -7,24 +7,20 @@ import { tellFault, type FaultTelling } from './tell-fault.ts';
 export const limits = {
   /** Levels of fields. */
   depth: 10,
+  /** Aliases and directives are counted after fragments are expanded. */
   aliases: 15,
-  /** Words and signs of a document. */
+  directives: 50,
+  /** Characters in one alias. */
+  aliasLength: 100,
+  /** Lexer tokens in a document. */
   tokens: 1000,
+  /** Fields and fragments in a document after fragments are expanded. */
+  selections: 10_000,
+  /** Size of an introspection result, as a multiple of the standard introspection result. */
+  introspectionFactor: 3,
   /** Fields, each counted as often as it can occur: the size of a page multiplies what is below it. */
   cost: 5000,
 } as const;
-
-/** Refuses a document with too many aliases; undefined when it is fine. */
-export function checkAliases(document: DocumentNode): GraphQLError | undefined {
-  let aliases = 0;
-  visit(document, {
-    [Kind.FIELD]: (field) => {
-      if (field.alias) aliases += 1;
-    },
-  });
-  if (aliases <= limits.aliases) return undefined;
-  return tooComplex(`it has ${aliases} aliases, and ${limits.aliases} is the limit`);
-}
 
 /** What is weighed: a document of one operation (and its fragments) with its variables. */
 export interface WeighedOperation {
@@ -36,7 +32,7 @@ export interface WeighedOperation {
 export interface Weight {
   /** Undefined where its variables do not fit. */
   readonly cost?: number;
-  /** Refuses one that is too deep or too costly. */
+  /** Set if the cost exceeds the limit or the variables are invalid. */
   readonly error?: GraphQLError;
 }
 
@@ -57,7 +53,7 @@ export function createScales(schema: GraphQLSchema, telling: FaultTelling): Weig
     const found = key === undefined ? undefined : costs.weights.get(key);
     if (found) return found;
     try {
-      const weight = judge(complexityFromQuery(document, { schema, variables }));
+      const weight = checkCost(complexityFromQuery(document, { schema, variables }).complexity);
       if (key !== undefined && costs.weights.size < maxKnownCosts) costs.weights.set(key, weight);
       return weight;
     } catch (error) {
@@ -96,16 +92,15 @@ function listPageVariables(document: DocumentNode): string[] {
   return [...names];
 }
 
-function judge({ depth, complexity: cost }: { depth: number; complexity: number }): Weight {
-  if (depth > limits.depth)
-    return { cost, error: tooComplex(`it is ${depth} levels deep, and ${limits.depth} is the limit`) };
+function checkCost(cost: number): Weight {
   if (cost <= limits.cost) return { cost };
-  const reason = `it costs ${cost}, and ${limits.cost} is the limit: ask for smaller pages or fewer fields`;
+  const reason = `it costs ${cost}, and ${limits.cost} is the limit: ask for smaller pages or fewer fields.`;
   return { cost, error: tooComplex(reason) };
 }
 
-function tooComplex(reason: string): RequestError {
-  return new RequestError('OPERATION_TOO_COMPLEX', `The operation is too complex: ${reason}.`);
+/** Creates the error for an exceeded limit. `reason` is a sentence that names the limit. */
+export function tooComplex(reason: string): RequestError {
+  return new RequestError('OPERATION_TOO_COMPLEX', `The operation is too complex: ${reason}`);
 }
 
 function badInput(error: GraphQLError, telling: FaultTelling): GraphQLError {

@@ -1,9 +1,12 @@
+import { MaxTokensParserWLexer } from '@escape.tech/graphql-armor-max-tokens';
 import {
   GraphQLError,
   Kind,
+  NoFragmentCyclesRule,
   NoSchemaIntrospectionCustomRule,
-  parse,
+  NoUnusedFragmentsRule,
   specifiedRules,
+  UniqueFragmentNamesRule,
   validate,
   type DocumentNode,
   type GraphQLSchema,
@@ -16,7 +19,8 @@ import { RequestError } from '../errors.ts';
 import { countRootFields } from './count-root-fields.ts';
 import { findModels } from '../fields/find-models.ts';
 import { tellFault } from './tell-fault.ts';
-import { checkAliases, limits } from './limits.ts';
+import { createLimitCheck } from './document-limits.ts';
+import { limits } from './limits.ts';
 
 /** One operation that may be executed. */
 export interface PreparedOperation {
@@ -55,6 +59,7 @@ const maxErrors = 20;
 
 /** Makes the function that prepares documents; it remembers what it prepared. */
 export function createPreparer(options: PrepareOptions): (source: string) => PreparedDocument {
+  const checkLimits = createLimitCheck(options.schema);
   const kept = new LRUCache<string, PreparedDocument>({
     max: mostDocuments,
     maxSize: mostCharacters,
@@ -71,7 +76,7 @@ export function createPreparer(options: PrepareOptions): (source: string) => Pre
   return (source) => {
     const known = kept.get(source) ?? refused.get(source);
     if (known) return known;
-    const prepared = prepare(source, options);
+    const prepared = prepare(source, options, checkLimits);
     ('errors' in prepared ? refused : kept).set(source, prepared);
     return prepared;
   };
@@ -105,22 +110,32 @@ export function selectOperation(
   );
 }
 
-function prepare(source: string, { schema, introspection }: PrepareOptions): PreparedDocument {
+function prepare(
+  source: string,
+  { schema, introspection }: PrepareOptions,
+  checkLimits: ReturnType<typeof createLimitCheck>,
+): PreparedDocument {
   let document: DocumentNode;
   try {
-    document = parse(source, { maxTokens: limits.tokens, noLocation: false });
+    document = new MaxTokensParserWLexer(source, { n: limits.tokens }).parseDocument();
   } catch (error) {
     if (error instanceof GraphQLError)
       return { errors: [withCode(error, 'GRAPHQL_PARSE_FAILED', introspection)] };
     throw error;
   }
-  const tooMany = checkAliases(document);
-  if (tooMany) return { errors: [tooMany] };
+  const check = (rules: readonly ValidationRule[]) =>
+    validate(schema, document, rules, { maxErrors, hideSuggestions: !introspection }).map((error) =>
+      withCode(error, 'GRAPHQL_VALIDATION_FAILED', introspection),
+    );
+  // The limits need well-formed fragments, and in turn bound the work of full validation.
+  const fragmentErrors = check([UniqueFragmentNamesRule, NoFragmentCyclesRule, NoUnusedFragmentsRule]);
+  if (fragmentErrors.length > 0) return { errors: fragmentErrors };
+  const limitError = checkLimits(document);
+  if (limitError) return { errors: [limitError] };
   const rules = [...specifiedRules, refuseUnstorableTexts];
   if (!introspection) rules.push(NoSchemaIntrospectionCustomRule);
-  const errors = validate(schema, document, rules, { maxErrors, hideSuggestions: !introspection });
-  if (errors.length > 0)
-    return { errors: errors.map((error) => withCode(error, 'GRAPHQL_VALIDATION_FAILED', introspection)) };
+  const errors = check(rules);
+  if (errors.length > 0) return { errors };
   return { document, operations: splitOperations(document, schema) };
 }
 

@@ -1,0 +1,138 @@
+/** Limits that depend only on the document. The cost limit also depends on variables; see limits.ts. */
+import { maxAliasesRule } from '@escape.tech/graphql-armor-max-aliases';
+import { maxDepthRule } from '@escape.tech/graphql-armor-max-depth';
+import { maxDirectivesRule } from '@escape.tech/graphql-armor-max-directives';
+import {
+  GraphQLError,
+  introspectionFromSchema,
+  Kind,
+  validate,
+  visit,
+  type DocumentNode,
+  type FieldNode,
+  type GraphQLSchema,
+  type SelectionNode,
+  type ValidationContext,
+  type ValidationRule,
+} from 'graphql';
+import { limits, tooComplex } from './limits.ts';
+
+/** Makes GraphQL Armor report errors like other validation rules. By default it throws them. */
+const reportErrors = {
+  propagateOnRejection: false,
+  onReject: [(context: ValidationContext | null, error: GraphQLError) => context?.reportError(error)],
+};
+
+/**
+ * Creates a function that returns an `OPERATION_TOO_COMPLEX` error if a document exceeds a limit. The document may be
+ * invalid, but must not contain fragment cycles.
+ */
+export function createLimitCheck(
+  schema: GraphQLSchema,
+): (document: DocumentNode) => GraphQLError | undefined {
+  const sizeRules = [
+    // The default allow list would exempt any field that is aliased as "__typename".
+    maxAliasesRule({ ...reportErrors, n: limits.aliases, allowList: [] }),
+    maxDirectivesRule({ ...reportErrors, n: limits.directives }),
+    maxAliasLengthRule,
+    maxSelectionsRule,
+    maxIntrospectionSizeRule(schema),
+  ];
+  const depthRules = [maxDepthRule({ ...reportErrors, n: limits.depth, flattenFragments: true })];
+  return (document) => {
+    // Armor exempts only __schema from the depth limit, but __type needs the same deep `ofType` chains.
+    const dataOnly = visit(document, { Field: (field) => (isIntrospection(field) ? null : undefined) });
+    const error =
+      validate(schema, document, sizeRules, { maxErrors: 1 })[0] ?? validate(schema, dataOnly, depthRules)[0];
+    return error && tooComplex(error.message.replace(/^Syntax Error: /, ''));
+  };
+}
+
+/** An alias is repeated for every row, so a long alias would inflate the response at no cost. */
+const maxAliasLengthRule: ValidationRule = (context) => ({
+  Field({ alias }) {
+    if (alias && alias.value.length > limits.aliasLength)
+      context.reportError(new GraphQLError(`Alias length limit of ${limits.aliasLength} exceeded.`));
+  },
+});
+
+/** Fragments that spread each other repeatedly expand exponentially. This rule protects all code that expands them. */
+const maxSelectionsRule: ValidationRule = (context) => {
+  let remaining = limits.selections;
+  const fits = (selection: SelectionNode): boolean =>
+    (remaining -= 1) >= 0 && listChildren(selection, context).every(fits);
+  return {
+    OperationDefinition({ selectionSet }) {
+      if (selectionSet.selections.every(fits)) return;
+      const message = `Limit of ${limits.selections} selections exceeded after expanding fragments.`;
+      context.reportError(new GraphQLError(message));
+    },
+  };
+};
+
+/** Approximate characters of punctuation and of a non-string value, per field of a JSON response. */
+const fieldOverhead = 8;
+
+/**
+ * Limits the size of introspection results, which neither Armor nor the cost limit covers. The rule applies the
+ * selections to the schema's own description and stops as soon as the limit is reached.
+ */
+function maxIntrospectionSizeRule(schema: GraphQLSchema): ValidationRule {
+  let description: ReturnType<typeof describeSchema> | undefined;
+  return (context) => {
+    let size = 0;
+
+    function fits(selection: SelectionNode, parent: object): boolean {
+      const { root, types, maxSize } = (description ??= describeSchema(schema));
+      let value: unknown = parent;
+      size += fieldOverhead;
+      if (selection.kind === Kind.FIELD) {
+        const name = selection.name.value;
+        if (name === '__schema') value = root;
+        else if (name === '__type') {
+          // A variable can name any type.
+          const argument = selection.arguments?.[0]?.value;
+          value = argument?.kind === Kind.STRING ? types.get(argument.value) : root.types;
+        } else {
+          // A type reference contains only the name of its type.
+          const type = 'kind' in parent && 'name' in parent ? types.get(parent.name) : undefined;
+          value = Reflect.get(type ?? parent, name);
+        }
+        size += (selection.alias?.value ?? name).length + (typeof value === 'string' ? value.length : 0);
+      }
+      const children = listChildren(selection, context);
+      const items: unknown[] = Array.isArray(value) ? value : [value];
+      return (
+        size <= maxSize &&
+        items.every(
+          (item) => typeof item !== 'object' || item === null || children.every((child) => fits(child, item)),
+        )
+      );
+    }
+
+    return {
+      Field(field) {
+        if (isIntrospection(field) && !fits(field, {}))
+          context.reportError(
+            new GraphQLError('Introspection size limit exceeded. Use the standard introspection query.'),
+          );
+      },
+    };
+  };
+}
+
+function describeSchema(schema: GraphQLSchema) {
+  const root = introspectionFromSchema(schema).__schema;
+  const types = new Map<unknown, object>(root.types.map((type) => [type.name, type]));
+  return { root, types, maxSize: JSON.stringify(root).length * limits.introspectionFactor };
+}
+
+function isIntrospection({ name }: FieldNode): boolean {
+  return name.value === '__schema' || name.value === '__type';
+}
+
+function listChildren(selection: SelectionNode, context: ValidationContext): readonly SelectionNode[] {
+  const node =
+    selection.kind === Kind.FRAGMENT_SPREAD ? context.getFragment(selection.name.value) : selection;
+  return node?.selectionSet?.selections ?? [];
+}
