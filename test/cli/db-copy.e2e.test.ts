@@ -1,4 +1,5 @@
 /** `hub db copy`: from SQLite to PostgreSQL and back. */
+import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import pg from 'pg';
@@ -75,6 +76,17 @@ it('replaces what is there only when it is told to', async () => {
   expect(refused.stderr).toContain('nothing was changed');
   expect(await copy(first, target, '--force')).toMatchObject({ code: 0 });
   expect(await readAll(target)).toEqual(await readAll(first));
+});
+
+it('rejects a copy onto the same PostgreSQL database under another address', async () => {
+  const alias = target.replace('127.0.0.1', 'localhost');
+  expect(await copy(target, alias, '--force')).toMatchObject({ code: 2, stdout: '' });
+});
+
+it('rejects a copy onto the same SQLite file under another path', async () => {
+  const alias = join(place.folder, 'alias.db');
+  symlinkSync('first.db', alias);
+  expect(await copy(first, `file:${alias}`, '--force')).toMatchObject({ code: 2, stdout: '' });
 });
 
 it('is refused while a server works on either of them', async () => {

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import type { Command } from 'commander';
 import { hideUrlPassword, holdsSecret } from '../../secrets/hide-url-password.ts';
 import { nameKeyFile } from '../../secrets/key-file.ts';
@@ -39,6 +39,10 @@ async function copy(options: DbCopyOptions, surroundings: Surroundings): Promise
       'Say where to, or where from: --to <url> or --from <url>; the other is DATABASE_URL.',
     );
   for (const location of [source, target]) await refuseUse(location, surroundings);
+  if (await isSameDatabase(source, target))
+    throw new UsageError(
+      'Cannot copy a database onto itself. Name a different database with --from or --to.',
+    );
   const from = await open(source, { mustExist: true });
   try {
     const to = await open(target, { mustExist: false });
@@ -72,6 +76,20 @@ Set DATABASE_URL to it and leave the option out; of a second one PGPASSWORD or ~
 
 function nameUrl(location: DatabaseLocation): string {
   return location.provider === 'sqlite' ? `file:${location.file}` : location.url;
+}
+
+/** Detects one database under two names, such as a symbolic link or a second host name. */
+async function isSameDatabase(source: DatabaseLocation, target: DatabaseLocation): Promise<boolean> {
+  if (source.provider === 'postgresql' && target.provider === 'postgresql') {
+    const { isSamePostgresql } = await import('../../store/postgresql/sessions.ts');
+    return isSamePostgresql(source.url, target.url);
+  }
+  const [from, to] = [source, target].map((location) =>
+    location.provider === 'sqlite'
+      ? statSync(location.file, { bigint: true, throwIfNoEntry: false })
+      : undefined,
+  );
+  return from !== undefined && from.dev === to?.dev && from.ino === to.ino;
 }
 
 /** Opens a store for work that takes long. */

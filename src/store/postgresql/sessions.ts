@@ -1,4 +1,5 @@
 import { createConnection } from './connection.ts';
+import { withClient } from './with-client.ts';
 
 /**
  * Who is connected to a database of PostgreSQL, in words: servers of any version, offline ones too, and people. What a
@@ -18,4 +19,14 @@ export async function readSessions(url: string): Promise<string[]> {
   } finally {
     await client.end();
   }
+}
+
+/** Checks whether two URLs lead to one database. An advisory lock conflicts only within its own database. */
+export function isSamePostgresql(firstUrl: string, secondUrl: string): Promise<boolean> {
+  const tryLock = "SELECT pg_try_advisory_lock(hashtext('template-hub database identity')) AS acquired";
+  return withClient(firstUrl, async (first) => {
+    await first.query(tryLock);
+    const { rows } = await withClient(secondUrl, (second) => second.query<{ acquired: boolean }>(tryLock));
+    return rows[0]?.acquired === false;
+  });
 }
