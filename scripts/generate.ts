@@ -23,7 +23,8 @@ const dashboardTypes = join(root, 'src', 'dashboard', 'generated');
 
 const isAll = !process.argv.includes('--missing');
 const modelFiles = readdirSync(models).map((file) => join(models, file));
-if (isAll || isStale(join(generated, 'postgresql', 'client.ts'), modelFiles)) {
+const outputs = [join(generated, 'table-names.ts'), join(generated, 'postgresql', 'client.ts')];
+if (isAll || outputs.some((output) => isStale(output, modelFiles))) {
   rmSync(generated, { recursive: true, force: true });
   for (const provider of ['sqlite', 'postgresql']) generate(provider);
 }

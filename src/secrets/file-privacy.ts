@@ -1,4 +1,4 @@
-import { chownSync, existsSync, statSync } from 'node:fs';
+import { chmodSync, chownSync, existsSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 /** Mode of the files that are made: for their owner only. */
@@ -31,6 +31,16 @@ export function isOpenToOthers(file: string): boolean {
 /** What is said of such a file. */
 export function describeOpenFile(file: string): string {
   return `${file} holds secrets, and every user of this machine can read it: chmod 600 ${file}`;
+}
+
+/** Changes a world-readable file to mode 0600. Warns if that fails, for example because another user owns the file. */
+export function restrictToOwner(file: string, warn?: (message: string) => void): void {
+  if (process.platform === 'win32' || !hasMode(file, othersRead)) return;
+  try {
+    chmodSync(file, privateFile);
+  } catch {
+    warn?.(describeOpenFile(file));
+  }
 }
 
 function hasMode(path: string, bits: number): boolean {

@@ -1,4 +1,3 @@
-import { z } from 'zod';
 import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
 import { cutRelations, findCut, hideRelated, type Cutting } from './cut-relations.ts';
 import { narrow } from './narrow.ts';
@@ -16,8 +15,6 @@ const readsBy: ReadonlySet<string> = new Set([
   'findUniqueOrThrow',
   'groupBy',
 ]);
-
-const client = z.custom<PrismaClient>((value) => typeof value === 'object' && value !== null);
 
 /** A store for somebody, to be read: statements that are written for it, and Prisma's, find what there is for them. */
 export function cutStore(store: Store, sight: Sight): Store {
@@ -46,5 +43,6 @@ function cutPrisma(prisma: PrismaClient, cutting: Cutting): PrismaClient {
       },
     },
   });
-  return client.parse(cut);
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- An extended client lacks only `$on`, which is unused.
+  return cut as unknown as PrismaClient;
 }

@@ -2,8 +2,7 @@ import { z } from 'zod';
 import type { HubError } from '../errors/hub-error.ts';
 import { parseDatabaseUrl } from './database-url.ts';
 import { explainPostgresqlError } from './postgresql/explain.ts';
-import { explainSqliteError } from './sqlite/explain.ts';
-import { refusesWrites } from './sqlite/watch-writes.ts';
+import { explainSqliteError, refusesWrites } from './sqlite/explain.ts';
 
 /** What Prisma says of an error of the database itself. */
 const driverError = z.object({

@@ -38,6 +38,9 @@ export interface Store {
   /**
    * One short transaction: reads and writes only, never a call to Proxmox inside. Where it conflicts with another one it is
    * done again, so `work` changes nothing but the database.
+   *
+   * `work` must use only the client it is given. On SQLite, `store.prisma` waits for the open transaction, so awaiting it
+   * inside `work` blocks the store until the transaction times out.
    */
   transaction<T>(work: (database: Database) => Promise<T>): Promise<T>;
   /** Whether it can be written, as far as that is known. While it could not, it is tried anew. */
@@ -65,7 +68,7 @@ export interface OpenOptions {
   readonly standby?: StandbyAddress;
   /** Aborted: a PostgreSQL that does not answer is waited for no longer. */
   readonly signal?: AbortSignal;
-  /** Told of what works less well on this PostgreSQL than it could, and what to do. */
+  /** Receives warnings about the database's setup. */
   readonly warn?: (message: string) => void;
 }
 
@@ -86,7 +89,7 @@ export async function openStore(options: OpenOptions): Promise<Store> {
     prisma,
     queries,
     provider: location.provider,
-    tables: readTables(prisma),
+    tables: readTables(),
     appliedMigrations,
     revision,
     changes,
@@ -142,7 +145,7 @@ async function openBackend(
   const migrations = readOwnMigrations(location.provider);
   if (location.provider === 'sqlite') {
     const { openSqlite } = await import('./sqlite/open.ts');
-    return openSqlite(location.file, migrations).catch((error: unknown) => {
+    return openSqlite(location.file, migrations, warn).catch((error: unknown) => {
       throw explainSqliteError(location.file, error);
     });
   }

@@ -76,21 +76,26 @@ describe.each(Object.entries(places))('the change feed of %s', (_name, createUrl
     const begun = Promise.withResolvers<void>();
     const goOn = Promise.withResolvers<void>();
     const late = store.transaction(async (database) => {
-      // SQLite has one writer: there the other one comes before.
-      if (store.provider === 'sqlite') begun.resolve();
-      if (store.provider === 'sqlite') await goOn.promise;
       await database.template.create({ data: { ...template, vmid: 1 } });
       begun.resolve();
       await goOn.promise;
     });
     await begun.promise;
-    const early = await prisma.template.create({ data: { ...template, vmid: 2 } });
-    expect(await readNews()).toEqual([`Template ${early.id} lab`]);
-    expect(await readNews()).toEqual([]);
+    const other = prisma.template
+      .create({ data: { ...template, vmid: 2 } })
+      .then(({ id }) => `Template ${id} lab`);
+    // SQLite has one writer, so the other write waits for the transaction instead of overtaking it.
+    const overtakes = store.provider === 'postgresql';
+    if (overtakes) {
+      const early = await other;
+      expect(await readNews()).toEqual([early]);
+      expect(await readNews()).toEqual([]);
+    }
     goOn.resolve();
     await late;
+    const delayed = overtakes ? [] : [await other];
     const { id } = await prisma.template.findFirstOrThrow({ where: { vmid: 1 } });
-    expect(await readNews()).toEqual([`Template ${id} lab`]);
+    expect(await readNews()).toEqual([`Template ${id} lab`, ...delayed]);
   });
 
   test('does not tell too much, nor anything of a place that is not its own', async () => {

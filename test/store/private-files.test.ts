@@ -32,6 +32,15 @@ it('a new database, its WAL and its folders are for their owner only', async () 
   await store.close();
 });
 
+it('restricts an existing world-readable database and its WAL to their owner', async () => {
+  const older = await openStore({ url: 'file:./hub.db', folder });
+  const files = readdirSync(folder);
+  for (const file of files) chmodSync(join(folder, file), 0o644);
+  const store = await openStore({ url: 'file:./hub.db', folder });
+  expect(files.map(readMode)).toEqual(['600', '600', '600']);
+  await Promise.all([store.close(), older.close()]);
+});
+
 it('a clusters file that every user can read is warned of, one in a closed folder is not', () => {
   const file = join(folder, 'clusters.json');
   const load = () => loadConfig({ environment: {}, folder });

@@ -51,18 +51,27 @@ describe('openStore', () => {
     expect(isUnchanged(['replication_steps/still'], moved, revision.current())).toBe(false);
   });
 
-  it('takes for changed what was read while a transaction was on that is undone', async () => {
+  it('does not change the revision for uncommitted writes', async () => {
     const { revision, transaction } = await open();
-    let during = revision.current();
-    const undone = transaction(async ({ lease }) => {
+    const before = revision.current();
+    const failing = transaction(async ({ lease }) => {
       await lease.create({ data: { name: 'a', owner: 'test', expiresAt: new Date(0) } });
-      during = revision.current();
-      throw new Error('enough');
+      expect(revision.current()).toBe(before);
+      throw new RangeError('roll back');
     });
-    await expect(undone).rejects.toThrow('enough');
-    expect(isUnchanged(['leases'], during, revision.current())).toBe(false);
-    const after = revision.current();
-    expect(revision.current()).toBe(after);
+    await expect(failing).rejects.toThrow(RangeError);
+    expect(revision.current()).toBe(before);
+  });
+
+  it('stores writes that follow a failed commit', async () => {
+    const [store, other] = [await open(), await open()];
+    const failing = store.transaction(async (database) => {
+      await database.$executeRaw`PRAGMA defer_foreign_keys = ON`;
+      await database.replicationRun.create({ data: { clusterId: 'unknown', trigger: 'TIMER' } });
+    });
+    await expect(failing).rejects.toThrow();
+    await store.prisma.template.create({ data: { name: 'a', vmid: 100 } });
+    expect(await other.prisma.template.count()).toBe(1);
   });
 
   it('keeps the unique constraint of the original description, in each cluster', async () => {

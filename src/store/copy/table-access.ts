@@ -1,4 +1,3 @@
-import { z } from 'zod';
 import type { CopiedModel } from './list-models.ts';
 
 /** A row by Prisma's names. */
@@ -12,13 +11,11 @@ interface TableAccess {
   count(): Promise<number>;
 }
 
-const access = z.custom<TableAccess>(
-  (value) => typeof value === 'object' && value !== null && 'createMany' in value,
-);
-
 /** Finds a table in a Prisma client or in one of its transactions. */
 export function openTable(database: object, { model }: CopiedModel): TableAccess {
-  return access.parse(Reflect.get(database, model.charAt(0).toLowerCase() + model.slice(1)));
+  const delegate: unknown = Reflect.get(database, model.charAt(0).toLowerCase() + model.slice(1));
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Prisma has no common type for its model delegates.
+  return delegate as TableAccess;
 }
 
 /** Rows that are read, and written, at once. */

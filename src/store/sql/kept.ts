@@ -16,7 +16,8 @@ export function keepStatement(statement: Sql, provider: DatabaseLocation['provid
   const { values } = statement;
   const isSqlite = provider === 'sqlite';
   return {
-    text: keptMark + (isSqlite ? statement.sql : statement.text),
+    // SQLite plans a statement again for each new value of `?`. A unary plus hides the value from its optimizer.
+    text: keptMark + (isSqlite ? statement.strings.join('+?') : statement.text),
     bind: (given) =>
       values.map((value) => {
         const known = value instanceof Parameter ? given[value.place] : value;

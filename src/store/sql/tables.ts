@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { getDatamodel } from '../../../prisma/generated/pothos/types.ts';
+import { tableNames } from '../../../prisma/generated/table-names.ts';
 import { nameStill, readStill } from '../progress-columns.ts';
 
 /** A column of a table. */
@@ -47,31 +48,17 @@ const field = z.object({
 type Field = z.output<typeof field>;
 type Fields = ReadonlyMap<string, readonly Field[]>;
 
-/** What the generated data model of Pothos says of the fields; the names in the database are only with Prisma's client. */
+/** The Pothos data model describes the fields, but not their names in the database. */
 const describedModels = z.record(z.string(), z.object({ fields: z.array(field) }));
-const clientModels = z.object({
-  _runtimeDataModel: z.object({
-    models: z.record(
-      z.string(),
-      z.object({
-        dbName: z.string().nullable(),
-        fields: z.array(z.object({ name: z.string(), dbName: z.string().optional() })),
-      }),
-    ),
-  }),
-});
 
-/** Reads the tables from a Prisma client. */
-export function readTables(prisma: object): Tables {
+/** Builds the table map from the generated data model. */
+export function readTables(): Tables {
   const described = describedModels.parse(getDatamodel().datamodel.models);
   const fields: Fields = new Map(Object.entries(described).map(([model, { fields: list }]) => [model, list]));
-  const { models } = clientModels.parse({
-    _runtimeDataModel: Reflect.get(prisma, '_runtimeDataModel'),
-  })._runtimeDataModel;
   return new Map(
-    Object.entries(models).map(([model, { dbName, fields: named }]) => {
-      const names = new Map(named.map((one) => [one.name, one.dbName ?? one.name]));
-      return [model, { model, name: dbName ?? model, ...readFields(model, fields, names) }];
+    tableNames.map(({ model, name, columns }) => {
+      const names = new Map(Object.entries(columns));
+      return [model, { model, name, ...readFields(model, fields, names) }];
     }),
   );
 }

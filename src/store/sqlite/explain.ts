@@ -52,3 +52,6 @@ function judge(file: string, error: unknown): Judgement {
 function isFolder(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
 }
+
+/** SQLite error codes for a database that stays unwritable until an operator repairs it. */
+export const refusesWrites = /^SQLITE_(FULL|READONLY|IOERR|CANTOPEN|CORRUPT|NOTADB|PERM)/;

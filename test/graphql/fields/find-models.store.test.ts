@@ -9,7 +9,6 @@ import {
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findModels } from '../../../src/graphql/fields/find-models.ts';
 import { createSchema } from '../../../src/graphql/schema.ts';
-import { readTables } from '../../../src/store/sql/tables.ts';
 import { readStill } from '../../../src/store/progress-columns.ts';
 import { createStep } from '../../store/support/create-step.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
@@ -112,7 +111,7 @@ describe('names every table that is read', () => {
   });
 
   test.each(roots.map((root) => [root.name, root] as const))('for %s', async (_name, root) => {
-    const tables = readTables(hub.store.prisma);
+    const tables = hub.store.tables;
     const all = new Set([...tables.values()].map(({ name }) => name));
     for (const document of documentsOf(root)) {
       const named = findModels(schema, parse(document)).map(

@@ -21,7 +21,7 @@ afterAll(async () => {
 let endWatching = (): void => undefined;
 afterEach(() => endWatching());
 
-/** A write that changes nothing takes SQLite's lock, see src/store/sqlite/wait-for-lock.ts. */
+/** A write that changes nothing takes SQLite's lock, see src/store/sqlite/adapter.ts. */
 const writes = /^\s*(?:INSERT|UPDATE|DELETE)(?!.*WHERE 0$)/is;
 
 /** The texts of the writing statements that are given to either database from now on. */

@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createAnswerCache } from '../../../src/server/answers/answer-cache.ts';
-import { readTables } from '../../../src/store/sql/tables.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 
 let hub: StartedHub;
@@ -61,7 +60,7 @@ test('an answer that was begun before all was forgotten is given, and not kept',
   const versions = { get: () => 1 };
   const cache = createAnswerCache({
     revision: { current: () => versions },
-    tables: readTables(hub.store.prisma),
+    tables: hub.store.tables,
     maxBytes: 10_000,
   });
   const reply = { status: 200, headers: {}, body: 'x', keep: true, models: ['Template'] };

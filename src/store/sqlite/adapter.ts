@@ -1,0 +1,184 @@
+import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
+import type {
+  IsolationLevel,
+  SqlDriverAdapter,
+  SqlDriverAdapterFactory,
+  SqlQuery,
+  SqlResultSet,
+  Transaction,
+} from '@prisma/driver-adapter-utils';
+import { z } from 'zod';
+import type { Clock } from '../../time/clock.ts';
+import { keptMark } from '../sql/kept.ts';
+import { refusesWrites } from './explain.ts';
+import { openPlannerConnection, type PlannerConnection } from './planner-connection.ts';
+
+export interface SqliteAdapterOptions {
+  /** Path of an existing database in WAL mode. */
+  readonly file: string;
+  readonly clock: Pick<Clock, 'sleep'>;
+  /** Called when a statement fails because the database is full, read-only or damaged. */
+  readonly onUnwritable: () => void;
+}
+
+/** SQLite's limit per statement. Prisma assumes 999, and rejects longer lists that it cannot split. */
+const maxBindValues = 32_766;
+
+/** Kept small because the operating system caches the same pages. */
+const limitPageCache = 'PRAGMA cache_size = -4000';
+
+const lockTimeoutMs = 20_000;
+const maxRetryDelayMs = 50;
+
+/**
+ * Prisma starts deferred transactions, which fail if another process commits between their first read and first write.
+ * This empty write takes the write lock at the start.
+ */
+const takeWriteLock = { sql: 'UPDATE leases SET fence = fence WHERE 0', args: [], argTypes: [] };
+const rollBack = { sql: 'ROLLBACK', args: [], argTypes: [] };
+
+/** Creates a Prisma driver adapter for SQLite that concurrent requests can share. */
+export function createSqliteAdapter(options: SqliteAdapterOptions): SqlDriverAdapterFactory {
+  // SQLite's own busy timeout would block the event loop.
+  const factory = new PrismaBetterSqlite3({ url: `file:${options.file}`, timeout: 0 });
+  return {
+    provider: factory.provider,
+    adapterName: factory.adapterName,
+    connect: async () => {
+      const adapter = new SerializedAdapter(await factory.connect(), options);
+      await adapter.executeScript(limitPageCache);
+      return adapter;
+    },
+  };
+}
+
+/**
+ * Gives the connection to one statement or transaction at a time. Prisma's adapter has a single connection, so an unrelated
+ * statement would otherwise join the open transaction, read its uncommitted rows and be rolled back with it.
+ */
+class SerializedAdapter implements SqlDriverAdapter {
+  readonly provider = 'sqlite';
+  readonly adapterName: string;
+  readonly #driver: SqlDriverAdapter;
+  readonly #options: SqliteAdapterOptions;
+  #planner: PlannerConnection | undefined;
+  #lastInQueue = Promise.resolve();
+
+  constructor(driver: SqlDriverAdapter, options: SqliteAdapterOptions) {
+    this.adapterName = driver.adapterName;
+    this.#driver = driver;
+    this.#options = options;
+  }
+
+  getConnectionInfo() {
+    return { supportsRelationJoins: false, maxBindValues };
+  }
+
+  async queryRaw(query: SqlQuery): Promise<SqlResultSet> {
+    if (query.sql.startsWith(keptMark)) {
+      try {
+        this.#planner ??= openPlannerConnection(this.#options.file, limitPageCache);
+        return this.#planner.query(query);
+      } catch {
+        // The main connection waits if the database is busy, and reports other failures as Prisma errors.
+      }
+    }
+    return this.#runExclusive(() => this.#driver.queryRaw(query));
+  }
+
+  executeRaw(query: SqlQuery): Promise<number> {
+    return this.#runExclusive(() => this.#driver.executeRaw(query));
+  }
+
+  executeScript(script: string): Promise<void> {
+    return this.#runExclusive(() => this.#driver.executeScript(script));
+  }
+
+  startTransaction(level?: IsolationLevel): Promise<Transaction> {
+    return this.#retryWhileBusy(async () => {
+      const release = await this.#acquire();
+      let transaction: Transaction | undefined;
+      try {
+        transaction = this.#wrapTransaction(await this.#driver.startTransaction(level), release);
+        await transaction.executeRaw(takeWriteLock);
+        return transaction;
+      } catch (error) {
+        await transaction?.rollback();
+        release();
+        throw error;
+      }
+    });
+  }
+
+  dispose(): Promise<void> {
+    return this.#runExclusive(() => {
+      this.#planner?.close();
+      return this.#driver.dispose();
+    });
+  }
+
+  #wrapTransaction(transaction: Transaction, release: () => void): Transaction {
+    return {
+      provider: transaction.provider,
+      adapterName: transaction.adapterName,
+      options: transaction.options,
+      queryRaw: (query) => transaction.queryRaw(query).catch(this.#rethrow),
+      executeRaw: (query) => transaction.executeRaw(query).catch(this.#rethrow),
+      commit: () => transaction.commit().finally(release),
+      rollback: async () => {
+        // Prisma sends no ROLLBACK after a failed COMMIT, which can leave the transaction open. A second one fails harmlessly.
+        await transaction.executeRaw(rollBack).catch(() => undefined);
+        await transaction.rollback().finally(release);
+      },
+      createSavepoint: transaction.createSavepoint?.bind(transaction),
+      rollbackToSavepoint: transaction.rollbackToSavepoint?.bind(transaction),
+      releaseSavepoint: transaction.releaseSavepoint?.bind(transaction),
+    };
+  }
+
+  /** Waits for the connection, in order of arrival. Returns the function that releases it. */
+  async #acquire(): Promise<() => void> {
+    const previous = this.#lastInQueue;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#lastInQueue = promise;
+    await previous;
+    return resolve;
+  }
+
+  #runExclusive<Result>(work: () => Promise<Result>): Promise<Result> {
+    return this.#retryWhileBusy(async () => {
+      const release = await this.#acquire();
+      try {
+        return await work();
+      } finally {
+        release();
+      }
+    });
+  }
+
+  /** Retries while another process holds the write lock. The connection is free for reads between attempts. */
+  async #retryWhileBusy<Result>(attempt: () => Promise<Result>): Promise<Result> {
+    let waitedMs = 0;
+    for (let delayMs = 1; ; delayMs = Math.min(maxRetryDelayMs, delayMs * 2)) {
+      try {
+        return await attempt();
+      } catch (error) {
+        if (waitedMs >= lockTimeoutMs || !readSqliteCode(error).startsWith('SQLITE_BUSY'))
+          this.#rethrow(error);
+      }
+      await this.#options.clock.sleep(delayMs);
+      waitedMs += delayMs;
+    }
+  }
+
+  readonly #rethrow = (error: unknown): never => {
+    if (refusesWrites.test(readSqliteCode(error))) this.#options.onUnwritable();
+    throw error;
+  };
+}
+
+const driverError = z.object({ cause: z.object({ originalCode: z.string() }) });
+
+function readSqliteCode(error: unknown): string {
+  return driverError.safeParse(error).data?.cause.originalCode ?? '';
+}
