@@ -1,5 +1,5 @@
 /**
- * What a server does while a run of 248 steps goes on: `npm run -s bench:busy`. The server and the simulated cluster are
+ * What a server does while a run of 248 steps goes on: `npm run -s bench -- busy`. The server and the simulated cluster are
  * the product's own commands, each a process of its own. First nobody asks: the processor time of the server alone, as a
  * share of one processor. Then 50 lists are asked for, 100 requests a second: how many were answered from memory.
  */

@@ -1,5 +1,5 @@
 /**
- * How fast the screens of real clients are: `npm run -s bench:clients -- [documents.json]`. Each document is sent as its
+ * How fast the screens of real clients are: `npm run -s bench -- clients [documents.json]`. Each document is sent as its
  * client sent it, over 50,000 templates in a database as the product leaves it, with other variables each time (cold:
  * no answer is known) and again and again with the same (hot). Figures are the server's processor time a request, in
  * units of a bare node:http + better-sqlite3 server's cold list of 50 rows in the same run: of each screen the median
@@ -15,11 +15,11 @@ import { importRows, restRequests } from './clients/imported-rows.ts';
 import { listLeftAlone, type FilledDocument } from './clients/planned-share.ts';
 import { readDocuments, screens } from './clients/read-documents.ts';
 import { median } from './median.ts';
-import { hubServer, productStart } from './product.ts';
+import { hubServer, serverFlags } from './product.ts';
 import { benchCases } from './read/cases.ts';
 import { writeDataset } from './read/dataset.ts';
 import { measure, type BenchRequest, type PerTurn } from './read/measure.ts';
-import { pin, startPinned, type NodeStart, type PinnedServer } from './read/pinned-server.ts';
+import { pin, startPinned, type PinnedServer } from './read/pinned-server.ts';
 
 const seconds = Number(process.env['BENCH_SECONDS'] ?? 2);
 const warmUp = 1.5;
@@ -41,7 +41,7 @@ try {
   await addNodesAndRuns(database);
   const bare = await start(scripts.bare, database);
   if (unitRequest) await measure(bare, unitRequest, { seconds: 1 });
-  const hub = await start(scripts.hub, `file:${database}`, productStart);
+  const hub = await start(scripts.hub, `file:${database}`, serverFlags);
   const figures: string[] = [];
   const hot: number[] = [];
   const filled: FilledDocument[] = [];
@@ -69,8 +69,8 @@ try {
   rmSync(folder, { recursive: true });
 }
 
-async function start(script: string, database: string, options?: NodeStart): Promise<PinnedServer> {
-  const server = await startPinned(script, database, options);
+async function start(script: string, database: string, flags?: readonly string[]): Promise<PinnedServer> {
+  const server = await startPinned(script, database, flags);
   servers.push(server);
   return server;
 }
@@ -111,7 +111,7 @@ async function compare(hub: PinnedServer, request: BenchRequest, bare: PinnedSer
 async function measureRest(bare: PinnedServer): Promise<number> {
   const database = join(folder, 'imported.db');
   await importRows(folder, database);
-  const hub = await start(scripts.hub, `file:${database}`, productStart);
+  const hub = await start(scripts.hub, `file:${database}`, serverFlags);
   let worst = 0;
   for (const [name, path] of Object.entries(restRequests)) {
     const cost = await compare(hub, { method: 'GET', path }, bare);

@@ -1,6 +1,6 @@
 /**
  * How the dashboard does with 3 clusters of 16 nodes and 60 templates each, while 48 copies move: `npm run -s
- * bench:dashboard`. The server and the simulated clusters are the product's own commands; time passes faster in the
+ * bench -- dashboard`. The server and the simulated clusters are the product's own commands; time passes faster in the
  * clusters, so that half an hour of changes is there in three minutes. Wants Chromium (CHROMIUM, or on the PATH).
  */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

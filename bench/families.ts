@@ -1,5 +1,5 @@
 /**
- * What a clone by name costs: `npm run -s bench:families`. A store with 10,000 originals in 500 families is asked for
+ * What a clone by name costs: `npm run -s bench -- families`. A store with 10,000 originals in 500 families is asked for
  * `resolveTemplate` and for one template by its id, hot (the same again and again) and cold (another one each time).
  * Figures are the server's processor time a request, the first over the second, in turns of one run.
  */
@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { families, writeFamilies } from './families/write-families.ts';
-import { hubServer, productStart } from './product.ts';
+import { hubServer, serverFlags } from './product.ts';
 import { measure, type BenchRequest } from './read/measure.ts';
 import { pin, startPinned, type PinnedServer } from './read/pinned-server.ts';
 
@@ -25,7 +25,7 @@ try {
   pin(process.pid, 1);
   const database = join(folder, 'hub.db');
   const originals = await writeFamilies(database);
-  server = await startPinned(hubServer, `file:${database}`, productStart);
+  server = await startPinned(hubServer, `file:${database}`, serverFlags);
   // An answer that is known is given again for the same text: `turn` makes each text another one.
   const named = (turn: number) =>
     post(byName, {

@@ -1,9 +1,9 @@
-/** `npm run -s bench:links`: how long it takes to bring templates to all nodes of another cluster, against the lower bound. */
+/** `npm run -s bench -- links`: how long it takes to bring templates to all nodes of another cluster, against the lower bound. */
 import { computeBound } from './links-support/bound.ts';
 import { measure } from './links-support/measure.ts';
 import { nodeCount, templates } from './links-support/world.ts';
 
-/** As in `bench:replication`. */
+/** As in `bench -- replication`. */
 const limits = { perSource: 3, perTarget: 4, perStorage: 6, perCluster: 24 };
 
 const bound = computeBound();

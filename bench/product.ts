@@ -1,13 +1,10 @@
 import { join } from 'node:path';
 import manifest from '../package.json' with { type: 'json' };
 
-/** Flags and variables that the command line starts the product's Node with. */
-export const productStart = {
-  flags: manifest.config.nodeFlags.split(' '),
-  environment: Object.fromEntries(manifest.config.nodeEnvironment.split(' ').map((word) => word.split('='))),
-};
+/** The Node options that `template-hub serve` applies by default. */
+export const serverFlags = manifest.config.nodeFlags.split(' ');
 
-/** The command line as it is built and shipped; each bench's npm script builds it where it is older than its sources. */
+/** The command line as it is built and shipped; `main.ts` keeps the build up to date. */
 export const cli = join(import.meta.dirname, '..', 'dist', 'src', 'cli', 'main.js');
 
 /** Template Hub's server alone, on the store of a URL: see {@link startPinned} for how it is asked. */

@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { hubServer, productStart } from './product.ts';
+import { hubServer, serverFlags } from './product.ts';
 import { benchCases, type BenchCase } from './read/cases.ts';
 import { writeDataset } from './read/dataset.ts';
 import { measure, type Measured } from './read/measure.ts';
@@ -85,7 +85,7 @@ async function startServers(database: string): Promise<PinnedServer[]> {
 async function startServer(name: ServerName, database: string): Promise<PinnedServer> {
   const server =
     name === 'hub'
-      ? await startPinned(scripts.hub, `file:${database}`, productStart)
+      ? await startPinned(scripts.hub, `file:${database}`, serverFlags)
       : await startPinned(scripts[name], database);
   const [first] = benchCases.flatMap((one) => one[name] ?? []);
   if (first) await measure(server, first, { seconds: warmUpSeconds });

@@ -1,4 +1,4 @@
-/** `npm run -s bench:replication`: how long replication takes, against the lower bound and the predecessor's way. */
+/** `npm run -s bench -- replication`: how long replication takes, against the lower bound and the predecessor's way. */
 import { computeBound } from './replication-support/bound.ts';
 import { measure } from './replication-support/measure.ts';
 import { nodeCount, templates } from './replication-support/world.ts';

@@ -1,8 +1,8 @@
 /**
- * How large one service may be: `npm run -s bench:scale -- [--clusters 100] [--nodes 16] [--templates 60] [--servers 1]
+ * How large one service may be: `npm run -s bench -- scale [--clusters 100] [--nodes 16] [--templates 60] [--servers 1]
  * [--store postgresql] [--interval 60]`, with so many templates on each node. The clusters are simulated in this process; the
  * servers are the product's own command, a process each. They scan everything once, and then once more within the interval, in
- * seconds, with nothing changed; then they are started again on what they know. `npm run -s bench:federation` is the same with
+ * seconds, with nothing changed; then they are started again on what they know. `npm run -s bench -- federation` is the same with
  * many small clusters.
  */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

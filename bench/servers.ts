@@ -1,5 +1,5 @@
 /**
- * What several servers on one PostgreSQL are worth: `npm run -s bench:servers -- [--servers 4]`. The first one answers a list
+ * What several servers on one PostgreSQL are worth: `npm run -s bench -- servers [--servers 4]`. The first one answers a list
  * from memory, then all of them, one after another: here they share a processor, and those of as many machines have caches of
  * their own. What the others need of it while they are not asked counts. The figure is how many requests as many processors
  * answer, in units of one server alone.
@@ -10,7 +10,7 @@ import { chunk } from '../src/store/chunk.ts';
 import { openStore } from '../src/store/store.ts';
 import { startPostgres } from '../test/support/postgres.ts';
 import { median } from './median.ts';
-import { hubServer, productStart } from './product.ts';
+import { hubServer, serverFlags } from './product.ts';
 import { benchCases } from './read/cases.ts';
 import { measure, type BenchRequest } from './read/measure.ts';
 import { pin, startPinned, type PinnedServer } from './read/pinned-server.ts';
@@ -30,7 +30,7 @@ try {
   await writeTemplates(databaseUrl);
   pin(process.pid, 1);
   for (let index = 0; index < count; index += 1)
-    servers.push(await startPinned(hubServer, databaseUrl, productStart));
+    servers.push(await startPinned(hubServer, databaseUrl, serverFlags));
   for (const server of servers) await askAll([server], request, warmUpSeconds);
   const times: number[] = [];
   for (let round = 0; round < rounds; round += 1) {

@@ -1,5 +1,5 @@
 /**
- * Whether a server lasts: `npm run -s bench:soak -- [--minutes 10]`. It gets half of the requests that it can answer, while
+ * Whether a server lasts: `npm run -s bench -- soak [--minutes 10]`. It gets half of the requests that it can answer, while
  * it replicates on two clusters, 500 subscribers come and go, and a third cluster does harm to whoever asks it. The server
  * and the clusters are processes of their own. Exit code 1 when anything failed, or memory grew by more than 5 %.
  */

@@ -1,6 +1,6 @@
 /**
- * Builds the dashboard into `dist/dashboard`, each file with its compressed forms beside it. With `--missing` only where it
- * is not there, or older than its sources: the first start of a checkout does that.
+ * Builds the dashboard into `dist/dashboard`, each file with its compressed forms beside it.
+ * Skips a build that is up to date, unless `--force` is given.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ const root = join(import.meta.dirname, '..');
 const source = join(root, 'src', 'dashboard');
 const built = join(root, 'dist', 'dashboard');
 
-if (!process.argv.includes('--missing') || isStale(join(built, 'index.html'), [source])) {
+if (process.argv.includes('--force') || isStale(join(built, 'index.html.br'), [source])) {
   const { build } = await import('vite');
   await build({ configFile: join(source, 'vite.config.ts'), logLevel: 'warn' });
   for (const file of listFiles(built)) {

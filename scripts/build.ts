@@ -1,17 +1,17 @@
 /**
- * Builds `dist/`: JavaScript and declarations of `src/`, the Prisma clients, and the data files beside them. With `--missing`
- * only where it is not there, or older than its sources.
+ * Builds `dist/`: JavaScript and declarations of `src/`, the Prisma clients, and the data files beside them.
+ * Skips a build that is up to date, unless `--force` is given.
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { isStale } from './is-stale.ts';
-import { unpackCompiler } from './unpack-compiler.ts';
 
 const root = join(import.meta.dirname, '..');
 /** Of these it is made; the dashboard's pages beside them have a build of their own. */
-const sources = ['src', 'prisma', 'package.json'];
+const sources = ['bin', 'src', 'prisma', 'package.json'];
 const assets = [
+  'bin/check-node.js',
   'prisma/sqlite/migrations',
   'prisma/postgresql/migrations',
   'src/simulator/data',
@@ -19,9 +19,9 @@ const assets = [
   'package.json',
 ];
 
-const isWanted = !process.argv.includes('--missing');
+const isForced = process.argv.includes('--force');
 if (
-  isWanted ||
+  isForced ||
   isStale(
     join(root, 'dist', 'package.json'),
     sources.map((source) => join(root, source)),
@@ -37,7 +37,5 @@ function build(): void {
     stdio: 'inherit',
   });
   if (result.status !== 0) process.exit(result.status ?? 1);
-  for (const provider of ['sqlite', 'postgresql'])
-    unpackCompiler(join(root, 'dist', 'prisma', 'generated', provider));
   for (const asset of assets) cpSync(join(root, asset), join(root, 'dist', asset), { recursive: true });
 }

@@ -1,7 +1,6 @@
 /**
- * Generates both Prisma clients (with Pothos' types), and the schema as a type for the dashboard: `npm run generate`. The
- * other scripts call it with `--missing`, which does nothing where they are there and no older than what they are made of:
- * `npm ci` runs no install scripts, so that it compiles nothing and fetches nothing but packages.
+ * Generates both Prisma clients (with Pothos' types), and the schema as a type for the dashboard: `npm run generate`.
+ * Skips output that is up to date, unless `--force` is given.
  */
 import { spawnSync } from 'node:child_process';
 import { readdirSync, rmSync, statSync } from 'node:fs';
@@ -21,7 +20,7 @@ const generated = join(root, 'prisma', 'generated');
 
 const dashboardTypes = join(root, 'src', 'dashboard', 'generated');
 
-const isAll = !process.argv.includes('--missing');
+const isAll = process.argv.includes('--force');
 const modelFiles = readdirSync(models).map((file) => join(models, file));
 const outputs = [join(generated, 'table-names.ts'), join(generated, 'postgresql', 'client.ts')];
 if (isAll || outputs.some((output) => isStale(output, modelFiles))) {

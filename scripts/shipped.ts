@@ -3,6 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 
+/** gql.tada requires this peer for its editor plugin and CLI, but does not load it at run time. */
+export const developmentPeer = 'typescript';
+
 const names = z.record(z.string(), z.string()).default({});
 const entrySchema = z.looseObject({
   version: z.string().optional(),
@@ -43,7 +46,9 @@ export function findShipped(all: Packages): Packages {
 function listNeeded(entry: Entry | undefined): string[] {
   if (!entry) return [];
   const { dependencies, optionalDependencies, peerDependencies, peerDependenciesMeta } = entry;
-  const peers = Object.keys(peerDependencies).filter((name) => !peerDependenciesMeta[name]?.optional);
+  const peers = Object.keys(peerDependencies).filter(
+    (name) => name !== developmentPeer && !peerDependenciesMeta[name]?.optional,
+  );
   return [...Object.keys(dependencies), ...Object.keys(optionalDependencies), ...peers];
 }
 

@@ -2,6 +2,8 @@
  * Template Hub as a library: open the store, ask it, or run the whole server inside another program.
  * docs/library.md has examples.
  */
+import '../bin/check-node.js';
+
 export type { Template, Class, Cluster } from '../prisma/generated/sqlite/client.ts';
 export type { ClusterConfig, Config, TlsTrust } from './config/config.ts';
 export { ConfigError, type ConfigFault } from './config/config-error.ts';

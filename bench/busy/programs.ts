@@ -2,7 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
-import { cli, productStart } from '../product.ts';
+import { cli, serverFlags } from '../product.ts';
 
 /** Of /proc/<pid>/stat, on every Linux that Node runs on. */
 const ticksPerSecond = 100;
@@ -22,9 +22,9 @@ export function startProgram(
   words: readonly string[],
   variables: Readonly<Record<string, string>> = {},
 ): Program {
-  const child = spawn(process.execPath, [...productStart.flags, cli, ...words], {
+  const child = spawn(process.execPath, [...serverFlags, cli, ...words], {
     cwd: folder,
-    env: { ...process.env, ...productStart.environment, ...variables },
+    env: { ...process.env, ...variables },
     stdio: ['ignore', 'ignore', 'inherit'],
   });
   return {

@@ -1,4 +1,13 @@
-import { Kind, parse, print } from 'graphql';
+import {
+  Kind,
+  parse,
+  print,
+  visit,
+  type ASTNode,
+  type DocumentNode,
+  type FieldNode,
+  type SelectionSetNode,
+} from 'graphql';
 import { z } from 'zod';
 import { fillVariables, values, type MakeValue } from './fill-variables.ts';
 import type { ClientDocument } from './read-documents.ts';
@@ -18,19 +27,18 @@ export async function collectCursors(
   document: ClientDocument,
   url: string,
 ): Promise<Record<string, MakeValue>> {
-  const names = Object.values(document.variables).filter((one) => one === '$CURSOR' || one === '$RUNCURSOR');
-  const [name] = names;
-  if (typeof name !== 'string') return values;
-  const query = selectEnd(document.query);
+  const [variable, name] =
+    Object.entries(document.variables).find(([, value]) => value === '$CURSOR' || value === '$RUNCURSOR') ??
+    [];
+  if (variable === undefined || typeof name !== 'string') return values;
+  const query = buildCursorQuery(parse(document.query), variable);
   const cursors: string[] = [];
   for (let page = 0; page < pages; page += 1) {
-    const known = { ...values, [name]: () => cursors.at(-1) ?? '' };
-    const variables = Object(fillVariables(document.variables, known, page));
-    const after = cursors.length === 0 ? { after: null } : {};
+    const variables = Object(fillVariables(document.variables, values, page));
     const response = await fetch(`${url}/graphql`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
-      body: JSON.stringify({ query, variables: { ...variables, ...after } }),
+      body: JSON.stringify({ query, variables: { ...variables, [variable]: cursors.at(-1) ?? null } }),
     });
     const [list] = Object.values(answer.safeParse(await response.json()).data?.data ?? {});
     if (!list) break;
@@ -40,13 +48,37 @@ export async function collectCursors(
   return { ...values, [name]: (turn) => cursors[turn % (cursors.length - 1)] ?? '' };
 }
 
-/** The same operation, with nothing selected of its list but the cursor of its end. */
-function selectEnd(query: string): string {
-  const operation = parse(query).definitions.find((one) => one.kind === Kind.OPERATION_DEFINITION);
-  const list = operation?.selectionSet.selections.find((one) => one.kind === Kind.FIELD);
-  if (!operation || !list) throw new TypeError('a page is selected by a field of the operation');
-  const variables = operation.variableDefinitions?.length
-    ? `(${operation.variableDefinitions.map(print).join(' ')})`
-    : '';
-  return `query ${variables} { ${print({ ...list, selectionSet: undefined })} { pageInfo { endCursor } } }`;
+/** Builds a query for the end cursor of the root field that is paginated by the given variable. */
+function buildCursorQuery(document: DocumentNode, cursorVariable: string): string {
+  const operation = document.definitions.find((node) => node.kind === Kind.OPERATION_DEFINITION);
+  const list = listFields(document, operation?.selectionSet)
+    .map((field) => ({ ...field, selectionSet: undefined }))
+    .find((field) => listVariables(field).has(cursorVariable));
+  if (!operation?.variableDefinitions || !list) throw new TypeError(`No root field uses $${cursorVariable}`);
+  const used = listVariables(list);
+  const definitions = operation.variableDefinitions.filter(({ variable }) => used.has(variable.name.value));
+  return `query (${definitions.map(print).join(' ')}) { ${print(list)} { pageInfo { endCursor } } }`;
+}
+
+/** Lists the fields of a selection set, with fragments expanded. */
+function listFields(document: DocumentNode, selectionSet: SelectionSetNode | undefined): FieldNode[] {
+  const fragments = document.definitions.filter((node) => node.kind === Kind.FRAGMENT_DEFINITION);
+  return (selectionSet?.selections ?? []).flatMap((node) => {
+    if (node.kind === Kind.FIELD) return [node];
+    const fragment =
+      node.kind === Kind.INLINE_FRAGMENT
+        ? node
+        : fragments.find(({ name }) => name.value === node.name.value);
+    return listFields(document, fragment?.selectionSet);
+  });
+}
+
+function listVariables(node: ASTNode): Set<string> {
+  const names = new Set<string>();
+  visit(node, {
+    Variable: ({ name }) => {
+      names.add(name.value);
+    },
+  });
+  return names;
 }

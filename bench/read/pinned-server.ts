@@ -18,23 +18,14 @@ export function pin(pid: number | undefined, processor: number): void {
   spawnSync('taskset', ['-cp', String(processor), String(pid)], { stdio: 'ignore' });
 }
 
-/** How Node is started. */
-export interface NodeStart {
-  readonly flags: readonly string[];
-  readonly environment: Readonly<Record<string, string>>;
-}
-
-const plainStart: NodeStart = { flags: [], environment: {} };
-
 /** Starts a server on processor 0. */
 export async function startPinned(
   script: string,
   database: string,
-  { flags, environment }: NodeStart = plainStart,
+  flags: readonly string[] = [],
 ): Promise<PinnedServer> {
   const child = fork(script, [database], {
     execArgv: [...flags],
-    env: { ...process.env, ...environment },
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });
   const { port } = started.parse(await nextMessage(child));

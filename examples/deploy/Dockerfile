@@ -1,22 +1,22 @@
 # In a checkout: docker build -t template-hub -f examples/deploy/Dockerfile .
-FROM node:26-bookworm-slim AS build
+FROM node:24-bookworm-slim AS build
 WORKDIR /build
 COPY package.json package-lock.json .npmrc ./
-RUN npm ci
+RUN npm ci --ignore-scripts
 COPY . .
-RUN mkdir /package && npm pack --pack-destination /package
+RUN mkdir /package && npm run package -- /package
 
-FROM node:26-bookworm-slim AS install
+FROM node:24-bookworm-slim AS install
 COPY --from=build /package /package
-# Without the optional Node: the image has one.
-RUN npm install --global --prefix /opt/template-hub --ignore-scripts --omit=optional --no-audit --no-fund /package/template-hub-*.tgz
+RUN npm install --global --prefix /opt/template-hub --ignore-scripts --no-audit --no-fund /package/template-hub-*.tgz
 
-FROM node:26-bookworm-slim
+FROM node:24-bookworm-slim
 COPY --from=install /opt/template-hub /opt/template-hub
 # The only folder that is written to; the rest of the file system may be read-only.
 RUN install --directory --owner=node --group=node --mode=0700 /data
 VOLUME /data
 WORKDIR /data
+# Large installations raise the heap limit (MiB): docker run -e NODE_OPTIONS=--max-old-space-size=2048
 ENV NODE_ENV=production \
     PATH=/opt/template-hub/bin:$PATH \
     HOST=0.0.0.0 \

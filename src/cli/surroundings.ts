@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import type { Environment } from '../config/environment.ts';
 import type { ReaderOfHints } from '../log/own-command.ts';
 import { listenToSignals } from './process-signals.ts';
@@ -33,7 +34,7 @@ export interface Surroundings {
 
 /** Those of this process. */
 export function takeSurroundings(): Surroundings {
-  const ownCommand = findOwnCommand(process.argv0);
+  const ownCommand = findOwnCommand(process.argv[1] ?? '');
   return {
     environment: process.env,
     folder: process.cwd(),
@@ -46,9 +47,10 @@ export function takeSurroundings(): Surroundings {
   };
 }
 
-/** How this program was started: the launcher gives the name that it was called by, and npm none. */
-export function findOwnCommand(argv0: string): string {
-  return argv0 === 'hub' || argv0 === 'template-hub' ? argv0 : 'npm run -s hub --';
+/** Returns the command to show in hints, given the path of the script or link that was started. */
+export function findOwnCommand(script: string): string {
+  const name = basename(script);
+  return name === 'hub' || name === 'template-hub' ? name : 'npm run -s hub --';
 }
 
 /** Resolves when the process is asked to end. */

@@ -1,77 +1,79 @@
-import { spawn, type ChildProcess } from 'node:child_process';
-import { once } from 'node:events';
+import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { dirname, join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
+import { fakeNodeVersion } from '../support/fake-node-version.ts';
 
-/** Stands for the command line: tells how it was started, and ends with 7 when it is asked to end. */
-const program = `
-process.on('SIGTERM', () => process.exit(7));
-process.stdout.write(JSON.stringify({ name: process.argv0, args: process.argv.slice(2), flags: process.execArgv, memory: process.env.MALLOC_ARENA_MAX }) + '\\n');
-if (process.argv[2] === 'wait') setInterval(() => undefined, 1000);
-else if (process.argv[2] === 'crash') process.kill(process.pid, 'SIGKILL');
-`;
-
+const root = join(import.meta.dirname, '..', '..');
 let folder: string;
-beforeAll(() => {
+
+beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'template-hub-bin-'));
-  const root = join(import.meta.dirname, '..', '..');
-  for (const file of ['bin/template-hub.js', 'package.json']) cpSync(join(root, file), join(folder, file));
-  mkdirSync(join(folder, 'dist/src/cli'), { recursive: true });
-  writeFileSync(join(folder, 'dist/src/cli/main.js'), program);
+  for (const path of ['bin', 'package.json'])
+    cpSync(join(root, path), join(folder, path), { recursive: true });
+  symlinkSync(join(folder, 'bin/template-hub.js'), join(folder, 'hub'));
+  writeCli('dist/src/cli/main.js');
 });
-afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(folder, { recursive: true }));
 
-function start(...args: string[]): ChildProcess {
-  const file = join(folder, 'bin/template-hub.js');
-  const env = { ...process.env, MALLOC_ARENA_MAX: undefined };
-  return spawn(process.execPath, [file, ...args], { env, stdio: ['ignore', 'pipe', 'inherit'] });
+/** Writes a stub CLI that prints how it was started and exits with 7. */
+function writeCli(file: string): void {
+  mkdirSync(dirname(join(folder, file)), { recursive: true });
+  writeFileSync(
+    join(folder, file),
+    `import { getHeapStatistics } from 'node:v8';
+     const heapGiB = Math.floor(getHeapStatistics().heap_size_limit / 2 ** 30);
+     const { pid, argv, execArgv } = process;
+     console.log(JSON.stringify({ file: '${file}', pid, argv: argv.slice(1), execArgv, heapGiB }));
+     process.exitCode = 7;`,
+  );
 }
 
-async function readFirst(child: ChildProcess): Promise<unknown> {
-  const [text] = child.stdout ? await once(child.stdout, 'data') : [''];
-  return JSON.parse(String(text));
+function node(args: readonly string[], NODE_OPTIONS = '') {
+  return spawnSync(process.execPath, args, { cwd: folder, env: { NODE_OPTIONS }, encoding: 'utf8' });
 }
 
-test("arguments, Node's flags and its memory's limit are passed on, and the exit code is passed back", async () => {
-  const child = start('scan', '--json');
-  expect(await readFirst(child)).toEqual({
-    name: 'template-hub',
-    args: ['scan', '--json'],
-    flags: manifest.config.nodeFlags.split(' '),
-    memory: '2',
-  });
-  expect(await once(child, 'exit')).toEqual([0, null]);
+test.each([
+  ['serve', manifest.config.nodeFlags.split(' ')],
+  ['import', []],
+])('%s runs in the process that was started, with the options %j', (command, execArgv) => {
+  const { pid, stdout, stderr, status } = node(['hub', command, '--json']);
+  expect(JSON.parse(stdout)).toMatchObject({ pid, execArgv, argv: [join(folder, 'hub'), command, '--json'] });
+  expect({ status, stderr }).toEqual({ status: 7, stderr: '' });
 });
 
-test('the program is told by which name it was called', async () => {
-  const link = join(folder, 'hub');
-  symlinkSync(join(folder, 'bin/template-hub.js'), link);
-  const child = spawn(process.execPath, [link], { stdio: ['ignore', 'pipe', 'inherit'] });
-  expect(await readFirst(child)).toMatchObject({ name: 'hub' });
-  await once(child, 'exit');
+test('Node accepts every default option in NODE_OPTIONS, unlike undocumented V8 flags', () => {
+  expect(node(['-e', ''], manifest.config.nodeFlags).status).toBe(0);
 });
 
-test('who asks the launcher to end asks the server', async () => {
-  const child = start('wait');
-  await readFirst(child);
-  child.kill('SIGTERM');
-  expect(await once(child, 'exit')).toEqual([7, null]);
+test.each(['--max-old-space-size=7168', '--max_old_space_size=7168'])(
+  '%s raises the heap limit',
+  (option) => {
+    expect(JSON.parse(node(['hub', 'serve'], option).stdout)).toMatchObject({ heapGiB: 7 });
+    expect(JSON.parse(node([option, 'hub', 'serve']).stdout)).toMatchObject({ heapGiB: 7 });
+  },
+);
+
+test('a checkout runs its sources instead of a stale build', () => {
+  writeCli('src/cli/main.ts');
+  expect(JSON.parse(node(['hub']).stdout)).toMatchObject({ file: 'src/cli/main.ts' });
 });
 
-test('a signal that ended the server is told as a shell would', async () => {
-  expect(await once(start('crash'), 'exit')).toEqual([137, null]);
+test.each(['20.20.2', '22.17.1'])('the CLI rejects Node %s and names the required version', (version) => {
+  const { status, stderr } = node([fakeNodeVersion(version), 'hub', 'serve']);
+  expect(status).toBe(1);
+  expect(stderr).toContain(version);
+  expect(stderr).toContain(manifest.engines.node.replace('>=', ''));
 });
 
-test('an old Node without the packaged one is refused with words', async () => {
-  const older = "data:text/javascript,Object.defineProperty(process,'version',{value:'v20.20.2'})";
-  const file = join(folder, 'bin/template-hub.js');
-  const child = spawn(process.execPath, ['--import', older, file, 'scan'], {
-    stdio: ['ignore', 'ignore', 'pipe'],
-  });
-  const [told] = await once(child.stderr, 'data');
-  expect(String(told)).toContain('v20.20.2 is too old');
-  expect(await once(child, 'exit')).toEqual([1, null]);
+test.each(['22.18.0', '24.0.0'])('the CLI accepts Node %s', (version) => {
+  expect(node([fakeNodeVersion(version), 'hub']).status).toBe(7);
+});
+
+test('importing the library throws on an unsupported Node', () => {
+  const { status, stderr } = node([fakeNodeVersion('20.20.2'), join(root, 'src/index.ts')]);
+  expect(status).toBe(1);
+  expect(stderr).toContain('NODE_UNSUPPORTED');
 });

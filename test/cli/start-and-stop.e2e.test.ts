@@ -92,7 +92,9 @@ function findServer({ child }: Started): { pid: number; words: string[] } {
   const pids = [child.pid ?? 0, ...listChildren(child.pid ?? 0)];
   const found = pids
     .map((pid) => ({ pid, words: readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0') }))
-    .find(({ words }) => words.some((word) => /\bmain\.(?:ts|js)$/.test(word)) && words[0] !== 'sh');
+    .find(
+      ({ words }) => words.some((word) => /\b(?:main\.ts|template-hub\.js)$/.test(word)) && words[0] !== 'sh',
+    );
   if (!found) throw new Error(`no server below ${child.pid}`);
   return found;
 }

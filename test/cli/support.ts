@@ -7,7 +7,8 @@ import { runCli } from '../../src/cli/run-cli.ts';
 import { systemClock, type Clock } from '../../src/time/clock.ts';
 import { bareEnvironment } from './bare-environment.ts';
 
-const program = join(import.meta.dirname, '..', '..', 'src', 'cli', 'main.ts');
+/** A link to the launcher, as npm installs it. */
+const program = join(import.meta.dirname, 'hub');
 
 /** What a command came to. */
 export interface Outcome {
@@ -42,7 +43,6 @@ export function startHub(
   const child = spawn(process.execPath, [program, ...words], {
     cwd: folder,
     env,
-    argv0: 'hub',
     stdio: ['ignore', place ?? 'pipe', 'pipe'],
   });
   let stdout = '';

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
+import { RE2JS } from 're2js';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { ConfigError } from '../../src/config/config-error.ts';
@@ -205,7 +206,7 @@ describe('faults', () => {
       'clusters.json: [2]',
       'clusters.json: [2]',
     ];
-    expect(faults).toEqual(places.map((place) => expect.stringMatching(`^${RegExp.escape(place)}: `)));
+    expect(faults).toEqual(places.map((place) => expect.stringMatching(`^${RE2JS.quote(place)}: `)));
   });
 
   it('name an entry of WEBHOOK_ALLOW that is neither address nor network nor host', () => {

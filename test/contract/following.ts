@@ -1,3 +1,4 @@
+import { RE2JS } from 're2js';
 import type { Difference } from './difference.ts';
 import type { RecordedRequest } from './line-forms.ts';
 import type { Exchange } from './recording.ts';
@@ -78,5 +79,5 @@ function listGuests({ method, path, body }: RecordedRequest): string[] {
 /** Whether a difference within a list is about one of these. */
 function namesAny({ where, recorded, replayed }: Difference, names: ReadonlySet<string>): boolean {
   const text = `${where} ${recorded ?? ''} ${replayed ?? ''}`;
-  return [...names].some((name) => new RegExp(`(?<![\\w.-])${RegExp.escape(name)}(?![\\w.-])`).test(text));
+  return [...names].some((name) => new RegExp(`(?<![\\w.-])${RE2JS.quote(name)}(?![\\w.-])`).test(text));
 }

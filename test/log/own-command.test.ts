@@ -11,9 +11,9 @@ test('every command can be named in a hint', () => {
 test.each([
   ['hub', 'See: hub doctor'],
   ['template-hub', 'See: template-hub doctor'],
-  ['/opt/node/bin/node', 'See: npm run -s hub -- doctor'],
-])('a program that was started as %s hints: %s', (argv0, expected) => {
-  const reader = { ownCommand: findOwnCommand(argv0) };
+  ['/checkout/bin/template-hub.js', 'See: npm run -s hub -- doctor'],
+])('a program that was started as %s hints: %s', (script, expected) => {
+  const reader = { ownCommand: findOwnCommand(script) };
   expect(nameCommands('See: hub doctor', reader)).toBe(expected);
   expect(nameCommands(expected, reader), 'once is enough').toBe(expected);
 });

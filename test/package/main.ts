@@ -1,22 +1,22 @@
 /**
- * Makes the package and installs it as people do, into an empty prefix with the Node and npm that are outside, and runs
+ * Makes the package and installs it as people do, into an empty prefix with the Node that runs this script, and runs
  * it: `npm run -s package:check` (minutes; a part of `.ci/run`, not of `npm test`). Says `PACKAGE ok` in the end.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { z } from 'zod';
 
 const root = join(import.meta.dirname, '..', '..');
 const folder = mkdtempSync(join(tmpdir(), 'hub-package-'));
 const prefix = join(folder, 'prefix');
 const installed = join(prefix, 'lib', 'node_modules', 'template-hub');
-/** Without the folders that npm puts before: the Node of the repository must not be found there. */
-const outside = (process.env['PATH'] ?? '')
-  .split(delimiter)
-  .filter((path) => !path.includes('node_modules') && !path.includes('node-gyp'))
-  .join(delimiter);
+/** This Node first, since the system's may be too old, and none of the checkout's tools. */
+const outside = [
+  dirname(process.execPath),
+  ...(process.env['PATH'] ?? '').split(delimiter).filter((path) => !path.includes('node_modules')),
+].join(delimiter);
 
 const settledSchema = z.object({ originals: z.int().positive(), replicas: z.int().positive() });
 const statsSchema = z.object({
@@ -33,17 +33,17 @@ try {
 }
 
 function check(): void {
-  run('npm', ['pack', '--pack-destination', folder], root);
+  run('npm', ['run', 'package', '--', folder], root);
   const [file] = readdirSync(folder).filter((name) => name.endsWith('.tgz'));
-  if (file === undefined) fail('npm pack wrote no package');
-  // With another prefix npm reads another global configuration: whom this machine trusts is told.
-  const authorities = run('npm', ['config', 'get', 'cafile'], folder).trim();
-  const trust = authorities === 'null' ? [] : [`--cafile=${authorities}`];
-  const install = ['install', '--global', '--prefix', prefix, '--prefer-offline', '--no-audit', '--no-fund'];
-  run('npm', [...install, ...trust, '--loglevel=error', join(folder, file)], folder);
+  if (file === undefined) fail('npm run package wrote no package');
+  const install = ['install', '--global', '--prefix', prefix, '--offline', '--no-audit', '--no-fund'];
+  run('npm', [...install, '--loglevel=error', join(folder, file)], folder);
   lookAtTree();
   for (const command of ['hub', 'template-hub']) run(join(prefix, 'bin', command), ['--version'], folder);
   tryDemo();
+  const library =
+    "const { openStore } = await import('template-hub'); await (await openStore({ url: 'file:hub.db' })).close();";
+  run(process.execPath, ['--input-type=module', '--eval', library], join(prefix, 'lib'));
 }
 
 /** One better-sqlite3, and no tool that is for building only. */
@@ -76,7 +76,8 @@ function run(command: string, words: readonly string[], cwd: string): string {
     cwd,
     env: environment,
     encoding: 'utf8',
-    timeout: 300_000,
+    timeout: 600_000,
+    killSignal: 'SIGKILL',
   });
   if (status === 0) return stdout;
   return fail(`${command} ${words.join(' ')}: ${error?.message ?? status}\n${stdout}${stderr}`);

@@ -8,3 +8,13 @@ it('npm prints errors only: npm ci has no wall of warnings', () => {
   const { stdout } = spawnSync('npm', ['config', 'get', 'loglevel'], { cwd, env, encoding: 'utf8' });
   expect(stdout.trim()).toBe('error');
 });
+
+it('npm pack fails and names the script that bundles the dependencies', () => {
+  const cwd = join(import.meta.dirname, '..', '..');
+  const { status, stderr } = spawnSync('npm', ['pack', '--dry-run', '--loglevel=error'], {
+    cwd,
+    encoding: 'utf8',
+  });
+  expect(status).toBe(1);
+  expect(stderr).toContain('npm run package');
+});
