@@ -39,6 +39,7 @@ export default defineConfig({
     maxWorkers: 3,
     // Test files share a process: importing the sources again for each file would dominate the run time.
     isolate: false,
+    setupFiles: './test/support/setup.ts',
     // The tests start the CLI several hundred times.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), 'template-hub-compile-cache') },
     // Time limits detect hangs. They are generous so that a loaded machine does not fail a test.

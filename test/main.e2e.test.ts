@@ -1,5 +1,4 @@
 import { mkdtempSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
@@ -13,6 +12,7 @@ import { startSimulator, type StartedSimulator } from '../src/simulator/start.ts
 import { createScaledClock } from './support/scaled-clock.ts';
 import { makeConfig } from './support/make-config.ts';
 import { startPostgres, type PostgresServer } from './support/postgres.ts';
+import { reservePort } from './support/reserve-port.ts';
 
 const clock = createScaledClock(40);
 let postgres: PostgresServer;
@@ -162,11 +162,7 @@ function describeClusters(): ClusterConfig[] {
 
 /** A cluster whose port nobody listens on. */
 async function describeDeadCluster(): Promise<ClusterConfig> {
-  const probe = createServer().listen(0, '127.0.0.3');
-  await new Promise((resolve) => probe.once('listening', resolve));
-  const address = probe.address();
-  await new Promise((resolve) => probe.close(resolve));
-  const port = typeof address === 'object' && address !== null ? address.port : 1;
+  const port = await reservePort();
   return {
     id: 'dead',
     name: 'dead',

@@ -45,18 +45,9 @@ export function isUpid(text: string): boolean {
   return pattern.test(text);
 }
 
-/** The text of a UPID, as Proxmox writes it. */
-export function formatUpid({ node, pid, processStart, startTime, type, id, user }: Upid): string {
-  return `UPID:${node}:${toHex(pid)}:${toHex(processStart)}:${toHex(startTime)}:${type}:${id}:${user}:`;
-}
-
 /** The answer of a call that starts a task. */
 export const upidAnswer = z.string().regex(pattern, 'is not a task id (UPID:…)');
 
 function hex(digits: string | undefined): number {
   return Number.parseInt(String(digits), 16);
-}
-
-function toHex(value: number): string {
-  return value.toString(16).toUpperCase().padStart(8, '0');
 }

@@ -6,6 +6,7 @@ import { createAuditBook } from '../../src/access/audit/audit-book.ts';
 import { nobody, ownProcess } from '../../src/access/caller.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { systemClock } from '../../src/time/clock.ts';
+import { placeStore } from '../support/place-store.ts';
 
 const minute = 60_000;
 let now = Date.UTC(2026, 0, 1);
@@ -15,7 +16,7 @@ let folder: string;
 let store: Store;
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'hub-audit-'));
-  store = await openStore({ url: `file:${join(folder, 'hub.db')}` });
+  store = await openStore({ url: await placeStore(join(folder, 'hub.db')) });
 });
 afterEach(async () => {
   await store.close();

@@ -6,6 +6,7 @@ import { createTokenService, type TokenService } from '../../src/access/token-se
 import { parseToken } from '../../src/access/token-text.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { DrivenClock } from '../../src/time/driven-clock.ts';
+import { placeStore } from '../support/place-store.ts';
 
 const clock = new DrivenClock();
 let folder: string;
@@ -13,7 +14,7 @@ let store: Store;
 let tokens: TokenService;
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'hub-tokens-'));
-  store = await openStore({ url: `file:${join(folder, 'hub.db')}` });
+  store = await openStore({ url: await placeStore(join(folder, 'hub.db')) });
   await store.prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: '10.0.0.1' } });
   tokens = createTokenService({ store, clock });
 });

@@ -1,7 +1,7 @@
-/** GraphiQL as people use it: in a browser, where the machine has one; else its page is held against what it must hold. */
+/** Tests GraphiQL in a browser. */
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { chromiumPath, openBrowser } from '../browser/open-browser.ts';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { openBrowser } from '../browser/open-browser.ts';
 import { startHub } from '../server/start-hub.ts';
 import { startHubWithRuns, type HubWithRuns } from './start-hub-with-runs.ts';
 
@@ -11,10 +11,7 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-if (chromiumPath !== undefined) testInBrowser();
-else testPage();
-
-function testInBrowser(): void {
+describe('in Chromium', () => {
   let browser: Browser;
   let page: Page;
   const origins = new Set<string>();
@@ -26,6 +23,7 @@ function testInBrowser(): void {
       if (/content security policy/i.test(message.text())) refused.push(message.text());
     });
     page.on('request', (request) => origins.add(new URL(request.url()).origin));
+    await page.clock.install();
     await page.goto(`${hub.url}/graphql`);
     await page.locator('.graphiql-execute-button').waitFor();
   });
@@ -36,8 +34,8 @@ function testInBrowser(): void {
     await page.locator('.graphiql-tab-button', { hasText: tab }).click();
     const readDocument = () => page.locator('.graphiql-query-editor').innerText();
     await expect.poll(readDocument, { timeout: 20_000 }).toContain(tab);
-    // GraphiQL learns which operation a tab holds only some time after it shows it.
-    await page.waitForTimeout(2000);
+    // GraphiQL debounces parsing the document.
+    await page.clock.runFor(2000);
     await page.locator('.graphiql-execute-button').click();
   }
 
@@ -98,14 +96,12 @@ function testInBrowser(): void {
     // What a page holds itself (data: and workers of it) has the origin "null" or that of the page.
     expect(origins.difference(new Set(['null']))).toEqual(new Set([hub.url]));
   });
-}
+});
 
-function testPage(): void {
-  test('its page holds everything, and the tabs that tell the story', async () => {
-    const page = await fetch(`${hub.url}/graphql`, { headers: { accept: 'text/html' } });
-    const html = await page.text();
-    expect(html).not.toMatch(/<(?:script|link|img|iframe)\b[^>]*(?:src|href)="(?:https?:)?\/\//);
-    expect(html).toContain('GRAPHQL_SSE');
-    for (const name of ['query Templates', 'subscription Progress']) expect(html).toContain(name);
-  });
-}
+test('its page holds everything, and the tabs that tell the story', async () => {
+  const page = await fetch(`${hub.url}/graphql`, { headers: { accept: 'text/html' } });
+  const html = await page.text();
+  expect(html).not.toMatch(/<(?:script|link|img|iframe)\b[^>]*(?:src|href)="(?:https?:)?\/\//);
+  expect(html).toContain('GRAPHQL_SSE');
+  for (const name of ['query Templates', 'subscription Progress']) expect(html).toContain(name);
+});

@@ -7,6 +7,7 @@ import { ConfigError } from '../../src/config/config-error.ts';
 import { loadConfig } from '../../src/config/load-config.ts';
 import { loadStoreConfig } from '../../src/config/named-clusters.ts';
 import { replicationPolicySchema } from '../../src/replication/policy/policy.ts';
+import { propertyRuns } from '../support/property-runs.ts';
 
 let folder: string;
 const emitWarning = vi.spyOn(process, 'emitWarning');
@@ -108,6 +109,6 @@ it('repeats no secret of a broken clusters file, whatever the secret and whateve
         expect(words).not.toContain(password.slice(-7));
       },
     ),
-    { numRuns: 250 },
+    { numRuns: propertyRuns(250) },
   );
 });

@@ -10,6 +10,7 @@ import type { WorldInput } from '../../src/simulator/world.ts';
 import { createSimulatorTransport } from '../proxmox/simulator-transport.ts';
 import { Lab, makeCluster } from '../simulator/support.ts';
 import { runShell, type SendAsRoot } from '../support/pveum.ts';
+import { propertyRuns } from '../support/property-runs.ts';
 
 type Cluster = WorldInput['clusters'][number];
 type Acl = NonNullable<Cluster['acl']>[number];
@@ -213,7 +214,7 @@ describe('the commands of the doctor, run literally, add what is missing and tak
         const lab = new Lab(makeWorld({ roles: [readmeRole], acl }));
         expect(await followAll(lab)).toEqual([]);
       }),
-      { numRuns: 25 },
+      { numRuns: propertyRuns(25) },
     );
   });
 });

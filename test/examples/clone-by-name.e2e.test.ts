@@ -1,5 +1,5 @@
 /** The scripts of examples/clone-by-name, run against a hub and a simulated cluster. */
-import { execFile, spawnSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -11,7 +11,6 @@ import { makeFolder, startHub, type RunningHub } from '../cli/support.ts';
 
 const run = promisify(execFile);
 const examples = join(import.meta.dirname, '..', '..', 'examples', 'clone-by-name');
-const hasAnsible = spawnSync('ansible-playbook', ['--version']).status === 0;
 const place = makeFolder();
 const token = 'root@pam!small=00000000-0000-4000-8000-000000000001';
 const families = [
@@ -87,7 +86,7 @@ test('a build waits until its version is ready', async () => {
   await expect(asked).rejects.toMatchObject({ code: 1, stdout: '' });
 });
 
-test.runIf(hasAnsible)('the playbook does the same', async () => {
+test('the playbook does the same', async () => {
   const { HUB_URL, PVE_URL, PVE_CA } = environment;
   const names = { hub_url: HUB_URL, pve_url: PVE_URL, pve_ca: PVE_CA, template: 'debian', node: 'pve' };
   const words = ['-e', JSON.stringify({ ...names, clone: 'web-3' }), join(examples, 'clone.yaml')];

@@ -171,7 +171,7 @@ describe('template-hub.service', () => {
     expect(text).not.toContain('MemoryDenyWriteExecute');
   });
 
-  it('has no line that systemd does not know, where there is systemd', () => {
+  it('has no line that systemd does not know', () => {
     const lines = text.split('\n').filter((line) => line !== '' && !line.startsWith('#'));
     expect(
       lines.filter((line) => !/^(?:\[(?:Unit|Service|Install)\]|[A-Z][A-Za-z]+=.*)$/.test(line)),
@@ -181,7 +181,7 @@ describe('template-hub.service', () => {
     const { error, status, stdout, stderr } = spawnSync('systemd-analyze', ['verify', '--man=no', unit], {
       encoding: 'utf8',
     });
-    if (error && 'code' in error && error.code === 'ENOENT') return;
+    if (error) throw new Error('Cannot run systemd-analyze. Install systemd.', { cause: error });
     expect({ status, told: `${stdout}${stderr}` }).toEqual({ status: 0, told: '' });
   });
 });

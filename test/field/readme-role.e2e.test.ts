@@ -96,7 +96,7 @@ describe("the doctor's commands", () => {
 
 describe('a clock that runs faster', () => {
   it('as that of a sped-up simulator is no fault', async () => {
-    const lab = await open('n2', { ownTime: true, speed: 50 });
+    const lab = await open('n2', { simulatorSpeed: 50 });
     await new Promise((resolve) => setTimeout(resolve, 500));
     const { stdout } = await lab.hub('doctor');
     expect(stdout).toMatch(/✓ +time +time passes (3\d|4\d|50) times as fast on pve1 as here/);

@@ -20,7 +20,7 @@ const runSchema = z.object({
 
 /** `hub replicate run` against a cluster with a fault, and what is told of the run afterwards. */
 async function runWith(fault: Fault) {
-  field = await openField('ha', { speed: 60 });
+  field = await openField('ha');
   await field.control({ do: 'fault-on', fault });
   const { code, stdout, stderr } = await field.hub('replicate', 'run');
   const [{ databaseId }] = z

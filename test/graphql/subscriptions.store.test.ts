@@ -2,11 +2,12 @@ import { createClient } from 'graphql-sse';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startHub, type StartedHub } from '../server/start-hub.ts';
 import { FakeReplicator } from './fake-replicator.ts';
+import { createScaledClock } from '../support/scaled-clock.ts';
 
 let hub: StartedHub;
 const replicator = new FakeReplicator();
 beforeAll(async () => {
-  hub = await startHub({ services: { replicator } });
+  hub = await startHub({ services: { replicator }, clock: createScaledClock(20) });
   replicator.store = hub.store;
 });
 afterAll(() => hub.close());

@@ -4,6 +4,7 @@ import type { Template } from '../../prisma/generated/sqlite/client.ts';
 import type { FilterWords } from '../../src/graphql/filters/words.ts';
 import { filters, type GeneratedWhere } from './filter-arbitrary.ts';
 import { startHub, type StartedHub } from '../server/start-hub.ts';
+import { propertyRuns } from '../support/property-runs.ts';
 
 let hub: StartedHub;
 let rows: Template[];
@@ -26,7 +27,7 @@ test('a filter finds what its words say', async () => {
         templates: { totalCount: wanted.length, nodes: wanted.map(({ id }) => ({ databaseId: id })) },
       });
     }),
-    { numRuns: 100 },
+    { numRuns: propertyRuns(100) },
   );
 });
 

@@ -5,6 +5,7 @@ import Database from 'better-sqlite3';
 import { importLegacy, type ImportOptions } from '../../src/import/import-legacy.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { DrivenClock } from '../../src/time/driven-clock.ts';
+import { placeStore } from '../support/place-store.ts';
 
 /** The clusters of the sample databases. */
 export const sampleClusters = [
@@ -21,7 +22,7 @@ export function findSample(name: (typeof samples)[number]): string {
 /** A folder with a fresh store, for one test. */
 export async function openBench(): Promise<{ folder: string; store: Store; close(): Promise<void> }> {
   const folder = mkdtempSync(join(tmpdir(), 'hub-import-'));
-  const store = await openStore({ url: `file:${join(folder, 'hub.db')}` });
+  const store = await openStore({ url: await placeStore(join(folder, 'hub.db')) });
   return {
     folder,
     store,

@@ -13,6 +13,7 @@ import { waitForTask } from '../../src/proxmox/tasks/wait-for-task.ts';
 import type { Store } from '../../src/store/store.ts';
 import { simulateCluster, type SimulatedCluster } from './support/simulated-cluster.ts';
 import { openTemporaryStore } from './support/temporary-store.ts';
+import { propertyRuns } from '../support/property-runs.ts';
 
 let lab: SimulatedCluster;
 let store: Store;
@@ -176,7 +177,7 @@ describe('whatever the cluster answers', () => {
           [101, 'pve2', 'ubuntu'],
         ]);
       }),
-      { numRuns: 40 },
+      { numRuns: propertyRuns(40) },
     );
   });
 });

@@ -4,7 +4,6 @@ import type { ProxmoxClient, ProxmoxClientOptions } from '../../src/proxmox/clie
 import type { ObservedCall } from '../../src/proxmox/client-options.ts';
 import { convertToTemplate } from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { listGuests } from '../../src/proxmox/endpoints/guests.ts';
-import { listNodes } from '../../src/proxmox/endpoints/nodes.ts';
 import { getVersion } from '../../src/proxmox/endpoints/version.ts';
 import { createLimiter } from '../../src/proxmox/http/limiter.ts';
 import { ProxmoxError } from '../../src/proxmox/failures/proxmox-error.ts';
@@ -281,7 +280,7 @@ test.each([
 
 test('a silent server is given up after the time limit of the driven clock', async () => {
   const { client, clock } = withToken(() => new Promise(() => {}), { timeouts: { responseMs: 30_000 } });
-  const failed = failure(listNodes(client));
+  const failed = failure(getVersion(client));
   await letPass(clock, 30_000);
   expect(await failed).toMatchObject({ code: 'TIMEOUT', retryable: 'safe' });
   expect(clock.sleeping).toBe(0);

@@ -7,12 +7,7 @@ import { getFeature, getGuestConfig, updateGuestConfig } from '../../src/proxmox
 import * as guestTasks from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { getGuestStatus, listGuests } from '../../src/proxmox/endpoints/guests.ts';
 import { getNextId } from '../../src/proxmox/endpoints/next-id.ts';
-import { getNodeStatus, listNodes } from '../../src/proxmox/endpoints/nodes.ts';
-import {
-  listNodeStorages,
-  listStorageContent,
-  listStorageDefinitions,
-} from '../../src/proxmox/endpoints/storages.ts';
+import { listStorageContent, listStorageDefinitions } from '../../src/proxmox/endpoints/storages.ts';
 import * as tasks from '../../src/proxmox/endpoints/tasks.ts';
 import { getNodeVersion, getVersion } from '../../src/proxmox/endpoints/version.ts';
 import { findFaults } from './api-schema.ts';
@@ -42,8 +37,6 @@ const calls: Readonly<Record<string, (client: ProxmoxClient) => Promise<unknown>
   'listClusterResources of guests': (client) => listClusterResources(client, { type: 'vm' }),
   getNextId: (client) => getNextId(client),
   'getNextId of one': (client) => getNextId(client, { vmid: 300 }),
-  listNodes: (client) => listNodes(client),
-  getNodeStatus: (client) => getNodeStatus(client, 'pve1'),
   'listGuests of VMs': (client) => listGuests(client, vm),
   'listGuests of containers': (client) => listGuests(client, ct),
   'getGuestStatus of a VM': (client) => getGuestStatus(client, vm),
@@ -79,9 +72,6 @@ const calls: Readonly<Record<string, (client: ProxmoxClient) => Promise<unknown>
   'deleteGuest of a container': (client) => guestTasks.deleteGuest(client, ct, { purge: true }),
   startGuest: (client) => guestTasks.startGuest(client, vm),
   stopGuest: (client) => guestTasks.stopGuest(client, vm),
-  shutdownGuest: (client) => guestTasks.shutdownGuest(client, vm, { timeout: 5, forceStop: true }),
-  listNodeStorages: (client) =>
-    listNodeStorages(client, 'pve1', { content: 'images', target: 'b', enabled: true }),
   listStorageContent: (client) =>
     listStorageContent(client, { node: 'pve1', storage: 's' }, { content: 'images', vmid: 100 }),
   listStorageDefinitions: (client) => listStorageDefinitions(client),
@@ -93,7 +83,6 @@ const calls: Readonly<Record<string, (client: ProxmoxClient) => Promise<unknown>
       since: 1,
       limit: 5,
     }),
-  listClusterTasks: (client) => tasks.listClusterTasks(client),
   getTaskStatus: (client) => tasks.getTaskStatus(client, upid),
   getTaskLog: (client) => tasks.getTaskLog(client, upid, { start: 0, limit: 0 }),
   stopTask: (client) => tasks.stopTask(client, upid),
@@ -229,13 +218,6 @@ describe('answers', () => {
         content: undefined,
       },
     ]);
-    const node = clientOn(async () =>
-      answer({ loadavg: ['0.1', '0.2', '0.3'], memory: { total: 5, used: '2' } }),
-    );
-    expect(await getNodeStatus(node.client, 'a')).toMatchObject({
-      load: [0.1, 0.2, 0.3],
-      memory: { total: 5, used: 2 },
-    });
   });
 
   test('about storages that only some nodes may use', async () => {

@@ -7,8 +7,7 @@ import { getGuestConfig, updateGuestConfig } from '../../src/proxmox/endpoints/g
 import * as guestTasks from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { getGuestStatus, listGuests } from '../../src/proxmox/endpoints/guests.ts';
 import { getNextId } from '../../src/proxmox/endpoints/next-id.ts';
-import { listNodes } from '../../src/proxmox/endpoints/nodes.ts';
-import { listNodeStorages, listStorageDefinitions } from '../../src/proxmox/endpoints/storages.ts';
+import { listStorageDefinitions } from '../../src/proxmox/endpoints/storages.ts';
 import * as tasks from '../../src/proxmox/endpoints/tasks.ts';
 import { getVersion } from '../../src/proxmox/endpoints/version.ts';
 import type { GuestAddress } from '../../src/proxmox/guests/guest.ts';
@@ -32,16 +31,9 @@ const asks: Readonly<Record<string, Ask>> = {
     listClusterResources(client, { type: oneOf(parameters.get('type'), ['vm', 'node', 'storage']) }),
   'GET /cluster/nextid': ({ client, parameters }) =>
     getNextId(client, { vmid: digits(parameters.get('vmid')) }),
-  'GET /cluster/tasks': ({ client }) => tasks.listClusterTasks(client),
-  'GET /nodes': ({ client }) => listNodes(client),
   'GET /storage': ({ client }) => listStorageDefinitions(client),
   'GET /access/permissions': ({ client }) => getPermissions(client),
   'GET /nodes/N/qemu': ({ client, caught: [node = ''] }) => listGuests(client, { kind: 'qemu', node }),
-  'GET /nodes/N/storage': ({ client, caught: [node = ''], parameters }) =>
-    listNodeStorages(client, node, {
-      content: parameters.get('content') ?? undefined,
-      target: parameters.get('target') ?? undefined,
-    }),
   'GET /nodes/N/tasks': ({ client, caught: [node = ''] }) => tasks.listNodeTasks(client, node),
   'GET /nodes/N/tasks/U/status': ({ client, caught }) => tasks.getTaskStatus(client, caught[1] ?? ''),
   'GET /nodes/N/tasks/U/log': ({ client, caught }) => tasks.getTaskLog(client, caught[1] ?? ''),
@@ -60,8 +52,6 @@ const asks: Readonly<Record<string, Ask>> = {
     guestTasks.createSnapshot(client, vm(caught), { snapname: 's1' }),
   'POST /nodes/N/qemu/V/status/start': ({ client, caught }) => guestTasks.startGuest(client, vm(caught)),
   'POST /nodes/N/qemu/V/status/stop': ({ client, caught }) => guestTasks.stopGuest(client, vm(caught)),
-  'POST /nodes/N/qemu/V/status/shutdown': ({ client, caught }) =>
-    guestTasks.shutdownGuest(client, vm(caught)),
 };
 
 const good = recorded.filter(({ response }) => response.status === 200).filter(askFor);

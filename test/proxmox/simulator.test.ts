@@ -11,8 +11,8 @@ import {
 } from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { listGuests } from '../../src/proxmox/endpoints/guests.ts';
 import { getNextId } from '../../src/proxmox/endpoints/next-id.ts';
-import { listNodes } from '../../src/proxmox/endpoints/nodes.ts';
-import { listNodeStorages } from '../../src/proxmox/endpoints/storages.ts';
+import { getClusterStatus } from '../../src/proxmox/endpoints/cluster-status.ts';
+import { listStorageDefinitions } from '../../src/proxmox/endpoints/storages.ts';
 import { getVersion } from '../../src/proxmox/endpoints/version.ts';
 import { ProxmoxError } from '../../src/proxmox/failures/proxmox-error.ts';
 import type { TaskProgress } from '../../src/proxmox/tasks/wait-for-task.ts';
@@ -35,7 +35,7 @@ describe.each(versions)('a simulated Proxmox VE %s', (version) => {
   test('lists, clones, migrates and converts', async () => {
     const { client, run, state } = open({ version });
     expect((await run(getVersion(client))).version).toContain(version.split('-')[0]);
-    expect(await run(listNodes(client))).toHaveLength(2);
+    expect((await run(getClusterStatus(client))).members).toHaveLength(2);
     const progress: TaskProgress[] = [];
     const upid = await run(cloneGuest(client, base, { newid: 101, full: true, description: 'mark' }));
     const cloned = await run(waitForTask(client, { upid, onProgress: (step) => progress.push(step) }));
@@ -145,7 +145,7 @@ describe('under a fault', () => {
     const { client, run, strike } = open();
     await strike({ kind: 'cut-connection', when: 'before', method: 'GET', times: 1 });
     await strike({ kind: 'broken-json', method: 'GET', times: 1 });
-    expect(await run(listNodeStorages(client, 'pve1'))).toHaveLength(1);
+    expect(await run(listStorageDefinitions(client))).toHaveLength(1);
   });
 
   test('a node that is off: the others are read, and it is said which one is missing', async () => {
@@ -195,7 +195,7 @@ test('over HTTPS, by authority and by fingerprint', async () => {
       clock: systemClock,
       random: Math.random,
     });
-    expect(await listNodes(client)).toHaveLength(2);
+    expect((await getClusterStatus(client)).members).toHaveLength(2);
     expect(await fails(convertToTemplate(client, base))).toBe('ALREADY_TEMPLATE');
     client.close();
   }

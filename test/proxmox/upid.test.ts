@@ -1,7 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { formatUpid, isUpid, parseUpid } from '../../src/proxmox/upid.ts';
+import { isUpid, parseUpid, type Upid } from '../../src/proxmox/upid.ts';
 import { recorded } from './recorded.ts';
+
+const toHex = (value: number) => value.toString(16).toUpperCase().padStart(8, '0');
+
+function formatUpid({ node, pid, processStart, startTime, type, id, user }: Upid): string {
+  return `UPID:${node}:${toHex(pid)}:${toHex(processStart)}:${toHex(startTime)}:${type}:${id}:${user}:`;
+}
 
 const word = (characters: string, minLength: number) =>
   fc.string({ unit: fc.constantFrom(...characters.split('')), minLength, maxLength: 12 });

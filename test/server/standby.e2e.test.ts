@@ -137,24 +137,31 @@ describe('a standby', () => {
   it('that dies is survived, told of once, and used again when it is back', { timeout: 60_000 }, async () => {
     const before = told.length;
     const over = new AbortController();
+    let completed = 0;
     const reading = [0, 1, 2, 3].map(async (reader) => {
       while (!over.signal.aborted) {
         await count(other);
         await readNumber(documents[reader % 2]);
+        completed += 1;
       }
     });
-    await delay(300);
+    await expect.poll(() => completed).toBeGreaterThan(10);
     const resume = await standby.pause();
-    await delay(2_500);
+    await expect.poll(() => told.length).toBeGreaterThan(before);
+    const completedAtFailure = completed;
+    await expect.poll(() => completed).toBeGreaterThan(completedAtFailure + 50);
     expect(told.slice(before)).toEqual([expect.stringMatching(/does not answer there[^]*DATABASE_READ_URL/)]);
     await resume();
     await expect.poll(() => told.length).toBe(before + 2);
     over.abort();
     await Promise.all(reading);
-    const number = await count(other);
-    await delay(500);
-    const reads = await watchReads(async () => expect(await readNumber(documents[1])).toBe(number));
-    expect(reads).toEqual({ there: 1, here: 0 });
+    // Each attempt writes first, so that the response cache cannot serve the read.
+    await vi.waitFor(async () => {
+      const number = await count(other);
+      await delay(500);
+      const reads = await watchReads(async () => expect(await readNumber(documents[1])).toBe(number));
+      expect(reads).toEqual({ there: 1, here: 0 });
+    }, 30_000);
   });
 
   it('shows nobody more than the first server does', async () => {

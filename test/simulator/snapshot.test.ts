@@ -4,6 +4,7 @@ import { createSimulator } from '../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../src/simulator/world.ts';
 import { DrivenClock } from '../../src/time/driven-clock.ts';
 import { Lab, seededRandom } from './support.ts';
+import { propertyRuns } from '../support/property-runs.ts';
 
 function start(world: WorldInput) {
   return createSimulator({ world, clock: new DrivenClock(), random: seededRandom() });
@@ -65,7 +66,7 @@ describe('snapshot', () => {
         const again = JSON.parse(JSON.stringify(start(written).snapshot()));
         expect(again).toEqual(written);
       }),
-      { numRuns: 40 },
+      { numRuns: propertyRuns(40) },
     );
   });
 

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { question } from '../../src/store/postgresql/hearing.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
@@ -20,16 +20,16 @@ test('what one process tells the others hear at once, also after their connectio
   const heard: string[] = [];
   const stop = other?.signals.listen((word) => heard.push(word));
   // Whoever begins to listen is told that something may have been missed.
-  await vi.waitFor(() => expect(heard).toEqual(['']));
+  await expect.poll(() => heard).toEqual(['']);
   await one?.signals.send('replication/lab');
-  await vi.waitFor(() => expect(heard).toEqual(['', 'replication/lab']));
+  await expect.poll(() => heard).toEqual(['', 'replication/lab']);
 
   await one?.prisma.$queryRawUnsafe(
     'SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE query = $1',
     question,
   );
-  await vi.waitFor(() => expect(heard).toEqual(['', 'replication/lab', '']), 5_000);
+  await expect.poll(() => heard).toEqual(['', 'replication/lab', '']);
   await one?.signals.send('servers');
-  await vi.waitFor(() => expect(heard.at(-1)).toBe('servers'));
+  await expect.poll(() => heard.at(-1)).toBe('servers');
   stop?.();
 });

@@ -4,7 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findProgram } from './find-program.ts';
-import { asNobody, findFreePort, giveToNobody, waitUntilReady } from './postgres.ts';
+import { asNobody, giveToNobody, waitUntilReady } from './postgres.ts';
+import { reservePort } from './reserve-port.ts';
 
 /** A pgbouncer of a test's own, on loopback, in transaction mode: each transaction may get another connection. */
 export interface Pgbouncer {
@@ -24,7 +25,7 @@ export async function startPgbouncer(url: string, settings: readonly string[] = 
   if (pgbouncerPath === undefined)
     throw new Error('PgBouncer was not found. Install pgbouncer, or set PGBOUNCER to its executable.');
   const { hostname, port: behind } = new URL(url);
-  const port = await findFreePort();
+  const port = await reservePort();
   const folder = mkdtempSync(join(tmpdir(), 'hub-pgbouncer-'));
   const [configuration, users] = [join(folder, 'pgbouncer.ini'), join(folder, 'users.txt')];
   writeFileSync(users, '"hub" ""\n');

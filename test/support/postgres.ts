@@ -1,11 +1,11 @@
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { chownSync, cpSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import pg from 'pg';
 import { findProgram } from './find-program.ts';
+import { reservePort } from './reserve-port.ts';
 
 /** A PostgreSQL server of a test's own, on loopback, in a temporary folder. */
 export interface PostgresServer {
@@ -109,12 +109,15 @@ interface RunningServer extends Pick<PostgresServer, 'pause'> {
   name(database: string): string;
 }
 
+/** Test databases are disposable, and autovacuum would keep visiting hundreds of them. */
+const fastSettings = ['--fsync=off', '--full_page_writes=off', '--autovacuum=off'];
+
 async function runServer(
   { binaries, folder, data }: ServerPlace,
   more: readonly string[] = [],
 ): Promise<RunningServer> {
-  const port = await findFreePort();
-  const settings = ['-D', data, '-p', String(port), '-h', '127.0.0.1', '-k', folder, '-c', 'fsync=off'];
+  const port = await reservePort();
+  const settings = ['-D', data, '-p', String(port), '-h', '127.0.0.1', '-k', folder, ...fastSettings];
   const name = (database: string) => `postgresql://hub@127.0.0.1:${port}/${database}`;
   const start = async () => {
     const started = spawn(join(binaries, 'postgres'), [...settings, ...more], {
@@ -155,23 +158,13 @@ function initialise(initdb: string, data: string, folder: string): void {
   if (result.status !== 0) throw new Error(`initdb failed: ${result.stderr}`, { cause: result.error });
 }
 
-/** A port of loopback that nobody listens on. */
-export async function findFreePort(): Promise<number> {
-  const probe = createServer().listen(0, '127.0.0.1');
-  await new Promise((resolve) => probe.once('listening', resolve));
-  const address = probe.address();
-  await new Promise((resolve) => probe.close(resolve));
-  if (address === null || typeof address === 'string') throw new Error('no port');
-  return address.port;
-}
-
 /** Waits until a database answers that was just started. */
 export async function waitUntilReady(url: string, server: ChildProcess): Promise<void> {
   for (let attempt = 1; ; attempt += 1) {
     try {
       return await execute(url, 'SELECT 1');
     } catch (error) {
-      if (attempt === 100 || server.exitCode !== null) throw error;
+      if (attempt === 600 || server.exitCode !== null) throw error;
       await delay(100);
     }
   }

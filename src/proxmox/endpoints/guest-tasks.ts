@@ -123,15 +123,6 @@ export function stopGuest(
   return client.call(start(guestPath(guest, 'status', 'stop'), {}, options));
 }
 
-/** Asks a guest to shut down; returns the UPID. `timeout` in seconds. */
-export function shutdownGuest(
-  client: ProxmoxClient,
-  guest: GuestAddress,
-  { timeout, forceStop, ...options }: CallOptions & { timeout?: number; forceStop?: boolean } = {},
-): Promise<string> {
-  return client.call(start(guestPath(guest, 'status', 'shutdown'), { timeout, forceStop }, options));
-}
-
 /** Makes a snapshot; returns the UPID. */
 export function createSnapshot(
   client: ProxmoxClient,

@@ -4,23 +4,6 @@ import { pathOf } from '../http/call.ts';
 import type { ProxmoxClient } from '../client.ts';
 import { integer, listOf, maybe, maybeFlag, names, number, text } from '../lenient.ts';
 
-/** A storage as one node sees it at this moment. */
-export interface NodeStorage {
-  storage: string;
-  /** `dir`, `lvmthin`, `nfs`, `rbd` … or a third party's. */
-  type: string;
-  content: string[];
-  /** Allowed on this node. */
-  enabled: boolean;
-  /** Reachable now. */
-  active: boolean;
-  shared: boolean;
-  /** Bytes; estimates on thin storages. */
-  available?: number;
-  used?: number;
-  total?: number;
-}
-
 /** A storage as the cluster defines it. */
 export interface StorageDefinition {
   storage: string;
@@ -43,20 +26,6 @@ export interface StorageVolume {
   /** What a linked clone stands on, in the storage type's own spelling. */
   parent?: string;
 }
-
-const nodeStorage = z
-  .object({
-    storage: text,
-    type: text,
-    content: names,
-    enabled: maybeFlag,
-    active: maybeFlag,
-    shared: maybeFlag,
-    avail: maybe(number),
-    used: maybe(number),
-    total: maybe(number),
-  })
-  .transform(({ avail, ...rest }): NodeStorage => ({ ...rest, available: avail }));
 
 const definition = z
   .object({
@@ -83,25 +52,6 @@ const volume = z
     parent: maybe(text),
   })
   .transform(({ volid, ...rest }): StorageVolume => ({ volume: volid, ...rest }));
-
-/**
- * The storages of one node, live; a dead one can take 10 s. With `target`, only those shared with that node.
- */
-export function listNodeStorages(
-  client: ProxmoxClient,
-  node: string,
-  { content, target, enabled, ...options }: CallOptions & StorageFilter = {},
-): Promise<NodeStorage[]> {
-  const parameters = { content, target, enabled };
-  const path = pathOf('nodes', node, 'storage');
-  return client.call({ method: 'GET', path, parameters, answer: listOf(nodeStorage), ...options });
-}
-
-export interface StorageFilter {
-  content?: string;
-  target?: string;
-  enabled?: boolean;
-}
 
 /** The volumes of a storage on one node. Images need Datastore.Audit and rights on their guests. */
 export function listStorageContent(

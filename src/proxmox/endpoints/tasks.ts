@@ -101,11 +101,6 @@ export function listNodeTasks(
   return client.call({ method: 'GET', path, parameters, answer: listOf(row), ...options });
 }
 
-/** Running and recent tasks of the cluster; a token without Sys.Audit on / sees none, not even its own. */
-export function listClusterTasks(client: ProxmoxClient, options?: CallOptions): Promise<TaskRow[]> {
-  return client.call({ method: 'GET', path: '/cluster/tasks', answer: listOf(row), ...options });
-}
-
 /** One task's state. Fails with TASK_NOT_FOUND when its log is gone, or not there yet. */
 export async function getTaskStatus(
   client: ProxmoxClient,

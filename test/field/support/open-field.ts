@@ -9,6 +9,7 @@ import type { ClusterState } from '../../../src/simulator/state.ts';
 import type { World, WorldCluster } from '../../../src/simulator/world.ts';
 import { systemClock } from '../../../src/time/clock.ts';
 import { makeFolder, runHubHere, type Outcome } from '../../cli/support.ts';
+import { startIdleClock } from '../../support/idle-clock.ts';
 
 /** A world of the field, served over HTTPS, and the command line on it with a database of its own. */
 export interface Field {
@@ -32,19 +33,18 @@ export interface FieldOptions {
   readonly beside?: (cluster: WorldCluster) => WorldCluster;
   /** The clusters file's `replication`. */
   readonly policy?: Readonly<Record<string, unknown>>;
-  /** How many times faster time passes, there and here. Time limits of connections shrink with it. */
-  readonly speed?: number;
-  /** Time passes faster there only. */
-  readonly ownTime?: boolean;
+  /** Runs the simulator this many times faster than real time, and the CLI on real time. */
+  readonly simulatorSpeed?: number;
 }
 
 /** Opens `test/field/worlds/<name>.yaml`. */
 export async function openField(name: string, options: FieldOptions = {}): Promise<Field> {
-  const { change = (cluster) => cluster, beside, policy, speed = 8, ownTime } = options;
+  const { change = (cluster) => cluster, beside, policy, simulatorSpeed } = options;
   const read = await readWorld(join(import.meta.dirname, '..', 'worlds', `${name}.yaml`));
   const changed = read.clusters.map((one) => change(makeHandy(one)));
   const world: World = { clusters: [...changed, ...(beside ? changed.map(beside) : [])] };
-  const clock = createScaledClock(systemClock, speed);
+  const idle = startIdleClock();
+  const clock = simulatorSpeed ? createScaledClock(systemClock, simulatorSpeed) : idle.clock;
   const { simulator, addresses, close } = await startSimulator({ world, clock });
   const place = makeFolder();
   const entries = connectSimulated(world, addresses).map(
@@ -64,7 +64,7 @@ export async function openField(name: string, options: FieldOptions = {}): Promi
     writeFileSync(join(place.folder, 'clusters.json'), JSON.stringify(changed));
   };
   configure({});
-  const here = ownTime ? systemClock : clock;
+  const here = simulatorSpeed ? systemClock : clock;
   const hub = (...words: string[]) => runHubHere(words, { folder: place.folder, clock: here });
   return {
     simulator,
@@ -75,6 +75,7 @@ export async function openField(name: string, options: FieldOptions = {}): Promi
     control: (step) => simulator.control(step),
     close: async () => {
       await close();
+      await idle.stop();
       place.remove();
     },
   };

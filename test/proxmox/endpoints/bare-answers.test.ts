@@ -9,7 +9,6 @@ import { getFeature, getGuestConfig } from '../../../src/proxmox/endpoints/guest
 import { getGuestStatus, listGuests } from '../../../src/proxmox/endpoints/guests.ts';
 import { listNodesInMaintenance } from '../../../src/proxmox/endpoints/ha-status.ts';
 import { listMappings } from '../../../src/proxmox/endpoints/mappings.ts';
-import { getNodeStatus, listNodes } from '../../../src/proxmox/endpoints/nodes.ts';
 import { getTaskLog, getTaskStatus, listNodeTasks } from '../../../src/proxmox/endpoints/tasks.ts';
 import { clientOn } from '../recorded.ts';
 
@@ -53,8 +52,6 @@ const calls: Record<
       ],
     ],
   ],
-  listNodes: [listNodes, [[[{ node: 'a' }], [{ node: 'a', status: 'unknown' }]]]],
-  getNodeStatus: [(client) => getNodeStatus(client, 'a'), [[{}, { load: [] }]]],
   listGuests: [
     (client) => listGuests(client, guest),
     [

@@ -8,9 +8,10 @@ import { isThin } from '../../../src/replication/plan/storage-rules.ts';
 import { refuseNode, refuseTemplate } from '../../../src/replication/policy/select.ts';
 import { applyPlan } from './support/apply-plan.ts';
 import { names, planInput } from './support/plan-input.ts';
+import { propertyRuns } from '../../support/property-runs.ts';
 
 function check(test: (planned: PlanInput) => void): void {
-  fc.assert(fc.property(planInput, test), { numRuns: 400 });
+  fc.assert(fc.property(planInput, test), { numRuns: propertyRuns(400) });
 }
 
 const pairOf = ({ sourceVmid, targetNode }: PlannedStep) => `${sourceVmid}/${targetNode}`;
@@ -119,7 +120,7 @@ describe('every plan', () => {
           expect(keptOriginals.some((kept) => kept.vmid === vmid)).toBe(false);
         }
       }),
-      { numRuns: 400 },
+      { numRuns: propertyRuns(400) },
     );
   });
 
@@ -227,7 +228,7 @@ describe('every plan', () => {
       fc.property(shuffled, ([one, other]) => {
         if (one && other) expect(planReplication(other)).toEqual(planReplication(one));
       }),
-      { numRuns: 300 },
+      { numRuns: propertyRuns(300) },
     );
   });
 

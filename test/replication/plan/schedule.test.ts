@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chooseSteps, type Schedulable } from '../../../src/replication/plan/schedule.ts';
+import { propertyRuns } from '../../support/property-runs.ts';
 
 const limits = { perSource: 1, perTarget: 1, perStorage: 2, perCluster: 3 };
 
@@ -139,7 +140,7 @@ describe('chooseSteps', () => {
         const choose = (ready: readonly Schedulable[]) => chooseSteps({ ready, running: [], limits });
         expect(choose(others)).toEqual(choose(steps));
       }),
-      { numRuns: 500 },
+      { numRuns: propertyRuns(500) },
     );
   });
 });

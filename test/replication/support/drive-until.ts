@@ -37,6 +37,8 @@ async function rest(lives: readonly Life[]): Promise<void> {
     await new Promise((resolve) => setImmediate(resolve));
     const now = lives.reduce((sum, life) => sum + life.passed, 0);
     const pending = lives.some((life) => life.pending > 0);
+    // Spinning here would take the CPU away from PostgreSQL.
+    if (pending) await Promise.all(lives.map((life) => life.waitForStore()));
     quiet = pending || now !== seen ? 0 : quiet + 1;
     seen = now;
   }

@@ -20,6 +20,7 @@ export class Life {
   locate = false;
   /** Operations on the store that are under way. */
   pending = 0;
+  readonly #operations = new Set<Promise<unknown>>();
   #killed = false;
   #stalledUntil: number | undefined;
   readonly #killAt: KillPoint | undefined;
@@ -33,6 +34,11 @@ export class Life {
 
   get killed(): boolean {
     return this.#killed;
+  }
+
+  /** Resolves when the database operations now in progress have finished. */
+  async waitForStore(): Promise<void> {
+    await Promise.allSettled(this.#operations);
   }
 
   kill(): void {
@@ -94,9 +100,12 @@ export class Life {
   async #run<Result>(name: string, operation: () => Promise<Result>): Promise<Result> {
     await this.pass(`before ${name}`);
     this.pending += 1;
+    const running = operation();
+    this.#operations.add(running);
     try {
-      return await operation();
+      return await running;
     } finally {
+      this.#operations.delete(running);
       this.pending -= 1;
       await this.pass(`after ${name}`);
     }

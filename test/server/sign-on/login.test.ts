@@ -6,7 +6,6 @@ import { createTokenService } from '../../../src/access/token-service.ts';
 import { systemClock } from '../../../src/time/clock.ts';
 import { Browser } from '../../support/browser.ts';
 import { startIssuer, type TestIssuer } from '../../support/issuer.ts';
-import { secretKeys } from '../../support/place-store.ts';
 import { apiToken } from '../access/callers.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 import { trust } from './hub.ts';
@@ -201,7 +200,7 @@ describe('a session', () => {
   });
 
   // Only a key that the store has made can be changed while it is open.
-  it.runIf(secretKeys === undefined)('ends when the key of the secrets is changed', async () => {
+  it('ends when the key of the secrets is changed', async () => {
     const other = await startHub({ settings: { apiToken }, empty: true });
     const sessions = [new Browser(), new Browser()];
     const headers = { authorization: `Bearer ${apiToken}` };
