@@ -53,7 +53,7 @@ export const WebhookDeliveryRef = builder.prismaNode('WebhookDelivery', {
   select: {},
   findUnique: (id) => ({ id: readRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { description: 'What the header `X-Template-Hub-Delivery` says.' }),
+    databaseId: t.exposeInt('id', { description: 'What the header `webhook-id` says.' }),
     changeId: t.exposeInt('changeId', {
       description: '`databaseId` of the `TemplateChange` it tells of; 0 when it tells of an event.',
     }),

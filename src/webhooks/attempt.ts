@@ -1,8 +1,9 @@
+import { Webhook } from 'standardwebhooks';
 import { describeError } from '../errors/hub-error.ts';
 import type { Vault } from '../secrets/vault.ts';
 import type { WebhookMessage } from './message.ts';
 import type { WebhookSend } from './send.ts';
-import { sign } from './sign.ts';
+import { decodeStandardSecret } from './webhook-input.ts';
 
 /** What came of one try. */
 export interface Outcome {
@@ -29,14 +30,22 @@ export interface Attempt {
 /** The receiver's word for "never again". */
 export const goneStatus = 410;
 
-/** Signs and sends a message once. Rejects only with the signal's reason. */
+/**
+ * Signs and sends a message once. Rejects only with the signal's reason.
+ * If the secret is not in `whsec_` format, its UTF-8 bytes are the signing key.
+ *
+ * @see https://www.standardwebhooks.com
+ */
 export async function attemptDelivery(attempt: Attempt): Promise<Outcome> {
   const { webhook, vault, message, send, now, timeLimitMs, signal } = attempt;
   try {
+    const secret = vault.open(webhook.secret);
+    const signer = new Webhook(decodeStandardSecret(secret) ?? Buffer.from(secret), { format: 'raw' });
     const headers = {
-      'x-template-hub-delivery': message.id,
+      'webhook-id': message.id,
+      'webhook-timestamp': String(Math.floor(now / 1000)),
+      'webhook-signature': signer.sign(message.id, new Date(now), message.body),
       'x-template-hub-event': message.event,
-      'x-template-hub-signature': sign({ secret: vault.open(webhook.secret), body: message.body, now }),
     };
     const { status } = await send({ url: webhook.url, headers, body: message.body, timeLimitMs, signal });
     return judgeStatus(status);

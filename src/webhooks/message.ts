@@ -2,7 +2,7 @@ import type { HubEvent, TemplateChange } from '../../prisma/generated/sqlite/cli
 
 /** What a webhook is told. */
 export interface WebhookMessage {
-  /** `X-Template-Hub-Delivery`: the same for every try of a delivery. */
+  /** `webhook-id`: the same for every try of a delivery. */
   readonly id: string;
   /** `X-Template-Hub-Event`: kind of the change or of the event, or TEST. */
   readonly event: string;

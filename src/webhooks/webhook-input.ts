@@ -6,6 +6,17 @@ import { WebhookError } from './webhook-error.ts';
 /** The shortest secret that is taken, characters. */
 export const shortestSecret = 16;
 
+const standardPrefix = 'whsec_';
+/** Minimum key size of the Standard Webhooks specification. */
+const minKeyBytes = 24;
+
+/** Returns the key of a Standard Webhooks secret (`whsec_<base64>`), or undefined for any other string. */
+export function decodeStandardSecret(text: string): Buffer | undefined {
+  const key = Buffer.from(text.slice(standardPrefix.length), 'base64');
+  // Buffer ignores invalid characters, so compare with the re-encoded key.
+  return text === standardPrefix + key.toString('base64') ? key : undefined;
+}
+
 const url = z
   .string()
   .max(2000, 'must have 2000 characters at most')
@@ -16,7 +27,11 @@ const url = z
 const secret = z
   .string()
   .min(shortestSecret, `must have ${shortestSecret} characters at least: take 32 random ones`)
-  .max(200, 'must have 200 characters at most');
+  .max(200, 'must have 200 characters at most')
+  .refine(
+    (text) => !text.startsWith(standardPrefix) || (decodeStandardSecret(text)?.length ?? 0) >= minKeyBytes,
+    `must contain at least ${minKeyBytes} base64-encoded bytes after "${standardPrefix}"`,
+  );
 const kinds = z.array(z.enum(ChangeKind)).max(100);
 const events = z.array(z.enum(HubEventKind)).max(100);
 const clusterId = z.string().min(1).max(200);

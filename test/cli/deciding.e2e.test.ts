@@ -140,7 +140,9 @@ describe('webhook', { timeout: 90_000 }, () => {
     try {
       const made = await hub('webhook', 'create', url, '--kind', 'replicated', '--cluster', 'lab');
       expect(made).toMatchObject({ code: 0, stderr: '' });
-      expect(made.stdout).toMatch(/^Its secret, shown this once: [\w-]{32}\nTry it: hub webhook test 1\n$/m);
+      expect(made.stdout).toMatch(
+        /^Its secret, shown this once: whsec_[A-Za-z\d+/]{32}\nTry it: hub webhook test 1\n$/m,
+      );
       const refused = await hub('webhook', 'test', '1');
       expect(refused.stderr).toMatch(
         /did not take it: 127\.0\.0\.1 is a private.*name it in WEBHOOK_ALLOW\.$/m,

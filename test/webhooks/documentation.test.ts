@@ -1,17 +1,24 @@
 import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
 import { composeEvent, composeMessage } from '../../src/webhooks/message.ts';
-import { sign } from '../../src/webhooks/sign.ts';
+import { captureHeaders } from './support/capture-headers.ts';
 
 const page = readFileSync(join(import.meta.dirname, '..', '..', 'docs', 'webhooks.md'), 'utf8');
 const find = (pattern: RegExp) => pattern.exec(page)?.[1] ?? '';
 const secret = find(/secret: "(.*?)"/);
-const signature = find(/^X-Template-Hub-Signature: (.*)$/m);
+const headers = Object.fromEntries(
+  ['webhook-id', 'webhook-timestamp', 'webhook-signature'].map((name) => [
+    name,
+    find(new RegExp(`^${name}: (.*)$`, 'm')),
+  ]),
+);
 const body = find(/^(\{"delivery".*\})$/m);
 
-test('the example is what is sent', () => {
+test('the example is what is sent', async () => {
   const at = new Date('2026-01-01T00:00:00.000Z');
   const nowhere = { templateId: null, runId: null, detail: null };
   const place = { clusterId: 'lab', vmid: 900, name: 'debian-12', node: 'pve2', fromNode: 'pve1' };
@@ -20,7 +27,7 @@ test('the example is what is sent', () => {
     { id: 90210, at, kind: 'MOVED', ...place, ...nowhere },
   );
   expect(message).toEqual({ id: '4711', event: 'MOVED', body });
-  expect(sign({ secret, body, now: at.getTime() })).toBe(signature);
+  expect(await captureHeaders(message, secret, at.getTime())).toMatchObject(headers);
 });
 
 test('the example of an event is what is sent', () => {
@@ -35,12 +42,14 @@ test('the example of an event is what is sent', () => {
 });
 
 test('the code for receivers takes what is genuine and recent, and nothing else', async () => {
-  const code = `${find(/```js\n(.*?)```/s)}\nexport { isGenuine };`;
-  const { isGenuine } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
-  const recent = sign({ secret, body, now: Date.now() });
-  expect(isGenuine(recent, Buffer.from(body), secret)).toBe(true);
-  expect(isGenuine(recent, body, `${secret}!`)).toBe(false);
-  expect(isGenuine(recent, `${body} `, secret)).toBe(false);
-  expect(isGenuine('', body, secret)).toBe(false);
-  expect(isGenuine(signature, body, secret)).toBe(false);
+  // A data: module cannot resolve package names.
+  const library = pathToFileURL(createRequire(import.meta.url).resolve('standardwebhooks')).href;
+  const code = find(/```js\n(.*?)```/s).replace('standardwebhooks', library);
+  const { readMessage } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
+  const recent = await captureHeaders({ id: '4711', event: 'MOVED', body }, secret, Date.now());
+  expect(readMessage(recent, Buffer.from(body), secret)).toEqual(JSON.parse(body));
+  expect(() => readMessage(recent, body, `${secret}abcd`)).toThrow(/signature/);
+  expect(() => readMessage(recent, `${body} `, secret)).toThrow(/signature/);
+  expect(() => readMessage({}, body, secret)).toThrow(/headers/);
+  expect(() => readMessage(headers, body, secret)).toThrow(/timestamp/);
 });

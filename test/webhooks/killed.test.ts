@@ -46,7 +46,7 @@ async function waitUntilDelivered(webhookId: number, count: number): Promise<voi
 async function killAt(point: number) {
   const sent: { delivery: string; change: number }[] = [];
   const send: WebhookSend = async ({ headers, body }) => {
-    const delivery = headers['x-template-hub-delivery'] ?? '';
+    const delivery = headers['webhook-id'] ?? '';
     sent.push({ delivery, change: Number(/"databaseId":(\d+)/.exec(body)?.[1]) });
     return { status: sent.length === 2 ? 500 : 200 };
   };

@@ -38,7 +38,7 @@ export async function createWebhook(
   surroundings: Surroundings,
 ): Promise<void> {
   const given = readSecret(options, surroundings);
-  const secret = given ?? randomBytes(24).toString('base64url');
+  const secret = given ?? `whsec_${randomBytes(24).toString('base64')}`;
   const input = { url, secret, kinds: options.kind, events: options.event, clusterId: options.cluster };
   const made = await change('createWebhook', 'CreateWebhookInput', { input, options, surroundings });
   if (options.json)

@@ -6,7 +6,8 @@ import { RequestError } from '../errors.ts';
 export const webhookFields = {
   id: 'Global id of the webhook, or its number.',
   url: 'Where it is told: http or https, at most 2000 characters, no user and password in it.',
-  secret: 'What signs the messages: 16 to 200 characters, known to the receiver. It is never shown again.',
+  secret:
+    'Signing secret of 16 to 200 characters, preferably in the Standard Webhooks format `whsec_<base64>`. It is never shown again.',
   kinds:
     'Kinds of changes to templates that it is told of; everything when there are neither `kinds` nor `events`.',
   events:

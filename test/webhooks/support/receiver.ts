@@ -55,7 +55,7 @@ export async function startReceiver(port = 0): Promise<Receiver> {
 async function readRequest(request: IncomingMessage): Promise<Received> {
   const { headers, url: path = '', method = '' } = request;
   return {
-    delivery: String(headers['x-template-hub-delivery']),
+    delivery: String(headers['webhook-id']),
     event: String(headers['x-template-hub-event']),
     body: await text(request),
     path,
@@ -66,7 +66,8 @@ async function readRequest(request: IncomingMessage): Promise<Received> {
 
 /** Checks a signature as a receiver does; written apart from the sender, by the documentation alone. */
 export function isSigned({ headers, body }: Pick<Received, 'headers' | 'body'>, secret: string): boolean {
-  const [, time, hash] =
-    /^t=(\d+),v1=([0-9a-f]{64})$/.exec(String(headers['x-template-hub-signature'])) ?? [];
-  return hash === createHmac('sha256', secret).update(`${time}.${body}`).digest('hex');
+  const content = [headers['webhook-id'], headers['webhook-timestamp'], body].map(String).join('.');
+  return (
+    headers['webhook-signature'] === `v1,${createHmac('sha256', secret).update(content).digest('base64')}`
+  );
 }

@@ -33,8 +33,8 @@ export function NewWebhook({ onClose }: { onClose: () => void }) {
   );
 }
 
-/** 32 random hexadecimal digits. */
+/** Generates a secret in the Standard Webhooks format. */
 function makeSecret(): string {
-  const bytes = crypto.getRandomValues(new Uint8Array(16));
-  return [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+  const bytes = crypto.getRandomValues(new Uint8Array(24));
+  return `whsec_${btoa(String.fromCodePoint(...bytes))}`;
 }
