@@ -83,7 +83,7 @@ function readResult<Result, Variables>(
 ): Result {
   const failed = failure.safeParse(answer);
   if (failed.success) throw new HubAnswerError(failed.data.errors);
-  return z
-    .object({ data: z.custom<Result>((data) => typeof data === 'object' && data !== null) })
-    .parse(answer).data;
+  const { data } = z.object({ data: z.looseObject({}) }).parse(answer);
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the GraphQL schema guarantees the result's shape
+  return data as Result;
 }

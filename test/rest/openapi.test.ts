@@ -50,7 +50,7 @@ function readSchema(path: string, status: number): z.ZodType {
       '#/$defs/',
     ),
   );
-  return z.fromJSONSchema(z.custom<Parameters<typeof z.fromJSONSchema>[0]>().parse(schema));
+  return z.fromJSONSchema(jsonObject.parse(schema));
 }
 
 test('is served with an ETag', async () => {

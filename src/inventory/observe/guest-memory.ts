@@ -1,6 +1,5 @@
 import { deserialize, serialize } from 'node:v8';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
-import { z } from 'zod';
 import type { TemplateDetails } from './observation.ts';
 
 /** What the last read of a guest's configuration said. */
@@ -16,8 +15,6 @@ export interface CachedGuest {
   /** Undefined: the guest is no template. */
   details?: TemplateDetails;
 }
-
-const guestsByVmid = z.custom<Map<number, CachedGuest>>((value) => value instanceof Map);
 
 /**
  * The guests of a cluster as they were read last, by vmid. It is looked at once a scan and takes more room than all else:
@@ -59,8 +56,11 @@ export class GuestMemory {
   }
 
   #open(): Map<number, CachedGuest> {
-    return (this.#guests ??= this.#packed
-      ? guestsByVmid.parse(deserialize(inflateRawSync(this.#packed)))
-      : new Map<number, CachedGuest>());
+    return (this.#guests ??= this.#packed ? unpack(this.#packed) : new Map<number, CachedGuest>());
   }
+}
+
+function unpack(packed: Buffer): Map<number, CachedGuest> {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- pack() serialized this type in the same process
+  return deserialize(inflateRawSync(packed)) as Map<number, CachedGuest>;
 }
