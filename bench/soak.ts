@@ -7,10 +7,10 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import autocannon from 'autocannon';
 import { z } from 'zod';
 import { lists } from './busy/lists.ts';
 import { startProgram, waitFor, type Program } from './busy/programs.ts';
-import { fireRequests, type CannonResult } from './read/autocannon.ts';
 import { startHostileCluster } from './soak/hostile-cluster.ts';
 import { listMedians, measureGrowth } from './soak/memory.ts';
 import { startSubscribers } from './soak/subscribers.ts';
@@ -101,15 +101,15 @@ async function countCopies(): Promise<number> {
 }
 
 /** Asks for lists, as many as it answers unless told how many a second. */
-function fire(duration: number, overallRate?: number): Promise<CannonResult> {
+function fire(duration: number, overallRate?: number): Promise<autocannon.Result> {
   let turn = 0;
   const headers = { 'content-type': 'application/json', accept: 'application/json' };
-  return fireRequests({
+  return autocannon({
     url,
     connections: 64,
     duration,
     ...(overallRate && { overallRate }),
-    verifyBody: (body) => !body.includes('"errors":'),
+    verifyBody: (body) => !String(body).includes('"errors":'),
     requests: [
       {
         method: 'POST',

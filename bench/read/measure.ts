@@ -1,4 +1,4 @@
-import { fireRequests } from './autocannon.ts';
+import autocannon from 'autocannon';
 import type { PinnedServer } from './pinned-server.ts';
 
 /** A text that is the same in all requests, or another one each turn. */
@@ -71,7 +71,7 @@ function fire({ url }: PinnedServer, request: BenchRequest, duration: number, fi
   // Equal requests are made ready once: a client that is busy making them holds a fast server up.
   const isSame = typeof path === 'string' && typeof body !== 'function';
   const requests = [{ method, headers, ...(isSame ? make() : { setupRequest }) }];
-  return fireRequests({ url, connections, duration, requests });
+  return autocannon({ url, connections, duration, requests });
 }
 
 function fill(text: PerTurn, turn: number): string {
