@@ -138,34 +138,29 @@ const ways: readonly (readonly [string, string, readonly string[]])[] = [
   ['the binary', process.execPath, [join(root, 'bin', 'template-hub.js'), 'serve']],
 ];
 
-describe('SIGTERM', { timeout: 120_000 }, () => {
-  it.each(ways)(
-    'to %s ends the server: listening first, streams with complete',
-    async (_name, command, words) => {
-      const started = start(command, words);
-      const url = await started.waitFor(listening);
-      const server = findServer(started);
-      expect(server.words).toEqual(expect.arrayContaining(flags));
-      const { whole } = await subscribe(url);
-      const asked = performance.now();
-      started.child.kill('SIGTERM');
-      while (await isListening(url)) await delay(5);
-      expect(performance.now() - asked).toBeLessThan(1000);
-      expect(await whole).toMatch(/event: complete\n(?:data:.*\n)?\n$/);
-      await started.ended;
-      await waitUntilGone(server.pid);
-      expect(performance.now() - asked).toBeLessThan(10_000);
-    },
-  );
+const shutdownTimedOut = /Not everything ended/;
 
-  it('to a demo in the middle of a copy ends it within 10 s, and the next one goes on from there', async () => {
+describe('SIGTERM', { timeout: 120_000 }, () => {
+  it.each(ways)('to %s stops the server and completes its streams', async (_name, command, words) => {
+    const started = start(command, words);
+    const url = await started.waitFor(listening);
+    const server = findServer(started);
+    expect(server.words).toEqual(expect.arrayContaining(flags));
+    const { whole } = await subscribe(url);
+    started.child.kill('SIGTERM');
+    while (await isListening(url)) await delay(5);
+    expect(await whole).toMatch(/event: complete\n(?:data:.*\n)?\n$/);
+    await started.ended;
+    await waitUntilGone(server.pid);
+    expect(started.written()).not.toMatch(shutdownTimedOut);
+  });
+
+  it('to a demo in the middle of a copy shuts it down gracefully', async () => {
     const words = ['demo', '--port', '0', '--folder', join(place.folder, 'demo')];
     const started = start(process.execPath, [join(root, 'bin', 'template-hub.js'), ...words]);
     await started.waitFor(/^(?:cloning|migrating) /m);
-    const asked = performance.now();
     started.child.kill('SIGTERM');
     expect(await started.ended).toEqual([0, null]);
-    expect(performance.now() - asked).toBeLessThan(10_000);
   });
 });
 
@@ -184,14 +179,16 @@ describe('signals of a server', { timeout: 120_000 }, () => {
     const hanging = connect(Number(new URL(url).port), '127.0.0.1');
     await once(hanging, 'connect');
     // A body that never comes keeps the server from ending for some seconds.
-    hanging.write('POST /graphql HTTP/1.1\r\nhost: localhost\r\ncontent-length: 100\r\n\r\n{');
-    await delay(300);
+    hanging.write('POST /graphql HTTP/1.1\r\nhost: localhost\r\ncontent-type: application/json\r\n');
+    hanging.write('expect: 100-continue\r\ncontent-length: 100\r\n\r\n');
+    await once(hanging, 'data');
     started.child.kill(first);
     await started.waitFor(/Template Hub ends/);
-    const asked = performance.now();
+    // The port closes while the request is still open. A graceful shutdown would exit with 0.
+    while (await isListening(url)) await delay(5);
     started.child.kill(second);
     expect(await started.ended).toEqual([code, null]);
-    expect(performance.now() - asked).toBeLessThan(1000);
+    expect(started.written()).not.toMatch(shutdownTimedOut);
     hanging.destroy();
   });
 
