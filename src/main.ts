@@ -13,6 +13,7 @@ import { createCallMetrics } from './call-metrics.ts';
 import { recordConfigured } from './record-configured.ts';
 import type { ServerSettings } from './server/options.ts';
 import { createHubServer, isOpen, type HubServer } from './server/server.ts';
+import { createHistoryPruner } from './store/prune-history.ts';
 import type { StandbyAddress } from './store/read-elsewhere.ts';
 import { openStore, type Store } from './store/store.ts';
 import { TroubleTeller } from './tell-troubles.ts';
@@ -67,6 +68,11 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
   const troubles = new TroubleTeller(logger, clock);
   const send = createSend(createAddressRule(config.webhookAllow));
   const sender = createWebhookSender({ ...tools, send });
+  const pruner = createHistoryPruner({
+    ...tools,
+    historyMs: config.historyRetention,
+    auditMs: config.auditKeep,
+  });
   const workshops = createWorkshops(config, (given) =>
     createWorkshop({ ...tools, tracing, config: given, observe, troubles, onTemplate: () => sender.nudge() }),
   );
@@ -108,6 +114,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
       const { url } = await server.listen();
       if (await isOpen(config, store)) logger.warn(config.trustProxy.length > 0 ? proxyWarning : openWarning);
       sender.start();
+      pruner.start();
       await workshops.start();
       return { url };
     },
@@ -120,7 +127,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
       return [...(isRenewed ? ['certificate of this server'] : []), ...changes, ...waiting];
     },
     stop: async () => {
-      await Promise.all([server.close(), workshops.stop(), sender.stop()]);
+      await Promise.all([server.close(), workshops.stop(), sender.stop(), pruner.stop()]);
       await store.close();
     },
   };
@@ -216,8 +223,7 @@ const openWarning =
   'There is no token: whoever is on this machine may do everything. Close it: hub token create <name> --role admin';
 
 function readSettings(config: Config): ServerSettings {
-  const { host, port, dashboard, graphiql, introspection, persistedOperations, scanInterval, auditKeep } =
-    config;
+  const { host, port, dashboard, graphiql, introspection, persistedOperations, scanInterval } = config;
   const { apiToken, signOn, certificate, trustProxy, streams, connections, perMinute } = config;
   return {
     host,
@@ -228,7 +234,6 @@ function readSettings(config: Config): ServerSettings {
     sqlPlanner: config.sqlPlanner,
     persistedOperations,
     scanInterval,
-    auditKeep,
     signOn,
     certificate,
     trustProxy,

@@ -67,6 +67,7 @@ async function boot(given: Partial<ClusterConfig> = {}, clock = fastClock): Prom
     offline: false,
     replicateAtStart: false,
     auditKeep: 0,
+    historyRetention: 0,
     scanInterval: 200,
     replicationInterval: 0,
     log: { level: 'debug', format: 'json' },

@@ -91,6 +91,8 @@ export interface Config<Policy = unknown> {
   readonly replicateAtStart: boolean;
   /** How long it is kept who did what; 0 = for ever. */
   readonly auditKeep: number;
+  /** Retention of finished runs, their steps and template changes, in milliseconds. 0 keeps them forever. */
+  readonly historyRetention: number;
   readonly scanInterval: number;
   readonly replicationInterval: number;
   readonly log: { readonly level: LogLevel; readonly format: LogFormat };

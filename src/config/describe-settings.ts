@@ -32,6 +32,7 @@ const shown: { readonly [Name in keyof Settings]: (config: Config) => Shown } = 
   OFFLINE: ({ offline }) => offline,
   REPLICATE_AT_START: ({ replicateAtStart }) => replicateAtStart,
   AUDIT_KEEP: ({ auditKeep }) => writeDuration(auditKeep),
+  HISTORY_RETENTION: ({ historyRetention }) => writeDuration(historyRetention),
   SCAN_INTERVAL: ({ scanInterval }) => writeDuration(scanInterval),
   REPLICATION_INTERVAL: ({ replicationInterval }) => writeDuration(replicationInterval),
   LOG_LEVEL: ({ log }) => log.level,

@@ -93,6 +93,7 @@ function composeConfig<Policy>(
     offline: settings.OFFLINE,
     replicateAtStart: settings.REPLICATE_AT_START,
     auditKeep: settings.AUDIT_KEEP,
+    historyRetention: settings.HISTORY_RETENTION,
     scanInterval: settings.SCAN_INTERVAL,
     replicationInterval: settings.REPLICATION_INTERVAL,
     log: { level: settings.LOG_LEVEL, format: settings.LOG_FORMAT },

@@ -46,7 +46,7 @@ export function installEntrance(
     sessions,
     signOn,
   });
-  const audit = createAuditBook({ store, clock, logger, keep: settings.auditKeep ?? 0 });
+  const audit = createAuditBook({ store, clock, logger });
   app.addHook('onClose', () => audit.settle());
   installAuthentication(app, { judge, logger, audit, requests });
   return { judge, audit, sessions, signOn };

@@ -41,8 +41,6 @@ export interface ServerSettings {
   readonly persistedOperations?: PersistedOperations;
   /** Bytes of answers that are kept in memory; 0 keeps none. Default 8 MB. */
   readonly cacheBytes?: number;
-  /** How long it is kept who did what, milliseconds; 0 (the default) = for ever. */
-  readonly auditKeep?: number;
   /** The configuration as administrators are shown it, without secrets. */
   readonly shown?: readonly ShownSetting[];
   /** Between two scans of a cluster, milliseconds; 0 (the default) = none. */

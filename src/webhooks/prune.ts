@@ -9,6 +9,13 @@ export async function pruneDeliveries({ prisma }: Store, now: number): Promise<n
   const { count } = await prisma.webhookDelivery.deleteMany({
     where: { OR: [{ deliveredAt: before }, { failedAt: before }] },
   });
-  await prisma.hubEvent.deleteMany({ where: { at: before } });
+  // After a long downtime, old events may still be waiting to be queued or delivered.
+  const queued = await prisma.webhook.aggregate({ where: { active: true }, _min: { eventCursor: true } });
+  const pending = await prisma.webhookDelivery.aggregate({
+    where: { deliveredAt: null, failedAt: null, eventId: { gt: 0 } },
+    _min: { eventId: true },
+  });
+  const id = { lte: queued._min.eventCursor ?? undefined, lt: pending._min.eventId ?? undefined };
+  await prisma.hubEvent.deleteMany({ where: { id, at: before } });
   return count;
 }

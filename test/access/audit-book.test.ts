@@ -24,38 +24,9 @@ afterEach(async () => {
 });
 
 const asked = { caller: ownProcess, origin: null, what: 'scanCluster', input: {} };
-const count = () => store.prisma.auditEvent.count();
-
-it('old rows are looked for once an hour', async () => {
-  const book = createAuditBook({ store, clock, logger, keep: 10 * minute });
-  const scan = () =>
-    book.follow(
-      asked,
-      async () => null,
-      () => ({ outcome: 'DONE' }),
-    );
-  await scan();
-  now += 59 * minute;
-  await scan();
-  expect(await count()).toBe(2);
-  now += minute;
-  await scan();
-  expect(await count()).toBe(2);
-});
-
-it('with 0 rows are kept for ever', async () => {
-  const book = createAuditBook({ store, clock, logger, keep: 0 });
-  await store.prisma.auditEvent.create({ data: { at: new Date(0), who: 'x', what: 'y' } });
-  await book.follow(
-    asked,
-    async () => null,
-    () => ({ outcome: 'DONE' }),
-  );
-  expect(await count()).toBe(2);
-});
 
 it('refusals are counted anew after a minute, and what is not counted yet is written at the end', async () => {
-  const book = createAuditBook({ store, clock, logger, keep: 0 });
+  const book = createAuditBook({ store, clock, logger });
   const refusal = { origin: '10.0.0.9', what: 'GET /', code: 'UNAUTHENTICATED' };
   const refuse = (times: number) => {
     for (let time = 0; time < times; time += 1) book.refuse(refusal);
@@ -73,7 +44,7 @@ it('refusals are counted anew after a minute, and what is not counted yet is wri
 });
 
 it('a mutation that throws is FAILED, and throws', async () => {
-  const book = createAuditBook({ store, clock, logger, keep: 0 });
+  const book = createAuditBook({ store, clock, logger });
   const work = () => Promise.reject(new Error('a bug'));
   const judge = (ended: object) => ({ outcome: 'error' in ended ? ('FAILED' as const) : ('DONE' as const) });
   await expect(book.follow(asked, work, judge)).rejects.toThrow('a bug');
@@ -85,7 +56,7 @@ it.each([
   ['nobody', nobody],
   ['noisy', { ...nobody, name: 'noisy', tokenId: 1 }],
 ])('records other callers in full during a flood of denials for %s', async (who, caller) => {
-  const audit = createAuditBook({ store, clock, logger, keep: 0 });
+  const audit = createAuditBook({ store, clock, logger });
   for (let index = 0; index < 110; index += 1)
     audit.refuse({ caller, origin: `10.0.0.${index}`, what: `GET /${index}`, code: 'FORBIDDEN' });
   const denial = { origin: '10.0.1.1', what: 'removeReplicas', code: 'FORBIDDEN' };

@@ -21,6 +21,7 @@ test('every setting is shown but the name of the clusters file', () => {
   expect(shown).toMatchObject({
     API_TOKEN: 'not set',
     AUDIT_KEEP: '400d',
+    HISTORY_RETENTION: '90d',
     DATABASE_URL: 'file:./data/template-hub.db',
     GRAPHIQL: 'true',
     OIDC_ISSUER: 'not set',

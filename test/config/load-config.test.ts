@@ -64,6 +64,7 @@ describe('an empty environment', () => {
       connections: 10_000,
       perMinute: { requests: 6000, mutations: 120 },
       auditKeep: 34_560_000_000,
+      historyRetention: 7_776_000_000,
       scanInterval: 300_000,
       replicationInterval: 1_800_000,
       log: { level: 'info', format: 'auto' },

@@ -10,6 +10,7 @@ export function makeConfig(given: Partial<Config> & Pick<Config, 'databaseUrl' |
     offline: false,
     replicateAtStart: false,
     auditKeep: 0,
+    historyRetention: 0,
     scanInterval: 0,
     replicationInterval: 0,
     log: { level: 'silent', format: 'json' },

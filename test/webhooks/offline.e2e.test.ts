@@ -51,6 +51,7 @@ async function bootHub(databaseUrl: string, write: (text: string) => void): Prom
     offline: true,
     replicateAtStart: false,
     auditKeep: 0,
+    historyRetention: 0,
     scanInterval: 0,
     replicationInterval: 0,
     log: { level: 'trace', format: 'json' },

@@ -18,18 +18,13 @@ export interface AuditBook {
   settle(): Promise<void>;
 }
 
-/** Between two looks for rows that are too old, milliseconds. */
-const pruneInterval = 3_600_000;
-
 /** Makes the book. */
 export function createAuditBook(options: AuditOptions): AuditBook {
   const { store, clock, logger } = options;
   const { auditEvent } = store.prisma;
   const refusals = createRefusals(options);
-  const prune = createPruning(options);
   return {
     follow: async ({ caller, origin, what, input }, work, judge) => {
-      await prune();
       const { name: who, role, tokenId } = caller;
       const asked = { who, role, tokenId, origin, what, input: redactInput(input) };
       const { id } = await auditEvent.create({ data: { ...asked, at: new Date(clock.now()) } });
@@ -50,15 +45,5 @@ export function createAuditBook(options: AuditOptions): AuditBook {
     },
     refuse: refusals.note,
     settle: refusals.settle,
-  };
-}
-
-function createPruning({ store, clock, keep }: AuditOptions): () => Promise<void> {
-  let last: number | undefined;
-  return async () => {
-    const now = clock.now();
-    if (keep === 0 || (last !== undefined && Math.abs(now - last) < pruneInterval)) return;
-    last = now;
-    await store.prisma.auditEvent.deleteMany({ where: { at: { lt: new Date(now - keep) } } });
   };
 }

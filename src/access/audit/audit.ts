@@ -36,6 +36,4 @@ export interface AuditOptions {
   readonly store: Pick<Store, 'prisma'>;
   readonly clock: Clock;
   readonly logger: AuditLogger;
-  /** How long rows are kept, milliseconds; 0 = for ever. */
-  readonly keep: number;
 }

@@ -20,7 +20,7 @@ export function createLocalApi(options: {
   const { store, services, clock, close } = options;
   const schema = createSchema();
   const server = createServerState({ store, clock });
-  const audit = createAuditBook({ store, clock, logger: quiet, keep: 0 });
+  const audit = createAuditBook({ store, clock, logger: quiet });
   return {
     ask: async (source, variableValues, answer) => {
       const contextValue = createContext({

@@ -70,6 +70,7 @@ function composeConfig({ place, world, addresses, port }: BootOptions): Config {
     offline: false,
     replicateAtStart: true,
     auditKeep: 0,
+    historyRetention: 0,
     scanInterval: 60_000,
     replicationInterval: 300_000,
     log: { level: 'debug', format: 'json' },

@@ -93,7 +93,7 @@ export const storeGauges: readonly StoreGauge[] = [
   },
   {
     name: 'copied_bytes',
-    help: 'Bytes that all runs together have copied.',
+    help: 'Bytes copied by the stored runs. Decreases when history is pruned.',
     labels: ['cluster'],
     read: ({ copied }) => copied,
   },

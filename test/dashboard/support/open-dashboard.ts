@@ -51,6 +51,7 @@ export async function openDashboard(options: DashboardOptions = {}): Promise<Das
     offline: false,
     replicateAtStart: true,
     auditKeep: 0,
+    historyRetention: 0,
     scanInterval: 5000,
     replicationInterval: 0,
     log: { level: 'silent', format: 'json' },

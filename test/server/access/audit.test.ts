@@ -109,14 +109,11 @@ it('a flood of different refusals takes a hundred rows a minute and one for all 
   expect(await counts()).toHaveLength(101);
 });
 
-it('each row is a line of the log; rows older than AUDIT_KEEP go', async () => {
+it('logs each audit event', async () => {
   const hub = await start();
   const lines: object[] = [];
   const logger = { info: (fields: object) => void lines.push(fields), warn: () => undefined };
-  await hub.store.prisma.auditEvent.createMany({
-    data: [1500, 500].map((age) => ({ at: new Date(Date.now() - age * 1000), who: 'x', what: String(age) })),
-  });
-  const book = createAuditBook({ store: hub.store, clock: systemClock, logger, keep: 1_000_000 });
+  const book = createAuditBook({ store: hub.store, clock: systemClock, logger });
   const asked = { caller: ownProcess, origin: null, what: 'scanCluster', input: { clusterId: 'lab' } };
   await book.follow(
     asked,
@@ -124,7 +121,6 @@ it('each row is a line of the log; rows older than AUDIT_KEEP go', async () => {
     () => ({ outcome: 'DONE' }),
   );
   expect((await readRows(hub)).map(({ what, outcome }) => [what, outcome])).toEqual([
-    ['500', 'BEGUN'],
     ['scanCluster', 'DONE'],
   ]);
   expect(lines).toEqual([
