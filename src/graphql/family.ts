@@ -130,8 +130,10 @@ export const FamilyRef = builder.objectRef<ShownFamily>('Family').implement({
       description: 'Whether the clusters file names it: then it is changed there.',
     }),
     rules: t.string({
-      description: 'What belongs to it and how long it is kept: JSON, in the form of the clusters file.',
-      resolve: ({ spec }) => JSON.stringify(spec),
+      description:
+        'The membership and retention rules as JSON, in the format of the clusters file. `originals` is omitted if the caller is restricted to some clusters.',
+      resolve: ({ spec }, _args, { store }) =>
+        JSON.stringify(store.sight?.clusters ? { ...spec, originals: undefined } : spec),
     }),
     remarks: t.stringList({
       description:

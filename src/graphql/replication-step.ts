@@ -1,4 +1,5 @@
 import { builder } from './builder.ts';
+import { crossClusterField } from './fields/cross-cluster.ts';
 import { describeField } from './fields/field-read.ts';
 import { belongsTo } from './fields/related.ts';
 import { GuestKind, StepKind, StepPhase } from './enums.ts';
@@ -38,15 +39,21 @@ export const ReplicationStepRef = builder.prismaNode('ReplicationStep', {
       description: 'Node of the guest whose bytes are copied.',
     }),
     targetNode: t.exposeString('targetNode', { description: 'Node where the guest will be.' }),
-    remoteClusterId: t.exposeString('remoteClusterId', {
-      nullable: true,
+    remoteClusterId: t.string({
+      ...crossClusterField('ReplicationStep', 'remoteClusterId'),
       description:
         'Of a copy for another cluster: the id of that one. `targetNode` is where its clone is made.',
     }),
-    remoteNode: t.exposeString('remoteNode', { nullable: true, description: 'The node there.' }),
-    remoteVmid: t.exposeInt('remoteVmid', { nullable: true, description: 'The VMID there.' }),
-    remoteUpid: t.exposeString('remoteUpid', {
-      nullable: true,
+    remoteNode: t.string({
+      ...crossClusterField('ReplicationStep', 'remoteNode'),
+      description: 'The node there.',
+    }),
+    remoteVmid: t.int({
+      ...crossClusterField('ReplicationStep', 'remoteVmid'),
+      description: 'The VMID there.',
+    }),
+    remoteUpid: t.string({
+      ...crossClusterField('ReplicationStep', 'remoteUpid'),
       description: 'The Proxmox task there that receives it.',
     }),
     targetStorage: t.exposeString('targetStorage', {
@@ -71,8 +78,8 @@ export const ReplicationStepRef = builder.prismaNode('ReplicationStep', {
       nullable: true,
       description: 'Why it failed last, in one sentence.',
     }),
-    errorDetail: t.exposeString('errorDetail', {
-      nullable: true,
+    errorDetail: t.string({
+      ...crossClusterField('ReplicationStep', 'errorDetail'),
       description:
         'All that was said about that failure: the task and the end of its log, as Proxmox wrote it.',
     }),

@@ -1,5 +1,6 @@
 import type { Template } from '../../prisma/generated/sqlite/client.ts';
 import { builder } from './builder.ts';
+import { crossClusterField } from './fields/cross-cluster.ts';
 import { belongsTo } from './fields/related.ts';
 import { GuestKind, TemplateState } from './enums.ts';
 import { computed } from './fields/computed.ts';
@@ -38,16 +39,16 @@ export const TemplateRef = builder.prismaNode('Template', {
     isClassTemplate: t.exposeBoolean('isClassTemplate', {
       description: 'True for the base of a class, and its copies.',
     }),
-    sourceVmid: t.exposeInt('sourceVmid', {
-      nullable: true,
+    sourceVmid: t.int({
+      ...crossClusterField('Template', 'sourceVmid'),
       description: 'VMID of the original it was made from.',
     }),
-    sourceNode: t.exposeString('sourceNode', {
-      nullable: true,
+    sourceNode: t.string({
+      ...crossClusterField('Template', 'sourceNode'),
       description: 'Node of the original at that time.',
     }),
-    sourceClusterId: t.exposeString('sourceClusterId', {
-      nullable: true,
+    sourceClusterId: t.string({
+      ...crossClusterField('Template', 'sourceClusterId'),
       description:
         'Of a copy that came from another cluster: the id of that one. Its source is there; here, replicas are made from it.',
     }),
@@ -60,8 +61,8 @@ export const TemplateRef = builder.prismaNode('Template', {
       nullable: true,
       description: 'Fingerprint of its content; changes when it is rebuilt.',
     }),
-    sourceGeneration: t.exposeString('sourceGeneration', {
-      nullable: true,
+    sourceGeneration: t.string({
+      ...crossClusterField('Template', 'sourceGeneration'),
       description: 'Generation of the source when this replica was made.',
     }),
     imported: t.exposeBoolean('imported', {

@@ -22,6 +22,7 @@ export const WebhookDeliveryState = builder.enumType('WebhookDeliveryState', {
 type State = typeof WebhookDeliveryState.$inferType;
 
 const HubEventRef = builder.prismaObject('HubEvent', {
+  authScopes: { hubAdmin: true },
   description: 'Something that happened to a cluster, a run or a family. Kept for 30 days.',
   select: {},
   fields: (t) => ({
@@ -47,6 +48,7 @@ const HubEventRef = builder.prismaObject('HubEvent', {
 });
 
 export const WebhookDeliveryRef = builder.prismaNode('WebhookDelivery', {
+  authScopes: { hubAdmin: true },
   nullable: true,
   description: 'One change, or one event, on its way to one webhook. Kept for 30 days after its end.',
   id: { field: 'id', description: 'Global id, for `node`.' },
@@ -134,6 +136,7 @@ function isInState(state: State, row: RowRef): Sql {
 }
 
 export const WebhookRef = builder.prismaNode('Webhook', {
+  authScopes: { hubAdmin: true },
   nullable: true,
   description:
     'An address that is told of changes to templates, and of events, by signed POST requests. Its secret is never shown.',

@@ -31,7 +31,8 @@ export async function writeArrival(database: Database, step: StepRow, now: Date)
   const template = known
     ? await database.template.update({ where: { id: known.id }, data })
     : await database.template.create({ data: { ...data, vmid, clusterId, clusterIp } });
-  const detail = `came from cluster ${step.clusterId}`;
+  // Callers without access to the source cluster can read this change.
+  const detail = 'transferred from another cluster';
   const change = { at: now, templateId: template.id, clusterId, vmid, name, node, runId, detail } as const;
   await database.templateChange.create({ data: { ...change, kind: 'REPLICATED' } });
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { narrow } from './narrow.ts';
-import { cutTable, type Cut, type Sight } from './sql/sight.ts';
+import { narrow, type RowFilter } from './narrow.ts';
+import { cutTable, type Sight } from './sql/sight.ts';
 import type { Relation, Tables } from './sql/tables.ts';
 
 /** What Prisma is told of one operation, or of a relation in it. */
@@ -17,10 +17,14 @@ export interface Cutting {
   readonly sight: Sight;
 }
 
-/** Says what there is of a model. One that has no table is not there. */
-export function findCut(model: string, { tables, sight }: Cutting): Cut {
+/** Returns the filter for the rows of a model that the caller may read. @throws {TypeError} if the model is unknown. */
+export function findCut(model: string, { tables, sight }: Cutting): RowFilter {
   const table = tables.get(model);
-  return table ? cutTable(table, sight) : 'none';
+  const [column] = table?.columns.keys() ?? [];
+  if (!table || column === undefined) throw new TypeError(`Unknown model ${model}`);
+  const cut = cutTable(table, sight);
+  // An empty `in` on any column matches nothing. An empty `OR` is unsafe: Prisma ignores it inside `AND`.
+  return cut === 'none' ? { column, values: [] } : cut;
 }
 
 /** Narrows the relations that an operation reads as well: lists by what Prisma is told, of others the key is read. */
@@ -44,7 +48,7 @@ function cutRelation({ model, isList }: Relation, given: unknown, cutting: Cutti
   const cut = findCut(model, cutting);
   if (isList) return narrow(inner, cut);
   // Prisma narrows no relation to one row: whether it is there is seen by its column.
-  if (typeof cut === 'string' || !inner.select) return inner;
+  if (cut === 'all' || !inner.select) return inner;
   return { ...inner, select: { ...inner.select, [cut.column]: true } };
 }
 
@@ -62,7 +66,7 @@ export function hideRelated(found: unknown, model: string, cutting: Cutting): un
   return Object.fromEntries(shown);
 }
 
-function isWithin(one: Readonly<Record<string, unknown>>, cut: Cut): boolean {
-  if (typeof cut === 'string') return cut === 'all';
+function isWithin(one: Readonly<Record<string, unknown>>, cut: RowFilter): boolean {
+  if (cut === 'all') return true;
   return cut.values.some((value) => value === one[cut.column]);
 }

@@ -5,10 +5,10 @@ import { redactInput } from '../../src/access/audit/redact.ts';
 it.each([
   [{ clusterId: 'lab', vmids: [1], bytes: 5n }, '{"clusterId":"lab","vmids":[1],"bytes":"5"}'],
   [{ secret: 'x', deep: [{ apiToken: 'y' }] }, '{"secret":"***","deep":[{"apiToken":"***"}]}'],
-  [{ url: 'https://me:pass@example.org/a' }, '{"url":"https://***@example.org/a"}'],
+  [{ note: 'https://me:pass@example.org/a' }, '{"note":"https://***@example.org/a"}'],
   // Nobody knows whether the password ends at the first "@".
-  [{ url: 'https://me:pass@example.org/a@b' }, '{"url":"https://***@b"}'],
-  [{ name: 'root@pam', url: 'https://example.org/a' }, '{"name":"root@pam","url":"https://example.org/a"}'],
+  [{ note: 'https://me:pass@example.org/a@b' }, '{"note":"https://***@b"}'],
+  [{ name: 'root@pam', url: 'https://example.org/a' }, '{"name":"root@pam","url":"https://example.org/***"}'],
   [{ expiresAt: new Date(0) }, '{"expiresAt":"1970-01-01T00:00:00.000Z"}'],
   [undefined, 'null'],
 ])('%o is written as %s', (input, written) => expect(redactInput(input)).toBe(written));
@@ -49,4 +49,16 @@ it('a password in a URL is never written, whatever it holds and however the URL 
       expect(redactInput({ input: { url } })).not.toContain('hunter2');
     }),
   );
+});
+
+it.each([
+  'https://example.org/services/hunter2',
+  'https://example.org?key=hunter2',
+  'https://example.org/#hunter2',
+  'https://example.org/a@hunter2',
+  'https://hunter2/x@example.org',
+  'htps://example.org/hunter2',
+  'example.org/hunter2',
+])('redacts the credential in the URL %s', (url) => {
+  expect(redactInput({ url })).not.toContain('hunter2');
 });

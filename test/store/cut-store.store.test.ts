@@ -53,3 +53,12 @@ test('rows of another cluster are not there', async () => {
   expect(await prisma.class.findUnique({ where: { id: classIds.theirs } })).toBeNull();
   expect(await prisma.template.count()).toBe(2);
 });
+
+test('no read operation returns rows of a table that is reserved for administrators', async () => {
+  const data = { at: new Date(0), who: 'ada', what: 'replicate' };
+  const { id } = await opened.store.prisma.auditEvent.create({ data });
+  expect(await prisma.auditEvent.findUnique({ where: { id } })).toBeNull();
+  expect(await prisma.auditEvent.findFirst({ where: { OR: [{ id }] } })).toBeNull();
+  expect(await prisma.auditEvent.findMany()).toEqual([]);
+  expect(await prisma.auditEvent.count()).toBe(0);
+});

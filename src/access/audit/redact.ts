@@ -19,9 +19,19 @@ function redact(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(redact);
   if (typeof value !== 'object' || value === null || value instanceof Date) return value;
   const entries = Object.entries(record.parse({ ...value }));
-  return Object.fromEntries(
-    entries.map(([key, inner]) => [key, secretKey.test(key) ? '***' : redact(inner)]),
-  );
+  return Object.fromEntries(entries.map(([key, inner]) => [key, redactProperty(key, inner)]));
+}
+
+function redactProperty(key: string, value: unknown): unknown {
+  if (secretKey.test(key)) return '***';
+  return /url$/i.test(key) && typeof value === 'string' ? redactUrl(value) : redact(value);
+}
+
+/** Keeps only the origin: the path or query of a webhook URL is often its credential. */
+function redactUrl(text: string): string {
+  // With an "@", the parser may mistake part of a malformed password for the host.
+  const url = text.includes('@') ? null : URL.parse(text);
+  return url && /^https?:$/.test(url.protocol) ? `${shorten(url.origin)}/***` : '***';
 }
 
 function shorten(text: string): string {

@@ -107,7 +107,7 @@ export function selectVersion(
   );
   return sql`WITH pointed AS (${selectPointed(target, request)})
     SELECT ${pointer} AS facts, '' AS written
-      FROM pointed LEFT JOIN ${version.from} ON ${version.column('id')} = pointed.version
+      FROM pointed LEFT JOIN ${version.from} ON ${version.column('id')} = pointed.version AND ${isVersionVisible(version)}
     UNION ALL SELECT ${instance(original)}, ${write(original)}
       FROM pointed JOIN ${original.from} ON ${isVersion} AND NOT ${isBeingRemoved(original)}
     UNION ALL SELECT ${instance(replica)}, ${write(replica)}
@@ -152,6 +152,13 @@ function selectPointed(target: SqlTarget, { family: name, channel: wanted }: Res
     LEFT JOIN ${channel.from} ON ${channel.column('familyId')} = ${family.column('id')} AND ${channel.column('name')} = ${wanted}
     LEFT JOIN ${version.from} ON ${version.column('familyId')} = ${family.column('id')} AND ${version.column('name')} = ${wanted}
     WHERE ${family.column('name')} = ${name}`;
+}
+
+/** A caller who is restricted to some clusters sees only the versions that have an original there. */
+function isVersionVisible(version: RowRef): Sql {
+  if (!version.target.sight?.clusters) return sql`TRUE`;
+  const template = version.beside('Template');
+  return template.exists(sql`${template.column('versionId')} = ${version.column('id')}`);
 }
 
 /** Whoever sees some clusters only knows of a family by its originals there. */

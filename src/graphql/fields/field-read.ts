@@ -75,6 +75,11 @@ export function describeField(read: FieldRead): { readonly [extension]: unknown 
   return { [extension]: new Description(read) };
 }
 
+/** Returns the extensions of a field that exposes a column under another name or through its own resolver. */
+export function exposesColumn(column: string): ReturnType<typeof describeField> {
+  return describeField({ kind: 'column', column });
+}
+
 /** How a field is read; undefined when that is the business of its resolver alone. */
 export function findFieldRead({ extensions }: GraphQLField<unknown, unknown>): FieldRead | undefined {
   const { [extension]: described, pothosExposedField: column } = extensions;

@@ -1,5 +1,5 @@
 import type { RowRef } from '../../store/sql/row-ref.ts';
-import { all, join, raw, sql, type Sql, type SqlValue } from '../../store/sql/sql.ts';
+import { all, isOneOf, raw, sql, type Sql, type SqlValue } from '../../store/sql/sql.ts';
 import { findText } from '../../store/sql/text-search.ts';
 
 /** The words of a filter as they come from a query. A word that is absent or null asks for nothing. */
@@ -18,7 +18,7 @@ const comparisons = { eq: '=', gt: '>', gte: '>=', lt: '<', lte: '<=' } as const
  * value; here such a row simply fails every comparison, so that `ne`, `notIn` and NOT keep it.
  */
 export function writeWords(words: FilterWords, row: RowRef, name: string): Sql[] {
-  const column = row.column(name);
+  const column = row.visibleColumn(name);
   const { nullable } = row.describe(name);
   const holds = (condition: Sql): Sql =>
     nullable ? sql`(${column} IS NOT NULL AND ${condition})` : condition;
@@ -39,10 +39,6 @@ function listComparisons(words: FilterWords, column: Sql): Sql[] {
     if (isGiven(value)) parts.push(sql`${column} ${raw(comparisons[word])} ${value}`);
   }
   return parts;
-}
-
-function isOneOf(column: Sql, values: readonly SqlValue[]): Sql {
-  return values.length === 0 ? sql`FALSE` : sql`${column} IN (${join([...values])})`;
 }
 
 /** The opposite of a condition that is never unknown. */

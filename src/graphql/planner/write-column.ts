@@ -25,7 +25,7 @@ export function isShownAs(row: RowRef, name: string, type: GraphQLNamedType): bo
 
 /** Writes a column as the answer has it, as JSON. */
 export function writeColumn(row: RowRef, name: string, marks: Marks): Parts {
-  const column = row.column(name);
+  const column = row.visibleColumn(name);
   const { type, isEnum, nullable } = row.describe(name);
   if (isEnum) return nullable ? [orNull(sql`'"' || ${asText(column)} || '"'`)] : ['"', column, '"'];
   switch (type) {

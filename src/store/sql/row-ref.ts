@@ -1,6 +1,6 @@
 import type { DatabaseLocation } from '../database-url.ts';
-import { cutTable, type Sight } from './sight.ts';
-import { join, raw, sql, type Sql } from './sql.ts';
+import { cutTable, findClusterColumn, type Sight } from './sight.ts';
+import { isOneOf, raw, sql, type Sql } from './sql.ts';
 import type { Column, Relation, Table, Tables } from './tables.ts';
 
 /** For which database a statement is written, and which tables there are. */
@@ -49,6 +49,15 @@ export class RowRef {
     return raw(`${this.alias}.${this.describe(name).name}`);
   }
 
+  /** Returns a column for output and client filters: NULL if it describes a cluster that the caller cannot access. */
+  visibleColumn(name: string): Sql {
+    const clusters = this.target.sight?.clusters;
+    const clusterColumn = findClusterColumn(this.table.model, name);
+    if (!clusters || clusterColumn === undefined) return this.column(name);
+    const cluster = this.column(clusterColumn);
+    return sql`(CASE WHEN ${cluster} IS NULL OR ${isOneOf(cluster, clusters)} THEN ${this.column(name)} END)`;
+  }
+
   /** @throws {TypeError} when there is no such column: a fault of the program. */
   describe(name: string): Column {
     const column = this.table.columns.get(name);
@@ -63,8 +72,7 @@ export class RowRef {
     if (cut === 'all') return raw(`${name} ${this.alias}`);
     if (cut === 'none') return raw(`(SELECT * FROM ${name} WHERE FALSE) ${this.alias}`);
     const column = raw(this.describe(cut.column).name);
-    const isThere = cut.values.length === 0 ? raw('FALSE') : sql`${column} IN (${join([...cut.values])})`;
-    return sql`(SELECT * FROM ${raw(name)} WHERE ${isThere}) ${raw(this.alias)}`;
+    return sql`(SELECT * FROM ${raw(name)} WHERE ${isOneOf(column, cut.values)}) ${raw(this.alias)}`;
   }
 
   /** Holds where such a row exists. Never unknown. */

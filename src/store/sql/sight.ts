@@ -32,3 +32,23 @@ export function cutTable({ model, columns }: Pick<Table, 'model' | 'columns'>, s
   if (!columns.has(column) || model === ofTheHub) return sight.hub ? 'all' : 'none';
   return sight.clusters === null ? 'all' : { column, values: sight.clusters };
 }
+
+/** Columns that describe the cluster named in `clusterColumn`. They are hidden from callers without access to it. */
+export const crossClusterColumns = {
+  Template: {
+    clusterColumn: 'sourceClusterId',
+    columns: ['sourceClusterId', 'sourceNode', 'sourceVmid', 'sourceGeneration'],
+  },
+  ReplicationStep: {
+    clusterColumn: 'remoteClusterId',
+    columns: ['remoteClusterId', 'remoteNode', 'remoteVmid', 'remoteUpid', 'errorDetail'],
+  },
+} as const;
+
+/** Returns the column that names the cluster described by `column`, or undefined for an ordinary column. */
+export function findClusterColumn(model: string, column: string): string | undefined {
+  const models: Partial<Record<string, { clusterColumn: string; columns: readonly string[] }>> =
+    crossClusterColumns;
+  const rule = models[model];
+  return rule?.columns.includes(column) ? rule.clusterColumn : undefined;
+}

@@ -28,3 +28,8 @@ export function all(conditions: readonly Sql[]): Sql {
 export function any(conditions: readonly Sql[]): Sql {
   return conditions.length === 0 ? sql`FALSE` : sql`(${join([...conditions], ' OR ')})`;
 }
+
+/** Returns an IN condition that is false for an empty list. */
+export function isOneOf(column: Sql, values: readonly SqlValue[]): Sql {
+  return values.length === 0 ? sql`FALSE` : sql`${column} IN (${join([...values])})`;
+}

@@ -136,3 +136,16 @@ it('what cannot be written down is not done', async () => {
   expect(errors?.[0]?.extensions).toMatchObject({ code: 'INTERNAL_SERVER_ERROR' });
   expect(await hub.store.prisma.replicationRun.count()).toBe(0);
 });
+
+it('scopes an idempotency key to its caller and audits the key as sent', async () => {
+  const hub = await start();
+  const [first, second] = [await make(hub, 'OPERATOR'), await make(hub, 'OPERATOR')];
+  const replicate =
+    'mutation { replicate(input: { clusterId: "cluster1", idempotencyKey: "nightly" }) { run { databaseId } } }';
+  const response = await hub.query(replicate, {}, first.headers);
+  await hub.query(replicate, {}, second.headers);
+  await hub.query(replicate, {}, bearer(apiToken));
+  expect(await hub.query(replicate, {}, first.headers)).toEqual(response);
+  expect(await hub.store.prisma.replicationRun.count()).toBe(3);
+  expect((await readRows(hub))[0]?.input).toContain('nightly');
+});

@@ -1,0 +1,230 @@
+import { encodeGlobalID } from '@pothos/plugin-relay';
+import { assertInterfaceType, execute, getNamedType, parse } from 'graphql';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { findSight, roles, type Caller } from '../../src/access/caller.ts';
+import { createTokenService } from '../../src/access/token-service.ts';
+import { createContext } from '../../src/graphql/context.ts';
+import { createPlanner } from '../../src/graphql/planner/create-planner.ts';
+import { createSchema } from '../../src/graphql/schema.ts';
+import { createServerState } from '../../src/graphql/server-state.ts';
+import { cutStore } from '../../src/store/cut-store.ts';
+import { systemClock as clock } from '../../src/time/clock.ts';
+import { addThings } from '../server/access/things.ts';
+import { startHub, type StartedHub } from '../server/start-hub.ts';
+
+/** The access needed to read each Node type: any role in the object's cluster, or an unrestricted administrator. */
+const requiredAccess: Readonly<Record<string, 'cluster' | 'hubAdmin'>> = {
+  ApiToken: 'hubAdmin',
+  AuditEvent: 'hubAdmin',
+  Class: 'cluster',
+  ClassMachine: 'cluster',
+  Cluster: 'cluster',
+  ClusterNode: 'cluster',
+  ReplicationRun: 'cluster',
+  ReplicationStep: 'cluster',
+  Template: 'cluster',
+  TemplateChange: 'cluster',
+  Webhook: 'hubAdmin',
+  WebhookDelivery: 'hubAdmin',
+};
+
+const schema = createSchema();
+const nodeInterface = assertInterfaceType(schema.getType('Node'));
+const nodeTypes = schema.getPossibleTypes(nodeInterface).map(({ name }) => name);
+const callers = roles.flatMap((role) =>
+  [null, ['cluster1'], ['cluster2'], ['cluster1', 'cluster2'], []].map((clusters) =>
+    createCaller(role, clusters),
+  ),
+);
+const source = { sourceClusterId: 'cluster2', sourceNode: 'far', sourceVmid: 8001, sourceGeneration: 'g1' };
+const remote = {
+  remoteClusterId: 'cluster2',
+  remoteNode: 'far',
+  remoteVmid: 8002,
+  remoteUpid: 'UPID:far',
+  errorDetail: 'Task log of far',
+};
+
+let hub: StartedHub;
+let planner: ReturnType<typeof createPlanner>;
+/** One row of each Node type. Rows that have a cluster belong to cluster1. */
+let rows: Readonly<Record<string, { id: string | number }>>;
+
+beforeAll(async () => {
+  hub = await startHub();
+  const { store } = hub;
+  const { prisma } = store;
+  planner = createPlanner(schema, store);
+  const { clusterId, classId, runId, templateId } = await addThings(store, 'cluster1');
+  const inCluster = { where: { clusterId } };
+  const webhook = await prisma.webhook.create({ data: { url: 'http://127.0.0.1/', secret: 'x', clusterId } });
+  const expiresAt = new Date(clock.now() + 3_600_000);
+  await prisma.replicationStep.updateMany({ ...inCluster, data: remote });
+  rows = {
+    ApiToken: (await createTokenService({ store, clock }).create({ name: 'a', role: 'VIEWER', expiresAt }))
+      .row,
+    AuditEvent: await prisma.auditEvent.create({ data: { at: new Date(0), who: 'a', what: 'replicate' } }),
+    Class: { id: classId },
+    ClassMachine: await prisma.classMachine.create({ data: { classId, clusterId, role: 'TEACHER' } }),
+    Cluster: { id: clusterId },
+    ClusterNode: await prisma.node.findFirstOrThrow(inCluster),
+    ReplicationRun: { id: runId },
+    ReplicationStep: await prisma.replicationStep.findFirstOrThrow(inCluster),
+    Template: await prisma.template.update({ where: { id: templateId }, data: source }),
+    TemplateChange: await prisma.templateChange.findFirstOrThrow(inCluster),
+    Webhook: webhook,
+    WebhookDelivery: await prisma.webhookDelivery.create({ data: { webhookId: webhook.id, changeId: 1 } }),
+  };
+});
+afterAll(() => hub.close());
+
+function createCaller(role: Caller['role'], clusters: Caller['clusters']): Caller {
+  return { name: `${role} of ${JSON.stringify(clusters ?? 'all clusters')}`, role, clusters, tokenId: null };
+}
+
+const isUnrestrictedAdmin = ({ role, clusters }: Caller) => role === 'ADMIN' && clusters === null;
+const storeFor = (caller: Caller) => cutStore(hub.store, findSight(caller));
+const globalId = (type: string) => encodeGlobalID(type, rows[type]?.id ?? expect.fail(`Add a ${type} row`));
+const nodeQuery = (type: string, fields: string) =>
+  `{ node(id: "${globalId(type)}") { ... on ${type} { ${fields} } } }`;
+
+async function runResolvers(query: string, caller: Caller, store = storeFor(caller)): Promise<unknown> {
+  const server = createServerState({ store: hub.store, clock });
+  const request = { caller, origin: null, unlimited: false, trigger: 'MUTATION', requestId: 'test' } as const;
+  const contextValue = createContext({ ...request, store, services: {}, clock, server });
+  return execute({ schema, document: parse(query), contextValue });
+}
+
+/** Returns undefined if the planner leaves the query to the resolvers. */
+async function runPlanner(query: string, caller: Caller, store = storeFor(caller)): Promise<unknown> {
+  const json = await planner.answer({
+    document: parse(query),
+    variables: {},
+    store,
+    unlimited: false,
+    now: clock.now,
+  });
+  return json === undefined ? undefined : JSON.parse(json);
+}
+
+test('every Node type has an access expectation', () => {
+  expect(nodeTypes.toSorted()).toEqual(Object.keys(requiredAccess).toSorted());
+});
+
+test('node is the only query that returns arbitrary Node types', () => {
+  const fields = Object.values(schema.getQueryType()?.getFields() ?? {});
+  expect(fields.filter(({ type }) => getNamedType(type) === nodeInterface).map(({ name }) => name)).toEqual([
+    'node',
+  ]);
+});
+
+test.each(nodeTypes.filter((type) => requiredAccess[type] === 'hubAdmin'))(
+  'the %s type denies access even if the store returns the row',
+  async (type) => {
+    const query = nodeQuery(type, 'id');
+    for (const caller of callers.filter((one) => !isUnrestrictedAdmin(one))) {
+      expect(await runResolvers(query, caller, hub.store), caller.name).toMatchObject({
+        data: { node: null },
+        errors: [{ extensions: { code: 'FORBIDDEN' } }],
+      });
+    }
+  },
+);
+
+describe.each([
+  ['the SQL planner', runPlanner],
+  ['the resolvers', runResolvers],
+])('through %s', (_path, run) => {
+  const restricted = createCaller('ADMIN', ['cluster1']);
+  const permitted = [createCaller('VIEWER', null), createCaller('VIEWER', ['cluster1', 'cluster2'])];
+
+  test.each(nodeTypes)('node returns a %s only to callers with access', async (type) => {
+    for (const caller of callers) {
+      const isAllowed =
+        requiredAccess[type] === 'cluster'
+          ? (caller.clusters?.includes('cluster1') ?? true)
+          : isUnrestrictedAdmin(caller);
+      const node = isAllowed ? { __typename: type, id: globalId(type) } : null;
+      expect(await run(nodeQuery(type, '__typename id'), caller), caller.name).toEqual({ data: { node } });
+    }
+  });
+
+  test.each([
+    ['Template', source],
+    ['ReplicationStep', remote],
+  ])('%s hides the details of an inaccessible cluster', async (type, details) => {
+    for (const [field, value] of Object.entries(details)) {
+      const query = nodeQuery(type, field);
+      expect(await run(query, restricted)).toEqual({ data: { node: { [field]: null } } });
+      for (const caller of permitted)
+        expect(await run(query, caller)).toEqual({ data: { node: { [field]: value } } });
+    }
+  });
+
+  test('the source of a replica in the same cluster stays visible', async () => {
+    const query = '{ templates(where: { sourceVmid: { eq: 4711 } }) { nodes { sourceNode } } }';
+    expect(await run(query, restricted)).toEqual({
+      data: { templates: { nodes: [{ sourceNode: 'node-of-cluster1' }] } },
+    });
+  });
+
+  test.each(['sourceNode: { eq: "far" }', 'sourceNode: { contains: "far" }', 'sourceVmid: { in: [8001] }'])(
+    'the filter %s does not match hidden values',
+    async (filter) => {
+      const query = `{ templates(where: { ${filter} }) { totalCount } }`;
+      expect(await run(query, restricted)).toEqual({ data: { templates: { totalCount: 0 } } });
+      for (const caller of permitted)
+        expect(await run(query, caller)).toEqual({ data: { templates: { totalCount: 1 } } });
+    },
+  );
+
+  test.each(['OR: []', 'AND: [{ OR: [] }]'])('the filter %s matches nothing', async (filter) => {
+    const query = `{ templates(where: { ${filter} }) { totalCount } }`;
+    expect(await run(query, restricted)).toEqual({ data: { templates: { totalCount: 0 } } });
+  });
+});
+
+describe('a family that spans clusters', () => {
+  const name = 'family-of-cluster1';
+  const restricted = createCaller('ADMIN', ['cluster1']);
+  const unrestricted = createCaller('VIEWER', null);
+
+  beforeAll(async () => {
+    const { prisma } = hub.store;
+    const { id: familyId } = await prisma.family.findFirstOrThrow({ where: { name } });
+    const at = new Date(0);
+    const { id: versionId } = await prisma.familyVersion.create({
+      data: { familyId, name: '2', appearedAt: at, revokedFrom: at, revokedReason: 'confidential' },
+    });
+    await prisma.template.create({
+      data: { name: 'v2', vmid: 8003, node: 'far', clusterId: 'cluster2', versionId },
+    });
+    await prisma.familyChannel.create({ data: { familyId, name: 'stable', versionId, movedAt: at } });
+  });
+
+  test('shows the selection of originals only to unrestricted callers', async () => {
+    const query = `{ family(name: "${name}") { rules } }`;
+    expect(await runResolvers(query, restricted)).toEqual({
+      data: { family: { rules: expect.not.stringContaining('originals') } },
+    });
+    expect(await runResolvers(query, unrestricted)).toEqual({
+      data: { family: { rules: expect.stringContaining('originals') } },
+    });
+  });
+
+  test.each([
+    ['stable', 'CHANNEL_EMPTY'],
+    ['2', 'CHANNEL_NOT_FOUND'],
+  ])('does not resolve %s to a version of an inaccessible cluster', async (channel, reasonCode) => {
+    const query = `{ resolveTemplate(family: "${name}", channel: "${channel}", clusterId: "cluster1") { version reasonCode reason } }`;
+    expect(await runPlanner(query, restricted)).toBeUndefined();
+    expect(await runResolvers(query, restricted)).toEqual({
+      data: {
+        resolveTemplate: { version: null, reasonCode, reason: expect.not.stringContaining('confidential') },
+      },
+    });
+    expect(await runResolvers(query, unrestricted)).toMatchObject({
+      data: { resolveTemplate: { version: '2', reasonCode: 'REVOKED' } },
+    });
+  });
+});
