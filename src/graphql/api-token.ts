@@ -29,6 +29,7 @@ export const ApiTokenState = builder.enumType('ApiTokenState', {
 });
 
 export const ApiTokenRef = builder.prismaNode('ApiToken', {
+  extensions: { model: 'ApiToken' },
   authScopes: { hubAdmin: true },
   nullable: true,
   description: 'A token that lets a caller in. Its secret is shown once, by the mutation that makes it.',

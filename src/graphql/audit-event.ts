@@ -21,6 +21,7 @@ export const AuditOutcome = builder.enumType(stored.AuditOutcome, {
 });
 
 export const AuditEventRef = builder.prismaNode('AuditEvent', {
+  extensions: { model: 'AuditEvent' },
   authScopes: { hubAdmin: true },
   nullable: true,
   description: 'Something that somebody did, or was refused.',

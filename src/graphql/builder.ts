@@ -11,6 +11,9 @@ import type { GraphqlContext } from './context.ts';
 import { RequestError } from './errors.ts';
 import { describeRoot } from './fields/root-read.ts';
 import { pageSize } from './page-size.ts';
+import { auditPlugin } from './plugins/audit.ts';
+import { columnsPlugin } from './plugins/columns.ts';
+import { idempotencyPlugin } from './plugins/idempotency.ts';
 import { readGlobalId } from './row-id.ts';
 
 /** How many items a list without a page size is taken to have when costs are counted. */
@@ -40,7 +43,16 @@ export const builder = new SchemaBuilder<{
     ID: { Input: string; Output: string | number };
   };
 }>({
-  plugins: [ScopeAuthPlugin, ComplexityPlugin, RelayPlugin, PrismaPlugin],
+  // The first plugin is the outermost: the audit log records denied mutations, and inputs as they were sent.
+  plugins: [
+    auditPlugin,
+    ScopeAuthPlugin,
+    idempotencyPlugin,
+    ComplexityPlugin,
+    RelayPlugin,
+    PrismaPlugin,
+    columnsPlugin,
+  ],
   defaultFieldNullability: false,
   // What a caller may do. What there is for them is decided below the schema, see store/cut-store.ts.
   scopeAuth: {

@@ -5,7 +5,7 @@ import { alsoReads } from './also-reads.ts';
 import { builder } from './builder.ts';
 import { ClassTakeBackRef } from './class-plan.ts';
 import { computed } from './fields/computed.ts';
-import { describeField } from './fields/field-read.ts';
+import { describeField, exposesColumn } from './fields/field-read.ts';
 import { oneByNumber } from './fields/one-by-number.ts';
 import { belongsTo, related } from './fields/related.ts';
 import { resolveList, resolveOne } from './fields/resolve-rows.ts';
@@ -25,13 +25,14 @@ const byNumber: Prisma.ClassMachineOrderByWithRelationInput[] = [{ number: 'asc'
 const runsShown = 20;
 
 export const ClassMachineRef = builder.prismaNode('ClassMachine', {
+  extensions: { model: 'ClassMachine' },
   nullable: true,
   description: "A machine of a class: the teacher's, or one student's.",
   id: { field: 'id', description: 'Global id, for `node`.' },
   select: {},
   findUnique: (id) => ({ id: readRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { description: 'Number of the row.' }),
+    databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Number of the row.' }),
     role: t.expose('role', { type: MachineRole, description: 'Whose machine it is.' }),
     state: t.expose('state', { type: MachineState, description: 'What is known of it.' }),
     number: t.exposeInt('number', {
@@ -50,13 +51,17 @@ export const ClassMachineRef = builder.prismaNode('ClassMachine', {
 });
 
 export const ClassRef = builder.prismaNode('Class', {
+  extensions: { model: 'Class' },
   nullable: true,
   description: "A teacher's class: its base templates, and the machines of its teacher and students.",
   id: { field: 'id', description: 'Global id, for `node`.' },
   select: {},
   findUnique: (id) => ({ id: readRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { description: 'Number of the class; what REST calls `class_id`.' }),
+    databaseId: t.exposeInt('id', {
+      extensions: exposesColumn('id'),
+      description: 'Number of the class; what REST calls `class_id`.',
+    }),
     name: t.exposeString('name', { description: 'Name of the class.' }),
     teacher: t.exposeString('teacher', { nullable: true, description: 'Who teaches it.' }),
     description: t.exposeString('description', { nullable: true, description: 'What it is about.' }),

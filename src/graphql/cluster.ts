@@ -2,7 +2,7 @@ import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 import { alsoReads } from './also-reads.ts';
 import { sql, type SqlValue } from '../store/sql/sql.ts';
 import { builder } from './builder.ts';
-import { describeField } from './fields/field-read.ts';
+import { describeField, exposesColumn } from './fields/field-read.ts';
 import { measured, measuresOfCluster, toBytes, toTime } from './fields/measured.ts';
 import { belongsTo, related } from './fields/related.ts';
 import { ClusterStatus, NodeState } from './enums.ts';
@@ -18,13 +18,14 @@ const storageOrder: Prisma.StorageOrderByWithRelationInput[] = [{ node: 'asc' },
 const presentTemplates = { state: { not: 'MISSING' } } as const;
 
 export const ClusterRef = builder.prismaNode('Cluster', {
+  extensions: { model: 'Cluster' },
   nullable: true,
   description: 'A Proxmox VE cluster of the clusters file, and what the last scan saw of it.',
   id: { field: 'id', description: 'Global id, for `node`.' },
   select: {},
   findUnique: (id) => ({ id }),
   fields: (t) => ({
-    clusterId: t.exposeID('id', { description: 'Id of the clusters file.' }),
+    clusterId: t.exposeID('id', { extensions: exposesColumn('id'), description: 'Id of the clusters file.' }),
     name: t.exposeString('name', { description: 'Name of the clusters file.' }),
     host: t.exposeString('host', { description: 'Address as configured; what REST calls `cluster_ip`.' }),
     port: t.exposeInt('port', { description: 'Port of the Proxmox API.' }),
@@ -117,6 +118,7 @@ builder.prismaObjectFields('Cluster', (t) => ({
 }));
 
 export const ClusterNodeRef = builder.prismaNode('Node', {
+  extensions: { model: 'Node' },
   nullable: true,
   name: 'ClusterNode',
   description: 'A node of a cluster.',
@@ -124,7 +126,7 @@ export const ClusterNodeRef = builder.prismaNode('Node', {
   select: {},
   findUnique: (id) => ({ id: readRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { description: 'Number of the row.' }),
+    databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Number of the row.' }),
     name: t.exposeString('name', { description: 'Name in its cluster.' }),
     state: t.expose('state', {
       type: NodeState,

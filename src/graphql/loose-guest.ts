@@ -2,6 +2,7 @@ import { builder } from './builder.ts';
 import { GuestKind, LooseGuestRole, LooseGuestState } from './enums.ts';
 
 builder.prismaObject('LooseGuest', {
+  extensions: { model: 'LooseGuest' },
   description:
     'A guest that Template Hub made and that nothing stands for any more. It is listed until Proxmox calls its VMID free.',
   select: {},

@@ -1,5 +1,6 @@
 import { all } from '../store/sql/sql.ts';
 import { builder } from './builder.ts';
+import { exposesColumn } from './fields/field-read.ts';
 import { belongsTo, related } from './fields/related.ts';
 import { RunKind, RunOutcome, RunStatus, RunTrigger } from './enums.ts';
 import { costOfPage, countAll } from './paging.ts';
@@ -13,13 +14,14 @@ import type { PageArguments, PagedList } from './rows/page.ts';
 import { resolvePage } from './rows/resolve-page.ts';
 
 export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
+  extensions: { model: 'ReplicationRun' },
   nullable: true,
   description: 'One pass of replication, or of an operation on a class, over a cluster.',
   id: { field: 'id', description: 'Global id, for `node` and `replicationRun`.' },
   select: {},
   findUnique: (id) => ({ id: readRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { description: 'Number of the run.' }),
+    databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Number of the run.' }),
     kind: t.expose('kind', { type: RunKind, description: 'What it is for.' }),
     trigger: t.expose('trigger', { type: RunTrigger, description: 'What started it.' }),
     status: t.expose('status', { type: RunStatus, description: 'How far it is.' }),

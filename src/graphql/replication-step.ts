@@ -1,18 +1,19 @@
 import { builder } from './builder.ts';
 import { crossClusterField } from './fields/cross-cluster.ts';
-import { describeField } from './fields/field-read.ts';
+import { describeField, exposesColumn } from './fields/field-read.ts';
 import { belongsTo } from './fields/related.ts';
 import { GuestKind, StepKind, StepPhase } from './enums.ts';
 import { readRowId } from './row-id.ts';
 
 export const ReplicationStepRef = builder.prismaNode('ReplicationStep', {
+  extensions: { model: 'ReplicationStep' },
   nullable: true,
   description: 'One guest to be made or removed by a run.',
   id: { field: 'id', description: 'Global id, for `node`.' },
   select: {},
   findUnique: (id) => ({ id: readRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { description: 'Number of the step.' }),
+    databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Number of the step.' }),
     kind: t.expose('kind', { type: StepKind, description: 'What it makes or removes.' }),
     guestKind: t.expose('guestKind', { type: GuestKind, description: 'Virtual machine or container.' }),
     phase: t.expose('phase', { type: StepPhase, description: 'Where it is.' }),

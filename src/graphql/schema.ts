@@ -1,5 +1,4 @@
 import type { GraphQLSchema } from 'graphql';
-import { auditMutations } from './audit-mutations.ts';
 import { builder } from './builder.ts';
 import './api-token.ts';
 import './audit-event.ts';
@@ -34,7 +33,6 @@ import './replication-run.ts';
 import './replication-step.ts';
 import './progress.ts';
 import './run-hold.ts';
-import { shortenExposedFields } from './shorten-exposed.ts';
 import './server.ts';
 import './servers.ts';
 import './stats.ts';
@@ -50,5 +48,5 @@ import './webhook.ts';
 
 /** Builds the schema. It is pure: what its resolvers need comes with the context. */
 export function createSchema(): GraphQLSchema {
-  return auditMutations(shortenExposedFields(builder.toSchema()));
+  return builder.toSchema();
 }

@@ -1,5 +1,6 @@
 import { all } from '../store/sql/sql.ts';
 import { builder } from './builder.ts';
+import { exposesColumn } from './fields/field-read.ts';
 import { belongsTo } from './fields/related.ts';
 import { ChangeKind } from './enums.ts';
 import { describeRoot } from './fields/root-read.ts';
@@ -12,13 +13,17 @@ import type { PageArguments, PagedList } from './rows/page.ts';
 import { resolvePage } from './rows/resolve-page.ts';
 
 export const TemplateChangeRef = builder.prismaNode('TemplateChange', {
+  extensions: { model: 'TemplateChange' },
   nullable: true,
   description: 'One thing that happened to a template.',
   id: { field: 'id', description: 'Global id, for `node`.' },
   select: {},
   findUnique: (id) => ({ id: readRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { description: 'Number of the change; they happen in its order.' }),
+    databaseId: t.exposeInt('id', {
+      extensions: exposesColumn('id'),
+      description: 'Number of the change; they happen in its order.',
+    }),
     at: t.expose('at', { type: 'DateTime', description: 'When it was seen or done.' }),
     kind: t.expose('kind', { type: ChangeKind, description: 'What happened.' }),
     clusterId: t.exposeString('clusterId', {

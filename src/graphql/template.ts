@@ -4,19 +4,23 @@ import { crossClusterField } from './fields/cross-cluster.ts';
 import { belongsTo } from './fields/related.ts';
 import { GuestKind, TemplateState } from './enums.ts';
 import { computed } from './fields/computed.ts';
-import { describeField } from './fields/field-read.ts';
+import { describeField, exposesColumn } from './fields/field-read.ts';
 import { replicaLink, sourceLink } from './fields/links.ts';
 import { readRowId } from './row-id.ts';
 import { splitList } from './split-list.ts';
 
 export const TemplateRef = builder.prismaNode('Template', {
+  extensions: { model: 'Template' },
   nullable: true,
   description: 'A template on a node: an original, a replica of one, or the base template of a class.',
   id: { field: 'id', description: 'Global id, for `node`.' },
   select: {},
   findUnique: (id) => ({ id: readRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { description: 'Number of the row; what REST calls `id`.' }),
+    databaseId: t.exposeInt('id', {
+      extensions: exposesColumn('id'),
+      description: 'Number of the row; what REST calls `id`.',
+    }),
     name: t.exposeString('name', { description: 'Name in Proxmox.' }),
     vmid: t.exposeInt('vmid', { description: 'Its own VMID.' }),
     clusterIp: t.exposeString('clusterIp', {

@@ -22,6 +22,7 @@ export const WebhookDeliveryState = builder.enumType('WebhookDeliveryState', {
 type State = typeof WebhookDeliveryState.$inferType;
 
 const HubEventRef = builder.prismaObject('HubEvent', {
+  extensions: { model: 'HubEvent' },
   authScopes: { hubAdmin: true },
   description: 'Something that happened to a cluster, a run or a family. Kept for 30 days.',
   select: {},
@@ -48,6 +49,7 @@ const HubEventRef = builder.prismaObject('HubEvent', {
 });
 
 export const WebhookDeliveryRef = builder.prismaNode('WebhookDelivery', {
+  extensions: { model: 'WebhookDelivery' },
   authScopes: { hubAdmin: true },
   nullable: true,
   description: 'One change, or one event, on its way to one webhook. Kept for 30 days after its end.',
@@ -136,6 +138,7 @@ function isInState(state: State, row: RowRef): Sql {
 }
 
 export const WebhookRef = builder.prismaNode('Webhook', {
+  extensions: { model: 'Webhook' },
   authScopes: { hubAdmin: true },
   nullable: true,
   description:

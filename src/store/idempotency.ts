@@ -27,9 +27,14 @@ export interface KeyedRequest {
 /** What a key gave before: its result, or that it was used for something else. */
 export type KnownResult = { readonly result: string } | { readonly conflict: true };
 
+/** Returns whether a key has a permitted length. */
+export function isValidKey(key: string): boolean {
+  return key.length > 0 && key.length <= longestKey;
+}
+
 /** @throws {IdempotencyKeyError} */
 export function checkKey(key: string): void {
-  if (key.length === 0 || key.length > longestKey) throw new IdempotencyKeyError();
+  if (!isValidKey(key)) throw new IdempotencyKeyError();
 }
 
 /** What the key gave before; undefined when it is new. */

@@ -56,7 +56,7 @@ export interface GatheredRead<Value = unknown> {
 
 /**
  * How a field of a row is read. It stands in the extensions of the field beside its resolver, which goes by it as the
- * read planner does. A field that only shows a column needs none: Pothos says so of it.
+ * read planner does. plugins/columns.ts adds it to fields that expose the column of the same name.
  */
 export type FieldRead = ColumnRead | RelationRead | CountRead | LinkRead | ComputedRead | GatheredRead;
 
@@ -82,7 +82,6 @@ export function exposesColumn(column: string): ReturnType<typeof describeField> 
 
 /** How a field is read; undefined when that is the business of its resolver alone. */
 export function findFieldRead({ extensions }: GraphQLField<unknown, unknown>): FieldRead | undefined {
-  const { [extension]: described, pothosExposedField: column } = extensions;
-  if (described instanceof Description) return described.read;
-  return typeof column === 'string' ? { kind: 'column', column } : undefined;
+  const { [extension]: described } = extensions;
+  return described instanceof Description ? described.read : undefined;
 }

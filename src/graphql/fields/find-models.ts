@@ -14,7 +14,6 @@ import { z } from 'zod';
 import { isMoving, nameStill, showProgress } from '../../store/progress-columns.ts';
 import { findFieldRead } from './field-read.ts';
 
-const typeExtensions = z.object({ pothosPrismaModel: z.string().optional() });
 const fieldExtensions = z.object({ reads: z.array(z.string()).optional() });
 
 /**
@@ -48,7 +47,7 @@ function readsProgress(field: GraphQLField<unknown, unknown>): boolean {
 function modelsOf(type: GraphQLNamedType, schema: GraphQLSchema): string[] {
   if (isAbstractType(type)) return schema.getPossibleTypes(type).flatMap((one) => modelsOf(one, schema));
   if (!isObjectType(type)) return [];
-  const { pothosPrismaModel: model } = typeExtensions.parse(type.extensions);
+  const { model } = type.extensions;
   if (model !== undefined) return [model];
   // Cursors and counts of a connection are read from the table of its rows, whether rows are asked for or not.
   const nodes = type.name.endsWith('Connection') ? type.getFields()['nodes'] : undefined;

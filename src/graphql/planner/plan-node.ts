@@ -24,11 +24,10 @@ export function askNode(id: unknown, schema: GraphQLSchema, { tables }: SqlTarge
   return { form: { type: decoded.typename, model }, values: { id: key } };
 }
 
-/** The table that objects of a type are rows of, as Pothos knows it. */
+/** Returns the Prisma model behind a Node type. */
 function readModel(type: unknown): string | undefined {
   if (!isObjectType(type) || !type.getInterfaces().some(({ name }) => name === 'Node')) return undefined;
-  const model = type.extensions['pothosPrismaModel'];
-  return typeof model === 'string' ? model : undefined;
+  return type.extensions.model;
 }
 
 /** Plans `node`. */

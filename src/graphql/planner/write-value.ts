@@ -1,4 +1,5 @@
 import {
+  defaultFieldResolver,
   isLeafType,
   isListType,
   isNonNullType,
@@ -8,7 +9,6 @@ import {
   type GraphQLOutputType,
 } from 'graphql';
 import { asList, asRecord } from '../../store/sql/json-value.ts';
-import { findFieldRead } from '../fields/field-read.ts';
 import { isPlainType } from '../fields/plain-type.ts';
 import type { SelectedField, Selecting } from './collect-fields.ts';
 import { LeaveAlone } from './marks.ts';
@@ -80,11 +80,9 @@ function writeField(
   return write && ((object) => write(resolve(object)));
 }
 
-/** What a field of a plain type makes of its object: what it shows of it, or what its resolver works out. */
-function findResolver(field: GraphQLField<unknown, unknown>): (object: unknown) => unknown {
-  const read = findFieldRead(field);
-  if (read?.kind === 'column' && read.none === undefined) return (object) => asRecord(object)[read.column];
-  const resolve = field.extensions['pothosOriginalResolve'] ?? field.resolve;
-  if (typeof resolve !== 'function') throw new TypeError(`Field ${field.name} has no resolver`);
-  return (object) => resolve(object, {});
+/** Returns the function that reads a field of a plain type from its parent object. */
+function findResolver({ name, resolve }: GraphQLField<unknown, unknown>): (object: unknown) => unknown {
+  if (!resolve || resolve === defaultFieldResolver) return (object) => asRecord(object)[name];
+  // Resolvers of plain types use neither the context nor the resolve info.
+  return (object): unknown => Reflect.apply(resolve, undefined, [object, {}]);
 }

@@ -30,7 +30,7 @@ export function once(
   return store.transaction(async (database) => {
     const known = await findResult(database, request);
     if (known && 'conflict' in known) {
-      const message = `The idempotency key "${key}" was used for another request; take a new one.`;
+      const message = 'The idempotency key was already used for a different request. Use a new key.';
       throw new ReplicationError('IDEMPOTENCY_CONFLICT', message);
     }
     if (known) return resultSchema.parse(JSON.parse(known.result));
