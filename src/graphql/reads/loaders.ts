@@ -1,3 +1,4 @@
+import DataLoader from 'dataloader';
 import type {
   HubEvent,
   Prisma,
@@ -15,7 +16,6 @@ import type { LinkRead } from '../fields/field-read.ts';
 import { replicaLink, sourceLink } from '../fields/links.ts';
 import { loadKeyed } from '../rows/load-rows.ts';
 import type { Services } from '../services.ts';
-import { createBatch, type Batch } from './batch.ts';
 import { findGathered } from './find-gathered.ts';
 import { findLinked, type TemplateQuery } from './find-linked.ts';
 import type { Placement } from './place-on-node.ts';
@@ -35,22 +35,22 @@ interface StepQuery {
 /** What fields of many rows ask for, each loaded together for all rows of a level. */
 export interface Loaders {
   /** The sources of a replica: one, or none where it is not known here. */
-  readonly sources: Batch<Asked, Template[]>;
-  readonly replicas: Batch<Asked, Template[]>;
+  readonly sources: DataLoader<Asked, Template[]>;
+  readonly replicas: DataLoader<Asked, Template[]>;
   /** A template by its number; null when it is not there. */
-  readonly templates: Batch<Asked, Template | null>;
+  readonly templates: DataLoader<Asked, Template | null>;
   /** A step by its number; null when it is not there. */
-  readonly steps: Batch<Asked<StepQuery>, ReplicationStep | null>;
+  readonly steps: DataLoader<Asked<StepQuery>, ReplicationStep | null>;
   /** What is the case for the original with a number on every node of its cluster. */
-  readonly placements: Batch<number, Placement[]>;
+  readonly placements: DataLoader<number, Placement[]>;
   /** A change by its number; null when it is not there. */
-  readonly change: Batch<number, TemplateChange | null>;
+  readonly change: DataLoader<number, TemplateChange | null>;
   /** An event by its number; null when it is not there. */
-  readonly event: Batch<number, HubEvent | null>;
+  readonly event: DataLoader<number, HubEvent | null>;
   /** The replication policy of a cluster; null for those that are not configured, and offline. */
-  readonly policy: Batch<string, PolicyInForce | null>;
+  readonly policy: DataLoader<string, PolicyInForce | null>;
   /** What holds a run, by its number; null when nothing does. */
-  readonly hold: Batch<number, Hold | null>;
+  readonly hold: DataLoader<number, Hold | null>;
 }
 
 /** What loaders read from. */
@@ -63,27 +63,40 @@ interface LoaderOptions {
 /** Makes the loaders of one request. */
 export function createLoaders({ store, services, clock }: LoaderOptions): Loaders {
   return {
-    sources: createLinkBatch(store, sourceLink),
-    replicas: createLinkBatch(store, replicaLink),
-    templates: createRowBatch<TemplateQuery, Template>((query, where) =>
+    sources: createLinkLoader(store, sourceLink),
+    replicas: createLinkLoader(store, replicaLink),
+    templates: createRowLoader<TemplateQuery, Template>((query, where) =>
       store.prisma.template.findMany({ ...query, where }),
     ),
-    steps: createRowBatch<StepQuery, ReplicationStep>((query, where) =>
+    steps: createRowLoader<StepQuery, ReplicationStep>((query, where) =>
       store.prisma.replicationStep.findMany({ ...query, where }),
     ),
-    placements: createBatch<number, Placement[]>((ids) => findGathered(store, placements, ids), []),
-    change: createBatch<number, TemplateChange | null>((ids) => findChanges(store.prisma, ids), null),
-    event: createBatch<number, HubEvent | null>((ids) => findEvents(store.prisma, ids), null),
+    placements: createLoader<number, Placement[]>((ids) => findGathered(store, placements, ids), []),
+    change: createLoader<number, TemplateChange | null>((ids) => findChanges(store.prisma, ids), null),
+    event: createLoader<number, HubEvent | null>((ids) => findEvents(store.prisma, ids), null),
     // A stream outlasts a change of the configuration, which brings another replicator.
-    policy: createBatch<string, PolicyInForce | null>(
+    policy: createLoader<string, PolicyInForce | null>(
       async (ids) => services.replicator?.readPolicies([...new Set(ids)]) ?? new Map<string, PolicyInForce>(),
       null,
     ),
-    hold: createBatch<number, Hold | null>(
+    hold: createLoader<number, Hold | null>(
       async (ids) => services.replicator?.findHolds(ids) ?? readHolds({ store, clock }, ids),
       null,
     ),
   };
+}
+
+/** Creates a loader from a lookup that returns a map. A key that the map lacks resolves to `missing`. */
+function createLoader<Key, Value>(
+  loadMany: (keys: readonly Key[]) => Promise<ReadonlyMap<Key, Value>>,
+  missing: Value,
+): DataLoader<Key, Value> {
+  const load = async (keys: readonly Key[]) => {
+    const values = await loadMany(keys);
+    return keys.map((key) => values.get(key) ?? missing);
+  };
+  // A subscription keeps its loaders across events, so cached values would become stale.
+  return new DataLoader(load, { cache: false, batchScheduleFn: (dispatch) => void setImmediate(dispatch) });
 }
 
 async function findChanges(
@@ -99,18 +112,18 @@ async function findEvents(prisma: PrismaClient, ids: readonly number[]): Promise
   return new Map(events.map((event) => [event.id, event]));
 }
 
-function createLinkBatch(store: Store, link: LinkRead): Batch<Asked, Template[]> {
-  return createQueryBatch<TemplateQuery, Template[]>(
+function createLinkLoader(store: Store, link: LinkRead): DataLoader<Asked, Template[]> {
+  return createQueryLoader<TemplateQuery, Template[]>(
     (ids, query) => findLinked(store, link, { ids, query }),
     [],
   );
 }
 
 /** Loads rows by their numbers, with what is wanted of them. */
-function createRowBatch<Query extends object, Row extends { id: number }>(
+function createRowLoader<Query extends object, Row extends { id: number }>(
   load: (query: Query, where: { id: { in: number[] } }) => Promise<Row[]>,
-): Batch<Asked<Query>, Row | null> {
-  return createQueryBatch<Query, Row | null>(
+): DataLoader<Asked<Query>, Row | null> {
+  return createQueryLoader<Query, Row | null>(
     (ids, query) =>
       loadKeyed(
         ids.map((id) => ({ id })),
@@ -121,11 +134,11 @@ function createRowBatch<Query extends object, Row extends { id: number }>(
 }
 
 /** One load for each choice of columns: usually one, as all rows of a level are asked the same. */
-function createQueryBatch<Query extends object, Value>(
+function createQueryLoader<Query extends object, Value>(
   loadMany: (ids: readonly number[], query: Query) => Promise<ReadonlyMap<number, Value>>,
   missing: Value,
-): Batch<Asked<Query>, Value> {
-  return createBatch<Asked<Query>, Value>(async (asked) => {
+): DataLoader<Asked<Query>, Value> {
+  return createLoader<Asked<Query>, Value>(async (asked) => {
     const answers = new Map<Asked<Query>, Value>();
     for (const group of Map.groupBy(asked, ({ query }) => JSON.stringify(query)).values()) {
       const [first] = group;
