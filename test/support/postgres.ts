@@ -1,5 +1,14 @@
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
-import { chownSync, cpSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  chownSync,
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -71,6 +80,8 @@ export async function startPostgres(): Promise<PostgresServer> {
       const resume = await first.pause();
       const copy = join(folder, 'standby');
       cpSync(data, copy, { recursive: true, preserveTimestamps: true });
+      // PostgreSQL requires this mode, and cpSync does not preserve it on every Node version.
+      chmodSync(copy, 0o700);
       const files = readdirSync(copy, { recursive: true, encoding: 'utf8' });
       giveToNobody(copy, ...files.map((file) => join(copy, file)));
       await resume();

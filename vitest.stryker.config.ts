@@ -1,0 +1,13 @@
+import { defineConfig } from 'vitest/config';
+import config from './vitest.config.ts';
+
+// Stryker cannot select a project, so this configuration contains only the default tier.
+export default defineConfig({
+  ...config,
+  test: {
+    ...config.test,
+    projects: undefined,
+    include: ['test/**/*.test.ts'],
+    exclude: ['**/*.e2e.test.ts'],
+  },
+});
