@@ -1,6 +1,9 @@
 /**
  * Generates both Prisma clients (with Pothos' types), and the schema as a type for the dashboard: `npm run generate`.
  * Skips output that is up to date, unless `--force` is given.
+ * Generates both Prisma clients (with Pothos' types), and the schema as a type for gql.tada: `npm run generate`. The
+ * other scripts call it with `--missing`, which does nothing where they are there and no older than what they are made of:
+ * `npm ci` runs no install scripts, so that it compiles nothing and fetches nothing but packages.
  */
 import { spawnSync } from 'node:child_process';
 import { readdirSync, rmSync, statSync } from 'node:fs';
@@ -18,17 +21,18 @@ const environment = {
 const models = join(root, 'prisma', 'models');
 const generated = join(root, 'prisma', 'generated');
 
-const dashboardTypes = join(root, 'src', 'dashboard', 'generated');
-
 const isAll = process.argv.includes('--force');
+const isAll = !process.argv.includes('--missing');
 const modelFiles = readdirSync(models).map((file) => join(models, file));
 const outputs = [join(generated, 'table-names.ts'), join(generated, 'postgresql', 'client.ts')];
 if (isAll || outputs.some((output) => isStale(output, modelFiles))) {
   rmSync(generated, { recursive: true, force: true });
   for (const provider of ['sqlite', 'postgresql']) generate(provider);
 }
-if (isAll || isStale(join(dashboardTypes, 'introspection.ts'), [schemaFile]))
-  await writeSchemaType(dashboardTypes);
+for (const client of ['cli', 'dashboard']) {
+  const folder = join(root, 'src', client, 'generated');
+  if (isAll || isStale(join(folder, 'introspection.ts'), [schemaFile])) await writeSchemaType(folder);
+}
 
 /** Whether a file is not there, or older than what it is made of. */
 function isStale(made: string, sources: readonly string[]): boolean {

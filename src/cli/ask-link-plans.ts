@@ -1,7 +1,7 @@
-import { z } from 'zod';
-import { refuseUserErrors, userErrorsSchema } from './api/hub-api.ts';
+import { graphql } from './api/graphql.ts';
+import { refuseUserErrors } from './api/hub-api.ts';
 import { withApi, type ApiOptions } from './api/open-api.ts';
-import { linkPlanFields, linkPlanSchema, type LinkPlanShown } from './links.ts';
+import { linkPlanFields, type LinkPlanShown } from './links.ts';
 import type { Surroundings } from './surroundings.ts';
 
 /** The ends of links; all where none is given. */
@@ -10,13 +10,22 @@ export interface LinkPlanOptions extends ApiOptions {
   readonly to?: string;
 }
 
-const document = `mutation ($input: PlanLinksInput!) {
-  planLinks(input: $input) { plans { ${linkPlanFields} } userErrors { code message } }
-}`;
-
-const schema = z.object({
-  planLinks: z.object({ plans: z.array(linkPlanSchema), userErrors: userErrorsSchema }),
-});
+const document = graphql(
+  `
+    mutation ($input: PlanLinksInput!) {
+      planLinks(input: $input) {
+        plans {
+          ...LinkPlanFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [linkPlanFields],
+);
 
 /** Has both ends of links looked at, and answers what the next pass would send. @throws CommandFailed */
 export async function askLinkPlans(
@@ -25,7 +34,7 @@ export async function askLinkPlans(
 ): Promise<LinkPlanShown[]> {
   const input = { fromClusterId: from, toClusterId: to };
   const { planLinks } = await withApi(options, { ...surroundings, deciding: true }, (api) =>
-    api.ask(document, { input }, schema),
+    api.ask(document, { input }),
   );
   refuseUserErrors(planLinks.userErrors);
   return planLinks.plans;

@@ -1,26 +1,30 @@
-import { z } from 'zod';
+import { graphql, type ResultOf } from './api/graphql.ts';
 import { paint, type Line } from './output/line.ts';
 import type { Cell } from './output/table.ts';
 
 /** What a class was to be rid of and is not: fields of the API's `Class`. */
-export const hangingFields = `leaving { role number name vmid node reasonCode reason since }
-  halfMade { vmid name node message }`;
+export const hangingFields = graphql(`
+  fragment HangingFields on Class {
+    leaving {
+      role
+      number
+      name
+      vmid
+      node
+      reasonCode
+      reason
+      since
+    }
+    halfMade {
+      vmid
+      name
+      node
+      message
+    }
+  }
+`);
 
-const leavingSchema = z.object({
-  role: z.string(),
-  number: z.int().nullable(),
-  name: z.string(),
-  vmid: z.int(),
-  node: z.string(),
-  reasonCode: z.string().nullable(),
-  reason: z.string().nullable(),
-  since: z.string(),
-});
-const halfMadeSchema = z.object({ vmid: z.int(), name: z.string(), node: z.string(), message: z.string() });
-
-export const hangingSchema = z.object({ leaving: z.array(leavingSchema), halfMade: z.array(halfMadeSchema) });
-
-type Hanging = z.output<typeof hangingSchema>;
+type Hanging = ResultOf<typeof hangingFields>;
 
 /** As rows of the table of a class's guests. */
 export function listHanging({ leaving, halfMade }: Hanging): Cell[][] {

@@ -1,98 +1,116 @@
-import { z } from 'zod';
+import { graphql, type ResultOf } from './api/graphql.ts';
 import type { HubApi } from './api/hub-api.ts';
-import { userErrorsSchema } from './api/hub-api.ts';
-import { explainHanging, hangingFields, hangingSchema, listHanging } from './class-hanging.ts';
+import { explainHanging, hangingFields, listHanging } from './class-hanging.ts';
 import { formatBytes } from './progress/format.ts';
-import { runFields, runSchema } from './runs.ts';
 import type { Block } from './output.ts';
 import { makeTable, toMoment, type Cell } from './output/table.ts';
 import { count, showState } from './words.ts';
 
-const machineFields = 'databaseId role number name vmid node state assignedTo baseVmid';
-export const classFields = `databaseId name teacher state sourceVmid pool vmidFirst vmidLast createdAt
-  cluster { clusterId } baseTemplates { vmid node name } machines { ${machineFields} } ${hangingFields}`;
+export const classFields = graphql(
+  `
+    fragment ClassFields on Class {
+      databaseId
+      name
+      teacher
+      state
+      sourceVmid
+      pool
+      vmidFirst
+      vmidLast
+      createdAt
+      cluster {
+        clusterId
+      }
+      baseTemplates {
+        vmid
+        node
+        name
+      }
+      machines {
+        databaseId
+        role
+        number
+        name
+        vmid
+        node
+        state
+        assignedTo
+        baseVmid
+      }
+      ...HangingFields
+    }
+  `,
+  [hangingFields],
+);
 
-/** A class as commands print it with `--json`. */
-export const classSchema = hangingSchema.extend({
-  databaseId: z.int(),
-  name: z.string(),
-  teacher: z.string().nullable(),
-  state: z.string(),
-  sourceVmid: z.int().nullable(),
-  pool: z.string().nullable(),
-  vmidFirst: z.int().nullable(),
-  vmidLast: z.int().nullable(),
-  createdAt: z.string(),
-  cluster: z.object({ clusterId: z.string() }).nullable(),
-  baseTemplates: z.array(z.object({ vmid: z.int(), node: z.string().nullable(), name: z.string() })),
-  machines: z.array(
-    z.object({
-      databaseId: z.int(),
-      role: z.string(),
-      number: z.int().nullable(),
-      name: z.string().nullable(),
-      vmid: z.int().nullable(),
-      node: z.string().nullable(),
-      state: z.string(),
-      assignedTo: z.string().nullable(),
-      baseVmid: z.int().nullable(),
-    }),
-  ),
-});
+export type ClassShown = ResultOf<typeof classFields>;
 
-export type ClassShown = z.output<typeof classSchema>;
+export const classPlanFields = graphql(`
+  fragment ClassPlanFields on ClassPlan {
+    make {
+      role
+      number
+      name
+      node
+      full
+      transfer
+      bytes
+    }
+    remove {
+      role
+      number
+      name
+      node
+      vmid
+    }
+    keep {
+      role
+      name
+      node
+      vmid
+      reason
+      message
+    }
+    takeBack {
+      name
+      node
+      vmid
+      message
+    }
+    warnings
+  }
+`);
 
-const guestSchema = z.object({
-  role: z.string(),
-  number: z.int().nullish(),
-  name: z.string().nullable(),
-  node: z.string(),
-});
-const planFields = `make { role number name node full transfer bytes } remove { role number name node vmid }
-  keep { role name node vmid reason message } takeBack { name node vmid message } warnings`;
-
-/** What a class operation would make, remove and keep. */
-export const classPlanSchema = z.object({
-  make: z.array(guestSchema.extend({ full: z.boolean(), transfer: z.string(), bytes: z.coerce.bigint() })),
-  remove: z.array(guestSchema.extend({ vmid: z.int() })),
-  keep: z.array(
-    guestSchema.omit({ number: true }).extend({ vmid: z.int(), reason: z.string(), message: z.string() }),
-  ),
-  takeBack: z.array(z.object({ name: z.string(), node: z.string(), vmid: z.int(), message: z.string() })),
-  warnings: z.array(z.string()),
-});
-
-export type ClassPlanShown = z.output<typeof classPlanSchema>;
-
-/** The answer of a mutation that works on a class. */
-export const classWorkFields = `class { ${classFields} } plan { ${planFields} } run { ${runFields} } userErrors { code message }`;
-export const classWorkSchema = z.object({
-  payload: z.object({
-    class: classSchema.nullable(),
-    plan: classPlanSchema.nullable(),
-    run: runSchema.nullable(),
-    userErrors: userErrorsSchema,
-  }),
-});
-
-export type ClassWork = z.output<typeof classWorkSchema>['payload'];
+export type ClassPlanShown = ResultOf<typeof classPlanFields>;
 
 /** All classes. */
 export async function listClasses(api: HubApi): Promise<ClassShown[]> {
-  const schema = z.object({ classes: z.array(classSchema) });
-  return (await api.ask(`query { classes { ${classFields} } }`, {}, schema)).classes;
+  const document = graphql(
+    `
+      query {
+        classes {
+          ...ClassFields
+        }
+      }
+    `,
+    [classFields],
+  );
+  return (await api.ask(document, {})).classes;
 }
 
 /** One class by its number, or null. */
 export async function findClass(api: HubApi, databaseId: number): Promise<ClassShown | null> {
-  const schema = z.object({ class: classSchema.nullable() });
-  return (
-    await api.ask(
-      `query ($databaseId: Int) { class(databaseId: $databaseId) { ${classFields} } }`,
-      { databaseId },
-      schema,
-    )
-  ).class;
+  const document = graphql(
+    `
+      query ($databaseId: Int) {
+        class(databaseId: $databaseId) {
+          ...ClassFields
+        }
+      }
+    `,
+    [classFields],
+  );
+  return (await api.ask(document, { databaseId })).class;
 }
 
 /** Classes for people: a table, and how many machines they have. */

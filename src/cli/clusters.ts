@@ -1,5 +1,4 @@
-import { z } from 'zod';
-import { ClusterStatus } from '../../prisma/generated/sqlite/enums.ts';
+import { graphql, type ResultOf } from './api/graphql.ts';
 import { formatEndpoint } from '../names/endpoint.ts';
 import type { HubApi } from './api/hub-api.ts';
 import type { Block } from './output.ts';
@@ -8,37 +7,48 @@ import { makeNote } from './output/note.ts';
 import { makeTable, toMoment, type Cell } from './output/table.ts';
 import { count, toWords } from './words.ts';
 
-export const clusterFields = `clusterId name host port pveName version quorate certificateExpiresAt paused pausedAt pausedBy templateCount status statusSince lastScanAt lastErrorCode lastErrorMessage
-  nodes { name state version }`;
+export const clusterFields = graphql(`
+  fragment ClusterFields on Cluster {
+    clusterId
+    name
+    host
+    port
+    pveName
+    version
+    quorate
+    certificateExpiresAt
+    paused
+    pausedAt
+    pausedBy
+    templateCount
+    status
+    statusSince
+    lastScanAt
+    lastErrorCode
+    lastErrorMessage
+    nodes {
+      name
+      state
+      version
+    }
+  }
+`);
 
-/** A cluster as commands print it with `--json`. */
-export const clusterSchema = z.object({
-  clusterId: z.string(),
-  name: z.string(),
-  host: z.string(),
-  port: z.int(),
-  pveName: z.string().nullable(),
-  version: z.string().nullable(),
-  quorate: z.boolean().nullable(),
-  certificateExpiresAt: z.string().nullable(),
-  paused: z.boolean(),
-  pausedAt: z.string().nullable(),
-  pausedBy: z.string().nullable(),
-  templateCount: z.int(),
-  status: z.enum(ClusterStatus),
-  statusSince: z.string().nullable(),
-  lastScanAt: z.string().nullable(),
-  lastErrorCode: z.string().nullable(),
-  lastErrorMessage: z.string().nullable(),
-  nodes: z.array(z.object({ name: z.string(), state: z.string(), version: z.string().nullable() })),
-});
-
-export type ClusterShown = z.output<typeof clusterSchema>;
+export type ClusterShown = ResultOf<typeof clusterFields>;
 
 /** The configured clusters as the last scan saw them. */
 export async function listClusters(api: HubApi): Promise<ClusterShown[]> {
-  const schema = z.object({ clusters: z.array(clusterSchema) });
-  return (await api.ask(`query { clusters { ${clusterFields} } }`, {}, schema)).clusters;
+  const document = graphql(
+    `
+      query {
+        clusters {
+          ...ClusterFields
+        }
+      }
+    `,
+    [clusterFields],
+  );
+  return (await api.ask(document, {})).clusters;
 }
 
 /** Clusters for people: a table, and how much there is of everything. */

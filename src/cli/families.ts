@@ -1,39 +1,52 @@
-import { z } from 'zod';
+import { graphql, type ResultOf } from './api/graphql.ts';
 import type { Block } from './output.ts';
 import { makeTable, toMoment } from './output/table.ts';
 import { toWords } from './words.ts';
 
 /** What commands ask of a family. */
-export const familyFields = 'name isInFile remarks channels { name version movedAt }';
+export const familyFields = graphql(`
+  fragment FamilyFields on Family {
+    name
+    isInFile
+    remarks
+    channels {
+      name
+      version
+      movedAt
+    }
+  }
+`);
 
-/** A family as commands print it with `--json`. */
-export const familySchema = z.object({
-  name: z.string(),
-  isInFile: z.boolean(),
-  remarks: z.array(z.string()),
-  channels: z.array(z.object({ name: z.string(), version: z.string().nullable(), movedAt: z.string() })),
-  versions: z.array(
-    z.object({
-      name: z.string(),
-      state: z.string(),
-      readySince: z.string().nullable(),
-      revokedReason: z.string().nullable(),
-      clones: z.array(
-        z.object({
-          clusterId: z.string(),
-          vmid: z.int(),
-          node: z.string(),
-          name: z.string(),
-          linked: z.boolean(),
-        }),
-      ),
-      originals: z.array(
-        z.object({ vmid: z.int(), clusterId: z.string().nullable(), node: z.string().nullable() }),
-      ),
-    }),
-  ),
-});
-export type FamilyShown = z.output<typeof familySchema>;
+export const familyDocument = graphql(
+  `
+    query ($name: String!) {
+      family(name: $name) {
+        ...FamilyFields
+        versions {
+          name
+          state
+          readySince
+          revokedReason
+          clones {
+            clusterId
+            vmid
+            node
+            name
+            linked
+          }
+          originals {
+            vmid
+            clusterId
+            node
+          }
+        }
+      }
+    }
+  `,
+  [familyFields],
+);
+
+export type FamilyShown = NonNullable<ResultOf<typeof familyDocument>['family']>;
 
 /** Families for people: a table with where their channels point. */
 export function describeFamilies(families: readonly Omit<FamilyShown, 'versions'>[]): Block[] {

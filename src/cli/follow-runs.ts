@@ -1,35 +1,45 @@
 import type { Command } from 'commander';
-import { z } from 'zod';
-import { refuseUserErrors, userErrorsSchema, type HubApi } from './api/hub-api.ts';
+import { graphql } from './api/graphql.ts';
+import { refuseUserErrors, type HubApi } from './api/hub-api.ts';
 import { CommandFailed } from './cli-error.ts';
 import { refuseNoClusters } from './no-clusters.ts';
 import { writeBlocks, writeJson } from './output.ts';
 import { createProgressView } from './progress/create-progress-view.ts';
 import { formatSeconds } from './progress/format.ts';
 import { readDuration } from './request-options.ts';
-import { describeRuns, runFields, runSchema, type RunShown, type WholeRunShown } from './runs.ts';
+import { describeRuns, runFields, type RunShown, type WholeRunShown } from './runs.ts';
 import type { Surroundings } from './surroundings.ts';
 import { watchRuns, type Watched } from './watch-runs.ts';
 import { count, toWords } from './words.ts';
 
-const requestDocument = `mutation ($input: ReplicateInput!) {
-  replicate(input: $input) { runs { ${runFields} } userErrors { code message } }
-}`;
+const requestDocument = graphql(
+  `
+    mutation ($input: ReplicateInput!) {
+      replicate(input: $input) {
+        runs {
+          ...RunFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [runFields],
+);
 
 /** Which templates and nodes are meant; nothing given = all that is wanted. */
 export interface RunRequest {
   readonly clusterId?: string;
-  readonly vmids?: readonly number[];
-  readonly nodes?: readonly string[];
+  readonly vmids?: number[];
+  readonly nodes?: string[];
   readonly retry?: boolean;
 }
 
 /** Asks for replication. */
 export async function requestRuns(api: HubApi, input: RunRequest): Promise<RunShown[]> {
-  const schema = z.object({
-    replicate: z.object({ runs: z.array(runSchema), userErrors: userErrorsSchema }),
-  });
-  const { replicate } = await api.ask(requestDocument, { input }, schema);
+  const { replicate } = await api.ask(requestDocument, { input });
   refuseUserErrors(replicate.userErrors);
   if (replicate.runs.length === 0) throw refuseNoClusters();
   return replicate.runs;

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import { graphql, type ResultOf } from './api/graphql.ts';
 import type { Block } from './output.ts';
 import { paint } from './output/line.ts';
 import { makeNote } from './output/note.ts';
@@ -6,50 +6,58 @@ import { makeTable } from './output/table.ts';
 import { formatBytes } from './progress/format.ts';
 import { showState, toWords } from './words.ts';
 
-/** Fields of `linkSchema` in a document of the API. */
-export const linkFields = `fromClusterId toClusterId entries
-  copies { vmid } transfers { databaseId } leftovers { vmid reason }`;
+/** The fields that commands print with `--json`. */
+export const linkFields = graphql(`
+  fragment LinkFields on ClusterLink {
+    fromClusterId
+    toClusterId
+    entries
+    copies {
+      vmid
+    }
+    transfers {
+      databaseId
+    }
+    leftovers {
+      vmid
+      reason
+    }
+  }
+`);
 
-export const linkSchema = z.object({
-  fromClusterId: z.string(),
-  toClusterId: z.string(),
-  entries: z.array(z.string()),
-  copies: z.array(z.object({ vmid: z.int() })),
-  transfers: z.array(z.object({ databaseId: z.int() })),
-  leftovers: z.array(z.object({ vmid: z.int(), reason: z.string().nullable() })),
-});
+/** The fields that commands print with `--json`. */
+export const linkPlanFields = graphql(`
+  fragment LinkPlanFields on LinkPlan {
+    fromClusterId
+    toClusterId
+    errorCode
+    errorMessage
+    entries {
+      address
+      node
+      fault
+    }
+    lines {
+      sourceVmid
+      sourceName
+      state
+      vmid
+      node
+      bytes
+      reasonCode
+      reason
+      warnings {
+        code
+        message
+      }
+    }
+  }
+`);
 
-/** Fields of `linkPlanSchema` in a document of the API. */
-export const linkPlanFields = `fromClusterId toClusterId errorCode errorMessage entries { address node fault }
-  lines { sourceVmid sourceName state vmid node bytes reasonCode reason warnings { code message } }`;
-
-export const linkPlanSchema = z.object({
-  fromClusterId: z.string(),
-  toClusterId: z.string(),
-  errorCode: z.string().nullable(),
-  errorMessage: z.string().nullable(),
-  entries: z.array(
-    z.object({ address: z.string(), node: z.string().nullable(), fault: z.string().nullable() }),
-  ),
-  lines: z.array(
-    z.object({
-      sourceVmid: z.int(),
-      sourceName: z.string(),
-      state: z.string(),
-      vmid: z.int().nullable(),
-      node: z.string().nullable(),
-      bytes: z.coerce.bigint().nullable(),
-      reasonCode: z.string().nullable(),
-      reason: z.string().nullable(),
-      warnings: z.array(z.object({ code: z.string(), message: z.string() })),
-    }),
-  ),
-});
-
-export type LinkPlanShown = z.output<typeof linkPlanSchema>;
+export type LinkPlanShown = ResultOf<typeof linkPlanFields>;
 
 /** All links, and what only an administrator can clear away. */
-export function describeLinks(links: readonly z.output<typeof linkSchema>[]): Block[] {
+export function describeLinks(links: readonly ResultOf<typeof linkFields>[]): Block[] {
   if (links.length === 0) return ['No links: write them into the clusters file (docs/links.md).'];
   const rows = links.map(({ fromClusterId, toClusterId, entries, copies, transfers }) => [
     fromClusterId,

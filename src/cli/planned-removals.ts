@@ -1,21 +1,32 @@
-import { z } from 'zod';
+import { graphql, type ResultOf } from './api/graphql.ts';
 
-/** What a plan says of replicas that are to go. */
-export const removalFields = `remove { vmid name node sourceVmid why goesAt } keep { vmid name node sourceVmid why goesAt reasonCode reason }`;
+export const removalFields = graphql(`
+  fragment RemovalFields on ReplicaRemoval {
+    vmid
+    name
+    node
+    sourceVmid
+    why
+    goesAt
+  }
+`);
+export const keptFields = graphql(`
+  fragment KeptFields on KeptReplica {
+    vmid
+    name
+    node
+    sourceVmid
+    why
+    goesAt
+    reasonCode
+    reason
+  }
+`);
 
-const removalSchema = z.object({
-  vmid: z.int(),
-  name: z.string(),
-  node: z.string(),
-  sourceVmid: z.int(),
-  why: z.string(),
-  goesAt: z.string().nullable(),
-});
-const keptSchema = removalSchema.extend({ reasonCode: z.string(), reason: z.string() });
-
-export const removalsSchema = z.object({ remove: z.array(removalSchema), keep: z.array(keptSchema) });
-
-type Removals = z.output<typeof removalsSchema>;
+interface Removals {
+  readonly remove: readonly ResultOf<typeof removalFields>[];
+  readonly keep: readonly ResultOf<typeof keptFields>[];
+}
 
 /** What goes and what stays, line by line. */
 export function describeRemovals({ remove, keep }: Removals): string[] {

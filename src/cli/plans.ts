@@ -1,44 +1,50 @@
-import { z } from 'zod';
+import { graphql, type ResultOf } from './api/graphql.ts';
 import type { Block } from './output.ts';
 import { paint } from './output/line.ts';
 import { makeNote } from './output/note.ts';
 import { makeTable, type Cell } from './output/table.ts';
-import { describeRemovals, removalFields, removalsSchema } from './planned-removals.ts';
+import { describeRemovals, keptFields, removalFields } from './planned-removals.ts';
 import { formatBytes } from './progress/format.ts';
 import { showState, toWords } from './words.ts';
 
-/** The fields of `planSchema` in a document of the API. */
-export const planFields = `clusterId errorCode errorMessage remarks
-  lines { sourceVmid sourceName sourceNode targetNode state vmid way targetStorage copyVmid bytes reasonCode reason
-    warnings { code message } }
-  ${removalFields}`;
+/** The fields that commands print with `--json`. */
+export const planFields = graphql(
+  `
+    fragment PlanFields on ReplicationPlan {
+      clusterId
+      errorCode
+      errorMessage
+      remarks
+      lines {
+        sourceVmid
+        sourceName
+        sourceNode
+        targetNode
+        state
+        vmid
+        way
+        targetStorage
+        copyVmid
+        bytes
+        reasonCode
+        reason
+        warnings {
+          code
+          message
+        }
+      }
+      remove {
+        ...RemovalFields
+      }
+      keep {
+        ...KeptFields
+      }
+    }
+  `,
+  [removalFields, keptFields],
+);
 
-const planLineSchema = z.object({
-  sourceVmid: z.int(),
-  sourceName: z.string(),
-  sourceNode: z.string().nullable(),
-  targetNode: z.string(),
-  state: z.string(),
-  vmid: z.int().nullable(),
-  way: z.string().nullable(),
-  targetStorage: z.string().nullable(),
-  copyVmid: z.int().nullable(),
-  bytes: z.coerce.bigint().nullable(),
-  reasonCode: z.string().nullable(),
-  reason: z.string().nullable(),
-  warnings: z.array(z.object({ code: z.string(), message: z.string() })),
-});
-
-/** What a replication of one cluster would do, as commands print it with `--json`. */
-export const planSchema = removalsSchema.extend({
-  clusterId: z.string(),
-  errorCode: z.string().nullable(),
-  errorMessage: z.string().nullable(),
-  remarks: z.array(z.string()),
-  lines: z.array(planLineSchema),
-});
-
-export type PlanShown = z.output<typeof planSchema>;
+export type PlanShown = ResultOf<typeof planFields>;
 type PlanLine = PlanShown['lines'][number];
 
 /** A plan for people: what would be made, the sum of it, and what is not possible and why. `all` = also what is in place. */

@@ -1,31 +1,81 @@
 import { isDeepStrictEqual } from 'node:util';
 import { stringify } from 'yaml';
-import { z } from 'zod';
+import { graphql, type ResultOf } from './api/graphql.ts';
 import { checkPolicy } from '../replication/policy/check-policy.ts';
-import {
-  defaultPolicy,
-  replicationPolicySchema,
-  type ReplicationPolicy,
-} from '../replication/policy/policy.ts';
+import { defaultPolicy, type ReplicationPolicy } from '../replication/policy/policy.ts';
 import type { HubApi } from './api/hub-api.ts';
 import type { Block } from './output.ts';
 import { paint } from './output/line.ts';
 import { formatRelative } from './output/relative-time.ts';
 import { toWords } from './words.ts';
 
-const selector = 'names tags pools vmids';
+const selectorFields = graphql(`
+  fragment SelectorFields on TemplateSelector {
+    names
+    tags
+    pools
+    vmids
+  }
+`);
 /** Every field of a policy in a document of the API. */
-export const policyFields = `source storedAt paused mode templates { include { ${selector} } exclude { ${selector} } }
-  nodes { include exclude } storage { node storage } namePattern tags { copy add remove } vmidRange { first last } bandwidthLimit
-  limits { perSource perTarget perStorage perCluster } schedule quietHours { from to days } timezone
-  pool sharedStorage fullCloneOnly overcommit sameName outdated orphans`;
-
-const storageChoices = z.array(z.object({ node: z.string(), storage: z.string() }));
-export const apiPolicySchema = z.looseObject({
-  source: z.string(),
-  storedAt: z.string().nullable(),
-  storage: storageChoices,
-});
+export const policyFields = graphql(
+  `
+    fragment PolicyFields on ReplicationPolicy {
+      source
+      storedAt
+      paused
+      mode
+      templates {
+        include {
+          ...SelectorFields
+        }
+        exclude {
+          ...SelectorFields
+        }
+      }
+      nodes {
+        include
+        exclude
+      }
+      storage {
+        node
+        storage
+      }
+      namePattern
+      tags {
+        copy
+        add
+        remove
+      }
+      vmidRange {
+        first
+        last
+      }
+      bandwidthLimit
+      limits {
+        perSource
+        perTarget
+        perStorage
+        perCluster
+      }
+      schedule
+      quietHours {
+        from
+        to
+        days
+      }
+      timezone
+      pool
+      sharedStorage
+      fullCloneOnly
+      overcommit
+      sameName
+      outdated
+      orphans
+    }
+  `,
+  [selectorFields],
+);
 
 /** A policy in force, in the form of the clusters file, as commands print it with `--json`. */
 export interface PolicyShown {
@@ -35,55 +85,61 @@ export interface PolicyShown {
   readonly policy: ReplicationPolicy;
 }
 
-const policiesDocument = `query { clusters { clusterId replicationPolicy { ${policyFields} } } }`;
+const policiesDocument = graphql(
+  `
+    query {
+      clusters {
+        clusterId
+        replicationPolicy {
+          ...PolicyFields
+        }
+      }
+    }
+  `,
+  [policyFields],
+);
 
 /** The policies in force, one a cluster; without those that the server does not know, since it runs offline. */
 export async function listPolicies(api: HubApi): Promise<PolicyShown[]> {
-  const cluster = z.object({ clusterId: z.string(), replicationPolicy: apiPolicySchema.nullable() });
-  const { clusters } = await api.ask(policiesDocument, {}, z.object({ clusters: z.array(cluster) }));
+  const { clusters } = await api.ask(policiesDocument, {});
   return clusters.flatMap(({ clusterId, replicationPolicy }) =>
     replicationPolicy ? [readPolicy(clusterId, replicationPolicy)] : [],
   );
 }
 
 /** A policy of the API in the form of the clusters file. */
-export function readPolicy(clusterId: string, told: z.output<typeof apiPolicySchema>): PolicyShown {
+export function readPolicy(clusterId: string, told: ResultOf<typeof policyFields>): PolicyShown {
   const { source, storedAt, storage, ...rest } = told;
-  const written = { ...spell(rest, 'toLowerCase'), storage: Object.fromEntries(storage.map(toPair)) };
+  const written = {
+    ...rest,
+    storage: Object.fromEntries(storage.map((choice) => [choice.node, choice.storage])),
+    sharedStorage: rest.sharedStorage.toLowerCase(),
+    fullCloneOnly: rest.fullCloneOnly.toLowerCase(),
+    sameName: rest.sameName.toLowerCase(),
+    outdated: rest.outdated.toLowerCase(),
+    orphans: rest.orphans.toLowerCase(),
+  };
   return { clusterId, source, storedAt, policy: checkPolicy(dropNulls(written)) };
 }
 
 /** A policy in the form of the clusters file as input of the API. */
-export function toPolicyInput({ storage, ...rest }: ReplicationPolicy): Record<string, unknown> {
-  const choices = Object.entries(storage).map(([node, name]) => ({ node, storage: name }));
-  return { ...spell(rest, 'toUpperCase'), storage: choices };
+export function toPolicyInput(policy: ReplicationPolicy) {
+  return {
+    ...policy,
+    storage: Object.entries(policy.storage).map(([node, storage]) => ({ node, storage })),
+    sharedStorage: toEnumValue(policy.sharedStorage),
+    fullCloneOnly: toEnumValue(policy.fullCloneOnly),
+    sameName: toEnumValue(policy.sameName),
+    outdated: toEnumValue(policy.outdated),
+    orphans: toEnumValue(policy.orphans),
+  };
 }
 
-function toPair({ node, storage }: z.output<typeof storageChoices>[number]): [string, string] {
-  return [node, storage];
+/** Converts a rule from the clusters file (lowercase) to its GraphQL enum value. */
+function toEnumValue<Rule extends string>(rule: Rule): Uppercase<Rule> {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- toUpperCase() is declared to return string.
+  return rule.toUpperCase() as Uppercase<Rule>;
 }
-
-/** The API writes the words of a policy in capitals, the clusters file those of rules in small letters. */
-function spell(
-  policy: Readonly<Record<string, unknown>>,
-  how: 'toLowerCase' | 'toUpperCase',
-): Record<string, unknown> {
-  return Object.fromEntries(
-    Object.entries(policy).map(([key, value]) => [
-      key,
-      typeof value === 'string' && rules.has(key) ? value[how]() : value,
-    ]),
-  );
-}
-
-/** Keys whose values are words in small letters. */
-const rules = new Set(
-  Object.entries(replicationPolicySchema.shape).flatMap(([key, schema]) => {
-    const inner = schema instanceof z.ZodDefault ? schema.unwrap() : schema;
-    const words = inner instanceof z.ZodEnum ? inner.options.map(String) : [];
-    return words.length > 0 && words.every((word) => word === word.toLowerCase()) ? [key] : [];
-  }),
-);
 
 /** In the API what is absent is null; in the clusters file there is no null. */
 function dropNulls(value: unknown): unknown {

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import { graphql, type ResultOf } from './api/graphql.ts';
 import type { HubApi } from './api/hub-api.ts';
 import type { Block } from './output.ts';
 import { paint } from './output/line.ts';
@@ -8,83 +8,85 @@ import { formatBytes } from './progress/format.ts';
 import { nameTarget } from './progress/progress-view.ts';
 import { count, showState, toWords } from './words.ts';
 
-const runFields = `databaseId clusterId kind trigger status outcome stepsTotal stepsDone stepsFailed percent bytesDone bytesTotal
-  bytesPerSecond estimatedEndAt
-  errorCode errorMessage createdAt startedAt finishedAt waitingFor { reason since until message }`;
-const stepFields = `databaseId kind phase name sourceVmid sourceNode targetNode targetStorage vmid way percent bytesDone bytesTotal
-  bytesPerSecond attempts errorCode errorMessage errorDetail remoteClusterId remoteNode`;
+export const runFields = graphql(`
+  fragment RunFields on ReplicationRun {
+    databaseId
+    clusterId
+    kind
+    trigger
+    status
+    outcome
+    stepsTotal
+    stepsDone
+    stepsFailed
+    percent
+    bytesDone
+    bytesTotal
+    bytesPerSecond
+    estimatedEndAt
+    errorCode
+    errorMessage
+    createdAt
+    startedAt
+    finishedAt
+    waitingFor {
+      reason
+      since
+      until
+      message
+    }
+  }
+`);
 
-const storedStepSchema = z.object({
-  databaseId: z.int(),
-  kind: z.string(),
-  phase: z.string(),
-  name: z.string(),
-  sourceVmid: z.int().nullable(),
-  sourceNode: z.string().nullable(),
-  targetNode: z.string(),
-  targetStorage: z.string().nullable(),
-  vmid: z.int().nullable(),
-  way: z.string(),
-  percent: z.number(),
-  bytesDone: z.coerce.bigint(),
-  bytesTotal: z.coerce.bigint(),
-  bytesPerSecond: z.number().nullable(),
-  attempts: z.int(),
-  errorCode: z.string().nullable(),
-  errorMessage: z.string().nullable(),
-  errorDetail: z.string().nullable(),
-  remoteClusterId: z.string().nullable(),
-  remoteNode: z.string().nullable(),
-});
+export type RunShown = ResultOf<typeof runFields>;
+export type WholeRunShown = RunShown & { steps: StepOfRun[] };
+type ApiStep = NonNullable<ResultOf<typeof runDocument>['replicationRun']>['steps'][number];
+type StepOfRun = Omit<ApiStep, 'remoteClusterId' | 'remoteNode'>;
 
-const stepSchema = storedStepSchema.transform(({ remoteClusterId, remoteNode, targetNode, ...step }) => ({
-  ...step,
-  targetNode: nameTarget({ remoteClusterId, remoteNode, targetNode }),
-}));
-
-/** A run as commands print it with `--json`, without its steps. */
-export const runSchema = z.object({
-  databaseId: z.int(),
-  clusterId: z.string(),
-  kind: z.string(),
-  trigger: z.string(),
-  status: z.string(),
-  outcome: z.string().nullable(),
-  stepsTotal: z.int(),
-  stepsDone: z.int(),
-  stepsFailed: z.int(),
-  percent: z.number(),
-  bytesDone: z.coerce.bigint(),
-  bytesTotal: z.coerce.bigint(),
-  bytesPerSecond: z.number().nullable(),
-  estimatedEndAt: z.string().nullable(),
-  errorCode: z.string().nullable(),
-  errorMessage: z.string().nullable(),
-  createdAt: z.string(),
-  startedAt: z.string().nullable(),
-  finishedAt: z.string().nullable(),
-  waitingFor: z
-    .object({
-      reason: z.string(),
-      since: z.string().nullable(),
-      until: z.string().nullable(),
-      message: z.string(),
-    })
-    .nullable(),
-});
-
-/** A run with its steps. */
-export const wholeRunSchema = runSchema.extend({ steps: z.array(stepSchema) });
-
-export type RunShown = z.output<typeof runSchema>;
-export type WholeRunShown = z.output<typeof wholeRunSchema>;
-type StepOfRun = WholeRunShown['steps'][number];
-export { runFields };
-
-const runsDocument = `query ($clusterId: String, $first: Int) {
-  replicationRuns(clusterId: $clusterId, first: $first) { nodes { ${runFields} } }
-}`;
-const runDocument = `query ($id: ID!) { replicationRun(id: $id) { ${runFields} steps { ${stepFields} } } }`;
+const runsDocument = graphql(
+  `
+    query ($clusterId: String, $first: Int) {
+      replicationRuns(clusterId: $clusterId, first: $first) {
+        nodes {
+          ...RunFields
+        }
+      }
+    }
+  `,
+  [runFields],
+);
+const runDocument = graphql(
+  `
+    query ($id: ID!) {
+      replicationRun(id: $id) {
+        ...RunFields
+        steps {
+          databaseId
+          kind
+          phase
+          name
+          sourceVmid
+          sourceNode
+          targetNode
+          targetStorage
+          vmid
+          way
+          percent
+          bytesDone
+          bytesTotal
+          bytesPerSecond
+          attempts
+          errorCode
+          errorMessage
+          errorDetail
+          remoteClusterId
+          remoteNode
+        }
+      }
+    }
+  `,
+  [runFields],
+);
 
 /** The API's id of a run of this number. */
 export function encodeRunId(runId: number): string {
@@ -96,14 +98,18 @@ export async function listRuns(
   api: HubApi,
   filter: { clusterId?: string; first: number },
 ): Promise<RunShown[]> {
-  const schema = z.object({ replicationRuns: z.object({ nodes: z.array(runSchema) }) });
-  return (await api.ask(runsDocument, filter, schema)).replicationRuns.nodes;
+  return (await api.ask(runsDocument, filter)).replicationRuns.nodes;
 }
 
 /** One run with its steps, or null where there is none of this number. */
 export async function findRun(api: HubApi, runId: number): Promise<WholeRunShown | null> {
-  const schema = z.object({ replicationRun: wholeRunSchema.nullable() });
-  return (await api.ask(runDocument, { id: encodeRunId(runId) }, schema)).replicationRun;
+  const { replicationRun: run } = await api.ask(runDocument, { id: encodeRunId(runId) });
+  if (!run) return null;
+  const steps = run.steps.map(({ remoteClusterId, remoteNode, targetNode, ...step }) => ({
+    ...step,
+    targetNode: nameTarget({ remoteClusterId, remoteNode, targetNode }),
+  }));
+  return { ...run, steps };
 }
 
 /** Runs for people: a table, and what holds those that wait. */

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import { graphql, type ResultOf, type VariablesOf } from './api/graphql.ts';
 import type { HubApi } from './api/hub-api.ts';
 import type { Block } from './output.ts';
 import { formatRelative } from './output/relative-time.ts';
@@ -6,58 +6,61 @@ import { makeTable, toMoment, type Cell } from './output/table.ts';
 import { formatBytes } from './progress/format.ts';
 import { count, showState, toWords } from './words.ts';
 
-const templateFields = `databaseId name vmid clusterId clusterIp node kind state isReplica sourceVmid sourceNode
-  sourceClusterId isClassTemplate classId diskBytes storages onSharedStorage linkedClones generation createdAt lastVerifiedAt missingSince imported`;
-
-/** A template as commands print it with `--json`. */
-export const templateSchema = z.object({
-  databaseId: z.int(),
-  name: z.string(),
-  vmid: z.int(),
-  clusterId: z.string().nullable(),
-  clusterIp: z.string().nullable(),
-  node: z.string().nullable(),
-  kind: z.string(),
-  state: z.string(),
-  isReplica: z.boolean(),
-  sourceVmid: z.int().nullable(),
-  sourceNode: z.string().nullable(),
-  sourceClusterId: z.string().nullable(),
-  isClassTemplate: z.boolean(),
-  classId: z.int().nullable(),
-  diskBytes: z.coerce.bigint().nullable(),
-  storages: z.array(z.string()),
-  onSharedStorage: z.boolean().nullable(),
-  linkedClones: z.boolean().nullable(),
-  generation: z.string().nullable(),
-  createdAt: z.string(),
-  lastVerifiedAt: z.string().nullable(),
-  missingSince: z.string().nullable(),
-  imported: z.boolean(),
-});
-
-export type TemplateShown = z.output<typeof templateSchema>;
-
-const pageDocument = `query ($where: TemplateWhere, $after: String) {
-  templates(where: $where, orderBy: [{ field: DATABASE_ID, direction: ASC }], first: 100, after: $after) {
-    nodes { ${templateFields} }
-    pageInfo { hasNextPage endCursor }
+const templateFields = graphql(`
+  fragment TemplateFields on Template {
+    databaseId
+    name
+    vmid
+    clusterId
+    clusterIp
+    node
+    kind
+    state
+    isReplica
+    sourceVmid
+    sourceNode
+    sourceClusterId
+    isClassTemplate
+    classId
+    diskBytes
+    storages
+    onSharedStorage
+    linkedClones
+    generation
+    createdAt
+    lastVerifiedAt
+    missingSince
+    imported
   }
-}`;
+`);
 
-const pageSchema = z.object({
-  templates: z.object({
-    nodes: z.array(templateSchema),
-    pageInfo: z.object({ hasNextPage: z.boolean(), endCursor: z.string().nullable() }),
-  }),
-});
+export type TemplateShown = ResultOf<typeof templateFields>;
+
+const pageDocument = graphql(
+  `
+    query ($where: TemplateWhere, $after: String) {
+      templates(where: $where, orderBy: [{ field: DATABASE_ID, direction: ASC }], first: 100, after: $after) {
+        nodes {
+          ...TemplateFields
+        }
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+      }
+    }
+  `,
+  [templateFields],
+);
+
+export type TemplateFilter = VariablesOf<typeof pageDocument>['where'];
 
 /** All templates that fit a filter of the API, page after page. */
-export async function listTemplates(api: HubApi, where: Record<string, unknown>): Promise<TemplateShown[]> {
+export async function listTemplates(api: HubApi, where: TemplateFilter): Promise<TemplateShown[]> {
   const templates: TemplateShown[] = [];
   let after: string | null = null;
   do {
-    const page: z.output<typeof pageSchema> = await api.ask(pageDocument, { where, after }, pageSchema);
+    const page: ResultOf<typeof pageDocument> = await api.ask(pageDocument, { where, after });
     templates.push(...page.templates.nodes);
     after = page.templates.pageInfo.hasNextPage ? page.templates.pageInfo.endCursor : null;
   } while (after !== null);

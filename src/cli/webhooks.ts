@@ -1,53 +1,71 @@
-import { z } from 'zod';
+import { graphql, type ResultOf } from './api/graphql.ts';
 import type { HubApi } from './api/hub-api.ts';
 import type { Block } from './output.ts';
 import { paint } from './output/line.ts';
 import { makeTable, toMoment, type Cell } from './output/table.ts';
 import { count, showState, toWords } from './words.ts';
 
-/** The fields of `webhookSchema` in a document of the API. */
-export const webhookFields = 'databaseId url kinds events clusterId active createdAt';
+/** The fields that commands print with `--json`. */
+export const webhookFields = graphql(`
+  fragment WebhookFields on Webhook {
+    databaseId
+    url
+    kinds
+    events
+    clusterId
+    active
+    createdAt
+  }
+`);
 
-/** A webhook as commands print it with `--json`; its secret is never shown. */
-export const webhookSchema = z.object({
-  databaseId: z.int(),
-  url: z.string(),
-  kinds: z.array(z.string()),
-  events: z.array(z.string()),
-  clusterId: z.string().nullable(),
-  active: z.boolean(),
-  createdAt: z.string(),
-});
-
-const deliverySchema = z.object({
-  databaseId: z.int(),
-  state: z.string(),
-  attempts: z.int(),
-  lastStatus: z.int().nullable(),
-  lastError: z.string().nullable(),
-  createdAt: z.string(),
-  change: z.object({ kind: z.string(), name: z.string().nullable(), node: z.string().nullable() }).nullable(),
-  event: z
-    .object({ kind: z.string(), clusterId: z.string().nullable(), runId: z.int().nullable() })
-    .nullable(),
-});
-
-const wholeSchema = webhookSchema.extend({ deliveries: z.object({ nodes: z.array(deliverySchema) }) });
-
-export type WebhookShown = z.output<typeof webhookSchema>;
-export type WholeWebhookShown = z.output<typeof wholeSchema>;
+export type WebhookShown = ResultOf<typeof webhookFields>;
+export type WholeWebhookShown = ResultOf<typeof wholeDocument>['webhooks'][number];
 
 /** All webhooks. */
 export async function listWebhooks(api: HubApi): Promise<WebhookShown[]> {
-  const schema = z.object({ webhooks: z.array(webhookSchema) });
-  return (await api.ask(`query { webhooks { ${webhookFields} } }`, {}, schema)).webhooks;
+  const document = graphql(
+    `
+      query {
+        webhooks {
+          ...WebhookFields
+        }
+      }
+    `,
+    [webhookFields],
+  );
+  return (await api.ask(document, {})).webhooks;
 }
 
-const wholeDocument = `query ($first: Int!) { webhooks { ${webhookFields}
-  deliveries(first: $first) { nodes {
-    databaseId state attempts lastStatus lastError createdAt change { kind name node } event { kind clusterId runId }
-  } }
-} }`;
+const wholeDocument = graphql(
+  `
+    query ($first: Int!) {
+      webhooks {
+        ...WebhookFields
+        deliveries(first: $first) {
+          nodes {
+            databaseId
+            state
+            attempts
+            lastStatus
+            lastError
+            createdAt
+            change {
+              kind
+              name
+              node
+            }
+            event {
+              kind
+              clusterId
+              runId
+            }
+          }
+        }
+      }
+    }
+  `,
+  [webhookFields],
+);
 
 /** One webhook with its latest deliveries; undefined where there is none of this number. */
 export async function findWebhook(
@@ -55,7 +73,7 @@ export async function findWebhook(
   webhookId: number,
   first: number,
 ): Promise<WholeWebhookShown | undefined> {
-  const { webhooks } = await api.ask(wholeDocument, { first }, z.object({ webhooks: z.array(wholeSchema) }));
+  const { webhooks } = await api.ask(wholeDocument, { first });
   return webhooks.find(({ databaseId }) => databaseId === webhookId);
 }
 
@@ -101,7 +119,7 @@ export function tellWebhook(one: WholeWebhookShown): Block[] {
 }
 
 /** What was told, and of which template, run or cluster. */
-function describeTold({ change, event }: z.output<typeof deliverySchema>): [Cell, Cell] {
+function describeTold({ change, event }: WholeWebhookShown['deliveries']['nodes'][number]): [Cell, Cell] {
   if (change) return [toWords(change.kind), change.name];
   if (!event) return [null, null];
   return [toWords(event.kind), event.runId === null ? event.clusterId : `run ${event.runId}`];

@@ -1,20 +1,16 @@
-import { z } from 'zod';
 import type { Check } from './check.ts';
 
-/** Fields of the API's `LooseGuest`. */
-export const looseGuestSchema = z.object({
-  vmid: z.int(),
-  name: z.string(),
-  node: z.string(),
-  state: z.string(),
-  classId: z.int().nullable(),
-  number: z.int().nullable(),
-  reasonCode: z.string().nullable(),
-  reason: z.string().nullable(),
-});
-
 /** A guest that Template Hub made and that nothing stands for any more. */
-export type LooseGuestShown = z.output<typeof looseGuestSchema>;
+export interface LooseGuestShown {
+  readonly vmid: number;
+  readonly name: string;
+  readonly node: string;
+  readonly state: string;
+  readonly classId: number | null;
+  readonly number: number | null;
+  readonly reasonCode: string | null;
+  readonly reason: string | null;
+}
 
 /** Guests that Template Hub made and that nothing stands for any more: what hangs, why, and what is to be done. Pure. */
 export function judgeLooseGuests(clusterId: string, guests: readonly LooseGuestShown[]): Check[] {

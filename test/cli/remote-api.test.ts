@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import { describe, expect, it } from 'vitest';
-import { z } from 'zod';
+import { graphql } from '../../src/cli/api/graphql.ts';
 import { connectRemoteApi } from '../../src/cli/api/remote-api.ts';
 import { Secret } from '../../src/config/secret.ts';
 
@@ -57,7 +57,7 @@ describe('a token', () => {
       },
       async (url) => {
         const api = connectRemoteApi({ url, apiToken, signal });
-        await expect(api.ask('{ __typename }', {}, z.unknown())).rejects.toMatchObject({
+        await expect(api.ask(graphql('{ __typename }'), {})).rejects.toMatchObject({
           code: 'SERVER_REDIRECTS',
           message: expect.stringContaining('http://127.0.0.1:9/elsewhere'),
         });
@@ -72,7 +72,17 @@ it('says how a server is to be named that speaks no HTTPS', async () => {
     (_request, response) => response.end(),
     async (url) => {
       const api = connectRemoteApi({ url: url.replace('http:', 'https:'), signal });
-      await expect(api.ask('{ __typename }', {}, z.unknown())).rejects.toThrow('give an http:// address');
+      await expect(api.ask(graphql('{ __typename }'), {})).rejects.toThrow('give an http:// address');
+    },
+  );
+});
+
+it.each(['{}', '[]', '{"data":null}'])('rejects the response %s, which has no data', async (body) => {
+  await withServer(
+    (_request, response) => response.end(body),
+    async (url) => {
+      const request = connectRemoteApi({ url, signal }).ask(graphql('{ __typename }'), {});
+      await expect(request).rejects.toMatchObject({ code: 'SERVER_ANSWER' });
     },
   );
 });

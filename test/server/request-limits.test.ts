@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { createTokenService } from '../../src/access/token-service.ts';
+import { graphql } from '../../src/cli/api/graphql.ts';
 import { connectRemoteApi } from '../../src/cli/api/remote-api.ts';
 import { Secret } from '../../src/config/secret.ts';
 import { createAllowance } from '../../src/server/allowance.ts';

@@ -1,18 +1,22 @@
+import type { TadaDocumentNode } from 'gql.tada';
 import { z } from 'zod';
 import { CommandFailed } from '../cli-error.ts';
 
 /** Template Hub as commands see it: its GraphQL API, in this process or at a running server. */
 export interface HubApi {
   /**
-   * Asks one document and checks the answer.
+   * Executes an operation and returns its data.
    *
    * @throws {CommandFailed} when there is no answer or it holds errors.
    */
-  ask<Answer>(document: string, variables: Variables, answer: z.ZodType<Answer>): Promise<Answer>;
+  ask<Data, Input extends Variables>(
+    document: TadaDocumentNode<Data, Input>,
+    variables: NoInfer<Input>,
+  ): Promise<Data>;
   close(): Promise<void>;
 }
 
-export type Variables = Readonly<Record<string, unknown>>;
+type Variables = Readonly<Record<string, unknown>>;
 
 const resultSchema = z.object({
   data: z.record(z.string(), z.unknown()).nullish(),
@@ -26,9 +30,15 @@ const resultSchema = z.object({
     .optional(),
 });
 
-/** Takes the data out of a GraphQL result, in the form of `answer`. */
-export function readResult<Answer>(result: unknown, answer: z.ZodType<Answer>): Answer {
-  const { data, errors = [] } = resultSchema.parse(result);
+/**
+ * Returns the data of a GraphQL response.
+ *
+ * @throws {CommandFailed} with the first error's code, or SERVER_ANSWER if the response has no data.
+ */
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters
+export function readResult<Data>(result: unknown): Data {
+  const parsed = resultSchema.safeParse(result);
+  const { data, errors = [] } = parsed.data ?? {};
   const [first] = errors;
   if (first) {
     throw new CommandFailed(
@@ -36,18 +46,17 @@ export function readResult<Answer>(result: unknown, answer: z.ZodType<Answer>): 
       errors.map((error) => error.message).join('\n'),
     );
   }
-  const checked = answer.safeParse(data);
-  if (checked.success) return checked.data;
-  const places = checked.error.issues.map((issue) => issue.path.join('.')).join(', ');
-  const message = `The answer has not the form that this command knows (${places}): is the server of another version?`;
-  throw new CommandFailed('SERVER_ANSWER', message, { cause: checked.error });
+  if (!data) {
+    const message = 'The response contains no GraphQL data. Check that --server points to Template Hub.';
+    throw new CommandFailed('SERVER_ANSWER', message, { cause: parsed.error });
+  }
+  // The server validates the document against its schema, so the data has the selected shape.
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+  return data as Data;
 }
 
-/** A payload's expected errors. */
-export const userErrorsSchema = z.array(z.object({ code: z.string(), message: z.string() }));
-
 /** Fails with the first of a payload's errors. */
-export function refuseUserErrors(errors: z.output<typeof userErrorsSchema>): void {
+export function refuseUserErrors(errors: readonly { code: string; message: string }[]): void {
   const [first] = errors;
   if (first) throw new CommandFailed(first.code, errors.map((error) => error.message).join('\n'));
 }

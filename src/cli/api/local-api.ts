@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { print } from '@0no-co/graphql.web';
 import { graphql } from 'graphql';
 import { createAuditBook } from '../../access/audit/audit-book.ts';
 import { ownProcess } from '../../access/caller.ts';
@@ -8,6 +9,7 @@ import type { Services } from '../../graphql/services.ts';
 import { createServerState } from '../../graphql/server-state.ts';
 import type { Store } from '../../store/store.ts';
 import type { Clock } from '../../time/clock.ts';
+import { parseResponse } from './graphql.ts';
 import { readResult, type HubApi } from './hub-api.ts';
 
 /** The API on a store of this process, without limits of pages, cost and time. */
@@ -22,7 +24,7 @@ export function createLocalApi(options: {
   const server = createServerState({ store, clock });
   const audit = createAuditBook({ store, clock, logger: quiet });
   return {
-    ask: async (source, variableValues, answer) => {
+    ask: async (document, variableValues) => {
       const contextValue = createContext({
         store,
         services,
@@ -35,8 +37,8 @@ export function createLocalApi(options: {
         trigger: 'COMMAND',
         requestId: randomUUID(),
       });
-      const result = await graphql({ schema, source, variableValues, contextValue });
-      return readResult(toJson(result), answer);
+      const result = await graphql({ schema, source: print(document), variableValues, contextValue });
+      return readResult(toJson(result));
     },
     close,
   };
@@ -45,9 +47,9 @@ export function createLocalApi(options: {
 /** The rows are in the store; a command's output is its own. */
 const quiet = { info: () => undefined, warn: () => undefined };
 
-/** The same values as over HTTP: dates and big integers as texts. */
+/** Converts a result to the values that a remote server would return. */
 function toJson(result: unknown): unknown {
-  return JSON.parse(
+  return parseResponse(
     JSON.stringify(result, (_key, value: unknown) => (typeof value === 'bigint' ? String(value) : value)),
   );
 }

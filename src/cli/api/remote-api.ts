@@ -1,9 +1,11 @@
+import { print } from '@0no-co/graphql.web';
 import { z } from 'zod';
 import { isLoopback } from '../../config/environment.ts';
 import type { Secret } from '../../config/secret.ts';
 import { describeError } from '../../errors/hub-error.ts';
 import { formatEndpoint, parseEndpoint } from '../../names/endpoint.ts';
 import { CommandFailed } from '../cli-error.ts';
+import { parseResponse } from './graphql.ts';
 import { readResult, type HubApi } from './hub-api.ts';
 
 /** Which server is asked, and as whom. */
@@ -30,10 +32,10 @@ export function connectRemoteApi(options: RemoteApiOptions): HubApi {
     ...(options.apiToken && { authorization: `Bearer ${options.apiToken.reveal()}` }),
   };
   return {
-    ask: async (document, variables, answer) => {
-      const body = JSON.stringify({ query: document, variables });
+    ask: async (document, variables) => {
+      const body = JSON.stringify({ query: print(document), variables });
       const response = await send(endpoint, { method: 'POST', headers, body, signal: options.signal });
-      return readResult(await readJson(response, endpoint), answer);
+      return readResult(await readJson(response, endpoint));
     },
     close: () => Promise.resolve(),
   };
@@ -91,7 +93,7 @@ async function readJson(response: Response, endpoint: string): Promise<unknown> 
   }
   const text = await response.text();
   try {
-    const answer: unknown = JSON.parse(text);
+    const answer = parseResponse(text);
     if (response.status === 401 || response.status === 403) throw refuse(response.status, answer, endpoint);
     if (response.status === 429) throw tellLimit(answer, endpoint);
     return answer;

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, type Command } from 'commander';
-import { z } from 'zod';
+import { graphql, type ResultOf } from '../api/graphql.ts';
 import { AuditOutcome } from '../../../prisma/generated/sqlite/enums.ts';
 import type { HubApi } from '../api/hub-api.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
@@ -38,28 +38,28 @@ function readOutcome(text: string): AuditOutcome {
   throw new InvalidArgumentError('It must be done, failed, refused or begun.');
 }
 
-const eventSchema = z.object({
-  databaseId: z.int(),
-  at: z.string(),
-  who: z.string(),
-  tokenId: z.int().nullable(),
-  role: z.string().nullable(),
-  origin: z.string().nullable(),
-  what: z.string(),
-  input: z.string().nullable(),
-  outcome: z.string(),
-  code: z.string().nullable(),
-  runId: z.int().nullable(),
-  count: z.int(),
-});
+type EventShown = ResultOf<typeof auditDocument>['auditEvents']['nodes'][number];
 
-type EventShown = z.output<typeof eventSchema>;
-
-const auditDocument = `query ($first: Int, $who: String, $what: String, $outcome: AuditOutcome, $since: DateTime) {
-  auditEvents(first: $first, who: $who, what: $what, outcome: $outcome, since: $since) {
-    nodes { ${Object.keys(eventSchema.shape).join(' ')} }
+const auditDocument = graphql(`
+  query ($first: Int, $who: String, $what: String, $outcome: AuditOutcome, $since: DateTime) {
+    auditEvents(first: $first, who: $who, what: $what, outcome: $outcome, since: $since) {
+      nodes {
+        databaseId
+        at
+        who
+        tokenId
+        role
+        origin
+        what
+        input
+        outcome
+        code
+        runId
+        count
+      }
+    }
   }
-}`;
+`);
 
 async function printAudit(options: AuditOptions, surroundings: Surroundings): Promise<void> {
   const events = await withApi(options, surroundings, (api) => readEvents(api, options, surroundings));
@@ -74,8 +74,7 @@ async function readEvents(
 ): Promise<EventShown[]> {
   const from = since === undefined ? undefined : new Date(clock.now() - since).toISOString();
   const variables = { first: Math.min(limit, 100), who, what, outcome, since: from };
-  const schema = z.object({ auditEvents: z.object({ nodes: z.array(eventSchema) }) });
-  return (await api.ask(auditDocument, variables, schema)).auditEvents.nodes;
+  return (await api.ask(auditDocument, variables)).auditEvents.nodes;
 }
 
 function describeEvents(events: readonly EventShown[]): Block[] {

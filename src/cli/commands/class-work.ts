@@ -1,19 +1,14 @@
 import type { Command } from 'commander';
+import { graphql, type ResultOf } from '../api/graphql.ts';
 import { refuseUserErrors, type HubApi } from '../api/hub-api.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
-import {
-  classWorkFields,
-  classWorkSchema,
-  describeClassPlan,
-  findClass,
-  tellClass,
-  type ClassWork,
-} from '../classes.ts';
+import { classFields, classPlanFields, describeClassPlan, findClass, tellClass } from '../classes.ts';
 import { CommandFailed } from '../cli-error.ts';
 import { confirmByName } from '../confirm-by-name.ts';
 import { addWatchOptions, followRuns, judgeRuns } from '../follow-runs.ts';
 import { writeBlocks, writeJson } from '../output.ts';
 import { readCount } from '../request-options.ts';
+import { runFields } from '../runs.ts';
 import type { Surroundings } from '../surroundings.ts';
 
 interface WorkOptions extends ApiOptions {
@@ -25,11 +20,107 @@ interface WorkOptions extends ApiOptions {
   readonly timeout?: number;
 }
 
+const deployDocument = graphql(
+  `
+    mutation ($input: DeployClassInput!) {
+      payload: deployClass(input: $input) {
+        class {
+          ...ClassFields
+        }
+        plan {
+          ...ClassPlanFields
+        }
+        run {
+          ...RunFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [classFields, classPlanFields, runFields],
+);
+
+const addDocument = graphql(
+  `
+    mutation ($input: AddStudentsInput!) {
+      payload: addStudents(input: $input) {
+        class {
+          ...ClassFields
+        }
+        plan {
+          ...ClassPlanFields
+        }
+        run {
+          ...RunFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [classFields, classPlanFields, runFields],
+);
+
+const resetDocument = graphql(
+  `
+    mutation ($input: ResetStudentInput!) {
+      payload: resetStudent(input: $input) {
+        class {
+          ...ClassFields
+        }
+        plan {
+          ...ClassPlanFields
+        }
+        run {
+          ...RunFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [classFields, classPlanFields, runFields],
+);
+
+const deleteDocument = graphql(
+  `
+    mutation ($input: DeleteClassInput!) {
+      payload: deleteClass(input: $input) {
+        class {
+          ...ClassFields
+        }
+        plan {
+          ...ClassPlanFields
+        }
+        run {
+          ...RunFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [classFields, classPlanFields, runFields],
+);
+
+type ClassWork = ResultOf<typeof deployDocument>['payload'];
+
 /** One mutation that works on a class. */
 interface Work {
-  readonly mutation: string;
-  readonly inputType: string;
-  readonly input: Readonly<Record<string, unknown>> & { readonly classId: number };
+  readonly classId: number;
+  readonly send: (
+    api: HubApi,
+    flags: { confirm?: string; dryRun: boolean },
+  ) => Promise<{ payload: ClassWork }>;
   /** Of work that removes machines that somebody may work with: the students meant, all when there are none. */
   readonly removes?: readonly number[];
 }
@@ -41,40 +132,30 @@ export function registerClassWork(group: Command, surroundings: Surroundings): v
     .option('--full-clones', 'allow full copies where linked clones cannot be made')
     .action((classId: number, options: WorkOptions) => {
       const input = { classId, students: options.students, allowFullClones: options.fullClones };
-      return carryOut(
-        { mutation: 'deployClass', inputType: 'DeployClassInput', input },
-        options,
-        surroundings,
-      );
+      const send: Work['send'] = (api, flags) => api.ask(deployDocument, { input: { ...input, ...flags } });
+      return carryOut({ classId, send }, options, surroundings);
     });
   addWork(group, 'add-students', 'machines for more students')
     .argument('<count>', 'how many more', readCount)
-    .action((classId: number, count: number, options: WorkOptions) =>
-      carryOut(
-        { mutation: 'addStudents', inputType: 'AddStudentsInput', input: { classId, count } },
-        options,
-        surroundings,
-      ),
-    );
+    .action((classId: number, count: number, options: WorkOptions) => {
+      const send: Work['send'] = (api, flags) =>
+        api.ask(addDocument, { input: { classId, count, ...flags } });
+      return carryOut({ classId, send }, options, surroundings);
+    });
   addWork(group, 'reset', "replace students' machines by fresh ones")
     .argument('<number...>', "the students' numbers", collectCounts)
     .option('--refresh-base', 'from the original as it is now')
     .option(...yesOption)
-    .action((classId: number, numbers: readonly number[], options: WorkOptions) => {
+    .action((classId: number, numbers: number[], options: WorkOptions) => {
       const input = { classId, numbers, refreshBase: options.refreshBase ?? false };
-      const work = { mutation: 'resetStudent', inputType: 'ResetStudentInput', input, removes: numbers };
-      return carryOut(work, options, surroundings);
+      const send: Work['send'] = (api, flags) => api.ask(resetDocument, { input: { ...input, ...flags } });
+      return carryOut({ classId, send, removes: numbers }, options, surroundings);
     });
   addWork(group, 'delete', 'remove what was made for a class; everything else stays')
     .option(...yesOption)
     .action((classId: number, options: WorkOptions) => {
-      const work = {
-        mutation: 'deleteClass',
-        inputType: 'DeleteClassInput',
-        input: { classId },
-        removes: [],
-      };
-      return carryOut(work, options, surroundings);
+      const send: Work['send'] = (api, flags) => api.ask(deleteDocument, { input: { classId, ...flags } });
+      return carryOut({ classId, send, removes: [] }, options, surroundings);
     });
 }
 
@@ -95,8 +176,9 @@ function collectCounts(text: string, before: readonly number[] | undefined): num
 async function carryOut(work: Work, options: WorkOptions, surroundings: Surroundings): Promise<void> {
   await withApi(options, { ...surroundings, working: true }, async (api) => {
     const confirm = await confirmWork(api, work, { options, surroundings });
-    const said = { dryRun: options.dryRun ?? false, ...(confirm !== undefined && { confirm }) };
-    const payload = await ask(api, work, said);
+    const flags = { dryRun: options.dryRun ?? false, ...(confirm !== undefined && { confirm }) };
+    const { payload } = await work.send(api, flags);
+    refuseUserErrors(payload.userErrors);
     await showOutcome(api, payload, { options, surroundings });
   });
 }
@@ -112,10 +194,10 @@ async function confirmWork(
   work: Work,
   { options, surroundings }: Working,
 ): Promise<string | undefined> {
-  const { removes, input } = work;
+  const { removes, classId } = work;
   if (removes === undefined || options.dryRun) return undefined;
-  const found = await findClass(api, input.classId);
-  if (found === null) throw new CommandFailed('CLASS_NOT_FOUND', `there is no class ${input.classId}`);
+  const found = await findClass(api, classId);
+  if (found === null) throw new CommandFailed('CLASS_NOT_FOUND', `there is no class ${classId}`);
   const { name, machines } = found;
   const students = removes.map((number) => machines.find((machine) => machine.number === number)?.name);
   const [only, ...others] = students.flatMap((student) => student ?? []);
@@ -126,17 +208,6 @@ async function confirmWork(
   const names = only !== undefined && others.length === 0 ? [name, only] : [name];
   await confirmByName({ options, what, names }, surroundings);
   return name;
-}
-
-async function ask(
-  api: HubApi,
-  { mutation, inputType, input }: Work,
-  said: { confirm?: string; dryRun: boolean },
-): Promise<ClassWork> {
-  const document = `mutation ($input: ${inputType}!) { payload: ${mutation}(input: $input) { ${classWorkFields} } }`;
-  const { payload } = await api.ask(document, { input: { ...input, ...said } }, classWorkSchema);
-  refuseUserErrors(payload.userErrors);
-  return payload;
 }
 
 async function showOutcome(

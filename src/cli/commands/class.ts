@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
-import { z } from 'zod';
-import { refuseUserErrors, userErrorsSchema } from '../api/hub-api.ts';
+import { graphql } from '../api/graphql.ts';
+import { refuseUserErrors } from '../api/hub-api.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
-import { classFields, classSchema, describeClasses, findClass, listClasses, tellClass } from '../classes.ts';
+import { classFields, describeClasses, findClass, listClasses, tellClass } from '../classes.ts';
 import { CommandFailed } from '../cli-error.ts';
 import { writeBlocks, writeJson } from '../output.ts';
 import { readCount, readVmid } from '../request-options.ts';
@@ -14,7 +14,7 @@ interface CreateOptions extends ApiOptions {
   readonly source: number;
   readonly teacher?: string;
   readonly students?: number;
-  readonly node?: readonly string[];
+  readonly node?: string[];
   readonly pool?: string;
   readonly pattern?: string;
   readonly teacherMachine?: boolean;
@@ -73,19 +73,29 @@ async function printClass(id: number, options: ApiOptions, surroundings: Surroun
   writeBlocks(surroundings, tellClass(found));
 }
 
-const createDocument = `mutation ($input: CreateClassInput!) {
-  createClass(input: $input) { class { ${classFields} } userErrors { code message } }
-}`;
+const createDocument = graphql(
+  `
+    mutation ($input: CreateClassInput!) {
+      createClass(input: $input) {
+        class {
+          ...ClassFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [classFields],
+);
 
 async function createClass(name: string, options: CreateOptions, surroundings: Surroundings): Promise<void> {
-  const schema = z.object({
-    createClass: z.object({ class: classSchema.nullable(), userErrors: userErrorsSchema }),
-  });
   const { cluster, source, teacher, students, node, pool, pattern, teacherMachine, start } = options;
   const given = { teacher, students, nodes: node, pool, namePattern: pattern, teacherMachine, start };
   const input = { name, clusterId: cluster, sourceVmid: source, ...given };
   const answer = await withApi(options, { ...surroundings, deciding: true }, (api) =>
-    api.ask(createDocument, { input }, schema),
+    api.ask(createDocument, { input }),
   );
   refuseUserErrors(answer.createClass.userErrors);
   const made = answer.createClass.class;

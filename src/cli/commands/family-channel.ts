@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import { z } from 'zod';
-import { refuseUserErrors, userErrorsSchema } from '../api/hub-api.ts';
+import { graphql, type ResultOf } from '../api/graphql.ts';
+import { refuseUserErrors, type HubApi } from '../api/hub-api.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
 import { writeBlocks, writeJson } from '../output.ts';
 import type { Surroundings } from '../surroundings.ts';
@@ -21,8 +21,8 @@ export function registerChannelMoves(group: Command, surroundings: Surroundings)
     .argument('<channel>', 'the channel, for example stable')
     .option('--force', 'also to a version that is not ready');
   addMoveOptions(promote).action((family: string, version: string, channel: string, options: MoveOptions) => {
-    const input = { family, version, channel, force: options.force ?? false };
-    return move('promoteVersion', input, { options, surroundings });
+    const input = { family, version, channel, force: options.force ?? false, ...toMoveInput(options) };
+    return move((api) => api.ask(promoteDocument, { input }), { options, surroundings });
   });
   const rollback = group
     .command('rollback')
@@ -30,7 +30,10 @@ export function registerChannelMoves(group: Command, surroundings: Surroundings)
     .argument('<family>', 'name of the family')
     .argument('<channel>', 'the channel');
   addMoveOptions(rollback).action((family: string, channel: string, options: MoveOptions) =>
-    move('rollbackChannel', { family, channel }, { options, surroundings }),
+    move((api) => api.ask(rollbackDocument, { input: { family, channel, ...toMoveInput(options) } }), {
+      options,
+      surroundings,
+    }),
   );
   const revoke = group
     .command('revoke')
@@ -48,33 +51,49 @@ function addMoveOptions(command: Command): Command {
   );
 }
 
-const moveAnswer = z.object({
-  payload: z.object({
-    moved: z
-      .object({
-        family: z.string(),
-        channel: z.string(),
-        fromVersion: z.string().nullable(),
-        toVersion: z.string(),
-      })
-      .nullable(),
-    userErrors: userErrorsSchema,
-  }),
-});
+const promoteDocument = graphql(`
+  mutation ($input: PromoteVersionInput!) {
+    payload: promoteVersion(input: $input) {
+      moved {
+        family
+        channel
+        fromVersion
+        toVersion
+      }
+      userErrors {
+        code
+        message
+      }
+    }
+  }
+`);
+
+const rollbackDocument = graphql(`
+  mutation ($input: RollbackChannelInput!) {
+    payload: rollbackChannel(input: $input) {
+      moved {
+        family
+        channel
+        fromVersion
+        toVersion
+      }
+      userErrors {
+        code
+        message
+      }
+    }
+  }
+`);
+
+function toMoveInput({ reason, dryRun = false }: MoveOptions) {
+  return { reason, dryRun };
+}
 
 async function move(
-  mutation: 'promoteVersion' | 'rollbackChannel',
-  about: Readonly<Record<string, unknown>>,
+  send: (api: HubApi) => Promise<ResultOf<typeof promoteDocument>>,
   { options, surroundings }: { options: MoveOptions; surroundings: Surroundings },
 ): Promise<void> {
-  const type = mutation === 'promoteVersion' ? 'PromoteVersionInput' : 'RollbackChannelInput';
-  const document = `mutation ($input: ${type}!) {
-    payload: ${mutation}(input: $input) { moved { family channel fromVersion toVersion } userErrors { code message } }
-  }`;
-  const input = { ...about, reason: options.reason, dryRun: options.dryRun ?? false };
-  const { payload } = await withApi(options, { ...surroundings, deciding: true }, (api) =>
-    api.ask(document, { input }, moveAnswer),
-  );
+  const { payload } = await withApi(options, { ...surroundings, deciding: true }, send);
   refuseUserErrors(payload.userErrors);
   if (options.json) return writeJson(surroundings.stdout, payload.moved);
   const { family, channel, fromVersion, toVersion } = payload.moved ?? {};
@@ -84,31 +103,30 @@ async function move(
   ]);
 }
 
-const revokeAnswer = z.object({
-  payload: z.object({
-    revocation: z
-      .object({
-        version: z.string(),
-        from: z.string(),
-        channels: z.array(z.string()),
-        classIds: z.array(z.int()),
-      })
-      .nullable(),
-    userErrors: userErrorsSchema,
-  }),
-});
-
 async function revokeVersion(
   about: { family: string; version: string },
   options: MoveOptions,
   surroundings: Surroundings,
 ): Promise<void> {
-  const document = `mutation ($input: RevokeVersionInput!) {
-    payload: revokeVersion(input: $input) { revocation { version from channels classIds } userErrors { code message } }
-  }`;
+  const document = graphql(`
+    mutation ($input: RevokeVersionInput!) {
+      payload: revokeVersion(input: $input) {
+        revocation {
+          version
+          from
+          channels
+          classIds
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `);
   const input = { ...about, reason: options.reason ?? '', dryRun: options.dryRun ?? false };
   const { payload } = await withApi(options, { ...surroundings, deciding: true }, (api) =>
-    api.ask(document, { input }, revokeAnswer),
+    api.ask(document, { input }),
   );
   refuseUserErrors(payload.userErrors);
   if (options.json) return writeJson(surroundings.stdout, payload.revocation);

@@ -2,11 +2,12 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { z } from 'zod';
+import { graphql } from '../api/graphql.ts';
 import { describeError } from '../../errors/hub-error.ts';
-import { refuseUserErrors, userErrorsSchema } from '../api/hub-api.ts';
+import { refuseUserErrors } from '../api/hub-api.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
 import { CommandFailed } from '../cli-error.ts';
-import { describeFamilies, familyFields, familySchema, tellFamily } from '../families.ts';
+import { describeFamilies, familyDocument, familyFields, tellFamily } from '../families.ts';
 import { writeBlocks, writeJson } from '../output.ts';
 import { makeTable } from '../output/table.ts';
 import type { Surroundings } from '../surroundings.ts';
@@ -44,36 +45,28 @@ export function registerFamily(program: Command, surroundings: Surroundings): vo
 }
 
 async function printFamilies(options: ApiOptions, surroundings: Surroundings): Promise<void> {
-  const answer = z.object({ families: z.array(familySchema.omit({ versions: true })) });
-  const { families } = await withApi(options, surroundings, (api) =>
-    api.ask(`{ families { ${familyFields} } }`, {}, answer),
+  const document = graphql(
+    `
+      {
+        families {
+          ...FamilyFields
+        }
+      }
+    `,
+    [familyFields],
   );
+  const { families } = await withApi(options, surroundings, (api) => api.ask(document, {}));
   if (options.json) writeJson(surroundings.stdout, families);
   else writeBlocks(surroundings, describeFamilies(families));
 }
 
-const versionFields =
-  'name state readySince revokedReason clones { clusterId vmid node name linked } originals { vmid clusterId node }';
-
 async function printFamily(name: string, options: ApiOptions, surroundings: Surroundings): Promise<void> {
-  const document = `query ($name: String!) { family(name: $name) { ${familyFields} versions { ${versionFields} } } }`;
-  const answer = z.object({ family: familySchema.nullable() });
-  const { family } = await withApi(options, surroundings, (api) => api.ask(document, { name }, answer));
+  const { family } = await withApi(options, surroundings, (api) => api.ask(familyDocument, { name }));
   if (!family)
     throw new CommandFailed('FAMILY_NOT_FOUND', `there is no family ${name}; see: hub family list`);
   if (options.json) writeJson(surroundings.stdout, family);
   else writeBlocks(surroundings, tellFamily(family));
 }
-
-const members = z.array(
-  z.object({
-    clusterId: z.string(),
-    vmid: z.int(),
-    name: z.string(),
-    version: z.string().nullable(),
-    keptBy: z.string().nullable(),
-  }),
-);
 
 const removing = z.object({ removeOriginals: z.literal(true) });
 const removalNote =
@@ -81,14 +74,25 @@ const removalNote =
 
 async function saveFamily(file: string, options: SaveOptions, surroundings: Surroundings): Promise<void> {
   const input = { rules: readRules(resolve(surroundings.folder, file)), dryRun: options.dryRun ?? false };
-  const document = `mutation ($input: SaveFamilyInput!) {
-    payload: saveFamily(input: $input) { members { clusterId vmid name version keptBy } userErrors { code message } }
-  }`;
-  const answer = z.object({
-    payload: z.object({ members: members.nullable(), userErrors: userErrorsSchema }),
-  });
+  const document = graphql(`
+    mutation ($input: SaveFamilyInput!) {
+      payload: saveFamily(input: $input) {
+        members {
+          clusterId
+          vmid
+          name
+          version
+          keptBy
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `);
   const { payload } = await withApi(options, { ...surroundings, deciding: true }, (api) =>
-    api.ask(document, { input }, answer),
+    api.ask(document, { input }),
   );
   refuseUserErrors(payload.userErrors);
   const found = payload.members ?? [];
@@ -118,14 +122,19 @@ function readRules(file: string): string {
 }
 
 async function removeFamily(name: string, options: ApiOptions, surroundings: Surroundings): Promise<void> {
-  const document = `mutation ($input: RemoveFamilyInput!) {
-    payload: removeFamily(input: $input) { name userErrors { code message } }
-  }`;
-  const answer = z.object({
-    payload: z.object({ name: z.string().nullable(), userErrors: userErrorsSchema }),
-  });
+  const document = graphql(`
+    mutation ($input: RemoveFamilyInput!) {
+      payload: removeFamily(input: $input) {
+        name
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `);
   const { payload } = await withApi(options, { ...surroundings, deciding: true }, (api) =>
-    api.ask(document, { input: { name } }, answer),
+    api.ask(document, { input: { name } }),
   );
   refuseUserErrors(payload.userErrors);
   if (options.json) writeJson(surroundings.stdout, { name });

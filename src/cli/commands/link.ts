@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { z } from 'zod';
+import { graphql } from '../api/graphql.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
 import { askLinkPlans, type LinkPlanOptions } from '../ask-link-plans.ts';
 import { CommandFailed } from '../cli-error.ts';
@@ -8,7 +8,6 @@ import {
   describeLinkPlan,
   describeLinks,
   linkFields,
-  linkSchema,
   type LinkPlanShown,
 } from '../links.ts';
 import { writeBlocks, writeJson } from '../output.ts';
@@ -43,9 +42,18 @@ function addEnds(command: Command): Command {
 }
 
 async function printLinks(options: ApiOptions, surroundings: Surroundings): Promise<void> {
-  const answer = z.object({ links: z.array(linkSchema) });
+  const document = graphql(
+    `
+      {
+        links {
+          ...LinkFields
+        }
+      }
+    `,
+    [linkFields],
+  );
   const { links } = await withApi(options, { ...surroundings, deciding: true }, (api) =>
-    api.ask(`{ links { ${linkFields} } }`, {}, answer),
+    api.ask(document, {}),
   );
   if (options.json) writeJson(surroundings.stdout, links);
   else writeBlocks(surroundings, describeLinks(links));

@@ -1,16 +1,30 @@
 import type { Command } from 'commander';
-import { z } from 'zod';
-import { refuseUserErrors, userErrorsSchema } from '../api/hub-api.ts';
+import { graphql } from '../api/graphql.ts';
+import { refuseUserErrors } from '../api/hub-api.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
 import { chooseCluster } from '../choose-cluster.ts';
-import { clusterFields, clusterSchema } from '../clusters.ts';
+import { clusterFields } from '../clusters.ts';
 import { writeBlocks, writeJson } from '../output.ts';
 import type { Surroundings } from '../surroundings.ts';
 
 const verbs = {
   pause: {
-    call: 'pauseReplication',
-    input: 'PauseReplicationInput',
+    document: graphql(
+      `
+        mutation ($input: PauseReplicationInput!) {
+          payload: pauseReplication(input: $input) {
+            cluster {
+              ...ClusterFields
+            }
+            userErrors {
+              code
+              message
+            }
+          }
+        }
+      `,
+      [clusterFields],
+    ),
     description: 'hold the replication of a cluster: what is under way is finished, nothing begins',
     say: (id: string) => [
       `Replication of ${id} is paused: what is under way is finished, nothing begins.`,
@@ -18,21 +32,30 @@ const verbs = {
     ],
   },
   resume: {
-    call: 'resumeReplication',
-    input: 'ResumeReplicationInput',
+    document: graphql(
+      `
+        mutation ($input: ResumeReplicationInput!) {
+          payload: resumeReplication(input: $input) {
+            cluster {
+              ...ClusterFields
+            }
+            userErrors {
+              code
+              message
+            }
+          }
+        }
+      `,
+      [clusterFields],
+    ),
     description: 'let the replication of a cluster go on',
     say: (id: string) => [`Replication of ${id} goes on. See: hub replicate plan --cluster ${id}`],
   },
 } as const;
 
-const payloadSchema = z.object({
-  payload: z.object({ cluster: clusterSchema.nullable(), userErrors: userErrorsSchema }),
-});
-
 /** `hub replicate pause` and `hub replicate resume`. */
 export function registerPause(group: Command, verb: keyof typeof verbs, surroundings: Surroundings): void {
-  const { call, input, description, say } = verbs[verb];
-  const document = `mutation ($input: ${input}!) { payload: ${call}(input: $input) { cluster { ${clusterFields} } userErrors { code message } } }`;
+  const { document, description, say } = verbs[verb];
   const command = group
     .command(verb)
     .description(description)
@@ -40,7 +63,7 @@ export function registerPause(group: Command, verb: keyof typeof verbs, surround
   addApiOptions(command).action(async (given: string | undefined, options: ApiOptions) => {
     const cluster = await withApi(options, { ...surroundings, deciding: true }, async (api) => {
       const { clusterId } = await chooseCluster(api, given);
-      const { payload } = await api.ask(document, { input: { clusterId } }, payloadSchema);
+      const { payload } = await api.ask(document, { input: { clusterId } });
       refuseUserErrors(payload.userErrors);
       return payload.cluster;
     });

@@ -9,8 +9,8 @@ import type { Surroundings } from '../surroundings.ts';
 
 interface PlanOptions extends ApiOptions {
   readonly cluster?: string;
-  readonly vmid?: readonly number[];
-  readonly node?: readonly string[];
+  readonly vmid?: number[];
+  readonly node?: string[];
   readonly all?: boolean;
   readonly retry?: boolean;
 }

@@ -1,17 +1,16 @@
 import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { Command } from 'commander';
-import { z } from 'zod';
-import { refuseUserErrors, userErrorsSchema, type HubApi } from '../api/hub-api.ts';
+import { graphql, type ResultOf } from '../api/graphql.ts';
+import { refuseUserErrors, type HubApi } from '../api/hub-api.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
 import { changePolicy, parsePolicy } from '../change-policy.ts';
 import { chooseCluster } from '../choose-cluster.ts';
 import { readTextFile } from '../../config/read-text-file.ts';
 import { CommandFailed, UsageError } from '../cli-error.ts';
 import { writeBlocks, writeJson } from '../output.ts';
-import { describePlan, describeRemarks, planFields, planSchema } from '../plans.ts';
+import { describePlan, describeRemarks, planFields } from '../plans.ts';
 import {
-  apiPolicySchema,
   describePolicy,
   listPolicies,
   policyFields,
@@ -113,20 +112,42 @@ function printPolicies(
   );
 }
 
-const setDocument = `mutation ($input: SetReplicationPolicyInput!) {
-  payload: setReplicationPolicy(input: $input) { policy { ${policyFields} } plan { ${planFields} } remarks userErrors { code message } }
-}`;
-const resetDocument = `mutation ($input: ResetReplicationPolicyInput!) {
-  payload: resetReplicationPolicy(input: $input) { policy { ${policyFields} } userErrors { code message } }
-}`;
-const payloadSchema = z.object({
-  payload: z.object({
-    policy: apiPolicySchema.nullable(),
-    plan: planSchema.nullish(),
-    remarks: z.array(z.string()).default([]),
-    userErrors: userErrorsSchema,
-  }),
-});
+const setDocument = graphql(
+  `
+    mutation ($input: SetReplicationPolicyInput!) {
+      payload: setReplicationPolicy(input: $input) {
+        policy {
+          ...PolicyFields
+        }
+        plan {
+          ...PlanFields
+        }
+        remarks
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [policyFields, planFields],
+);
+const resetDocument = graphql(
+  `
+    mutation ($input: ResetReplicationPolicyInput!) {
+      payload: resetReplicationPolicy(input: $input) {
+        policy {
+          ...PolicyFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [policyFields],
+);
 
 async function setPolicy(
   clusterId: string,
@@ -144,7 +165,7 @@ async function setPolicy(
         ? changePolicy(before.policy, changes)
         : parsePolicy(await readPolicyFile(options.file, surroundings));
     const input = { clusterId, policy: toPolicyInput(wanted), dryRun: options.dryRun ?? false };
-    const { payload } = await api.ask(setDocument, { input }, payloadSchema);
+    const { payload } = await api.ask(setDocument, { input });
     tellPolicy(clusterId, payload, { options, surroundings });
   });
 }
@@ -159,14 +180,14 @@ async function resetPolicy(
   surroundings: Surroundings,
 ): Promise<void> {
   await decide(options, surroundings, async (api) => {
-    const { payload } = await api.ask(resetDocument, { input: { clusterId } }, payloadSchema);
-    tellPolicy(clusterId, payload, { options, surroundings });
+    const { payload } = await api.ask(resetDocument, { input: { clusterId } });
+    tellPolicy(clusterId, { ...payload, plan: null, remarks: [] }, { options, surroundings });
   });
 }
 
 function tellPolicy(
   clusterId: string,
-  { policy, plan, remarks, userErrors }: z.output<typeof payloadSchema>['payload'],
+  { policy, plan, remarks, userErrors }: ResultOf<typeof setDocument>['payload'],
   { options, surroundings }: { options: PolicyOptions; surroundings: Surroundings },
 ): void {
   refuseUserErrors(userErrors);

@@ -1,15 +1,15 @@
 import type { Command } from 'commander';
-import { z } from 'zod';
-import { refuseUserErrors, userErrorsSchema, type HubApi } from '../api/hub-api.ts';
+import { graphql, type InputOf, type ResultOf } from '../api/graphql.ts';
+import { refuseUserErrors, type HubApi } from '../api/hub-api.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
 import { chooseCluster } from '../choose-cluster.ts';
 import { CommandFailed } from '../cli-error.ts';
 import { confirmByName } from '../confirm-by-name.ts';
 import { addWatchOptions, followRuns, judgeRuns, printRuns, type WatchOptions } from '../follow-runs.ts';
 import { writeBlocks, writeJson } from '../output.ts';
-import { describeRemovals, removalFields, removalsSchema } from '../planned-removals.ts';
+import { describeRemovals, keptFields, removalFields } from '../planned-removals.ts';
 import { collectVmids } from '../request-options.ts';
-import { runFields, runSchema } from '../runs.ts';
+import { runFields } from '../runs.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { count } from '../words.ts';
 
@@ -28,20 +28,36 @@ export function registerRemove(group: Command, surroundings: Surroundings): void
     .option('--cluster <id>', 'their cluster, where there are several')
     .option('--dry-run', 'only say what would go and what would stay')
     .option('--yes', 'do not ask; needed where there is no terminal');
-  addApiOptions(addWatchOptions(command)).action((vmids: readonly number[], options: RemoveOptions) =>
+  addApiOptions(addWatchOptions(command)).action((vmids: number[], options: RemoveOptions) =>
     removeReplicas(vmids, options, surroundings),
   );
 }
 
-const document = `mutation ($input: RemoveReplicasInput!) {
-  payload: removeReplicas(input: $input) { run { ${runFields} } ${removalFields} userErrors { code message } }
-}`;
-const payloadSchema = z.object({
-  payload: removalsSchema.extend({ run: runSchema.nullable(), userErrors: userErrorsSchema }),
-});
+const document = graphql(
+  `
+    mutation ($input: RemoveReplicasInput!) {
+      payload: removeReplicas(input: $input) {
+        run {
+          ...RunFields
+        }
+        remove {
+          ...RemovalFields
+        }
+        keep {
+          ...KeptFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [runFields, removalFields, keptFields],
+);
 
 async function removeReplicas(
-  vmids: readonly number[],
+  vmids: number[],
   options: RemoveOptions,
   surroundings: Surroundings,
 ): Promise<void> {
@@ -67,9 +83,9 @@ async function removeReplicas(
 
 async function ask(
   api: HubApi,
-  input: Readonly<Record<string, unknown>>,
-): Promise<z.output<typeof payloadSchema>['payload']> {
-  const { payload } = await api.ask(document, { input }, payloadSchema);
+  input: InputOf<typeof document>,
+): Promise<ResultOf<typeof document>['payload']> {
+  const { payload } = await api.ask(document, { input });
   refuseUserErrors(payload.userErrors);
   return payload;
 }

@@ -24,8 +24,8 @@ import { registerRemove } from './replicate-remove.ts';
 
 interface RunOptions extends ApiOptions {
   readonly cluster?: string;
-  readonly vmid?: readonly number[];
-  readonly node?: readonly string[];
+  readonly vmid?: number[];
+  readonly node?: string[];
   readonly retry?: boolean;
   readonly wait: boolean;
   readonly timeout?: number;

@@ -1,14 +1,8 @@
 import type { Command } from 'commander';
-import { z } from 'zod';
-import { refuseUserErrors, userErrorsSchema, type HubApi } from '../api/hub-api.ts';
+import { graphql } from '../api/graphql.ts';
+import { refuseUserErrors, type HubApi } from '../api/hub-api.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
-import {
-  clusterFields,
-  clusterSchema,
-  describeClusters,
-  listClusters,
-  type ClusterShown,
-} from '../clusters.ts';
+import { clusterFields, describeClusters, listClusters, type ClusterShown } from '../clusters.ts';
 import { CommandFailed } from '../cli-error.ts';
 import { refuseNoClusters } from '../no-clusters.ts';
 import { writeBlocks, writeJson } from '../output.ts';
@@ -18,9 +12,22 @@ interface ScanOptions extends ApiOptions {
   readonly cluster?: string;
 }
 
-const scanDocument = `mutation ($input: ScanClusterInput!) {
-  scanCluster(input: $input) { cluster { ${clusterFields} } userErrors { code message } }
-}`;
+const scanDocument = graphql(
+  `
+    mutation ($input: ScanClusterInput!) {
+      scanCluster(input: $input) {
+        cluster {
+          ...ClusterFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [clusterFields],
+);
 
 /** What scanning one cluster came to. */
 export interface ScanOutcome {
@@ -52,10 +59,7 @@ export async function scanClusters(api: HubApi, clusterId?: string): Promise<Sca
 }
 
 async function scanCluster(api: HubApi, clusterId: string): Promise<ScanOutcome> {
-  const schema = z.object({
-    scanCluster: z.object({ cluster: clusterSchema.nullable(), userErrors: userErrorsSchema }),
-  });
-  const answer = await api.ask(scanDocument, { input: { clusterId } }, schema);
+  const answer = await api.ask(scanDocument, { input: { clusterId } });
   const { cluster, userErrors } = answer.scanCluster;
   const isUnreachable = userErrors[0]?.code === 'CLUSTER_UNREACHABLE';
   if (!isUnreachable) refuseUserErrors(userErrors);

@@ -1,22 +1,11 @@
 import type { Command } from 'commander';
-import { z } from 'zod';
+import { graphql } from '../api/graphql.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
 import type { HubApi } from '../api/hub-api.ts';
 import { writeBlocks, writeJson } from '../output.ts';
 import { makeTable, toMoment } from '../output/table.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { count } from '../words.ts';
-
-const answerSchema = z.object({
-  servers: z.array(
-    z.object({
-      host: z.string(),
-      process: z.int().nullable(),
-      startedAt: z.string(),
-      clusters: z.array(z.object({ clusterId: z.string() })),
-    }),
-  ),
-});
 
 /** `hub servers`: who shares the clusters of the database. */
 export function registerServers(program: Command, surroundings: Surroundings): void {
@@ -40,8 +29,19 @@ export function registerServers(program: Command, surroundings: Surroundings): v
 }
 
 async function listServers(api: HubApi) {
-  const document = '{ servers { host process startedAt clusters { clusterId } } }';
-  const { servers } = await api.ask(document, {}, answerSchema);
+  const document = graphql(`
+    {
+      servers {
+        host
+        process
+        startedAt
+        clusters {
+          clusterId
+        }
+      }
+    }
+  `);
+  const { servers } = await api.ask(document, {});
   return servers.map(({ clusters, ...server }) => ({
     ...server,
     clusters: clusters.map(({ clusterId }) => clusterId),

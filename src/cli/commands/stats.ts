@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
-import { z } from 'zod';
-import { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
+import { graphql, type ResultOf } from '../api/graphql.ts';
+import type { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
 import type { HubApi } from '../api/hub-api.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
 import { writeBlocks, writeJson, type Block } from '../output.ts';
@@ -15,36 +15,30 @@ interface StatsOptions extends ApiOptions {
   readonly cluster?: string;
 }
 
-const statsDocument = `query ($clusterId: String) {
-  stats(clusterId: $clusterId) {
-    totalTemplates originalTemplates replicaTemplates classTemplates missingTemplates totalBytes
-    templatesByNode { node count bytes }
+const statsDocument = graphql(`
+  query ($clusterId: String) {
+    stats(clusterId: $clusterId) {
+      totalTemplates
+      originalTemplates
+      replicaTemplates
+      classTemplates
+      missingTemplates
+      totalBytes
+      templatesByNode {
+        node
+        count
+        bytes
+      }
+    }
+    clusters {
+      clusterId
+      status
+      statusSince
+    }
   }
-  clusters { clusterId status statusSince }
-}`;
+`);
 
-const clusterSchema = z.object({
-  clusterId: z.string(),
-  status: z.enum(ClusterStatus),
-  statusSince: z.string().nullable(),
-});
-
-const statsSchema = z.object({
-  stats: z.object({
-    totalTemplates: z.int(),
-    originalTemplates: z.int(),
-    replicaTemplates: z.int(),
-    classTemplates: z.int(),
-    missingTemplates: z.int(),
-    totalBytes: z.coerce.bigint(),
-    templatesByNode: z.array(
-      z.object({ node: z.string().nullable(), count: z.int(), bytes: z.coerce.bigint() }),
-    ),
-  }),
-  clusters: z.array(clusterSchema),
-});
-
-type Answer = z.output<typeof statsSchema>;
+type Answer = ResultOf<typeof statsDocument>;
 
 /** The figures, and how the clusters are that they are of. */
 export interface StatsShown extends Readonly<Answer['stats']> {
@@ -66,7 +60,7 @@ export function registerStats(program: Command, surroundings: Surroundings): voi
 
 /** The figures of one cluster or all. */
 export async function readStats(api: HubApi, clusterId?: string): Promise<StatsShown> {
-  const { stats, clusters } = await api.ask(statsDocument, { clusterId }, statsSchema);
+  const { stats, clusters } = await api.ask(statsDocument, { clusterId });
   const counted = clusters.filter((cluster) => clusterId === undefined || cluster.clusterId === clusterId);
   return { ...stats, clusters: counted };
 }

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { z } from 'zod';
+import { graphql } from '../api/graphql.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
 import { CommandFailed, UsageError } from '../cli-error.ts';
 import { writeJson, writeLine } from '../output.ts';
@@ -10,23 +10,19 @@ interface ResolveOptions extends ApiOptions {
   readonly cluster?: string;
 }
 
-const document = `query ($family: String!, $channel: String!, $node: String, $clusterId: String) {
-  resolveTemplate(family: $family, channel: $channel, node: $node, clusterId: $clusterId) {
-    family version vmid node clusterId reasonCode reason
+const document = graphql(`
+  query ($family: String!, $channel: String!, $node: String, $clusterId: String) {
+    resolveTemplate(family: $family, channel: $channel, node: $node, clusterId: $clusterId) {
+      family
+      version
+      vmid
+      node
+      clusterId
+      reasonCode
+      reason
+    }
   }
-}`;
-
-const answer = z.object({
-  resolveTemplate: z.object({
-    family: z.string(),
-    version: z.string().nullable(),
-    vmid: z.int().nullable(),
-    node: z.string().nullable(),
-    clusterId: z.string().nullable(),
-    reasonCode: z.string().nullable(),
-    reason: z.string().nullable(),
-  }),
-});
+`);
 
 /** `hub template resolve`: the VMID to clone from, and nothing else. */
 export function registerResolve(group: Command, surroundings: Surroundings): void {
@@ -52,7 +48,7 @@ async function printVmid(name: string, options: ResolveOptions, surroundings: Su
   const [family = '', ...rest] = name.split('@');
   const channel = rest.join('@') || 'latest';
   const { resolveTemplate: found } = await withApi(options, surroundings, (api) =>
-    api.ask(document, { family, channel, node, clusterId }, answer),
+    api.ask(document, { family, channel, node, clusterId }),
   );
   if (found.vmid === null)
     throw new CommandFailed(found.reasonCode ?? 'TEMPLATE_NOT_FOUND', found.reason ?? 'there is none');

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, type Command } from 'commander';
-import { z } from 'zod';
+import { graphql } from '../api/graphql.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
 import { checkPlace } from '../check-place.ts';
 import { CommandFailed } from '../cli-error.ts';
@@ -11,8 +11,8 @@ import type { Surroundings } from '../surroundings.ts';
 import {
   describeTemplates,
   listTemplates,
-  templateSchema,
   tellTemplate,
+  type TemplateFilter,
   type TemplateShown,
 } from '../templates.ts';
 
@@ -76,7 +76,7 @@ async function findTemplates(options: ListOptions, surroundings: Surroundings): 
   });
 }
 
-function composeFilter(options: ListOptions): Record<string, unknown> {
+function composeFilter(options: ListOptions): TemplateFilter {
   const { cluster, node, name, vmid, role } = options;
   return {
     ...(cluster !== undefined && { clusterId: { eq: cluster } }),
@@ -100,34 +100,29 @@ async function printTemplate(vmid: number, options: ListOptions, surroundings: S
   );
 }
 
-const distributionDocument = `query ($vmid: Int!, $clusterId: String) {
-  nodeDistribution(vmid: $vmid, clusterId: $clusterId) {
-    templateVmid templateName clusterId clusterIp otherClusters
-    nodes { node vmid name isOriginal lastVerifiedAt }
+const distributionDocument = graphql(`
+  query ($vmid: Int!, $clusterId: String) {
+    nodeDistribution(vmid: $vmid, clusterId: $clusterId) {
+      templateVmid
+      templateName
+      clusterId
+      clusterIp
+      otherClusters
+      nodes {
+        node
+        vmid
+        name
+        isOriginal
+        lastVerifiedAt
+      }
+    }
   }
-}`;
-
-const distributionSchema = z.object({
-  nodeDistribution: z
-    .object({
-      templateVmid: z.int(),
-      templateName: z.string(),
-      clusterId: z.string().nullable(),
-      clusterIp: z.string().nullable(),
-      otherClusters: z.array(z.string()),
-      nodes: z.array(
-        templateSchema
-          .pick({ node: true, vmid: true, name: true, lastVerifiedAt: true })
-          .extend({ isOriginal: z.boolean() }),
-      ),
-    })
-    .nullable(),
-});
+`);
 
 async function printNodes(vmid: number, options: ListOptions, surroundings: Surroundings): Promise<void> {
   const variables = { vmid, clusterId: options.cluster };
   const answer = await withApi(options, surroundings, async (api) => {
-    const found = await api.ask(distributionDocument, variables, distributionSchema);
+    const found = await api.ask(distributionDocument, variables);
     if (!found.nodeDistribution) await checkPlace(api, options);
     return found;
   });

@@ -1,16 +1,16 @@
 import { InvalidArgumentError, type Command } from 'commander';
-import { z } from 'zod';
+import { graphql, type ResultOf } from '../api/graphql.ts';
 import { roles, type Role } from '../../access/caller.ts';
-import { refuseUserErrors, userErrorsSchema } from '../api/hub-api.ts';
+import { refuseUserErrors, type HubApi } from '../api/hub-api.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
 import { writeBlocks, writeJson } from '../output.ts';
 import { readCount, readDuration } from '../request-options.ts';
 import type { Surroundings } from '../surroundings.ts';
-import { describeTokens, listTokens, tokenFields, tokenSchema } from '../tokens.ts';
+import { describeTokens, listTokens, tokenFields } from '../tokens.ts';
 
 interface TokenOptions extends ApiOptions {
-  readonly role?: Role;
-  readonly cluster?: readonly string[];
+  readonly role: Role;
+  readonly cluster?: string[];
   /** Milliseconds from now. */
   readonly expires?: number;
 }
@@ -57,7 +57,9 @@ export function registerToken(program: Command, surroundings: Surroundings): voi
     .description('give a token another secret, and show it this once')
     .argument('<token>', 'number of the token', readCount)
     .option('--expires <duration>', 'good for so long from now on; as before when absent', readDuration);
-  addApiOptions(rotate).action((id: number, options: TokenOptions) => rotateToken(id, options, surroundings));
+  addApiOptions(rotate).action((id: number, options: Omit<TokenOptions, 'role'>) =>
+    rotateToken(id, options, surroundings),
+  );
 }
 
 function readRole(text: string): Role {
@@ -66,34 +68,72 @@ function readRole(text: string): Role {
   throw new InvalidArgumentError('It must be viewer, operator or admin.');
 }
 
-const shownSchema = z.object({
-  payload: z.object({
-    token: z.string().nullable(),
-    apiToken: tokenSchema.nullable(),
-    userErrors: userErrorsSchema,
-  }),
-});
-
-const createDocument = `mutation ($input: CreateTokenInput!) {
-  payload: createToken(input: $input) { token apiToken { ${tokenFields} } userErrors { code message } }
-}`;
-const rotateDocument = `mutation ($input: RotateTokenInput!) {
-  payload: rotateToken(input: $input) { token apiToken { ${tokenFields} } userErrors { code message } }
-}`;
-const revokeDocument = `mutation ($input: RevokeTokenInput!) {
-  payload: revokeToken(input: $input) { apiToken { ${tokenFields} } userErrors { code message } }
-}`;
+const createDocument = graphql(
+  `
+    mutation ($input: CreateTokenInput!) {
+      payload: createToken(input: $input) {
+        token
+        apiToken {
+          ...TokenFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [tokenFields],
+);
+const rotateDocument = graphql(
+  `
+    mutation ($input: RotateTokenInput!) {
+      payload: rotateToken(input: $input) {
+        token
+        apiToken {
+          ...TokenFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [tokenFields],
+);
+const revokeDocument = graphql(
+  `
+    mutation ($input: RevokeTokenInput!) {
+      payload: revokeToken(input: $input) {
+        apiToken {
+          ...TokenFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [tokenFields],
+);
 
 async function createToken(name: string, options: TokenOptions, surroundings: Surroundings): Promise<void> {
   const { role, cluster: clusterIds, expires = defaultLife } = options;
   const input = { name, role, clusterIds, expiresAt: toTime(expires, surroundings) };
-  await showToken(createDocument, { input, options, surroundings });
+  await showToken((api) => api.ask(createDocument, { input }), options, surroundings);
 }
 
-async function rotateToken(id: number, options: TokenOptions, surroundings: Surroundings): Promise<void> {
+async function rotateToken(
+  id: number,
+  options: Omit<TokenOptions, 'role'>,
+  surroundings: Surroundings,
+): Promise<void> {
   const { expires } = options;
   const expiresAt = expires === undefined ? undefined : toTime(expires, surroundings);
-  await showToken(rotateDocument, { input: { id: String(id), expiresAt }, options, surroundings });
+  const input = { id: String(id), expiresAt };
+  await showToken((api) => api.ask(rotateDocument, { input }), options, surroundings);
 }
 
 function toTime(life: number, { clock }: Surroundings): string {
@@ -101,12 +141,11 @@ function toTime(life: number, { clock }: Surroundings): string {
 }
 
 async function showToken(
-  document: string,
-  { input, options, surroundings }: { input: object; options: ApiOptions; surroundings: Surroundings },
+  send: (api: HubApi) => Promise<ResultOf<typeof createDocument>>,
+  options: ApiOptions,
+  surroundings: Surroundings,
 ): Promise<void> {
-  const { payload } = await withApi(options, surroundings, (api) =>
-    api.ask(document, { input }, shownSchema),
-  );
+  const { payload } = await withApi(options, surroundings, send);
   refuseUserErrors(payload.userErrors);
   const { token, apiToken } = payload;
   if (options.json) return writeJson(surroundings.stdout, { ...apiToken, token });
@@ -120,11 +159,8 @@ async function showToken(
 }
 
 async function revokeToken(id: number, options: ApiOptions, surroundings: Surroundings): Promise<void> {
-  const schema = z.object({
-    payload: z.object({ apiToken: tokenSchema.nullable(), userErrors: userErrorsSchema }),
-  });
   const { payload } = await withApi(options, surroundings, (api) =>
-    api.ask(revokeDocument, { input: { id: String(id) } }, schema),
+    api.ask(revokeDocument, { input: { id: String(id) } }),
   );
   refuseUserErrors(payload.userErrors);
   if (options.json) writeJson(surroundings.stdout, payload.apiToken);

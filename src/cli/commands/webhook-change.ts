@@ -1,19 +1,19 @@
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
-import { z } from 'zod';
-import { refuseUserErrors, userErrorsSchema } from '../api/hub-api.ts';
+import { graphql, type InputOf } from '../api/graphql.ts';
+import { refuseUserErrors } from '../api/hub-api.ts';
 import { withApi, type ApiOptions } from '../api/open-api.ts';
 import { CommandFailed, UsageError } from '../cli-error.ts';
 import { readTextFile } from '../../config/read-text-file.ts';
 import { requireSecrets } from '../../config/secret-sources.ts';
 import { writeBlocks, writeJson } from '../output.ts';
 import type { Surroundings } from '../surroundings.ts';
-import { describeWebhooks, webhookFields, webhookSchema, type WebhookShown } from '../webhooks.ts';
+import { describeWebhooks, webhookFields } from '../webhooks.ts';
 
 /** Options of the commands about webhooks. */
 export interface WebhookOptions extends ApiOptions {
-  readonly kind?: readonly string[];
-  readonly event?: readonly string[];
+  readonly kind?: InputOf<typeof createDocument>['kinds'];
+  readonly event?: InputOf<typeof createDocument>['events'];
   readonly cluster?: string;
   readonly secretFile?: string;
   readonly url?: string;
@@ -27,9 +27,39 @@ export interface WebhookOptions extends ApiOptions {
 /** Bytes of a file that holds a secret. */
 const largestSecret = 10_000;
 
-const payloadSchema = z.object({
-  payload: z.object({ webhook: webhookSchema.nullable(), userErrors: userErrorsSchema }),
-});
+const createDocument = graphql(
+  `
+    mutation ($input: CreateWebhookInput!) {
+      payload: createWebhook(input: $input) {
+        webhook {
+          ...WebhookFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [webhookFields],
+);
+
+const updateDocument = graphql(
+  `
+    mutation ($input: UpdateWebhookInput!) {
+      payload: updateWebhook(input: $input) {
+        webhook {
+          ...WebhookFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [webhookFields],
+);
 
 /** Makes a webhook, with a secret that is given or made up. */
 export async function createWebhook(
@@ -40,7 +70,9 @@ export async function createWebhook(
   const given = readSecret(options, surroundings);
   const secret = given ?? `whsec_${randomBytes(24).toString('base64')}`;
   const input = { url, secret, kinds: options.kind, events: options.event, clusterId: options.cluster };
-  const made = await change('createWebhook', 'CreateWebhookInput', { input, options, surroundings });
+  const { payload } = await withApi(options, surroundings, (api) => api.ask(createDocument, { input }));
+  refuseUserErrors(payload.userErrors);
+  const made = payload.webhook;
   if (options.json)
     return writeJson(surroundings.stdout, { ...made, ...(given === undefined && { secret }) });
   writeBlocks(surroundings, [
@@ -70,28 +102,11 @@ export async function updateWebhook(
       'Say what is to change: --url, --kind, --event, --cluster, --secret-file, --on or --off.',
     );
   const input = { id: String(webhookId), ...changes };
-  const changed = await change('updateWebhook', 'UpdateWebhookInput', { input, options, surroundings });
+  const { payload } = await withApi(options, surroundings, (api) => api.ask(updateDocument, { input }));
+  refuseUserErrors(payload.userErrors);
+  const changed = payload.webhook;
   if (options.json) writeJson(surroundings.stdout, changed);
   else writeBlocks(surroundings, describeWebhooks(changed ? [changed] : []).slice(0, 1));
-}
-
-interface Change {
-  readonly input: Readonly<Record<string, unknown>>;
-  readonly options: ApiOptions;
-  readonly surroundings: Surroundings;
-}
-
-async function change(
-  mutation: string,
-  inputType: string,
-  { input, options, surroundings }: Change,
-): Promise<WebhookShown | null> {
-  const document = `mutation ($input: ${inputType}!) { payload: ${mutation}(input: $input) { webhook { ${webhookFields} } userErrors { code message } } }`;
-  const { payload } = await withApi(options, surroundings, (api) =>
-    api.ask(document, { input }, payloadSchema),
-  );
-  refuseUserErrors(payload.userErrors);
-  return payload.webhook;
 }
 
 /** The secret is no argument: those are seen by every user of the machine. */
@@ -101,9 +116,21 @@ function readSecret({ secretFile }: WebhookOptions, surroundings: Surroundings):
   return requireSecrets(surroundings)['WEBHOOK_SECRET']?.trim() || undefined;
 }
 
-const testDocument = `mutation ($input: TestWebhookInput!) {
-  testWebhook(input: $input) { test { delivered status error } userErrors { code message } }
-}`;
+const testDocument = graphql(`
+  mutation ($input: TestWebhookInput!) {
+    testWebhook(input: $input) {
+      test {
+        delivered
+        status
+        error
+      }
+      userErrors {
+        code
+        message
+      }
+    }
+  }
+`);
 
 /** Sends a test message, and fails when the receiver does not take it. */
 export async function testWebhook(
@@ -111,12 +138,8 @@ export async function testWebhook(
   options: ApiOptions,
   surroundings: Surroundings,
 ): Promise<void> {
-  const test = z.object({ delivered: z.boolean(), status: z.int().nullable(), error: z.string().nullable() });
-  const schema = z.object({
-    testWebhook: z.object({ test: test.nullable(), userErrors: userErrorsSchema }),
-  });
   const answer = await withApi(options, surroundings, (api) =>
-    api.ask(testDocument, { input: { id: String(webhookId) } }, schema),
+    api.ask(testDocument, { input: { id: String(webhookId) } }),
   );
   refuseUserErrors(answer.testWebhook.userErrors);
   const outcome = answer.testWebhook.test;
@@ -130,9 +153,17 @@ export async function testWebhook(
     );
 }
 
-const deleteDocument = `mutation ($input: DeleteWebhookInput!) {
-  deleteWebhook(input: $input) { deletedId userErrors { code message } }
-}`;
+const deleteDocument = graphql(`
+  mutation ($input: DeleteWebhookInput!) {
+    deleteWebhook(input: $input) {
+      deletedId
+      userErrors {
+        code
+        message
+      }
+    }
+  }
+`);
 
 /** Deletes a webhook. */
 export async function deleteWebhook(
@@ -140,11 +171,8 @@ export async function deleteWebhook(
   options: ApiOptions,
   surroundings: Surroundings,
 ): Promise<void> {
-  const schema = z.object({
-    deleteWebhook: z.object({ deletedId: z.string().nullable(), userErrors: userErrorsSchema }),
-  });
   const answer = await withApi(options, surroundings, (api) =>
-    api.ask(deleteDocument, { input: { id: String(webhookId) } }, schema),
+    api.ask(deleteDocument, { input: { id: String(webhookId) } }),
   );
   refuseUserErrors(answer.deleteWebhook.userErrors);
   if (options.json) writeJson(surroundings.stdout, { deleted: webhookId });

@@ -1,17 +1,28 @@
-import { z } from 'zod';
+import { graphql } from '../api/graphql.ts';
 import { DatabaseError } from '../../store/database-error.ts';
 import { withApi } from '../api/open-api.ts';
 import type { SettingOptions } from '../load-settings.ts';
 import type { Surroundings } from '../surroundings.ts';
 import type { Check } from '../../doctor/check.ts';
-import { judgeLooseGuests, looseGuestSchema } from '../../doctor/judge-loose.ts';
+import { judgeLooseGuests } from '../../doctor/judge-loose.ts';
 
-const document = `{ clusters { clusterId looseGuests {
-  vmid name node state classId number reasonCode reason
-} } }`;
-const schema = z.object({
-  clusters: z.array(z.object({ clusterId: z.string(), looseGuests: z.array(looseGuestSchema) })),
-});
+const document = graphql(`
+  {
+    clusters {
+      clusterId
+      looseGuests {
+        vmid
+        name
+        node
+        state
+        classId
+        number
+        reasonCode
+        reason
+      }
+    }
+  }
+`);
 
 /**
  * What the database knows of guests that hang, as checks of each cluster. Before the first scan there is no database, and
@@ -22,7 +33,7 @@ export async function examineBooks(
   surroundings: Surroundings,
 ): Promise<(clusterId: string) => Check[]> {
   try {
-    const { clusters } = await withApi(options, surroundings, (api) => api.ask(document, {}, schema));
+    const { clusters } = await withApi(options, surroundings, (api) => api.ask(document, {}));
     const guests = new Map(clusters.map(({ clusterId, looseGuests }) => [clusterId, looseGuests]));
     return (clusterId) => judgeLooseGuests(clusterId, guests.get(clusterId) ?? []);
   } catch (error) {

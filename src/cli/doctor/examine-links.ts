@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import { graphql } from '../api/graphql.ts';
 import { DatabaseError } from '../../store/database-error.ts';
 import { withApi } from '../api/open-api.ts';
 import { askLinkPlans } from '../ask-link-plans.ts';
@@ -12,7 +12,16 @@ export async function examineLinks(
   surroundings: Surroundings,
 ): Promise<LinkPlanShown[]> {
   try {
-    await withApi(options, surroundings, (api) => api.ask('{ __typename }', {}, z.unknown()));
+    await withApi(options, surroundings, (api) =>
+      api.ask(
+        graphql(`
+          {
+            __typename
+          }
+        `),
+        {},
+      ),
+    );
     return await askLinkPlans(options, surroundings);
   } catch (error) {
     if (error instanceof DatabaseError) return [];
