@@ -8,6 +8,7 @@ import { systemClock, type Clock, type Random } from '../time/clock.ts';
 export interface TextOutput extends NodeJS.WritableStream, ReaderOfHints {
   readonly isTTY?: boolean;
   readonly columns?: number;
+  readonly rows?: number;
 }
 
 /** A text stream that a person may be typing into. */

@@ -17,7 +17,7 @@ export function runOnTerminal(words: readonly string[], options: TerminalOptions
   const { folder, typed, columns = 80, environment = {} } = options;
   const env = { ...bareEnvironment(folder), TERM: 'xterm-256color', ...environment };
   const command = [process.execPath, program, ...words].map((word) => `'${word}'`).join(' ');
-  const child = spawn('script', ['-qec', `stty cols ${columns}; ${command}`, '/dev/null'], {
+  const child = spawn('script', ['-qec', `stty rows 24 cols ${columns}; ${command}`, '/dev/null'], {
     cwd: folder,
     env,
   });

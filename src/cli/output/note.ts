@@ -1,8 +1,8 @@
 import stringWidth from 'string-width';
+import wrapAnsi from 'wrap-ansi';
 import { nameCommands } from '../../log/own-command.ts';
 import { toPrintable } from '../../log/printable.ts';
 import type { TextOutput } from '../surroundings.ts';
-import { breakWords } from './break-words.ts';
 import { renderText, wordsOf, type Text } from './line.ts';
 
 /** A sentence with a mark before it, wrapped between words where it is longer than the terminal is wide. */
@@ -31,14 +31,5 @@ export function renderNote(
 }
 
 function wrap(text: string, room: number | undefined): string[] {
-  if (room === undefined) return [text];
-  const lines: string[] = [];
-  let line = '';
-  for (const word of breakWords(text, room).split(' ')) {
-    if (line !== '' && stringWidth(line) + 1 + stringWidth(word) > room) {
-      lines.push(line);
-      line = word;
-    } else line = line === '' ? word : `${line} ${word}`;
-  }
-  return [...lines, line];
+  return room === undefined ? [text] : wrapAnsi(text, room, { hard: true }).split('\n');
 }

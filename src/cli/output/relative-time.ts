@@ -1,6 +1,6 @@
-const minute = 60;
-const hour = 60 * minute;
-const day = 24 * hour;
+import prettyMs from 'pretty-ms';
+
+const day = 86_400;
 
 /** A moment for people, seen from `now` (epoch milliseconds): `just now`, `5m ago`, `in 2h`; the date where it is long ago. */
 export function formatRelative(time: Date, now: number): string {
@@ -8,13 +8,6 @@ export function formatRelative(time: Date, now: number): string {
   const distance = Math.abs(seconds);
   if (distance < 5) return seconds < 0 ? 'now' : 'just now';
   if (distance >= 30 * day) return time.toISOString().slice(0, 10);
-  const text = formatDistance(distance);
+  const text = prettyMs(distance * 1000, { compact: true });
   return seconds < 0 ? `in ${text}` : `${text} ago`;
-}
-
-function formatDistance(seconds: number): string {
-  if (seconds < minute) return `${seconds}s`;
-  if (seconds < hour) return `${Math.floor(seconds / minute)}m`;
-  if (seconds < day) return `${Math.floor(seconds / hour)}h`;
-  return `${Math.floor(seconds / day)}d`;
 }

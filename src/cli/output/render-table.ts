@@ -1,8 +1,8 @@
 import CliTable from 'cli-table3';
 import stringWidth from 'string-width';
+import wrapAnsi from 'wrap-ansi';
 import { toPrintable } from '../../log/printable.ts';
 import type { TextOutput } from '../surroundings.ts';
-import { breakWords } from './break-words.ts';
 import { fitColumns, gap } from './fit-columns.ts';
 import { paint, renderText, reword, wordsOf, type Text } from './line.ts';
 import { makeNote, renderNote } from './note.ts';
@@ -83,18 +83,13 @@ function measure({ heading, cells, toRight }: Column): { natural: number; least:
 }
 
 function renderColumns(columns: readonly Column[], widths: readonly number[], { output }: Place): string[] {
-  // cli-table3 does not count a space that a text begins with, and cuts the word after it.
   const fit = (cell: Text, column: number) =>
-    renderText(
-      reword(cell, (words) => breakWords(words.trimStart(), widths[column] ?? 1)),
-      output,
-    );
+    wrapAnsi(renderText(cell, output), widths[column] ?? 1, { hard: true });
   const table = new CliTable({
     head: columns.map(({ heading }) => renderText(paint('bold', heading), output)),
     chars: noLines,
     colAligns: columns.map(({ toRight }) => (toRight ? 'right' : 'left')),
     colWidths: [...widths],
-    wordWrap: true,
     style: { head: [], border: [], 'padding-left': 0, 'padding-right': 0 },
   });
   const count = columns[0]?.cells.length ?? 0;

@@ -1,11 +1,11 @@
+import cliTruncate from 'cli-truncate';
+import { createLogUpdate } from 'log-update';
 import stringWidth from 'string-width';
 import { toPrintable } from '../../log/printable.ts';
-import { paint, type Line } from '../output/line.ts';
-import { truncateMiddle } from '../output/truncate.ts';
+import { paint, renderLine, type Line } from '../output/line.ts';
 import type { TextOutput } from '../surroundings.ts';
 import type { Clock } from '../../time/clock.ts';
 import { formatLeft, formatPace, formatShare, joinParts } from './format.ts';
-import { createLiveLines } from './live-lines.ts';
 import { isLastPhase, type ProgressView, type StepShown } from './progress-view.ts';
 import { describeSumsBriefly, measureSums, sumSteps } from './step-sums.ts';
 
@@ -23,7 +23,16 @@ const drawInterval = 100;
  * above. No line is wider than the terminal.
  */
 export function createBarView(output: TextOutput, clock: Clock): ProgressView {
-  const lines = createLiveLines(output);
+  const update = createLogUpdate(output);
+  let bars: readonly Line[] = [];
+  const showBars = () => {
+    if (bars.length === 0) update.clear();
+    else update(bars.map((line) => renderLine(line, output)).join('\n'));
+  };
+  const say = (line: Line) => {
+    update.persist(renderLine(line, output));
+    showBars();
+  };
   const steps = new Map<StepShown['id'], StepShown>();
   const over = new AbortController();
   let drawnAt = Number.NEGATIVE_INFINITY;
@@ -31,7 +40,8 @@ export function createBarView(output: TextOutput, clock: Clock): ProgressView {
   const draw = () => {
     isAwaited = false;
     drawnAt = clock.now();
-    lines.draw(describeSteps([...steps.values()], output.columns || 80));
+    bars = describeSteps([...steps.values()], output.columns ?? 80);
+    showBars();
   };
   /** Many steps may change in one moment: they are drawn together. */
   const drawSoon = () => {
@@ -44,13 +54,15 @@ export function createBarView(output: TextOutput, clock: Clock): ProgressView {
     show: (step) => {
       const before = steps.get(step.id);
       steps.set(step.id, step);
-      if (isLastPhase(step.phase) && !(before && isLastPhase(before.phase))) lines.say([describeEnd(step)]);
+      if (isLastPhase(step.phase) && !(before && isLastPhase(before.phase))) say(describeEnd(step));
       drawSoon();
     },
-    say: (line) => lines.say([line]),
+    say,
     end: () => {
       over.abort();
-      lines.end();
+      bars = [];
+      update.clear();
+      update.done();
     },
   };
 }
@@ -99,15 +111,10 @@ function fit({ percent, title, details }: Telling, width: number): string {
   const room = width - stringWidth(bar) - 4;
   const fitting = details.find((words) => stringWidth(title) + stringWidth(words) <= room);
   const words = fitting ?? details.at(-1) ?? '';
-  const shownTitle = truncateMiddle(title, Math.max(leastTitle, room - stringWidth(words)));
-  return cutEnd(`${bar}  ${shownTitle}  ${words}`.trimEnd(), width);
-}
-
-function cutEnd(text: string, width: number): string {
-  if (stringWidth(text) <= width) return text;
-  let cut = text;
-  while (cut !== '' && stringWidth(cut) > Math.max(0, width - 1)) cut = cut.slice(0, -1);
-  return `${cut}…`;
+  const shownTitle = cliTruncate(title, Math.max(leastTitle, room - stringWidth(words)), {
+    position: 'middle',
+  });
+  return cliTruncate(`${bar}  ${shownTitle}  ${words}`.trimEnd(), width);
 }
 
 function drawBar(percent: number): string {

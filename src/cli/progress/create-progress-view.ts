@@ -6,5 +6,7 @@ import type { ProgressView } from './progress-view.ts';
 
 /** Bars on a terminal, plain lines elsewhere. */
 export function createProgressView(output: TextOutput, clock: Clock): ProgressView {
-  return output.isTTY ? createBarView(output, clock) : createPlainView(output);
+  // A pseudo-terminal may report a size of zero, in which log-update draws nothing.
+  const hasSize = output.columns !== 0 && output.rows !== 0;
+  return output.isTTY && hasSize ? createBarView(output, clock) : createPlainView(output);
 }

@@ -1,24 +1,20 @@
-const byteUnits = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
+import { filesize } from 'filesize';
+import prettyMs from 'pretty-ms';
 
-/** Bytes for people: `1.5 GiB`. */
+/** Formats a size in binary units, with one decimal below 100: `1.5 GiB`, `123 MiB`. */
 export function formatBytes(bytes: number | bigint): string {
-  let size = Number(bytes);
-  let unit = 0;
-  while (size >= 1024 && unit < byteUnits.length - 1) {
-    size /= 1024;
-    unit += 1;
-  }
-  const digits = unit === 0 || size >= 100 ? 0 : 1;
-  return `${size.toFixed(digits)} ${byteUnits[unit] ?? ''}`;
+  const { value, exponent } = filesize(bytes, { standard: 'iec', output: 'object' });
+  return filesize(bytes, {
+    standard: 'iec',
+    round: exponent === 0 || Number(value) >= 100 ? 0 : 1,
+    pad: true,
+  });
 }
 
-/** Seconds for people: `45s`, `3m 05s`, `2h 10m`. */
+/** Formats a duration with at most two units: `45s`, `3m 5s`, `2h 10m`. */
 export function formatSeconds(seconds: number): string {
-  const whole = Math.max(0, Math.round(seconds));
-  const minutes = Math.floor(whole / 60);
-  if (minutes === 0) return `${whole}s`;
-  if (minutes < 60) return `${minutes}m ${String(whole % 60).padStart(2, '0')}s`;
-  return `${Math.floor(minutes / 60)}h ${String(minutes % 60).padStart(2, '0')}m`;
+  const whole = Math.round(seconds);
+  return whole > 0 ? prettyMs(whole * 1000, { unitCount: 2 }) : '0s';
 }
 
 /** Bytes on their way. */

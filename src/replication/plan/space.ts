@@ -1,3 +1,4 @@
+import { filesize } from 'filesize';
 import type { ObservedStorage } from '../../inventory/observe/observation.ts';
 import { keyOf } from './storage-map.ts';
 import { isThin } from './storage-rules.ts';
@@ -76,13 +77,13 @@ function judgeUse({ key, uses, code, account, used, overcommit }: Judging): Verd
   const bytes = sum([...next.promised.values()].map((one) => one.bytes));
   const { free, thin } = account;
   if (bytes <= free) return { warnings: [], account: next };
-  const needs = `The copies planned for storage ${key} need ${gibibytes(bytes)}, and ${gibibytes(free)} are free`;
+  const needs = `The copies planned for storage ${key} need ${formatBytes(bytes)}, and ${formatBytes(free)} are free`;
   if (!thin) return refuse(code, needs);
   const limit = `the policy's overcommit lets thin storages promise more than is free`;
   if (overcommit === undefined) {
     const written = measureWritten(next, used);
     if (written > free) return refuse(code, `${needs}; if they hold less than that, ${limit}`);
-    const message = `${needs}: it holds as long as they stay thin (at most ${gibibytes(written)} are written today)`;
+    const message = `${needs}: it holds as long as they stay thin (at most ${formatBytes(written)} are written today)`;
     return { warnings: [{ code: 'OVERCOMMITTED', message }], account: next };
   }
   if (bytes > overcommit * free)
@@ -131,6 +132,6 @@ function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, one) => total + one, 0);
 }
 
-function gibibytes(bytes: number): string {
-  return `${(Math.max(0, bytes) / 2 ** 30).toFixed(1)} GiB`;
+function formatBytes(bytes: number): string {
+  return filesize(Math.max(0, bytes), { standard: 'iec', round: 1, pad: true });
 }

@@ -33,15 +33,15 @@ describe('a table', () => {
     expect(render(['vmid'], [])).toEqual([]);
   });
 
-  it('wraps texts into the width of the terminal, long words at their seams', () => {
+  it('wraps texts into the width of the terminal, breaking long words', () => {
     const rows = [
       [1, 'windows-2022-datacenter-core', 'no space is left on the storage'],
       [2, 'alpine', 'fine'],
     ];
     expect(render(['n', 'name', 'reason'], rows, 40)).toEqual([
       'N  NAME               REASON',
-      '1  windows-2022-      no space is left',
-      '   datacenter-core    on the storage',
+      '1  windows-2022-data  no space is left',
+      '   center-core        on the storage',
       '2  alpine             fine',
     ]);
   });

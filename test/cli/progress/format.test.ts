@@ -16,8 +16,8 @@ it.each([
 it.each([
   [0, '0s'],
   [59.4, '59s'],
-  [65, '1m 05s'],
-  [3600, '1h 00m'],
+  [65, '1m 5s'],
+  [3600, '1h'],
   [7805, '2h 10m'],
 ])('writes %d seconds as %s', (seconds, text) => {
   expect(formatSeconds(seconds)).toBe(text);

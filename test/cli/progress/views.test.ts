@@ -86,6 +86,12 @@ describe('elsewhere than on a terminal', () => {
 });
 
 describe('on a terminal', () => {
+  it('prints plain lines if the terminal reports no size', () => {
+    const { view, read } = capture(true, 0);
+    view.show(step());
+    expect(read()).toMatch(/^cloning .*\n$/);
+  });
+
   it('a step is a bar with bytes, rate and time left, above one for all together', async () => {
     const { clock, view, read } = capture(true);
     view.show(step({ id: 2, phase: 'PLANNED' }));
