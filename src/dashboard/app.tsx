@@ -1,7 +1,7 @@
 import type { ComponentType } from 'preact';
+import { LocationProvider, Route, Router, useLocation } from 'preact-iso/router';
 import { Frame } from './frame/frame.tsx';
 import { SignIn } from './frame/sign-in.tsx';
-import { path, pathname } from './live/address.ts';
 import { isSignedOut } from './live/currency.ts';
 import { ChangesPage } from './pages/changes/changes.tsx';
 import { ClassPage } from './pages/classes/class.tsx';
@@ -18,33 +18,46 @@ import { SettingsPage } from './pages/settings/settings.tsx';
 import { TemplatePage } from './pages/templates/template.tsx';
 import { TemplatesPage } from './pages/templates/templates.tsx';
 
-/** Pages by their paths; a star is what they are about. */
+/** Links that the router handles. The browser loads all others, such as GraphiQL. */
+const scope = /^(?:\?|\/(?:templates|runs|clusters|families|classes|changes|settings)?(?:[/?]|$))/;
+
 const pages: ReadonlyMap<string, ComponentType> = new Map([
-  ['', OverviewPage],
-  ['templates', TemplatesPage],
-  ['templates/*/*', TemplatePage],
-  ['runs', RunsPage],
-  ['runs/*', RunPage],
-  ['clusters', ClustersPage],
-  ['clusters/*', ClusterPage],
-  ['families', FamiliesPage],
-  ['families/*', FamilyPage],
-  ['classes', ClassesPage],
-  ['classes/*', ClassPage],
-  ['changes', ChangesPage],
-  ['settings', SettingsPage],
+  ['/', OverviewPage],
+  ['/templates', TemplatesPage],
+  ['/templates/:clusterId/:vmid', TemplatePage],
+  ['/runs', RunsPage],
+  ['/runs/:id', RunPage],
+  ['/clusters', ClustersPage],
+  ['/clusters/:clusterId', ClusterPage],
+  ['/families', FamiliesPage],
+  ['/families/:name', FamilyPage],
+  ['/classes', ClassesPage],
+  ['/classes/:id', ClassPage],
+  ['/changes', ChangesPage],
+  ['/settings', SettingsPage],
 ]);
 
 /** Every page in its frame. `reopen` opens the stream again after signing in. */
 export function App({ reopen }: { reopen: () => void }) {
-  const [first = '', ...subject] = path.value;
-  const Page = pages.get([first, ...subject.map(() => '*')].join('/')) ?? NotFoundPage;
   return (
-    <>
+    <LocationProvider scope={scope}>
       <Frame>
-        <Page key={pathname.value} />
+        <Routes />
       </Frame>
       {isSignedOut.value && <SignIn onSignedIn={reopen} />}
-    </>
+    </LocationProvider>
+  );
+}
+
+function Routes() {
+  // The key resets a page's state when only a path parameter changes.
+  const { path } = useLocation();
+  return (
+    <Router>
+      {[...pages].map(([pattern, page]) => (
+        <Route key={`${pattern} ${path}`} path={pattern} component={page} />
+      ))}
+      <Route default component={NotFoundPage} />
+    </Router>
   );
 }

@@ -1,5 +1,5 @@
+import { useLocation } from 'preact-iso/router';
 import { useRef, useState } from 'preact/hooks';
-import { go } from '../live/address.ts';
 import { graphql, type ResultOf } from '../live/graphql.ts';
 import { useAnswer } from '../live/use-answer.ts';
 import { Sheet } from '../parts/sheet.tsx';
@@ -49,6 +49,7 @@ interface Goal {
 
 /** Finds pages, templates, clusters, classes and runs by a part of their name or by their number. */
 export function Finder({ onClose }: { onClose: () => void }) {
+  const { route } = useLocation();
   const [text, setText] = useState('');
   const number = /^\d{1,9}$/.test(text) ? Number(text) : 0;
   const { data } = useAnswer(findDocument, { text, number }, { kinds: [] });
@@ -63,7 +64,7 @@ export function Finder({ onClose }: { onClose: () => void }) {
     const [first] = shown;
     if (!first) return;
     onClose();
-    go(first.path);
+    route(first.path);
   };
   return (
     <Sheet title={texts.title} onClose={onClose}>

@@ -1,7 +1,7 @@
+import { useLocation } from 'preact-iso/router';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import icon from '../icon.svg';
-import { pathname } from '../live/address.ts';
 import { hasGraphiql, isReadOnly, session } from '../live/session.ts';
 import { frameTexts as texts } from '../texts/frame.ts';
 import { Currency } from './currency.tsx';
@@ -13,7 +13,7 @@ import { You } from './you.tsx';
 
 /** What stands around every page: where one is, what runs, and how current it is. */
 export function Frame({ children }: { children: ComponentChildren }) {
-  const path = pathname.value;
+  const { path } = useLocation();
   const isHere = (page: string) => (page === '/' ? path === '/' : path.startsWith(page));
   const content = useRef<HTMLElement>(null);
   const shown = useRef(path);

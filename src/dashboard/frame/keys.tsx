@@ -1,6 +1,6 @@
+import { useLocation } from 'preact-iso/router';
 import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { go } from '../live/address.ts';
 import { Fact } from '../parts/fact.tsx';
 import { Sheet } from '../parts/sheet.tsx';
 import { keysTexts as texts } from '../texts/frame.ts';
@@ -20,25 +20,28 @@ const patience = 1500;
 
 /** Listens for keys on every page, and shows what they ask for. */
 export function Keys() {
-  useEffect(listen, []);
+  const { route } = useLocation();
+  useEffect(() => listen(route), []);
   const close = () => (overlay.value = undefined);
   if (overlay.value === 'finder') return <Finder onClose={close} />;
   return overlay.value === 'keys' ? <KeysHelp onClose={close} /> : null;
 }
 
+type Navigate = (path: string) => void;
+
 /** What each key does, by the name that its help has. */
-const acts: Readonly<Record<string, () => unknown>> = {
+const acts: Readonly<Record<string, (route: Navigate) => unknown>> = {
   'Ctrl k': () => (overlay.value = 'finder'),
   '/': () => startSearch() || (overlay.value = 'finder'),
   '?': () => (overlay.value = 'keys'),
   j: () => moveInLists(1),
   k: () => moveInLists(-1),
   x: choose,
-  ...Object.fromEntries(pages.map(({ letter, path }) => [`g ${letter}`, () => go(path)])),
+  ...Object.fromEntries(pages.map(({ letter, path }) => [`g ${letter}`, (route: Navigate) => route(path)])),
 };
 
 /** Answers what ends it. */
-function listen(): () => void {
+function listen(route: Navigate): () => void {
   let ledAt = 0;
   const press = (event: KeyboardEvent) => {
     const { key, ctrlKey, metaKey, altKey, target } = event;
@@ -50,7 +53,7 @@ function listen(): () => void {
     ledAt = key === 'g' ? Date.now() : 0;
     if (!act) return;
     event.preventDefault();
-    act();
+    act(route);
   };
   addEventListener('keydown', press);
   return () => removeEventListener('keydown', press);

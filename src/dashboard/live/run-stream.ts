@@ -57,8 +57,8 @@ function openStream(question: object): Promise<Response> {
 /** What comes until the stream ends, or tells of an error instead. */
 async function* readActivities({ ok, body }: Response): AsyncGenerator<Activity> {
   if (!ok || !body) return;
-  for await (const { name, data } of readEvents(body)) {
-    if (name !== 'next') return;
+  for await (const { event, data } of readEvents(body)) {
+    if (event !== 'next') return;
     const told: { data?: { activity: Activity } | null } = JSON.parse(data);
     if (!told.data) return;
     yield told.data.activity;

@@ -6,7 +6,7 @@ export function writeQuestion<Data, Variables extends object>(
   document: TadaDocumentNode<Data, Variables>,
   variables: Variables,
 ): string {
-  return fillIn(layOut(print(document)), variables);
+  return fillIn(print(document), variables);
 }
 
 /** Writes values as the defaults of their variables. */
@@ -27,23 +27,4 @@ function writeValue(value: unknown, type: string): string {
   }
   const isEnum = typeof value === 'string' && !/String|ID|DateTime|Where/.test(type);
   return isEnum ? value : JSON.stringify(value);
-}
-
-/** A line for each field; arguments stay within theirs. */
-function layOut(text: string): string {
-  let depth = 0;
-  let isArguments = false;
-  const line = () => `\n${'  '.repeat(depth)}`;
-  const signs = /[()]| ?[{}] ?|(?<!\.\.\.|\bon|:) (?!@)/g;
-  return text
-    .replaceAll(/\s+/g, ' ')
-    .replaceAll(signs, (all) => {
-      const sign = all.trim();
-      if (sign === '(' || sign === ')') isArguments = sign === '(';
-      if (isArguments || sign === ')') return all;
-      if (sign === '') return depth > 0 ? line() : all;
-      depth += sign === '{' ? 1 : -1;
-      return sign === '{' ? ` {${line()}` : `${line()}}${line()}`;
-    })
-    .replaceAll(/\n\s*\n/g, '\n');
 }

@@ -1,8 +1,8 @@
 /** How figures and times are written: by the browser's language. */
+import { filesize } from 'filesize';
+import prettyMs from 'pretty-ms';
 
-const bytes = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
 const whole = new Intl.NumberFormat(undefined, { maximumFractionDigits: 0 });
-const tenths = new Intl.NumberFormat(undefined, { maximumFractionDigits: 1 });
 const ages = new Intl.RelativeTimeFormat(undefined, { numeric: 'auto', style: 'short' });
 const moments = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
 const days = new Intl.DateTimeFormat(undefined, { dateStyle: 'full' });
@@ -24,25 +24,17 @@ export function formatNumber(value: number): string {
 
 /** 8.4 GiB. Large numbers come as texts. */
 export function formatBytes(value: number | string): string {
-  const size = Number(value);
-  const power = size < 1 ? 0 : Math.min(Math.floor(Math.log2(size) / 10), bytes.length - 1);
-  const shown = size / 1024 ** power;
-  return `${(shown < 100 ? tenths : whole).format(shown)} ${bytes[power]}`;
+  return filesize(value, { standard: 'iec', round: 1, locale: true });
 }
 
 export function formatRate(bytesPerSecond: number): string {
   return `${formatBytes(bytesPerSecond)}/s`;
 }
 
-/** 2 min 5 s: the two largest units. */
+/** Formats a duration with at most two units: `2m 5s`. */
 export function formatDuration(milliseconds: number): string {
-  const seconds = Math.max(0, Math.round(milliseconds / 1000));
-  if (seconds < 60) return `${seconds} s`;
-  const minutes = Math.floor(seconds / 60);
-  if (minutes < 60) return seconds % 60 ? `${minutes} min ${seconds % 60} s` : `${minutes} min`;
-  const hours = Math.floor(minutes / 60);
-  if (hours < 48) return minutes % 60 ? `${hours} h ${minutes % 60} min` : `${hours} h`;
-  return `${Math.floor(hours / 24)} days`;
+  const seconds = Math.round(milliseconds / 1000);
+  return seconds > 0 ? prettyMs(seconds * 1000, { unitCount: 2, hideYear: true }) : '0s';
 }
 
 /** 5 min. ago, in 2 hr. */

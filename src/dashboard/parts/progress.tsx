@@ -20,7 +20,7 @@ export function Bar({ percent, label }: { percent: number; label: string }) {
   );
 }
 
-/** 1.2 of 8 GiB, 190 MiB/s, 40 s left: as far as it is known. */
+/** 1.2 of 8 GiB, 190 MiB/s, 40s left: as far as it is known. */
 export function Figures({ bytesDone, bytesTotal, bytesPerSecond, estimatedEndAt }: Omit<Copying, 'percent'>) {
   const parts = [
     Number(bytesTotal) > 0 && `${formatBytes(bytesDone)} of ${formatBytes(bytesTotal)}`,

@@ -1,6 +1,7 @@
+import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import { readWhole } from '../../actions/typed.ts';
-import { path, useQuery } from '../../live/address.ts';
+import { useQuery } from '../../live/address.ts';
 import { may } from '../../live/session.ts';
 import { useAnswer } from '../../live/use-answer.ts';
 import { Answered } from '../../parts/answered.tsx';
@@ -18,7 +19,7 @@ import { Students } from './students.tsx';
 
 /** A class: its machines, and all that can be done with them. */
 export function ClassPage() {
-  const number = readWhole(path.value[1] ?? '');
+  const number = readWhole(useRoute().params['id'] ?? '');
   const answer = useAnswer(classDocument, { number }, { kinds: ['classes'] });
   const [query, change] = useQuery();
   const [chosen, setWork] = useState<ClassWork>();

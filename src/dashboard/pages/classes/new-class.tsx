@@ -1,3 +1,4 @@
+import { useLocation } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import {
   bindForm,
@@ -10,7 +11,6 @@ import {
 import { useAct } from '../../actions/use-act.ts';
 import { usePreview, type Preview } from '../../actions/use-preview.ts';
 import { UserErrors } from '../../actions/user-errors.tsx';
-import { go } from '../../live/address.ts';
 import { send } from '../../live/client.ts';
 import type { TemplateRow } from '../../live/rows.ts';
 import { useQuestion } from '../../live/use-answer.ts';
@@ -47,6 +47,7 @@ export function NewClass({ onClose }: { onClose: () => void }) {
 }
 
 function ClassFields({ sources }: { sources: readonly TemplateRow[] }) {
+  const { route } = useLocation();
   const [form, setForm] = useState<ClassForm>(emptyClass);
   const { isBusy, errors, run } = useAct();
   const bind = bindForm(form, setForm, classFieldTexts);
@@ -65,7 +66,7 @@ function ClassFields({ sources }: { sources: readonly TemplateRow[] }) {
     if (!input) return [];
     const { createClass } = await send(createClassDocument, { input });
     // The plan of what was booked, and the button that starts it, are on its page.
-    if (createClass.class) go(`/classes/${createClass.class.databaseId}?deploy=yes`);
+    if (createClass.class) route(`/classes/${createClass.class.databaseId}?deploy=yes`);
     return createClass.userErrors;
   };
   const submit = (event: SubmitEvent) => {

@@ -1,4 +1,5 @@
-import { path, useQuery } from '../../live/address.ts';
+import { useRoute } from 'preact-iso/router';
+import { useQuery } from '../../live/address.ts';
 import { may } from '../../live/session.ts';
 import { useAnswer } from '../../live/use-answer.ts';
 import { Answered } from '../../parts/answered.tsx';
@@ -15,7 +16,7 @@ import { PolicyEditor } from './policy-editor.tsx';
 
 /** A cluster: how it is, what it has, and how its templates are replicated. */
 export function ClusterPage() {
-  const [, clusterId = ''] = path.value;
+  const { clusterId = '' } = useRoute().params;
   const [query, change] = useQuery();
   const answer = useAnswer(clusterDocument, { clusterId }, { kinds: ['clusters'] });
   usePageTitle(answer.data?.cluster?.name ?? clusterId);

@@ -1,5 +1,5 @@
+import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
-import { path } from '../../live/address.ts';
 import { may } from '../../live/session.ts';
 import { useAnswer } from '../../live/use-answer.ts';
 import { Answered } from '../../parts/answered.tsx';
@@ -18,7 +18,7 @@ const latest = 'latest';
 
 /** A family: what its channels point to, its versions, and what a clone on a node is made of. */
 export function FamilyPage() {
-  const name = path.value[1] ?? '';
+  const name = useRoute().params['name'] ?? '';
   usePageTitle(name);
   const answer = useAnswer(familyDocument, { name }, upkeep);
   const [work, setWork] = useState<FamilyWork>();

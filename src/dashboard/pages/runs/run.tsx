@@ -1,5 +1,5 @@
+import { useRoute } from 'preact-iso/router';
 import { readWhole } from '../../actions/typed.ts';
-import { path } from '../../live/address.ts';
 import { useAnswer } from '../../live/use-answer.ts';
 import { Answered } from '../../parts/answered.tsx';
 import { Fact } from '../../parts/fact.tsx';
@@ -18,7 +18,7 @@ import { Strip } from './strip.tsx';
 
 /** One run: what it does, how far it is, and what came of each step. */
 export function RunPage() {
-  const number = readWhole(path.value[1] ?? '');
+  const number = readWhole(useRoute().params['id'] ?? '');
   return number > 0 ? <KnownRun number={number} /> : <NoRun />;
 }
 

@@ -1,6 +1,6 @@
+import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import { readWhole } from '../../actions/typed.ts';
-import { path } from '../../live/address.ts';
 import type { ResultOf } from '../../live/graphql.ts';
 import { graphql } from '../../live/graphql.ts';
 import { templateFields } from '../../live/rows.ts';
@@ -68,7 +68,7 @@ type Template = NonNullable<Found['template']>;
 
 /** All about one template: what it is, where it is, how to clone it, and what happened to it. */
 export function TemplatePage() {
-  const [, clusterId = '', vmid = ''] = path.value;
+  const { clusterId = '', vmid = '' } = useRoute().params;
   const variables = { clusterId, vmid: readWhole(vmid) };
   const answer = useAnswer(templateDocument, variables, { kinds: ['templates', 'changes', 'runs'] });
   usePageTitle(answer.data?.template?.name ?? texts.title(variables.vmid));
