@@ -1,5 +1,4 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { z } from 'zod';
 import { createTokenService } from '../../src/access/token-service.ts';
 import { graphql } from '../../src/cli/api/graphql.ts';
 import { connectRemoteApi } from '../../src/cli/api/remote-api.ts';
@@ -142,8 +141,7 @@ describe('a server whose callers ask too much', () => {
       apiToken: new Secret(busy ?? ''),
       signal: new AbortController().signal,
     });
-    const answer = z.object({ stats: z.object({ totalTemplates: z.number() }) });
-    const read = () => api.ask('{ stats { totalTemplates } }', {}, answer);
+    const read = () => api.ask(graphql('{ stats { totalTemplates } }'), {});
     expect((await read()).stats.totalTemplates).toBeGreaterThan(0);
     await expect(read()).rejects.toMatchObject({
       code: 'TOO_MANY_REQUESTS',

@@ -37,7 +37,7 @@ it('tells done, rate and time left, as far as they are known', () => {
 it('never writes a size of more than 12 characters', () => {
   fc.assert(
     fc.property(fc.bigInt({ min: 0n, max: 1024n ** 6n - 1n }), (bytes) => {
-      expect(formatBytes(bytes)).toMatch(/^[\d.]{1,6} ([KMGTP]i)?B$/);
+      expect(formatBytes(bytes)).toMatch(/^[\d.]{1,6} ([KMGTPE]i)?B$/);
     }),
   );
 });

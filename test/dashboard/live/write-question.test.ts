@@ -9,7 +9,7 @@ test('a question stands by itself, laid out to be read', () => {
   const text = writeQuestion(changesDocument, { ...filter, kinds: [...filter.kinds], first: 50 });
   expect(text).toContain('$kinds: [ChangeKind!] = [MOVED, RENAMED]');
   expect(text).toContain('$clusterId: String = "lab \\"a\\""');
-  expect(text).toMatch(/\n {2}templateChanges\(.*\) \{\n {4}totalCount/);
+  expect(text).toMatch(/\n {2}templateChanges\([^)]*\) \{\n {4}totalCount/);
   const schema = buildSchema(readFileSync('schema.graphql', 'utf8'));
   expect(validate(schema, parse(text))).toEqual([]);
 });
