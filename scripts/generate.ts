@@ -22,7 +22,6 @@ const models = join(root, 'prisma', 'models');
 const generated = join(root, 'prisma', 'generated');
 
 const isAll = process.argv.includes('--force');
-const isAll = !process.argv.includes('--missing');
 const modelFiles = readdirSync(models).map((file) => join(models, file));
 const outputs = [join(generated, 'table-names.ts'), join(generated, 'postgresql', 'client.ts')];
 if (isAll || outputs.some((output) => isStale(output, modelFiles))) {

@@ -137,7 +137,7 @@ describe('names and messages of clusters', () => {
     try {
       const { code, stderr } = await ask(server, 'replicate', 'plan');
       expect(code).toBe(1);
-      expect(stderr).toMatch(/^The answer has not the form .*is the server of another version\?\n$/);
+      expect(stderr).toMatch(/^The response is missing fields .*lines.*same version\.\n$/);
     } finally {
       server.close();
     }

@@ -1,3 +1,4 @@
+import { Kind, type DocumentNode, type SelectionSetNode } from '@0no-co/graphql.web';
 import type { TadaDocumentNode } from 'gql.tada';
 import { z } from 'zod';
 import { CommandFailed } from '../cli-error.ts';
@@ -33,10 +34,9 @@ const resultSchema = z.object({
 /**
  * Returns the data of a GraphQL response.
  *
- * @throws {CommandFailed} with the first error's code, or SERVER_ANSWER if the response has no data.
+ * @throws {CommandFailed} with the first error's code, or SERVER_ANSWER if a selected field is missing.
  */
-// oxlint-disable-next-line typescript/no-unnecessary-type-parameters
-export function readResult<Data>(result: unknown): Data {
+export function readResult<Data, Input>(result: unknown, document: TadaDocumentNode<Data, Input>): Data {
   const parsed = resultSchema.safeParse(result);
   const { data, errors = [] } = parsed.data ?? {};
   const [first] = errors;
@@ -46,13 +46,34 @@ export function readResult<Data>(result: unknown): Data {
       errors.map((error) => error.message).join('\n'),
     );
   }
-  if (!data) {
-    const message = 'The response contains no GraphQL data. Check that --server points to Template Hub.';
+  const missing = new Set(findMissingFields(document, data ?? {}));
+  if (missing.size > 0) {
+    const message = `The response is missing fields (${[...missing].join(', ')}). Check that the server and the CLI have the same version.`;
     throw new CommandFailed('SERVER_ANSWER', message, { cause: parsed.error });
   }
-  // The server validates the document against its schema, so the data has the selected shape.
+  // Scalar values are not validated: the server serializes them according to its schema.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   return data as Data;
+}
+
+/** Lists the selected fields that `data` lacks. Assumes unconditional selections: no `@skip`, no unions. */
+function findMissingFields({ definitions }: DocumentNode, data: object): string[] {
+  const fragments = definitions.filter((node) => node.kind === Kind.FRAGMENT_DEFINITION);
+  const visit = (node: { selectionSet?: SelectionSetNode } | undefined, value: unknown): string[] => {
+    if (!node?.selectionSet || value === null) return [];
+    if (Array.isArray(value)) return value.flatMap((item) => visit(node, item));
+    return node.selectionSet.selections.flatMap((selection) => {
+      if (selection.kind === Kind.INLINE_FRAGMENT) return visit(selection, value);
+      if (selection.kind === Kind.FRAGMENT_SPREAD) {
+        const fragment = fragments.find(({ name }) => name.value === selection.name.value);
+        return visit(fragment, value);
+      }
+      const key = (selection.alias ?? selection.name).value;
+      return typeof value === 'object' && key in value ? visit(selection, Reflect.get(value, key)) : [key];
+    });
+  };
+  const operation = definitions.find((node) => node.kind === Kind.OPERATION_DEFINITION);
+  return visit(operation, data);
 }
 
 /** Fails with the first of a payload's errors. */

@@ -38,7 +38,7 @@ export function createLocalApi(options: {
         requestId: randomUUID(),
       });
       const result = await graphql({ schema, source: print(document), variableValues, contextValue });
-      return readResult(toJson(result));
+      return readResult(toJson(result), document);
     },
     close,
   };

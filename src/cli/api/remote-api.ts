@@ -35,7 +35,7 @@ export function connectRemoteApi(options: RemoteApiOptions): HubApi {
     ask: async (document, variables) => {
       const body = JSON.stringify({ query: print(document), variables });
       const response = await send(endpoint, { method: 'POST', headers, body, signal: options.signal });
-      return readResult(await readJson(response, endpoint));
+      return readResult(await readJson(response, endpoint), document);
     },
     close: () => Promise.resolve(),
   };
