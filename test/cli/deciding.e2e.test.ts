@@ -3,6 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { print } from '@0no-co/graphql.web';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { policyFields } from '../../src/cli/policies.ts';
 import { replicationPolicySchema } from '../../src/replication/policy/policy.ts';
@@ -61,7 +62,7 @@ describe('cluster probe', () => {
 describe('replicate policy', { timeout: 90_000 }, () => {
   it('asks the API for every key that a policy has', () => {
     for (const key of Object.keys(replicationPolicySchema.shape))
-      expect(policyFields).toMatch(new RegExp(`\\b${key}\\b`));
+      expect(print(policyFields)).toMatch(new RegExp(`\\b${key}\\b`));
   });
 
   it('shows what differs from the default, and whence it comes', async () => {
