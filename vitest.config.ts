@@ -24,6 +24,16 @@ export default defineConfig({
   test: {
     projects: [
       { extends: true, test: { name: 'sqlite', include: [allTests], exclude: [e2eTests] } },
+      // Repeats the API tests with the SQL planner off (`npm run test:all`).
+      {
+        extends: true,
+        test: {
+          name: 'no-planner',
+          include: ['test/{clients,graphql,rest,server/access}/**/*.test.ts'],
+          exclude: [e2eTests, 'test/graphql/{execution,planner,subscriptions}/**'],
+          env: { TEST_SQL_PLANNER: 'false' },
+        },
+      },
       { extends: true, test: { name: 'e2e', include: [e2eTests] } },
       {
         extends: true,
