@@ -72,7 +72,7 @@ describe('a server with tokens', { timeout: 120_000 }, () => {
     const page = await enter('/clusters/alpha', apiToken);
     await page.getByRole('button', { name: 'Scan now' }).waitFor();
     await page.reload();
-    await page.getByText('valid for 729 days').waitFor();
+    await page.getByText('valid for 729d').waitFor();
     await page.getByRole('button', { name: 'Pause replication' }).click();
     await page.getByText('by API_TOKEN').waitFor();
     await page.locator('[popovertarget=you]').click();
