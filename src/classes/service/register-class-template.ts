@@ -57,6 +57,7 @@ async function check(context: OfflineContext, registration: Registration): Promi
     throw new ClassError('INVALID_INPUT', 'A template cannot be its own source.', { field: ['sourceVmid'] });
   }
   const known = await prisma.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
+  await rejectFamilyMember(prisma, registration);
   const confirmed = await confirm(context, registration);
   const bookedFor = known?.isClassTemplate === true ? known.classId : null;
   refuseOtherClass({ vmid, classId }, confirmed?.marker?.classId ?? bookedFor ?? classId);
@@ -68,6 +69,28 @@ async function check(context: OfflineContext, registration: Registration): Promi
     host: cluster.host,
     confirmed,
   };
+}
+
+/**
+ * Rejects the originals of a family and their replicas. A class base leaves its family, which would change what the
+ * family's channels resolve to for every caller.
+ *
+ * @throws {ClassError} `INVALID_INPUT`
+ */
+async function rejectFamilyMember(database: Database, { clusterId, vmid }: Registration): Promise<void> {
+  const existing = {
+    clusterId,
+    isClassTemplate: false,
+    state: { notIn: ['MISSING' as const, 'ORPHANED' as const] },
+  };
+  const rows = await database.template.findMany({ where: { ...existing, vmid } });
+  const originals = rows.flatMap((row) => (row.isReplica ? (row.sourceVmid ?? []) : row.vmid));
+  const members = await database.template.count({
+    where: { ...existing, vmid: { in: originals }, versionId: { not: null } },
+  });
+  if (members === 0) return;
+  const message = `Cannot register template ${vmid} as a class base: it belongs to a family. Register a clone that no family selects.`;
+  throw new ClassError('INVALID_INPUT', message, { field: ['vmid'] });
 }
 
 /** A server that is offline contacts nobody, so it has to believe. */
@@ -95,6 +118,7 @@ async function record(
   const lineage = {
     isReplica: true,
     isClassTemplate: true,
+    versionId: null,
     classId,
     sourceVmid,
     sourceNode: original.node,

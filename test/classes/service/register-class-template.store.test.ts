@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { createClassService } from '../../../src/classes/service/create-class-service.ts';
 import type { ClassRow } from '../../../src/classes/rows.ts';
+import { createFamilyService } from '../../../src/families/service/family-service.ts';
 import { parseMarker } from '../../../src/inventory/lineage/marker.ts';
 import { clusterId, makeGuest, original, stranger } from '../support/class-world.ts';
 import { openClassroom, type Classroom } from '../support/classroom.ts';
@@ -159,4 +160,22 @@ describe('registerClassTemplate', () => {
       code: 'OFFLINE',
     });
   });
+});
+
+it.each([
+  ['an original', {}],
+  ['a replica', { isReplica: true, sourceVmid: original }],
+])('rejects %s of a family as a class base', async (_title, lineage) => {
+  const { id } = await open();
+  const { template } = room.store.prisma;
+  await template.deleteMany({ where: { vmid: base } });
+  await template.create({ data: { clusterId, vmid: base, name: 'by-hand', node: 'pve1', ...lineage } });
+  const family = { name: 'linux', originals: { vmids: [original, base] }, version: { from: 'CREATED' } };
+  await createFamilyService(room).save({ family });
+  await expect(register(id, { writeMarker: true })).rejects.toMatchObject({
+    code: 'INVALID_INPUT',
+    field: ['vmid'],
+  });
+  expect(await template.count({ where: { isClassTemplate: true } })).toBe(0);
+  expect(room.guests().find(({ vmid }) => vmid === base)?.config['description']).toBeUndefined();
 });
