@@ -1,38 +1,31 @@
-/** Longer names and tags hold no version: Proxmox has none. */
-const longestText = 255;
+import { RE2JS, RE2JSSyntaxException } from 're2js';
 
-/** More of them take too long with a text that nearly fits. */
-const mostRepeats = 3;
+/** Longer names and tags are treated as having no version. */
+const maxTextLength = 255;
 
-/**
- * Why a regular expression is not taken as the pattern of a version; undefined when it is. Patterns come from the API and
- * are tried with thousands of names: what can be repeated is kept so small that none of them takes long.
- */
+/** Returns the reason why a version pattern is invalid, or undefined if it is valid. */
 export function findPatternFault(pattern: string): string | undefined {
-  const bare = pattern.replaceAll(/\\./g, 'x').replaceAll(/\[[^\]]*\]/g, 'x');
-  if (/\(\?(?!<version>|:)/.test(bare)) return 'may have no groups but "(?<version>…)", "(?:…)" and "(…)"';
-  if (bare.split('(?<version>').length !== 2) return 'must have one group "(?<version>…)"';
-  if (/\\[1-9k]/.test(pattern)) return 'may not refer to its own groups';
-  if (/\)[*+{]/.test(bare)) return 'may not repeat a group';
-  const repeats = bare.match(/[*+]|\{\d*,?\d*\}/g) ?? [];
-  if (repeats.length > mostRepeats) return `may repeat something (*, +, {…}) ${mostRepeats} times at most`;
-  return compile(pattern) === undefined ? 'is no regular expression' : undefined;
+  return compile(pattern).error;
 }
 
-/** Makes the function that reads a version out of a whole name or tag. The pattern was checked before. */
+/** Returns a function that extracts the version from a whole name or tag in linear time. An invalid pattern matches nothing. */
 export function createVersionReader(pattern: string): (text: string) => string | undefined {
-  const expression = compile(pattern);
+  const { expression } = compile(pattern);
   return (text) => {
-    if (text.length > longestText) return undefined;
-    return expression?.exec(text)?.groups?.['version']?.trim() || undefined;
+    if (expression === undefined || text.length > maxTextLength) return undefined;
+    const matcher = expression.matcher(text);
+    return matcher.matches() ? matcher.group('version')?.trim() || undefined : undefined;
   };
 }
 
-function compile(pattern: string): RegExp | undefined {
+function compile(pattern: string): { expression?: RE2JS; error?: string } {
   try {
-    return new RegExp(`^(?:${pattern})$`, 'u');
+    const expression = RE2JS.compile(pattern);
+    return 'version' in expression.namedGroups()
+      ? { expression }
+      : { error: 'must have one group "(?<version>…)"' };
   } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
-    throw error;
+    if (!(error instanceof RE2JSSyntaxException)) throw error;
+    return { error: `must be a regular expression in RE2 syntax (${error.message})` };
   }
 }

@@ -1,10 +1,11 @@
+import { RE2JS, RE2JSSyntaxException } from 're2js';
 import { z } from 'zod';
 
 const times = z.int().positive().optional();
-/** Which requests a fault of the HTTP layer concerns; all when nothing is given. `path` is a pattern (RegExp). */
+/** Which requests a fault of the HTTP layer concerns; all when nothing is given. `path` is an RE2 pattern. */
 const requests = {
   method: z.string().optional(),
-  path: z.string().optional(),
+  path: z.string().refine(isValidPattern, 'must be a regular expression in RE2 syntax').optional(),
   node: z.string().optional(),
   times,
 };
@@ -129,3 +130,13 @@ export const faultSchema = z.discriminatedUnion('kind', [
 export type Fault = z.output<typeof faultSchema>;
 export type FaultKind = Fault['kind'];
 export type FaultInput = z.input<typeof faultSchema>;
+
+function isValidPattern(pattern: string): boolean {
+  try {
+    RE2JS.compile(pattern);
+    return true;
+  } catch (error) {
+    if (error instanceof RE2JSSyntaxException) return false;
+    throw error;
+  }
+}

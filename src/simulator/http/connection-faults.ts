@@ -1,3 +1,4 @@
+import { RE2JS } from 're2js';
 import type { Cluster } from '../engine/cluster.ts';
 import { ApiError, ConnectionCut } from '../errors.ts';
 import { wrapRefusal } from './envelope.ts';
@@ -22,7 +23,7 @@ export async function withConnectionFaults(
   const concerns = (fault: Pattern): boolean =>
     (fault.method === undefined || fault.method === request.method) &&
     (fault.node === undefined || fault.node === contacted) &&
-    (fault.path === undefined || new RegExp(fault.path).test(request.path));
+    (fault.path === undefined || RE2JS.compile(fault.path).test(request.path));
   if (!cluster.isUp(contacted)) throw new ConnectionCut('ECONNREFUSED');
   if (faults.strike('cut-connection', (fault) => fault.when === 'before' && concerns(fault))) {
     throw new ConnectionCut('ECONNRESET');

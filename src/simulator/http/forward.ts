@@ -1,3 +1,4 @@
+import { RE2JS } from 're2js';
 import type { Endpoint } from '../api/schema.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import { findPartition } from '../engine/reach.ts';
@@ -50,7 +51,7 @@ function isHung({ cluster, endpoint, node }: Forwarding): boolean {
       (fault) =>
         fault.node === node &&
         (fault.method === undefined || fault.method === endpoint.method) &&
-        (fault.path === undefined || new RegExp(fault.path).test(endpoint.path)),
+        (fault.path === undefined || RE2JS.compile(fault.path).test(endpoint.path)),
     ) !== undefined
   );
 }

@@ -70,13 +70,13 @@ describe('the pattern of a version', () => {
     familySchema.safeParse({ name: 'a', originals: { names: ['*'] }, version: { pattern } }).error?.issues[0]
       ?.message;
 
-  it('must have the group, and nothing that takes long', () => {
+  it('must have the group, and use RE2 syntax', () => {
     expect(faultOf('ubuntu-24\\.04-(?<version>\\d+(?:\\.\\d+)?)')).toBeUndefined();
     expect(faultOf('ubuntu-(.+)')).toBe('must have one group "(?<version>…)"');
-    expect(faultOf('(?<version>(a+)+)x')).toBe('may not repeat a group');
-    expect(faultOf('.*.*.*(?<version>.*)x')).toMatch(/3 times at most/);
-    expect(faultOf('(?<version>a)(?=b)')).toMatch(/may have no groups but/);
-    expect(faultOf('(?<version>a)\\1')).toBe('may not refer to its own groups');
-    expect(faultOf('(?<version>a')).toBe('is no regular expression');
+    expect(faultOf('(?<version>(a+)+)x')).toBeUndefined();
+    expect(faultOf('.*.*.*(?<version>.*)x')).toBeUndefined();
+    expect(faultOf('(?<version>a)(?=b)')).toMatch(/RE2/);
+    expect(faultOf('(?<version>a)\\1')).toMatch(/RE2/);
+    expect(faultOf('(?<version>a')).toMatch(/RE2/);
   });
 });
