@@ -69,7 +69,13 @@ export function createWorkshop(options: WorkshopOptions): Workshop {
   const { config, store, logger, clock, random, tracing, troubles, onTemplate } = options;
   const { clients, twins } = connectClusters(options);
   const tools = { store, clients, clock, random, tracing, logger };
-  const links = createLinks({ ...tools, links: (config.links ?? []).map(toLink), connect: enterBy(options) });
+  const retention = createRetention({ store, clock });
+  const links = createLinks({
+    ...tools,
+    retention,
+    links: (config.links ?? []).map(toLink),
+    connect: enterBy(options),
+  });
   const replicator = config.offline
     ? undefined
     : createReplicator({
@@ -83,7 +89,7 @@ export function createWorkshop(options: WorkshopOptions): Workshop {
         },
         runAtStart: config.replicateAtStart,
         extensions: [createClassExtension({ clock }), createCloneBook({ clock }), links.extension],
-        retention: createRetention({ store, clock }),
+        retention,
         ways: links.ways,
       });
   replicator?.events.on('template', onTemplate);

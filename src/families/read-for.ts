@@ -6,7 +6,7 @@ import type {
 } from '../../prisma/generated/sqlite/client.ts';
 import type { Store } from '../store/store.ts';
 import { compareVersions } from './rules/compare-versions.ts';
-import { familySchema, type FamilySpec } from './rules/family-spec.ts';
+import { parseStoredFamily, type FamilySpec } from './rules/family-spec.ts';
 import type { VersionFacts } from './rules/version-state.ts';
 
 /** A channel as it is shown. */
@@ -64,7 +64,7 @@ export async function readFamiliesFor(
     id,
     name: own,
     fromFile,
-    spec: familySchema.parse(JSON.parse(spec)),
+    spec: parseStoredFamily(spec),
     // They name originals of any cluster.
     remarks: clusters === null ? [...readTexts(remarks), ...(troubles.get(own) ?? [])] : [],
     channels: channels.map(({ name: channel, versionId, movedAt }) => ({

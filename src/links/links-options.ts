@@ -1,6 +1,7 @@
 import { createTemplateCache, type TemplateCache } from '../inventory/observe/template-cache.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import type { ReplicationLogger } from '../replication/replication-logger.ts';
+import type { Retention } from '../replication/retention.ts';
 import type { Store } from '../store/store.ts';
 import type { Clock, Random } from '../time/clock.ts';
 import type { Entry, Link } from './link.ts';
@@ -11,6 +12,7 @@ export interface LinksOptions {
   readonly clients: ReadonlyMap<string, ProxmoxClient>;
   /** Opens a client of the target as the link's token; whoever asked closes it. */
   connect(link: Link, entry: Entry): ProxmoxClient;
+  readonly retention?: Pick<Retention, 'loadFamilyLookup'>;
   readonly store: Store;
   readonly clock: Clock;
   readonly random: Random;

@@ -7,13 +7,15 @@ export async function markCopies(
   { from, to, lines }: LinkPlan,
 ): Promise<void> {
   const copies = { clusterId: to, sourceClusterId: from, isReplica: false } as const;
-  const outdated = lines.flatMap(({ status, sourceVmid }) => (status === 'OUTDATED' ? sourceVmid : []));
+  const outdated = lines.flatMap(({ status, vmid, replacesVmid }) =>
+    status === 'OUTDATED' ? (replacesVmid ?? vmid ?? []) : [],
+  );
   // An original can go back to what it was, by a backup say.
   const current = lines.flatMap(({ status, vmid }) => (status === 'PRESENT' && vmid ? vmid : []));
   if (outdated.length + current.length === 0) return;
   await store.transaction(async ({ template }) => {
     await template.updateMany({
-      where: { ...copies, sourceVmid: { in: outdated }, state: 'PRESENT' },
+      where: { ...copies, vmid: { in: outdated }, state: 'PRESENT' },
       data: { state: 'OUTDATED' },
     });
     await template.updateMany({

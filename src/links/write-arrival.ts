@@ -20,6 +20,7 @@ export async function writeArrival(database: Database, step: StepRow, now: Date)
     sourceGeneration: step.sourceGeneration,
     // An id that was used before says nothing about this guest; the next scan fills it in.
     generation: null,
+    versionId: null,
     configDigest: null,
     lastVerifiedAt: now,
     missingSince: null,

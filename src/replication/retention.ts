@@ -1,3 +1,5 @@
+import type { FamilyLookup } from '../inventory/lineage/successor.ts';
+
 /** An original as it was when it was settled that it goes. */
 export interface GivenUp {
   readonly name: string;
@@ -20,6 +22,8 @@ export interface LeavingOriginal extends GivenUp {
  * that Template Hub did not make", and whoever knows no retention removes none.
  */
 export interface Retention {
+  /** Loads the families, which decide whether a template may replace the copies of another. */
+  loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
   /** The originals of a cluster that are to go, as far as was written down. */
   list(clusterId: string): Promise<readonly LeavingOriginal[]>;
   /** Judges everything anew; undefined when the original is not to go, or not yet. */

@@ -1,5 +1,5 @@
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { readClaimedVmids } from '../../replication/step/vmid.ts';
+import { readReservedVmids } from '../../replication/step/vmid.ts';
 import type { Database } from '../../store/database.ts';
 import type { ClassContext } from '../class-context.ts';
 import { ClassError } from '../class-error.ts';
@@ -30,7 +30,7 @@ export async function gatherFacts(context: ClassContext, found: DeployableClass)
   const { nodes, refusal } = await readPlaces(prisma, client, { found, order, source: original });
   const source = { ...original, refusal };
   const { machines, taken } = await syncMachines(context.store, client, found.id);
-  const claimed = await readClaimedVmids(prisma, clusterId);
+  const claimed = await readReservedVmids(prisma, clusterId);
   const leaving = await lookAtLeaving(context.store, client, found.id);
   const isLeaving = ({ vmid }: { vmid: number }) => leaving.some((guest) => guest.vmid === vmid);
   return {
@@ -51,10 +51,16 @@ async function readOriginal(
   client: ProxmoxClient,
   found: DeployableClass,
 ): Promise<SourceFacts> {
+  const bases = await readBases(prisma, found);
+  // A base is orphaned if an unrelated template has taken the VMID of its original.
+  const orphan = bases.find(
+    ({ state, sourceVmid }) => state === 'ORPHANED' && sourceVmid === found.sourceVmid,
+  );
+  if (orphan) return readStandIn(client, orphan);
   try {
     return await readSource(prisma, client, { clusterId: found.clusterId, vmid: found.sourceVmid });
   } catch (error) {
-    const [base] = await readBases(prisma, found);
+    const [base] = bases;
     const isGone = error instanceof ClassError && error.code === 'SOURCE_NOT_FOUND';
     if (!isGone || base === undefined) throw error;
     return readStandIn(client, base);

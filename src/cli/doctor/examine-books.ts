@@ -8,6 +8,10 @@ import { judgeLooseGuests } from '../../doctor/judge-loose.ts';
 
 const document = graphql(`
   {
+    families {
+      name
+      remarks
+    }
     clusters {
       clusterId
       looseGuests {
@@ -25,17 +29,20 @@ const document = graphql(`
 `);
 
 /**
- * What the database knows of guests that hang, as checks of each cluster. Before the first scan there is no database, and
- * nothing that could hang.
+ * Returns the leftover guests and family warnings in the database as checks for each cluster. A missing database is not a
+ * failure, because the first scan creates it.
  */
 export async function examineBooks(
   options: SettingOptions,
   surroundings: Surroundings,
 ): Promise<(clusterId: string) => Check[]> {
   try {
-    const { clusters } = await withApi(options, surroundings, (api) => api.ask(document, {}));
+    const { clusters, families } = await withApi(options, surroundings, (api) => api.ask(document, {}));
     const guests = new Map(clusters.map(({ clusterId, looseGuests }) => [clusterId, looseGuests]));
-    return (clusterId) => judgeLooseGuests(clusterId, guests.get(clusterId) ?? []);
+    const warnings = families.flatMap(({ name, remarks }) =>
+      remarks.map((message): Check => ({ level: 'warn', subject: `family ${name}`, message })),
+    );
+    return (clusterId) => [...judgeLooseGuests(clusterId, guests.get(clusterId) ?? []), ...warnings];
   } catch (error) {
     if (!(error instanceof DatabaseError)) throw error;
     const level = error.code === 'DATABASE_MISSING' ? 'ok' : 'fail';

@@ -1,7 +1,10 @@
 import { compareTexts } from '../../names/compare-texts.ts';
 import type { Assignment } from '../rules/assign-originals.ts';
+import { isValidVersion } from '../rules/compare-versions.ts';
+import type { FamilySpec } from '../rules/family-spec.ts';
 import { findLatest, latestChannel } from '../rules/find-latest.ts';
 import { findRetired } from '../rules/find-retired.ts';
+import { findPatternFault } from '../rules/version-pattern.ts';
 import type { VersionFacts } from '../rules/version-state.ts';
 import type { Coverage } from './read-coverage.ts';
 import type { KnownFamily } from './read-families.ts';
@@ -58,7 +61,10 @@ export function judgeFamily(family: KnownFamily, { members, coverage, now }: Jud
       })
       // A revocation is remembered: the version may come back.
       .filter(({ isThere, name, revokedFrom }) => isThere || revokedFrom !== null || pointedTo.has(name)),
-    remarks: members.flatMap(describeFault).slice(0, mostRemarks),
+    remarks: [
+      ...describeInvalidPattern(spec),
+      ...members.flatMap((member) => describeFault(member, spec)),
+    ].slice(0, mostRemarks),
   };
 }
 
@@ -98,9 +104,25 @@ function judgeReady(
   return before ?? (ids.some((id) => unknown.has(id)) ? null : 'NOW');
 }
 
-function describeFault({ original, family, version, others }: Assignment<KnownOriginal>): string[] {
+function describeInvalidPattern({ version: { from, pattern = '' } }: FamilySpec): string[] {
+  const error = from === 'CREATED' ? undefined : findPatternFault(pattern);
+  if (error === undefined) return [];
+  return [
+    `version.pattern ${error}. The family has no versions and retires nothing until the pattern is corrected`,
+  ];
+}
+
+function describeFault(
+  { original, family, version, others }: Assignment<KnownOriginal>,
+  { version: { order } }: FamilySpec,
+): string[] {
   const name = `${original.name} (${original.vmid} in ${original.clusterId})`;
   const claimed =
     others.length === 0 ? [] : [`${name} is claimed by ${others.join(', ')} as well; ${family} keeps it`];
-  return version === undefined ? [...claimed, `${name} has no version that its pattern finds`] : claimed;
+  if (version === undefined) return [...claimed, `${name} has no version that its pattern finds`];
+  if (isValidVersion(order, version)) return claimed;
+  return [
+    ...claimed,
+    `${name} has no version in ${order} format: "${version}" is never retired and latest does not move to it. Correct the version, version.pattern or version.order`,
+  ];
 }

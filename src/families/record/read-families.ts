@@ -1,6 +1,6 @@
 import type { FamilyChannel, FamilyVersion } from '../../../prisma/generated/sqlite/client.ts';
 import type { Database } from '../../store/database.ts';
-import { familySchema, type FamilySpec } from '../rules/family-spec.ts';
+import { parseStoredFamily, type FamilySpec } from '../rules/family-spec.ts';
 
 /** A family as the store has it. */
 export interface KnownFamily {
@@ -24,5 +24,5 @@ export async function readFamilies(
     orderBy: [{ place: 'asc' }, { id: 'asc' }],
     include: { versions: { orderBy: { id: 'asc' } }, channels: { orderBy: { name: 'asc' } } },
   });
-  return rows.map(({ spec, ...row }) => ({ ...row, spec: familySchema.parse(JSON.parse(spec)) }));
+  return rows.map(({ spec, ...row }) => ({ ...row, spec: parseStoredFamily(spec) }));
 }

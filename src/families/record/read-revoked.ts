@@ -6,7 +6,7 @@ export async function readRevoked(
   database: Pick<Database, 'template'>,
   clusterId: string,
 ): Promise<RevokedTemplate[]> {
-  const select = { vmid: true, versionId: true, sourceVmid: true, builtAt: true } as const;
+  const select = { vmid: true, versionId: true, sourceVmid: true, builtAt: true, state: true } as const;
   const where = { clusterId, version: { revokedFrom: { not: null } } };
   const revoked = await database.template.findMany({ where, select, orderBy: { vmid: 'asc' } });
   const all = await database.template.findMany({ where: { clusterId }, select, orderBy: { vmid: 'asc' } });
@@ -18,9 +18,14 @@ export async function readRevoked(
     const stamp = builtAt === null || isShared ? undefined : builtAt.getTime() / 1000;
     return versionId === null ? [] : [{ vmid, versionId, stamp }];
   });
+  // An existing template at the source VMID of an orphan only reuses that VMID.
+  const existing = new Set<number | null>(
+    all.flatMap(({ vmid, state }) => (state === 'MISSING' ? [] : vmid)),
+  );
+  const copies = all.filter(({ state, sourceVmid }) => state !== 'ORPHANED' || !existing.has(sourceVmid));
   // Bases of classes have replicas, too.
   for (const { vmid, versionId } of found)
-    for (const copy of all)
+    for (const copy of copies)
       if (copy.sourceVmid === vmid && !found.some((known) => known.vmid === copy.vmid))
         found.push({ vmid: copy.vmid, versionId, stamp: undefined });
   return found;

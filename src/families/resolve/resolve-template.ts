@@ -93,7 +93,8 @@ export function selectVersion(
   const version = new RowRef(target, 'FamilyVersion', 'v');
   const original = new RowRef(target, 'Template', 't');
   const replica = new RowRef(target, 'Template', 'r');
-  const isVersion = sql`${original.column('versionId')} = pointed.version AND ${original.column('state')} <> 'MISSING'`;
+  const isVersion = sql`${original.column('versionId')} = pointed.version
+    AND NOT ${original.column('isReplica')} AND ${original.column('state')} <> 'MISSING'`;
   const instance = (row: RowRef) =>
     writeFacts(
       row,

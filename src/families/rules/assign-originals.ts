@@ -36,17 +36,23 @@ export function assignOriginals<One extends Original>(
   families: readonly FamilySpec[],
   originals: readonly One[],
 ): Assignment<One>[] {
+  const assign = createAssigner(families);
+  return originals.flatMap((original) => assign(original) ?? []);
+}
+
+/** Returns a function that assigns a single original, as `assignOriginals` does. */
+export function createAssigner(
+  families: readonly FamilySpec[],
+): <One extends Original>(original: One) => Assignment<One> | undefined {
   const find = createClaimFinder(
     families.map((family, place) => ({ family, place, readVersion: createReader(family.version) })),
   );
-  return originals.flatMap((original) => {
+  return (original) => {
     const [first, ...others] = find(original);
-    if (first === undefined) return [];
+    if (first === undefined) return undefined;
     const version = first.readVersion(original);
-    return [
-      { original, family: first.family.name, version, others: others.map(({ family }) => family.name) },
-    ];
-  });
+    return { original, family: first.family.name, version, others: others.map(({ family }) => family.name) };
+  };
 }
 
 type ListName = 'names' | 'tags' | 'pools';

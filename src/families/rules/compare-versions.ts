@@ -10,6 +10,11 @@ const parsers: Readonly<Record<VersionOrder, (text: string) => Parts | undefined
   NUMBER: splitNumber,
 };
 
+/** Checks whether a version can be parsed in the given order. The age of any other version is unknown. */
+export function isValidVersion(order: VersionOrder, version: string): boolean {
+  return parsers[order](version) !== undefined;
+}
+
 /**
  * Compares two versions: a total order, in which only equal texts are equal. What is no version of the order comes before
  * all that are.

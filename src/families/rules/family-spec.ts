@@ -18,17 +18,12 @@ export type VersionSource = (typeof versionSources)[number];
 export const versionOrders = ['SEMVER', 'DATE', 'NUMBER'] as const;
 export type VersionOrder = (typeof versionOrders)[number];
 
-const pattern = nonEmpty.superRefine((text, context) => {
-  const fault = findPatternFault(text);
-  if (fault !== undefined) context.addIssue({ code: 'custom', message: fault });
-});
-
 /** Where the version of an original stands: in its name or one of its tags, or it is the time when it was built. */
 const versionSchema = z
   .strictObject({
     from: z.enum(versionSources).default('NAME'),
-    /** A regular expression for the whole name or tag, with the group `version`. */
-    pattern: pattern.optional(),
+    /** An RE2 regular expression for the whole name or tag, with the group `version`. */
+    pattern: nonEmpty.optional(),
     /** How versions are compared; times of building always as dates. */
     order: z.enum(versionOrders).default('SEMVER'),
   })
@@ -54,7 +49,10 @@ export const familySchema = z.strictObject({
       ({ names, tags, pools, vmids }) => names.length + tags.length + pools.length + vmids.length > 0,
       'must name originals by "names", "tags", "pools" or "vmids"',
     ),
-  version: versionSchema,
+  version: versionSchema.superRefine(({ pattern }, context) => {
+    const message = pattern === undefined ? undefined : findPatternFault(pattern);
+    if (message !== undefined) context.addIssue({ code: 'custom', path: ['pattern'], message });
+  }),
   /** How long a version has to be READY before `latest` goes to it. */
   latestAfterMinutes: z.int().min(0).max(525_600).default(0),
   /** tags: originals and replicas have tags in Proxmox that say which channels point to them. */
@@ -77,3 +75,10 @@ export const familySchema = z.strictObject({
 export type FamilySpec = z.output<typeof familySchema>;
 /** A family as it is written: everything that has a default may be left out. */
 export type FamilyInput = z.input<typeof familySchema>;
+
+const storedFamilySchema = familySchema.extend({ version: versionSchema });
+
+/** Parses the JSON of a stored family. An invalid pattern is accepted, so that the family can be shown and corrected. */
+export function parseStoredFamily(json: string): FamilySpec {
+  return storedFamilySchema.parse(JSON.parse(json));
+}

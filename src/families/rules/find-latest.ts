@@ -1,4 +1,4 @@
-import { compareVersions } from './compare-versions.ts';
+import { compareVersions, isValidVersion } from './compare-versions.ts';
 import type { FamilySpec } from './family-spec.ts';
 import { judgeVersion, type VersionFacts } from './version-state.ts';
 
@@ -16,7 +16,7 @@ interface LatestSearch {
 
 /**
  * The version that `latest` is to point to: the newest one that has been READY for long enough. It goes back to an older
- * one, or to none, only where its own was revoked or is gone.
+ * one, or to none, only where its own was revoked or is gone. It never moves to a version that cannot be parsed.
  */
 export function findLatest({ family, versions, current, now }: LatestSearch): string | undefined {
   const { order } = family.version;
@@ -24,6 +24,7 @@ export function findLatest({ family, versions, current, now }: LatestSearch): st
   const newest = versions
     .filter((version) => judgeVersion(version, now) === 'READY' && isBefore(version.readySince, since))
     .map(({ name }) => name)
+    .filter((name) => isValidVersion(order, name))
     .reduce<string | undefined>(
       (best, name) => (best === undefined || compareVersions(order, best, name) < 0 ? name : best),
       undefined,

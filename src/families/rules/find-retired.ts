@@ -1,4 +1,4 @@
-import { compareVersions } from './compare-versions.ts';
+import { compareVersions, isValidVersion } from './compare-versions.ts';
 import type { FamilySpec } from './family-spec.ts';
 import { isRevoked, type VersionFacts } from './version-state.ts';
 
@@ -16,12 +16,13 @@ interface RetiredSearch {
 /**
  * The versions that retention gives up: no channel points to them, and neither number of `keep` keeps them. Revoked ones
  * do not count among the newest. What is newer than every version that is READY stays: it is on its way.
+ * A version that cannot be parsed is neither retired nor counted.
  */
 export function findRetired({ family, versions, pointedTo, now }: RetiredSearch): Set<string> {
   const { keep, version } = family;
   if (keep.versions === undefined && keep.days === undefined) return new Set();
   const newestFirst = versions
-    .filter(({ isThere }) => isThere)
+    .filter(({ isThere, name }) => isThere && isValidVersion(version.order, name))
     .toSorted((a, b) => compareVersions(version.order, b.name, a.name));
   const usable = newestFirst.filter((one) => !isRevoked(one, now));
   const firstReady = usable.findIndex(({ readySince }) => readySince !== null);

@@ -2,9 +2,12 @@ import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import type { Clock } from '../../time/clock.ts';
 import { lockFamilies } from '../record/lock-families.ts';
+import { readFamilies } from '../record/read-families.ts';
 import { recordFamilies } from '../record/record-families.ts';
 import { writeMembers } from '../record/write-members.ts';
+import { isValidVersion } from '../rules/compare-versions.ts';
 import { familySchema } from '../rules/family-spec.ts';
+import { findPatternFault } from '../rules/version-pattern.ts';
 
 /** Families of clusters files. */
 export interface ConfiguredFamilies {
@@ -34,7 +37,10 @@ export async function recordConfiguredFamilies(
   const write = (some: readonly { name: string; spec: string }[]) =>
     JSON.stringify(some.map(({ name, spec }) => [name, spec]));
   const isSame = write(known.filter(({ name }) => own.has(name))) === write(wanted);
-  if (isSame && known.every(({ name }) => own.has(name) || others.has(name))) return;
+  if (isSame && known.every(({ name }) => own.has(name) || others.has(name))) {
+    if (await hasInvalidRetirements(store.prisma)) await recordFamilies(tools);
+    return;
+  }
   await store.transaction(async (database) => {
     await lockFamilies(database);
     await layDown(database, [...own, ...others]);
@@ -44,6 +50,17 @@ export async function recordConfiguredFamilies(
     }
   });
   await recordFamilies(tools);
+}
+
+/** Detects versions that an earlier release retired but this one cannot parse. The first run must not remove their replicas. */
+async function hasInvalidRetirements(database: Database): Promise<boolean> {
+  return (await readFamilies(database)).some(({ spec, versions }) => {
+    const { order, pattern } = spec.version;
+    const isPatternValid = pattern === undefined || findPatternFault(pattern) === undefined;
+    return versions.some(
+      ({ name, retiredAt }) => retiredAt !== null && !(isPatternValid && isValidVersion(order, name)),
+    );
+  });
 }
 
 async function layDown(database: Database, named: readonly string[]): Promise<void> {

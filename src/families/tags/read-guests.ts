@@ -110,7 +110,10 @@ function findOriginal(row: Row, byVmid: ReadonlyMap<number, Row>): Row | undefin
   let found: Row | undefined = row;
   for (let links = 0; found && links <= mostLinks; links += 1) {
     if (!found.isReplica && !found.isClassTemplate) return found;
-    found = found.sourceVmid === null ? undefined : byVmid.get(found.sourceVmid);
+    const source: Row | undefined = found.sourceVmid === null ? undefined : byVmid.get(found.sourceVmid);
+    // An existing template at the source VMID of an orphan only reuses that VMID.
+    if (found.state === 'ORPHANED' && source && isThere(source)) return undefined;
+    found = source;
   }
   return undefined;
 }

@@ -54,6 +54,8 @@ export const distributionRows: RowList<DistributionArguments> = {
     all([
       ...isThereIn(cluster, row),
       sql`${row.column('isClassTemplate')} = FALSE`,
+      // An original at the source VMID of an orphan only reuses that VMID.
+      sql`${row.column('state')} <> 'ORPHANED'`,
       any([
         all([sql`${row.column('vmid')} = ${vmid}`, sql`${row.column('isReplica')} = FALSE`]),
         all([sql`${row.column('sourceVmid')} = ${vmid}`, sql`${row.column('isReplica')} = TRUE`]),

@@ -23,7 +23,7 @@ type NearestArguments = DistributionArguments & { readonly node: SqlValue };
 
 /**
  * The template that a clone on a node is best made of: one on that node, else one on shared storage, else one on a
- * node that answers. Outdated and orphaned replicas come last; the original goes before its replicas. null when there is
+ * node that answers. Outdated replicas come last; the original goes before its replicas. null when there is
  * no original with the vmid, or nothing of it that is there.
  */
 export const nearest = arrangeRows<NearestArguments, NearestArguments, Candidate, Candidate>(

@@ -1,5 +1,6 @@
 import { findLegacyReplicas } from './legacy-names.ts';
 import { registeredToken, unknownGeneration, type Marker, type Passage } from './marker.ts';
+import { isSuccessor, type FamilyLookup, type TemplateIdentity } from './successor.ts';
 import type { ObservedTemplate } from '../observe/observation.ts';
 
 /** Lineage as the store has it. A row of the `Template` model fits. */
@@ -14,6 +15,11 @@ export interface LineageRow {
   /** Of a copy that came from another cluster. */
   sourceClusterId?: string | null;
   copiedAt: Date | null;
+  state?: string;
+  generation?: string | null;
+  /** Separated by semicolons. */
+  tags?: string;
+  pool?: string | null;
 }
 
 /** What a template is. */
@@ -33,6 +39,8 @@ export interface Lineage {
   origin?: Origin;
   /** Such a copy, of which a later one has come: a replica of that one now. */
   renewed?: boolean;
+  /** `sourceVmid` now belongs to an unrelated template, so this copy is an orphan. */
+  sourceReused?: boolean;
 }
 
 /** What a copy that came from another cluster was made from. */
@@ -44,18 +52,31 @@ export interface Origin {
   at: number;
 }
 
+type LineageTemplate = Pick<ObservedTemplate, 'vmid' | 'name' | 'details'> &
+  Partial<Pick<ObservedTemplate, 'tags' | 'pool'>>;
+
 export interface LineageInput {
-  templates: readonly Pick<ObservedTemplate, 'vmid' | 'name' | 'details'>[];
+  templates: readonly LineageTemplate[];
   rows: readonly LineageRow[];
   /** Names of the cluster's nodes. */
   nodes: readonly string[];
+  /** If omitted, only a template with the same name is a successor. */
+  findFamily?: FamilyLookup;
+}
+
+/** The input of `resolveLineage`, indexed by VMID. */
+interface LineageIndex {
+  templates: ReadonlyMap<number, LineageTemplate>;
+  rows: ReadonlyMap<number, LineageRow>;
+  lineages: ReadonlyMap<number, Lineage>;
+  findFamily: FamilyLookup | undefined;
 }
 
 /**
  * Lineage of every template and row. The guest's own marker counts first, then the row, then a name in the
  * predecessor's manner; everything else is an original.
  */
-export function resolveLineage({ templates, rows, nodes }: LineageInput): Map<number, Lineage> {
+export function resolveLineage({ templates, rows, nodes, findFamily }: LineageInput): Map<number, Lineage> {
   const lineages = new Map<number, Lineage>();
   const legacy = findLegacyReplicas(templates, nodes);
   for (const row of rows) lineages.set(row.vmid, ofRow(row));
@@ -68,10 +89,76 @@ export function resolveLineage({ templates, rows, nodes }: LineageInput): Map<nu
       lineages.set(vmid, { role: 'replica', sourceVmid: original, marked: false });
     }
   }
-  return shortenChains(renewArrivals(lineages));
+  const index: LineageIndex = {
+    templates: new Map(templates.map((template) => [template.vmid, template])),
+    rows: new Map(rows.map((row) => [row.vmid, row])),
+    lineages,
+    findFamily,
+  };
+  for (const [vmid, lineage] of lineages) {
+    if (isSourceReused(vmid, lineage, index)) lineages.set(vmid, { ...lineage, sourceReused: true });
+  }
+  return shortenChains(renewArrivals(index));
 }
 
-function ofMarker({ details }: LineageInput['templates'][number]): Lineage | undefined {
+/** Checks whether the template at a copy's source VMID is neither the copy's source nor a successor of that source. */
+function isSourceReused(vmid: number, lineage: Lineage, index: LineageIndex): boolean {
+  const { templates, rows, lineages, findFamily } = index;
+  const source = lineage.sourceVmid === undefined ? undefined : templates.get(lineage.sourceVmid);
+  if (source === undefined) return false;
+  const [copyRow, sourceRow] = [rows.get(vmid), rows.get(source.vmid)];
+  const generation = source.details?.generation ?? sourceRow?.generation ?? undefined;
+  if (generation !== undefined && generation === lineage.sourceGeneration) return false;
+
+  // Only the legacy application recorded a replica as the source of another replica, and it wrote no markers.
+  const sourceLineage = lineages.get(source.vmid);
+  if (
+    lineage.role === 'replica' &&
+    sourceLineage?.role === 'replica' &&
+    (lineage.marked || sourceLineage.marked)
+  )
+    return true;
+  if (generation === undefined) return copyRow?.state === 'ORPHANED';
+
+  const current = identify(source.vmid, index);
+  if (isSourceRowTrusted(lineage, copyRow, sourceRow)) {
+    if (!sourceRow?.generation || sourceRow.generation === generation) return false;
+    if (isSuccessor(identifyRow(sourceRow), current, findFamily)) return false;
+  }
+  // A replica inherits the tags of its source and, by default, the name. Both survive the loss of the database.
+  const copy = identify(vmid, index);
+  const name = copy.name.replace(/^(.*)-replica(?:-.+)?$/, '$1');
+  return !isSuccessor({ ...copy, vmid: source.vmid, name }, current, findFamily);
+}
+
+/** Checks whether the row at a copy's source VMID describes the copy's source, or a successor that an earlier scan accepted. */
+function isSourceRowTrusted(
+  { role, sourceGeneration }: Lineage,
+  copyRow: LineageRow | undefined,
+  sourceRow: LineageRow | undefined,
+): boolean {
+  if (sourceGeneration !== undefined && sourceGeneration === sourceRow?.generation) return true;
+  if (role === 'class-base') return copyRow?.state !== 'ORPHANED';
+  if (sourceGeneration === undefined) return copyRow?.state !== 'ORPHANED' || sourceRow?.state === 'MISSING';
+  return copyRow?.state === 'OUTDATED';
+}
+
+function identify(vmid: number, { templates, rows }: LineageIndex): TemplateIdentity {
+  const template = templates.get(vmid);
+  if (template === undefined) return identifyRow(rows.get(vmid) ?? { vmid, name: '' });
+  return { vmid, name: template.name, tags: template.tags ?? [], pool: template.pool };
+}
+
+function identifyRow({
+  vmid,
+  name,
+  tags,
+  pool,
+}: Pick<LineageRow, 'vmid' | 'name' | 'tags' | 'pool'>): TemplateIdentity {
+  return { vmid, name, tags: tags ? tags.split(';') : [], pool: pool ?? undefined };
+}
+
+function ofMarker({ details }: LineageTemplate): Lineage | undefined {
   const marker = details?.marker;
   if (marker?.kind === 'arrival' && marker.passage) return ofArrival(marker, marker.passage);
   if (!marker || (marker.kind !== 'replica' && marker.kind !== 'class-base')) return undefined;
@@ -122,19 +209,36 @@ function ofRow({
 
 /**
  * Of several copies of another cluster's original the last one is what replicas are made from. The others are outdated
- * replicas of it, and so are theirs: they are replaced node by node, new before old.
+ * replicas of it, and so are theirs: they are replaced node by node, new before old. Copies of unrelated templates that
+ * shared a VMID do not replace each other.
  */
-function renewArrivals(lineages: ReadonlyMap<number, Lineage>): Map<number, Lineage> {
+function renewArrivals(index: LineageIndex): Map<number, Lineage> {
+  const { lineages, findFamily } = index;
   const arrivals = [...lineages].flatMap(([vmid, { origin, marked }]) =>
-    origin ? [{ vmid, origin, marked }] : [],
+    origin
+      ? [
+          {
+            vmid,
+            origin,
+            marked,
+            identity: { ...identify(vmid, index), clusterId: origin.clusterId, vmid: origin.vmid },
+          },
+        ]
+      : [],
   );
   const renewed = new Map(lineages);
   const groups = Map.groupBy(arrivals, ({ origin }) => `${origin.clusterId}/${origin.vmid}`);
   for (const group of groups.values()) {
-    const [last, ...former] = group.toSorted((a, b) => b.origin.at - a.origin.at || b.vmid - a.vmid);
-    for (const { vmid, origin, marked } of former) {
+    const newestFirst = group.toSorted((a, b) => b.origin.at - a.origin.at || b.vmid - a.vmid);
+    for (const { vmid, origin, marked, identity } of newestFirst) {
+      const last = newestFirst.find(
+        (other) =>
+          (origin.generation !== undefined && other.origin.generation === origin.generation) ||
+          isSuccessor(identity, other.identity, findFamily),
+      );
+      if (last === undefined || last.vmid === vmid) continue;
       const sourceGeneration = origin.generation ?? unknownGeneration;
-      renewed.set(vmid, { role: 'replica', sourceVmid: last?.vmid, sourceGeneration, marked, renewed: true });
+      renewed.set(vmid, { role: 'replica', sourceVmid: last.vmid, sourceGeneration, marked, renewed: true });
     }
   }
   return renewed;
@@ -151,12 +255,14 @@ function shorten(lineage: Lineage, lineages: ReadonlyMap<number, Lineage>): Line
   const visited = new Set<number>();
   let source = lineage.sourceVmid;
   let renewed = false;
-  while (source !== undefined && !visited.has(source)) {
+  let { sourceReused } = lineage;
+  while (!sourceReused && source !== undefined && !visited.has(source)) {
     const next = lineages.get(source);
     if (lineage.role !== 'replica' || next?.role !== 'replica') break;
     visited.add(source);
     renewed ||= next.renewed === true;
     source = next.sourceVmid;
+    sourceReused = next.sourceReused;
   }
   if (source === lineage.sourceVmid) return lineage;
   if (renewed)
@@ -166,5 +272,5 @@ function shorten(lineage: Lineage, lineages: ReadonlyMap<number, Lineage>): Line
       sourceGeneration: lineage.sourceGeneration ?? unknownGeneration,
     };
   // The generation was that of the replica in between, which says nothing about the original.
-  return { ...lineage, sourceVmid: source, sourceGeneration: undefined };
+  return { ...lineage, sourceVmid: source, sourceGeneration: undefined, sourceReused };
 }

@@ -3,6 +3,7 @@ import { isAnotherGuest } from '../lineage/imported-lineage.ts';
 import { resolveLineage, type Lineage } from '../lineage/lineage.ts';
 import type { TemplateRow } from '../observe/known-templates.ts';
 import { isReopenedSince } from '../lineage/reopened.ts';
+import type { FamilyLookup } from '../lineage/successor.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observe/observation.ts';
 import { findChanged } from './find-changed.ts';
 import { writeColumns, type ScannedColumns } from './template-row-data.ts';
@@ -37,6 +38,7 @@ export interface ReconcileInput {
   /** Without those that are deleted. */
   livingClassIds: ReadonlySet<number>;
   clusterIds: ReadonlySet<string>;
+  findFamily?: FamilyLookup;
 }
 
 /**
@@ -71,7 +73,14 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   }
   for (const { vmid, node, seen } of observation.templates)
     if (!seen)
-      for (const row of byVmid.get(vmid) ?? []) followRow(row, node, { templateOf, gone, known, result });
+      for (const row of byVmid.get(vmid) ?? [])
+        followRow(row, node, {
+          templateOf,
+          gone,
+          known,
+          result,
+          sourceReused: lineages.get(vmid)?.sourceReused,
+        });
   for (const row of rows) if (gone.has(row.vmid)) loseRow(row, { observation, result });
   return result;
 }
@@ -92,7 +101,7 @@ function chooseSurvivor(
 }
 
 function readLineages(
-  { observation, rows }: ReconcileInput,
+  { observation, rows, findFamily }: ReconcileInput,
   survivors: ReadonlyMap<number, TemplateRow | undefined>,
   templateOf: ReadonlyMap<number, ObservedTemplate>,
 ): Map<number, Lineage> {
@@ -101,7 +110,7 @@ function readLineages(
     isOfAnother(row, templateOf) ? forgetLineage(row) : row,
   );
   const nodes = observation.nodes.map(({ name }) => name);
-  return resolveLineage({ templates: observation.templates, rows: believed, nodes });
+  return resolveLineage({ templates: observation.templates, rows: believed, nodes, findFamily });
 }
 
 /** Whether the template under a row's id is not what the row says, unless its own marker says so again: it has new content. */
@@ -143,6 +152,15 @@ function judgeState({ lineage, row, templateOf, gone, known }: StateInput): Temp
   const { role, sourceVmid, sourceGeneration, origin } = lineage;
   // Only who sees the other cluster can tell whether its copy is up to date.
   if (origin !== undefined) return row?.state === 'OUTDATED' ? row.state : 'PRESENT';
+  if (lineage.sourceReused) return 'ORPHANED';
+  // An orphaned class base stays orphaned while its source VMID is free.
+  if (
+    role === 'class-base' &&
+    row?.state === 'ORPHANED' &&
+    row.isClassTemplate &&
+    !templateOf.has(sourceVmid ?? 0)
+  )
+    return 'ORPHANED';
   if (role !== 'replica' || sourceVmid === undefined) return 'PRESENT';
   if (gone.has(sourceVmid)) return 'ORPHANED';
   const source = templateOf.get(sourceVmid);
@@ -174,17 +192,23 @@ function updateRow(row: TemplateRow, columns: Partial<ScannedColumns>, result: T
 function followRow(
   row: TemplateRow,
   node: string,
-  { result, ...scanned }: Omit<StateInput, 'lineage' | 'row'> & { result: TemplateChanges },
+  {
+    result,
+    sourceReused,
+    ...scanned
+  }: Omit<StateInput, 'lineage' | 'row'> & { result: TemplateChanges; sourceReused?: boolean },
 ): void {
   if (row.state === 'MISSING') return;
   const { isReplica, isClassTemplate, sourceVmid, sourceGeneration } = row;
   const lineage: Lineage = {
     role: isReplica && !isClassTemplate ? 'replica' : 'original',
     marked: false,
+    sourceReused,
     sourceVmid: sourceVmid ?? undefined,
     sourceGeneration: sourceGeneration ?? undefined,
   };
-  const state = row.state === 'PRESENT' ? judgeState({ lineage, row, ...scanned }) : row.state;
+  const state =
+    row.state === 'PRESENT' || sourceReused ? judgeState({ lineage, row, ...scanned }) : row.state;
   const columns = { node: row.node === null ? null : node, state };
   if (columns.node === row.node && state === row.state) return;
   result.updates.push({ id: row.id, columns });

@@ -3,6 +3,7 @@ import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
 import { raw, sql } from '../../store/sql/sql.ts';
 import type { Store } from '../../store/store.ts';
+import type { FamilyLookup } from '../lineage/successor.ts';
 import { readTemplateRows } from '../observe/known-templates.ts';
 import type { ClusterObservation } from '../observe/observation.ts';
 import { takeMeasures } from '../measures.ts';
@@ -14,6 +15,10 @@ import {
   type RecordedCluster,
 } from './record-cluster.ts';
 import { reconcileTemplates, type TemplateChanges } from './reconcile-templates.ts';
+
+interface RecordOptions extends RecordedCluster {
+  findFamily?: FamilyLookup;
+}
 
 /** One change that a recording wrote. */
 export interface RecordedChange {
@@ -43,7 +48,7 @@ export interface RecordSummary {
 export async function recordObservation(
   store: Store,
   observation: ClusterObservation,
-  cluster: RecordedCluster,
+  cluster: RecordOptions,
 ): Promise<RecordSummary> {
   const { clusterId, reachable, complete } = observation;
   const before = await store.prisma.cluster.findUnique({
@@ -70,7 +75,7 @@ const nothing: Recorded = { verified: 0, changes: [] };
 async function recordParts(
   database: Database,
   observation: ClusterObservation,
-  cluster: RecordedCluster,
+  cluster: RecordOptions,
 ): Promise<Recorded> {
   await recordNodes(database, observation);
   await recordStorages(database, observation);
@@ -80,7 +85,7 @@ async function recordParts(
 async function recordTemplates(
   database: Database,
   observation: ClusterObservation,
-  { host }: RecordedCluster,
+  { host, findFamily }: RecordOptions,
 ): Promise<Recorded> {
   const rows = await readTemplateRows(database, { id: observation.clusterId, host });
   const classes = await database.class.findMany({ select: { id: true, state: true } });
@@ -89,6 +94,7 @@ async function recordTemplates(
   const wanted = reconcileTemplates({
     observation,
     rows,
+    findFamily,
     host: clusters.find(({ id }) => id === observation.clusterId)?.host ?? host,
     classIds: listIds(classes),
     livingClassIds: listIds(classes.filter(({ state }) => state !== 'DELETED')),
@@ -113,6 +119,13 @@ async function forgetVersions(database: Database, { changes }: TemplateChanges):
   const rebuilt = changes.flatMap(({ kind, rowId }) => (kind === 'REBUILT' ? (rowId ?? []) : []));
   if (rebuilt.length > 0)
     await database.template.updateMany({ where: { id: { in: rebuilt } }, data: { versionId: null } });
+  // A new name may mean a different version, to which the retirement does not apply.
+  const renamed = changes.flatMap(({ kind, rowId }) => (kind === 'RENAMED' ? (rowId ?? []) : []));
+  for (const ids of chunk(renamed))
+    await database.template.updateMany({
+      where: { id: { in: [...ids] }, version: { retiredAt: { not: null } } },
+      data: { versionId: null },
+    });
 }
 
 /** @returns the ids of created rows by vmid. */

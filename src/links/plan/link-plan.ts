@@ -1,3 +1,4 @@
+import type { FamilyLookup } from '../../inventory/lineage/successor.ts';
 import type { ClusterFacts } from '../../inventory/observe/cluster-facts.ts';
 import type { ClusterObservation } from '../../inventory/observe/observation.ts';
 import type { Permissions } from '../../proxmox/endpoints/access.ts';
@@ -24,6 +25,7 @@ export interface LinkReason {
 
 /** One of the two clusters as it is. */
 export interface LinkEnd {
+  findFamily?: FamilyLookup;
   observation: ClusterObservation;
   rows: readonly PlanRow[];
 }
@@ -76,6 +78,8 @@ export interface LinkLine {
   sourceVmid: number;
   sourceName: string;
   status: PlacementStatus;
+  /** VMID of the outdated copy that the planned transfer replaces. */
+  replacesVmid?: number;
   /** The copy that is there, or will be. */
   vmid?: number;
   node?: string;

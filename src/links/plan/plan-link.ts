@@ -1,4 +1,5 @@
 import { isReopenedSince } from '../../inventory/lineage/reopened.ts';
+import { isSuccessor } from '../../inventory/lineage/successor.ts';
 import type { Item, SeenItem } from '../../replication/plan/item.ts';
 import { openLedger } from '../../replication/plan/space.ts';
 import { isRequested, refuseSource } from '../../replication/plan/want.ts';
@@ -53,12 +54,10 @@ interface Judged {
 }
 
 function judge(original: Item, planning: Planning & { held?: LinkReason }): Judged {
-  const { input, target, held } = planning;
+  const { input, held } = planning;
   const { vmid: sourceVmid, name: sourceName } = original;
   const base = { sourceVmid, sourceName, warnings: [] };
-  const copy = target.sources.find(
-    ({ lineage: { origin } }) => origin?.clusterId === input.link.from && origin.vmid === sourceVmid,
-  );
+  const copy = findCopy(original, planning);
   const there = copy && { vmid: copy.vmid, node: copy.node ?? undefined };
   if (copy && isCurrent(copy, original)) return { line: { ...base, ...there, status: 'PRESENT' } };
   if (input.running.has(sourceVmid)) return { line: { ...base, ...there, status: 'BEING_MADE' } };
@@ -78,7 +77,35 @@ function judge(original: Item, planning: Planning & { held?: LinkReason }): Judg
   const { step, warnings } = draft;
   planning.taken.add(step.vmid);
   const { vmid, node, bytes } = step;
-  return { line: { ...base, status: copy ? 'OUTDATED' : 'WANTED', vmid, node, bytes, warnings }, step };
+  return {
+    line: {
+      ...base,
+      status: copy ? 'OUTDATED' : 'WANTED',
+      replacesVmid: copy?.vmid,
+      vmid,
+      node,
+      bytes,
+      warnings,
+    },
+    step,
+  };
+}
+
+/** Finds the target's copy of an original. Ignores copies of unrelated templates that had the same VMID. */
+function findCopy(original: Item, { input, target }: Planning): Item | undefined {
+  const { vmid } = original;
+  const identify = ({ name, seen }: Item) => ({ vmid, name, tags: seen?.tags ?? [], pool: seen?.pool });
+  const copies = target.sources.filter(
+    ({ lineage: { origin } }) => origin?.clusterId === input.link.from && origin.vmid === vmid,
+  );
+  return (
+    copies.find((copy) => isCurrent(copy, original)) ??
+    copies.find(
+      (copy) =>
+        copy.lineage.origin?.generation === original.seen?.details.generation ||
+        isSuccessor(identify(copy), identify(original), input.source.findFamily),
+    )
+  );
 }
 
 /** Whether a copy is of the generation that its original has; where nobody knows one of them, it is. */

@@ -6,7 +6,7 @@ import type { StepRow } from '../../replication/rows.ts';
 import type { StepContext } from '../../replication/step/context.ts';
 import { begin } from '../../replication/step/planned.ts';
 import { formatMakeState, readMakeState } from '../../replication/step-state.ts';
-import { pickVmid, readClaimedVmids } from '../../replication/step/vmid.ts';
+import { pickVmid, readReservedVmids } from '../../replication/step/vmid.ts';
 import type { Link } from '../link.ts';
 import type { There } from './there.ts';
 
@@ -59,7 +59,7 @@ export async function pickAnother(
 ): Promise<number> {
   const { client, signal } = context;
   const [claimed, { guests }] = await Promise.all([
-    readClaimedVmids(store.prisma, client.clusterId),
+    readReservedVmids(store.prisma, client.clusterId),
     listClusterResources(source, { type: 'vm', signal }),
   ]);
   return pickVmid(client, { claimed: new Set([...claimed, vmid, ...guests.map((one) => one.vmid)]), signal });

@@ -44,7 +44,8 @@ export function confirmEnd(
 /** What the store knows of it besides. */
 export async function addRows(tools: LinkTools, observation: ClusterObservation): Promise<LinkEnd> {
   const key = await readKey(tools, observation.clusterId);
-  return { observation, rows: await readTemplateRows(tools.store.prisma, key) };
+  const findFamily = await tools.retention?.loadFamilyLookup(key.id);
+  return { observation, findFamily, rows: await readTemplateRows(tools.store.prisma, key) };
 }
 
 function readKey({ store }: LinkTools, id: string) {

@@ -7,7 +7,7 @@ import { finalPhases } from '../../replication/phases.ts';
 import type { PlanRequest } from '../../replication/plan/plan.ts';
 import { readRetired } from '../../replication/run/read-retired.ts';
 import { readFailureCode, readMakeState } from '../../replication/step-state.ts';
-import { readClaimedVmids } from '../../replication/step/vmid.ts';
+import { readReservedVmids } from '../../replication/step/vmid.ts';
 import { bookLeftovers } from '../book-leftovers.ts';
 import { translate, type Link } from '../link.ts';
 import type { LinkTools } from '../links-options.ts';
@@ -66,7 +66,7 @@ async function gather(tools: LinkTools, { link, target, survey }: Gathering): Pr
     readEntries(tools, { link, paths: listPaths(names), signal }),
     readBridges(tools, { link, target, survey }),
     readFirstVmid(tools, link, signal),
-    readClaimedVmids(prisma, link.to),
+    readReservedVmids(prisma, link.to),
     readRunning(tools, link),
     readRefusals(tools, link),
     readRetired(prisma, link.from),

@@ -11,6 +11,7 @@ export function isSourceOf(source: RowRef, replica: RowRef): Sql {
     sql`${source.column('vmid')} = ${replica.column('sourceVmid')}`,
     sql`${replica.column('sourceClusterId')} IS NULL`,
     inSameCluster(source, replica),
+    isNotReused(source, replica),
   ]);
 }
 
@@ -28,7 +29,13 @@ export function isReplicaOf(replica: RowRef, source: RowRef): Sql {
     sql`${replica.column('isReplica')} = TRUE`,
     sql`${replica.column('sourceVmid')} = ${source.column('vmid')}`,
     inSameCluster(replica, source),
+    isNotReused(source, replica),
   ]);
+}
+
+/** Excludes an existing template at the source VMID of an orphan: that template only reuses the VMID. */
+export function isNotReused(source: RowRef, replica: RowRef): Sql {
+  return sql`(${replica.column('state')} <> 'ORPHANED' OR ${source.column('state')} = 'MISSING')`;
 }
 
 /**

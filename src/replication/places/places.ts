@@ -1,5 +1,6 @@
 import type { RowRef } from '../../store/sql/row-ref.ts';
 import { all, sql, type Sql } from '../../store/sql/sql.ts';
+import { isNotReused } from './lineage.ts';
 
 /** What originals (and bases of classes) fulfil that have a place on every node of their cluster. */
 export function hasPlaces(original: RowRef): Sql {
@@ -25,6 +26,7 @@ export function selectReplica(
     sql`${replica.column('isReplica')}`,
     sql`NOT ${replica.column('isClassTemplate')} <> ${original.column('isClassTemplate')}`,
     sql`${replica.column('state')} <> 'MISSING'`,
+    isNotReused(original, replica),
   ]);
   // A current one before one that is outdated.
   const order = sql`${replica.column('state')} = 'OUTDATED', ${replica.column('id')}`;

@@ -1,3 +1,4 @@
+import type { FamilyLookup } from '../../inventory/lineage/successor.ts';
 import type { ClusterFacts } from '../../inventory/observe/cluster-facts.ts';
 import type { LineageRow } from '../../inventory/lineage/lineage.ts';
 import type { CopyTimes } from '../../inventory/lineage/reopened.ts';
@@ -214,6 +215,7 @@ export interface PastRefusal {
 }
 
 export interface PlanInput {
+  findFamily?: FamilyLookup;
   observation: ClusterObservation;
   policy: ReplicationPolicy;
   rows: readonly PlanRow[];

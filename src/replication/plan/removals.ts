@@ -55,6 +55,13 @@ function judge(
   // What its marker must say, which may name a source that a later one stands for by now.
   const { source: marked, token: made } = marker;
   const removal = { kind: 'REMOVE', guestKind, vmid, node, name, sourceVmid: marked, made } as const;
+  if (lineage.sourceReused) {
+    if (policy.orphans !== 'remove' || lineage.classId !== undefined) return undefined;
+    const isConfirmed = input.observation.templates.some(
+      (one) => one.vmid === sourceVmid && one.seen && one.details,
+    );
+    return isConfirmed ? { removal: { ...removal, why: 'ORPHANED' }, when: 'NOW' } : undefined;
+  }
   const source = world.sources.find((one) => one.vmid === sourceVmid);
   if (source?.lineage.role === 'original' && input.retired?.has(sourceVmid)) {
     const isBusy = world.running.has(pairOf(sourceVmid, node));

@@ -14,7 +14,7 @@ export interface World {
   /** Originals and class bases by vmid, sorted. */
   sources: Item[];
   sameNames: SameNames;
-  /** Replicas by `source/node`, sorted by vmid. */
+  /** Replicas by `source/node`, sorted by vmid. The source is undefined if its VMID was reused. */
   replicas: Map<string, Item[]>;
   /** Steps under way by `source/node`. */
   running: Map<string, RunningStep>;
@@ -24,20 +24,21 @@ export interface World {
 }
 
 /** What of a plan's input a world is made of. */
-export type WorldInput = Pick<PlanInput, 'observation' | 'rows' | 'running' | 'facts'>;
+export type WorldInput = Pick<PlanInput, 'observation' | 'rows' | 'running' | 'facts' | 'findFamily'>;
 
 /** One (source, node) as a key. */
 export function pairOf(sourceVmid: number | undefined, node: string | null): string {
   return `${sourceVmid}/${node}`;
 }
 
-export function buildWorld({ observation, rows, running, facts }: WorldInput): World {
+export function buildWorld({ observation, rows, running, facts, findFamily }: WorldInput): World {
   const gone = new Set(observation.gone);
   const alive = rows.filter(({ vmid, state }) => state !== 'MISSING' && !gone.has(vmid));
   const nodes = [...observation.nodes].sort((a, b) => compareTexts(a.name, b.name));
   const lineages = resolveLineage({
     templates: observation.templates,
     rows: chooseRows(alive),
+    findFamily,
     nodes: nodes.map(({ name }) => name),
   });
   const items = joinItems(observation.templates, alive, lineages);
@@ -48,7 +49,9 @@ export function buildWorld({ observation, rows, running, facts }: WorldInput): W
     storages: mapStorages(observation.storages),
     sources,
     sameNames: findSameNames(sources),
-    replicas: Map.groupBy(replicas, ({ lineage, node }) => pairOf(lineage.sourceVmid, node)),
+    replicas: Map.groupBy(replicas, ({ lineage, node }) =>
+      pairOf(lineage.sourceReused ? undefined : lineage.sourceVmid, node),
+    ),
     running: new Map(running.filter(isCopy).map((step) => [pairOf(step.sourceVmid, step.targetNode), step])),
     gone,
     facts,

@@ -127,7 +127,8 @@ async function record(
   const { clock, events } = engine;
   const store = lease ? guardStore(engine.store, lease) : engine.store;
   const { host, name } = await readKey(engine, cluster.id);
-  const summary = await recordObservation(store, observation, { host, name, now: clock.now() });
+  const findFamily = await engine.retention?.loadFamilyLookup(cluster.id);
+  const summary = await recordObservation(store, observation, { host, name, now: clock.now(), findFamily });
   if (!summary.isRecorded) return summary;
   const { reachable, blind, fault, templates } = observation;
   const clusterId = cluster.id;
@@ -161,14 +162,15 @@ async function makePlan(
 ): Promise<Plan> {
   const { prisma } = engine.store;
   const unfinished = { clusterId: cluster.id, phase: { notIn: [...finalPhases] } };
-  const [rows, running, refusals, retired, leaving] = await Promise.all([
+  const [rows, running, refusals, retired, leaving, findFamily] = await Promise.all([
     readTemplateRows(prisma, await readKey(engine, cluster.id)),
     prisma.replicationStep.findMany({ where: unfinished }),
     anew ? [] : readRefusals(prisma, cluster.id),
     readRetired(prisma, cluster.id),
     readLeaving(engine, cluster.id),
+    engine.retention?.loadFamilyLookup(cluster.id),
   ]);
-  return planReplication({ ...basis, rows, running, refusals, retired, leaving, request });
+  return planReplication({ ...basis, rows, running, refusals, retired, leaving, findFamily, request });
 }
 
 function readKey({ store }: Engine, id: string): Promise<ClusterKey & { name: string }> {

@@ -3,7 +3,7 @@ import type { StepContext } from './context.ts';
 import { StepFailure } from './failure.ts';
 import { findVolumesInTheWay, noteVolumes, type LooseVolume } from './loose-volumes.ts';
 import { formatMakeState, readMakeState, readPredecessors } from '../step-state.ts';
-import { pickVmid, readClaimedVmids } from './vmid.ts';
+import { pickVmid, readClaimedVmids, readReservedVmids } from './vmid.ts';
 
 /**
  * PLANNED: fills in a source that another step had to make first, picks an id and writes the intent to clone to it. The
@@ -36,7 +36,7 @@ async function claim(context: StepContext, step: StepRow): Promise<{ vmid: numbe
   const { client, journal, store, signal } = context;
   let state = readMakeState(step);
   for (;;) {
-    const claimed = await readClaimedVmids(store.prisma, step.clusterId);
+    const claimed = await readReservedVmids(store.prisma, step.clusterId);
     for (const vmid of state.avoid) claimed.add(vmid);
     const vmid = await pickVmid(client, { range: state.recipe.vmids, claimed, signal });
     const inTheWay = await findVolumesInTheWay(context, step, vmid);

@@ -51,6 +51,22 @@ export async function readClaimedVmids(database: Database, clusterId: string): P
   return new Set(vmids.flatMap((vmid) => vmid ?? []));
 }
 
+/**
+ * Returns the VMIDs that a new guest must not take: the claimed ones, and those that an existing copy names as its source.
+ * A rebuild or restore of that source needs its VMID.
+ */
+export async function readReservedVmids(database: Database, clusterId: string): Promise<Set<number>> {
+  const sources = await database.template.groupBy({
+    by: ['sourceVmid'],
+    where: {
+      state: { not: 'MISSING' },
+      OR: [{ clusterId, sourceClusterId: null }, { sourceClusterId: clusterId }],
+    },
+  });
+  const claimed = await readClaimedVmids(database, clusterId);
+  return new Set([...claimed, ...sources.flatMap(({ sourceVmid }) => sourceVmid ?? [])]);
+}
+
 async function isFree(client: ProxmoxClient, vmid: number, signal?: AbortSignal): Promise<boolean> {
   try {
     return (await getNextId(client, { vmid, signal })) === vmid;

@@ -29,10 +29,12 @@ export async function writeMadeTemplate(
     sourceVmid: step.sourceVmid,
     sourceNode: step.sourceNode,
     sourceGeneration: step.sourceGeneration,
-    isClassTemplate,
+    isClassTemplate: isClassTemplate ?? false,
     classId,
     // An id that was used before says nothing about this guest; the next scan fills it in.
     generation: null,
+    versionId: null,
+    sourceClusterId: null,
     configDigest: null,
     lastVerifiedAt: now,
     missingSince: null,

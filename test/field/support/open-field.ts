@@ -33,13 +33,15 @@ export interface FieldOptions {
   readonly beside?: (cluster: WorldCluster) => WorldCluster;
   /** The clusters file's `replication`. */
   readonly policy?: Readonly<Record<string, unknown>>;
+  /** The clusters file's `families`. */
+  readonly families?: readonly object[];
   /** Runs the simulator this many times faster than real time, and the CLI on real time. */
   readonly simulatorSpeed?: number;
 }
 
 /** Opens `test/field/worlds/<name>.yaml`. */
 export async function openField(name: string, options: FieldOptions = {}): Promise<Field> {
-  const { change = (cluster) => cluster, beside, policy, simulatorSpeed } = options;
+  const { change = (cluster) => cluster, beside, policy, families, simulatorSpeed } = options;
   const read = await readWorld(join(import.meta.dirname, '..', 'worlds', `${name}.yaml`));
   const changed = read.clusters.map((one) => change(makeHandy(one)));
   const world: World = { clusters: [...changed, ...(beside ? changed.map(beside) : [])] };
@@ -61,7 +63,10 @@ export async function openField(name: string, options: FieldOptions = {}): Promi
   );
   const configure = (change: object) => {
     const changed = entries.map((entry) => ({ ...entry, ...change }));
-    writeFileSync(join(place.folder, 'clusters.json'), JSON.stringify(changed));
+    writeFileSync(
+      join(place.folder, 'clusters.json'),
+      JSON.stringify(families ? { clusters: changed, families } : changed),
+    );
   };
   configure({});
   const here = simulatorSpeed ? systemClock : clock;

@@ -36,7 +36,12 @@ const arrival = (vmid: number, at: number) =>
   });
 
 it('replicas are made from the last copy that came; former ones and theirs are outdated replicas of it', () => {
-  const replica = template({ vmid: 702, node: 'pve2', marker: { source: 700, generation: '1'.repeat(16) } });
+  const replica = template({
+    vmid: 702,
+    name: 't9000-replica',
+    node: 'pve2',
+    marker: { source: 700, generation: '1'.repeat(16) },
+  });
   const lineages = resolveLineage({
     templates: [arrival(700, 1), arrival(701, 2), replica],
     rows: [],

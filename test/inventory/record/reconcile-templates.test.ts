@@ -63,7 +63,7 @@ describe('a replica', () => {
   it('of a later copy from another cluster is one while that copy’s node is off', () => {
     const passage = { from: 'north', to: 'lab', via: 105, at: 1 };
     const former = template({ vmid: 700, node: 'pve1', marker: { kind: 'arrival', source: 9000, passage } });
-    const later = template({ vmid: 701, node: 'pve2', more: { seen: false } });
+    const later = template({ vmid: 701, name: former.name, node: 'pve2', more: { seen: false } });
     const origin = { sourceClusterId: 'north', sourceVmid: 9000, copiedAt: new Date(2000) };
     const { creates } = reconcile([former, later], [templateRow({ id: 2, vmid: 701, ...origin })]);
     expect(creates).toMatchObject([{ vmid: 700, isReplica: true, sourceVmid: 701 }]);
@@ -197,7 +197,7 @@ describe('what happened', () => {
 
   it('is told of a replica when it is new only', () => {
     const rows = (state: TemplateRow['state']) => [
-      templateRow({ id: 2, vmid: 101, state, node: 'pve2', name: 't101' }),
+      templateRow({ id: 2, vmid: 101, state, node: 'pve2', name: 't100-replica' }),
     ];
     const outdated = replica({ generation: 'f'.repeat(16) });
     const kinds = (state: TemplateRow['state'], more = {}) =>

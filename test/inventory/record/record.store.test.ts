@@ -226,7 +226,7 @@ describe('recordObservation', () => {
     cluster.guests.push(replica(201, 'pve2', { generation }));
     await scan();
     expect(await row(201)).toMatchObject({ state: 'PRESENT', sourceGeneration: generation });
-    cluster.guests[0] = fakeTemplate(100, 'pve1', { config: { smbios1: 'uuid=new' } });
+    cluster.guests[0] = fakeTemplate(100, 'pve1', { name: 'debian', config: { smbios1: 'uuid=new' } });
     await scan();
     expect((await row(201))?.state).toBe('OUTDATED');
     cluster.guests.splice(0, 1);

@@ -118,9 +118,9 @@ export async function createLaboratory(options: LaboratoryOptions): Promise<Labo
         return createProxmoxClient({ connection, clock: lived, random, transport, attempts: 1 });
       };
       const tools = { store, clients, clock: lived, random, logger };
-      const linked = createLinks({ ...tools, links: options.links ?? [], connect: enter });
-      const extensions = [...(options.extensions?.(lived) ?? []), linked.extension];
       const retention = options.retention?.({ store, clock: lived });
+      const linked = createLinks({ ...tools, retention, links: options.links ?? [], connect: enter });
+      const extensions = [...(options.extensions?.(lived) ?? []), linked.extension];
       const named = { owner, attempts, extensions, retention, ways: linked.ways };
       const base = { ...tools, policies, ...named };
       const replicator = createReplicator({ ...base, intervals: { runMs: 0, ...intervals } });

@@ -38,13 +38,21 @@ export interface TemplateInput {
   more?: Partial<ObservedTemplate>;
 }
 
+/** Names a copy after its source, as Template Hub does. */
+function defaultName(vmid: number, marker: Partial<Marker> | undefined): string {
+  if (marker === undefined) return `t${vmid}`;
+  const { kind = 'replica', source = 100 } = marker;
+  if (kind === 'replica') return `t${source}-replica`;
+  return `t${kind === 'arrival' ? source : vmid}`;
+}
+
 export function template({
   vmid,
   node,
-  name = `t${vmid}`,
   kind = 'qemu',
   config,
   marker,
+  name = defaultName(vmid, marker),
   more,
 }: TemplateInput): ObservedTemplate {
   const options = config ?? {

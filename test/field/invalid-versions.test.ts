@@ -1,0 +1,21 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { openField } from './support/open-field.ts';
+
+test('family show and doctor report versions that do not fit the order', async () => {
+  const family = {
+    name: 'ubuntu',
+    originals: { names: ['ubuntu--*'] },
+    version: { pattern: 'ubuntu--(?<version>.+)', order: 'DATE' },
+    keep: { versions: 2 },
+  };
+  const field = await openField('day-first', { families: [family] });
+  onTestFinished(() => field.close());
+  await field.hub('scan');
+  const warning = expect.stringContaining('07-12-2026');
+  expect(await field.ask('family', 'show', 'ubuntu')).toMatchObject({
+    remarks: expect.arrayContaining([warning]),
+  });
+  expect(await field.ask('doctor')).toMatchObject([
+    { checks: expect.arrayContaining([{ level: 'warn', subject: 'family ubuntu', message: warning }]) },
+  ]);
+});
