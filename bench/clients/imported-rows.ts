@@ -6,7 +6,7 @@ import { openStore } from '../../src/store/store.ts';
 import { systemClock } from '../../src/time/clock.ts';
 
 /** Rows of the predecessor's database that are imported. */
-export const importedRows = 5000;
+const importedRows = 5000;
 
 /** A database as the predecessor leaves it behind. */
 const sample = join(import.meta.dirname, '..', '..', 'test', 'data', 'lab_portal.db');

@@ -7,7 +7,7 @@ export const gibibyte = 1024 ** 3;
 /** Bytes a second: an NVMe disk in each node, a gigabit between the sites, and 25 of them within the target. */
 export const diskBandwidth = 2 * gibibyte;
 export const lineBandwidth = 125_000_000;
-export const networkBandwidth = 3_125_000_000;
+const networkBandwidth = 3_125_000_000;
 
 /** Nodes of the target. */
 export const nodeCount = 5;

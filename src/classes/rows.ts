@@ -4,4 +4,4 @@ export type {
   ClassMachine as MachineRow,
   Template as TemplateRow,
 } from '../../prisma/generated/sqlite/client.ts';
-export type { ClassState, MachineRole, MachineState } from '../../prisma/generated/sqlite/enums.ts';
+export type { ClassState } from '../../prisma/generated/sqlite/enums.ts';

@@ -167,7 +167,7 @@ function describeStep(step: StepOfRun): Cell[] {
 }
 
 /** Why steps failed or are tried again, a line each. */
-export function describeFailures(steps: readonly StepOfRun[]): Block[] {
+function describeFailures(steps: readonly StepOfRun[]): Block[] {
   return steps.flatMap(({ name, targetNode, errorMessage, phase }): Block[] => {
     if (errorMessage === null || phase === 'DONE') return [];
     const mark = phase === 'FAILED' ? paint('red', '✗') : paint('yellow', '!');

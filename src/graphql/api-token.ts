@@ -19,7 +19,7 @@ export const AccessRole = builder.enumType(stored.AccessRole, {
   },
 });
 
-export const ApiTokenState = builder.enumType('ApiTokenState', {
+const ApiTokenState = builder.enumType('ApiTokenState', {
   description: 'Whether a token is good.',
   values: {
     ACTIVE: { description: 'It is good.' },

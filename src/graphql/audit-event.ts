@@ -9,7 +9,7 @@ import { equalColumns } from './rows/equal-columns.ts';
 import type { PageArguments, PagedList } from './rows/page.ts';
 import { resolvePage } from './rows/resolve-page.ts';
 
-export const AuditOutcome = builder.enumType(stored.AuditOutcome, {
+const AuditOutcome = builder.enumType(stored.AuditOutcome, {
   name: 'AuditOutcome',
   description: 'What came of something that somebody asked for.',
   values: {
@@ -20,7 +20,7 @@ export const AuditOutcome = builder.enumType(stored.AuditOutcome, {
   },
 });
 
-export const AuditEventRef = builder.prismaNode('AuditEvent', {
+const AuditEventRef = builder.prismaNode('AuditEvent', {
   extensions: { model: 'AuditEvent' },
   authScopes: { hubAdmin: true },
   nullable: true,

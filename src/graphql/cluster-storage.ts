@@ -1,7 +1,7 @@
 import { builder } from './builder.ts';
 import { measured, measuresOfCluster, toBytes, toTime } from './fields/measured.ts';
 
-export const ClusterStorageRef = builder.prismaObject('Storage', {
+builder.prismaObject('Storage', {
   extensions: { model: 'Storage' },
   name: 'ClusterStorage',
   description: 'A storage as one node sees it. One that several nodes share is there once for each of them.',

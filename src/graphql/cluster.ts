@@ -117,7 +117,7 @@ builder.prismaObjectFields('Cluster', (t) => ({
   }),
 }));
 
-export const ClusterNodeRef = builder.prismaNode('Node', {
+builder.prismaNode('Node', {
   extensions: { model: 'Node' },
   nullable: true,
   name: 'ClusterNode',

@@ -43,7 +43,7 @@ const PlacementStatus = builder.enumType('PlacementStatus', {
   } as const,
 });
 
-export const PlacementRef = builder.objectRef<Placement>('Placement').implement({
+const PlacementRef = builder.objectRef<Placement>('Placement').implement({
   description: 'What is the case for an original on one node. A dry run of `replicate` asks Proxmox itself.',
   extensions: plainType,
   fields: (t) => ({

@@ -5,7 +5,7 @@ import { belongsTo } from './fields/related.ts';
 import { GuestKind, StepKind, StepPhase } from './enums.ts';
 import { readRowId } from './row-id.ts';
 
-export const ReplicationStepRef = builder.prismaNode('ReplicationStep', {
+builder.prismaNode('ReplicationStep', {
   extensions: { model: 'ReplicationStep' },
   nullable: true,
   description: 'One guest to be made or removed by a run.',

@@ -10,7 +10,7 @@ import { resolvePage } from './rows/resolve-page.ts';
 import { splitList } from './split-list.ts';
 import { TemplateChangeRef } from './template-change.ts';
 
-export const WebhookDeliveryState = builder.enumType('WebhookDeliveryState', {
+const WebhookDeliveryState = builder.enumType('WebhookDeliveryState', {
   description: 'How far a delivery is.',
   values: {
     PENDING: { description: 'It is sent as soon as it may be.' },
@@ -48,7 +48,7 @@ const HubEventRef = builder.prismaObject('HubEvent', {
   }),
 });
 
-export const WebhookDeliveryRef = builder.prismaNode('WebhookDelivery', {
+const WebhookDeliveryRef = builder.prismaNode('WebhookDelivery', {
   extensions: { model: 'WebhookDelivery' },
   authScopes: { hubAdmin: true },
   nullable: true,

@@ -8,7 +8,7 @@ import type { Link } from './link.ts';
 import type { LinkPlan, PlannedTransfer } from './plan/link-plan.ts';
 
 /** A planned transfer as an order to the step machine. */
-export function draftTransferOrder(step: PlannedTransfer, link: Link, token: string): MakeOrder {
+function draftTransferOrder(step: PlannedTransfer, link: Link, token: string): MakeOrder {
   const { sourceVmid, sourceNode, sourceGeneration, name, detach, remove, storages } = step;
   const { storage, bridge, basis, node, vmid } = step;
   return {

@@ -7,7 +7,6 @@ export type {
   GuestKind,
   RunKind,
   RunOutcome,
-  RunStatus,
   RunTrigger,
   StepKind,
   StepPhase,

@@ -23,7 +23,7 @@ export interface HubServer {
 }
 
 /** A server that would let everybody in from other machines. */
-export class OpenServerError extends HubError {
+class OpenServerError extends HubError {
   constructor(host: string) {
     super(
       'SERVER_OPEN',

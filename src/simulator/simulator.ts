@@ -30,7 +30,6 @@ import { snapshotCluster } from './world/snapshot-cluster.ts';
 
 export type { SimulatorAddress } from './http/listen.ts';
 export type { SimulatorRequest, SimulatorResponse } from './http/message.ts';
-export type { SimulatorState } from './state.ts';
 
 export interface SimulatorOptions {
   /** What is there at the start; checked here. */

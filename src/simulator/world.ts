@@ -170,14 +170,14 @@ export const poolSchema = z.object({
 });
 
 /** A device of the hosts under one name for the whole cluster, with the nodes that have it. */
-export const mappingSchema = z.object({
+const mappingSchema = z.object({
   type: z.enum(['pci', 'usb', 'dir']),
   id: z.string(),
   nodes: z.array(z.string()).default([]),
 });
 
 /** A virtual network of an SDN zone; without `nodes` it reaches all of them. */
-export const vnetSchema = z.object({
+const vnetSchema = z.object({
   id: z.string(),
   zone: z.string(),
   nodes: z.array(z.string()).optional(),
@@ -244,7 +244,6 @@ export type WorldUser = z.output<typeof userSchema>;
 export type WorldToken = z.output<typeof tokenSchema>;
 export type WorldRole = z.output<typeof roleSchema>;
 export type WorldAcl = z.output<typeof aclSchema>;
-export type WorldPool = z.output<typeof poolSchema>;
 export type WorldTask = z.output<typeof taskSchema>;
 export type WorldCluster = z.output<typeof clusterSchema>;
 /** A checked world. */

@@ -26,7 +26,7 @@ export function createMigrationCheck({
 }
 
 /** Compares what is applied with what this version has. Pure. */
-export function judgeMigrations(
+function judgeMigrations(
   migrations: readonly Migration[],
   applied: z.output<typeof bookRows>,
 ): MigrationFault | undefined {

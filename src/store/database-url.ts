@@ -7,7 +7,7 @@ export type DatabaseLocation =
   | { readonly provider: 'postgresql'; readonly url: string };
 
 /** DATABASE_URL is of no known form. */
-export class DatabaseUrlError extends HubError {}
+class DatabaseUrlError extends HubError {}
 
 /**
  * Reads a DATABASE_URL: `file:./data/hub.db`, `file:/abs/hub.db`, `postgres://…` or `postgresql://…`. Relative files

@@ -1,7 +1,7 @@
 import type { Store } from '../store/store.ts';
 
 /** How long deliveries that are over are kept, milliseconds. */
-export const keptMs = 30 * 24 * 60 * 60 * 1000;
+const keptMs = 30 * 24 * 60 * 60 * 1000;
 
 /** Deletes deliveries that were delivered or given up long ago, and events of that time. Returns how many deliveries. */
 export async function pruneDeliveries({ prisma }: Store, now: number): Promise<number> {

@@ -4,7 +4,7 @@ import { checkInput } from '../errors/check-input.ts';
 import { WebhookError } from './webhook-error.ts';
 
 /** The shortest secret that is taken, characters. */
-export const shortestSecret = 16;
+const shortestSecret = 16;
 
 const standardPrefix = 'whsec_';
 /** Minimum key size of the Standard Webhooks specification. */

@@ -12,7 +12,7 @@ const switches = [
 ];
 
 /** Where Chromium is: CHROMIUM, or on the PATH; undefined where this machine has none. */
-export const chromiumPath = findProgram(['chromium', 'chromium-browser', 'google-chrome'], {
+const chromiumPath = findProgram(['chromium', 'chromium-browser', 'google-chrome'], {
   setting: process.env['CHROMIUM'],
 });
 

@@ -99,7 +99,7 @@ function taskOf(element: Json): string {
 }
 
 /** The keys and JSON types of a value, as text: two values of one shape have the same. */
-export function shapeOf(value: Json): string {
+function shapeOf(value: Json): string {
   if (value === null) return 'null';
   if (Array.isArray(value)) return `[${[...new Set(value.map(shapeOf))].sort().join('|')}]`;
   if (typeof value !== 'object') return typeof value;

@@ -78,7 +78,6 @@ const setupSchema = z.strictObject({
 
 export type Place = z.output<typeof placeSchema>;
 export type Step = z.output<typeof stepSchema>;
-export type Burst = z.output<typeof burstSchema>;
 export type Layer = z.output<typeof layerSchema>;
 /** How one series is replayed. */
 export type SeriesSetup = z.output<typeof seriesSchema>;

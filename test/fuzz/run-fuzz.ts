@@ -91,7 +91,7 @@ async function sendAll({ server, agent, seed, from, to, count }: Shooting): Prom
 }
 
 /** Makes any request, of GraphQL or REST. */
-export function createRequests(): (choice: Choice) => FuzzRequest {
+function createRequests(): (choice: Choice) => FuzzRequest {
   const file = join(import.meta.dirname, '..', '..', 'schema.graphql');
   const makeGraphql = createGraphqlRequests(buildSchema(readFileSync(file, 'utf8')));
   return (choice) => (choice.chance(0.7) ? makeGraphql(choice) : makeRestRequest(choice));

@@ -8,7 +8,7 @@ import { DrivenClock } from '../../src/time/driven-clock.ts';
 import { placeStore } from '../support/place-store.ts';
 
 /** The clusters of the sample databases. */
-export const sampleClusters = [
+const sampleClusters = [
   { id: 'cluster1', name: 'Main', host: '10.220.15.249', port: 8006 },
   { id: 'cluster2', name: 'Second', host: '10.220.12.6', port: 8006 },
 ];

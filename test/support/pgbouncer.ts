@@ -15,7 +15,7 @@ export interface Pgbouncer {
 }
 
 /** The program: PGBOUNCER, or on the PATH, or where Debian has it; undefined where this machine has none. */
-export const pgbouncerPath = findProgram(['pgbouncer'], {
+const pgbouncerPath = findProgram(['pgbouncer'], {
   setting: process.env['PGBOUNCER'],
   folders: ['/usr/sbin'],
 });

@@ -8,7 +8,7 @@ import { openStore } from '../../src/store/store.ts';
 const server = process.env['TEST_STORE'] === 'postgresql' ? process.env['TEST_POSTGRESQL'] : undefined;
 
 /** Whether the stores of this run of the tests lie on PostgreSQL. */
-export const isOnPostgresql = server !== undefined;
+const isOnPostgresql = server !== undefined;
 
 /** The key of its secrets: SQLite makes one of its own, PostgreSQL has to be given one. */
 export const secretKeys = isOnPostgresql ? ['a key of the tests'] : undefined;

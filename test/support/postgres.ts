@@ -46,7 +46,7 @@ export function giveToNobody(...files: readonly string[]): void {
  * The server's program: POSTGRES, or on the PATH, or Debian's newest; undefined where this machine has none. Its
  * companions lie beside it.
  */
-export const postgresPath = findProgram(['postgres'], {
+const postgresPath = findProgram(['postgres'], {
   setting: process.env['POSTGRES'],
   folders: listDebianFolders(),
 });

@@ -5,7 +5,7 @@ import { ClassError } from '../class-error.ts';
 import { findPatternFault } from '../plan/class-names.ts';
 
 /** The most students of one class. */
-export const maxStudents = 1000;
+const maxStudents = 1000;
 
 const filled = z.string().trim().min(1, 'must not be empty').max(200, 'must have 200 characters at most');
 const node = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]*$/, 'must be the name of a node');

@@ -124,7 +124,7 @@ function drawBar(percent: number): string {
 }
 
 /** How a step ended, as one line. */
-export function describeEnd({ phase, name, targetNode, errorMessage }: StepShown): Line {
+function describeEnd({ phase, name, targetNode, errorMessage }: StepShown): Line {
   if (phase === 'DONE') return [paint('green', '✓'), ` ${name} → ${targetNode}`];
   const reason = errorMessage ? `: ${errorMessage}` : '';
   if (phase === 'CANCELLED') return [paint('yellow', '–'), ` ${name} → ${targetNode}: cancelled`];

@@ -8,7 +8,7 @@ type Shown = Pick<ClusterRow, 'status' | 'paused' | 'quorate' | 'lastScanAt'>;
 const looks = { ONLINE: 'good', DEGRADED: 'warn', UNREACHABLE: 'bad', NEVER_SCANNED: '' };
 
 /** Whether what is known of a cluster is older than two scans should leave it. `interval` is in seconds, null without any. */
-export function isOld(lastScanAt: string | null, interval: number | null, time: number): boolean {
+function isOld(lastScanAt: string | null, interval: number | null, time: number): boolean {
   return lastScanAt !== null && interval !== null && time - Date.parse(lastScanAt) > 2 * interval * 1000;
 }
 

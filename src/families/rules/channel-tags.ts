@@ -16,7 +16,7 @@ export interface ChannelTags {
 }
 
 /** The tag of a channel. */
-export function toChannelTag(channel: string): string {
+function toChannelTag(channel: string): string {
   return foldTag(`${channelPrefix}${channel}`);
 }
 

@@ -11,8 +11,7 @@ export const familyName = z
   .regex(/^[A-Za-z0-9][\w.-]{0,62}$/, 'must be 1–63 letters, digits, ".", "_" or "-"');
 
 /** What a version is read from. */
-export const versionSources = ['NAME', 'TAG', 'CREATED'] as const;
-export type VersionSource = (typeof versionSources)[number];
+const versionSources = ['NAME', 'TAG', 'CREATED'] as const;
 
 /** How versions are compared. */
 export const versionOrders = ['SEMVER', 'DATE', 'NUMBER'] as const;

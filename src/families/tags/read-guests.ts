@@ -119,7 +119,7 @@ function findOriginal(row: Row, byVmid: ReadonlyMap<number, Row>): Row | undefin
 }
 
 /** A list of tags as the store has it. */
-export function readTags(written: string | undefined): string[] {
+function readTags(written: string | undefined): string[] {
   return (written ?? '').split(/[;,\s]+/).filter((tag) => tag !== '');
 }
 

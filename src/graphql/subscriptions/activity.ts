@@ -17,7 +17,7 @@ async function readAmong<Id, Row>(
   return ids.length === 0 ? [] : read({ where: { id: { in: [...ids] } }, orderBy: { id: 'asc' } });
 }
 
-export const ActivityRef = builder.objectRef<Activity>('Activity').implement({
+const ActivityRef = builder.objectRef<Activity>('Activity').implement({
   description: 'What is new since the last message: of each thing its newest state, once.',
   fields: (t) => ({
     cursor: t.exposeString('cursor', {

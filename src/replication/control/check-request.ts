@@ -91,7 +91,7 @@ function listNames({ vmids = [], nodes = [], places = [] }: Scope): Named[] {
 }
 
 /** What is wrong with a request; undefined when every name in it is known. Pure. */
-export function findFault(known: readonly Known[], scope: Scope): ReplicationError | undefined {
+function findFault(known: readonly Known[], scope: Scope): ReplicationError | undefined {
   const originals = new Set(known.flatMap((one) => [...one.originals, ...one.doubtful]));
   const nodes = new Set(known.flatMap((one) => [...one.nodes]));
   const wrong = listNames(scope).find(({ vmid, node }) =>

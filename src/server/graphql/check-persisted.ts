@@ -3,7 +3,7 @@ import type { PersistedOperations } from '../../config/config.ts';
 import { HubError } from '../../errors/hub-error.ts';
 
 /** Persisted operations that nobody could execute: the file is of another schema, or mistyped. */
-export class PersistedOperationsError extends HubError {
+class PersistedOperationsError extends HubError {
   constructor(faults: readonly string[]) {
     super(
       'PERSISTED_OPERATIONS_INVALID',

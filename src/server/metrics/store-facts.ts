@@ -103,7 +103,7 @@ async function readOutdated(prisma: Store['prisma']): Promise<Outdated[]> {
 }
 
 /** How long the replica has been outdated that is so for longest, seconds; 0 where none is. Pure. */
-export function findLag(outdated: readonly Outdated[], cluster: string, now: number): number {
+function findLag(outdated: readonly Outdated[], cluster: string, now: number): number {
   const since = outdated.filter(({ clusterId }) => clusterId === cluster).map((one) => one.since.getTime());
   return since.length === 0 ? 0 : Math.max(0, (now - Math.min(...since)) / 1000);
 }

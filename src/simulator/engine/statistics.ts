@@ -6,7 +6,7 @@ import type { GuestStatistics } from './statistics-book.ts';
 
 /** Milliseconds between two broadcasts, and how long one is believed. */
 export const broadcastInterval = 10_000;
-export const statisticsLife = 300_000;
+const statisticsLife = 300_000;
 
 /**
  * Takes the statistics that are due. It is called before every change and every read, so that a broadcast shows the

@@ -33,7 +33,7 @@ export async function convertVm(call: StorageCall, guest: Guest, disk: string | 
 }
 
 /** Sets the flag and renames the volumes; those whose storage cannot are silently left as they are. */
-export async function convertDisks(call: StorageCall, guest: Guest, disk?: string): Promise<void> {
+async function convertDisks(call: StorageCall, guest: Guest, disk?: string): Promise<void> {
   const { cluster } = call;
   cluster.guests.change(guest, ({ config }) => config.set('template', '1'));
   for (const drive of listDrives(guest.config)) {

@@ -27,7 +27,7 @@ export function checkDriveAccess(asking: Asking, options: ReadonlyMap<string, st
 }
 
 /** `store:10` asks for a new disk of so many GiB. */
-export function isNewDisk({ name }: VolumeId): boolean {
+function isNewDisk({ name }: VolumeId): boolean {
   return /^\d+(?:\.\d+)?$/.test(name);
 }
 

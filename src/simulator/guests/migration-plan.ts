@@ -30,7 +30,7 @@ export function parseStorageMap(text: string | undefined): StorageMap {
 }
 
 /** The storage on the target that a local storage's volumes go to. */
-export function mapStorage(map: StorageMap, storage: string): string {
+function mapStorage(map: StorageMap, storage: string): string {
   const fallback = map.fallback === undefined || map.fallback === '1' ? storage : map.fallback;
   return map.pairs.get(storage) ?? fallback;
 }

@@ -5,7 +5,7 @@ const models =
   /^(virtio|e1000|e1000e|rtl8139|vmxnet3|ne2k_pci|ne2k_isa|pcnet|i82551|i82557b|i82559er)(=[0-9A-F:]{17})?$/i;
 
 /** A fresh MAC address with the datacenter's prefix. */
-export function makeMac(cluster: Cluster): string {
+function makeMac(cluster: Cluster): string {
   const prefix = cluster.options.get('mac_prefix') ?? 'BC:24:11';
   const missing = 6 - prefix.split(':').length;
   const rest = Array.from({ length: missing }, () => cluster.randomHex(2).toUpperCase());

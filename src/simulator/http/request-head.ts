@@ -26,7 +26,7 @@ const maxBytes = 8192;
 const oldest = 'HTTP/1.0';
 
 /** The first line of a request; undefined when it is none. */
-export function parseRequestLine(
+function parseRequestLine(
   line: string,
 ):
   | { readonly method: string; readonly target: string; readonly major: number; readonly minor: number }

@@ -142,7 +142,7 @@ export function logCopied(worker: Worker, size: number): void {
 }
 
 /** `20.5 MiB`. */
-export function renderBytes(bytes: number): string {
+function renderBytes(bytes: number): string {
   const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
   let value = bytes;
   let unit = 0;

@@ -102,7 +102,7 @@ export class MirrorJobs {
 }
 
 /** `1m 5s`. Seconds. */
-export function renderDuration(seconds: number): string {
+function renderDuration(seconds: number): string {
   const parts = [
     [Math.floor(seconds / 3600), 'h'],
     [Math.floor(seconds / 60) % 60, 'm'],

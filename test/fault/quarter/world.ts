@@ -7,7 +7,6 @@ export const clusters = [
   { id: 'lab', nodes: ['pve1', 'pve2', 'pve3'] },
   { id: 'office', nodes: ['pve1', 'pve2'] },
 ] as const;
-export type QuarterCluster = (typeof clusters)[number];
 
 export const weeks = 13;
 

@@ -1,5 +1,5 @@
 /** How a thing is that is not there. */
-export const gone = 'GONE';
+const gone = 'GONE';
 
 /** What clients were told is done. A write that was sent and never answered may be there or not, until it is looked. */
 export class AckBook {

@@ -9,7 +9,7 @@ import { createSimulatorTransport } from '../../proxmox/simulator-transport.ts';
 const secret = '00000000-0000-4000-8000-000000000001';
 
 /** Three nodes with local and shared storage, two templates and a machine; `nobody@pve` may see nothing. */
-export const world: WorldInput = {
+const world: WorldInput = {
   clusters: [
     {
       id: 'lab',

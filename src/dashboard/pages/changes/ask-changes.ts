@@ -39,7 +39,7 @@ export const changesDocument = graphql(
 export type ChangeFilter = Omit<VariablesOf<typeof changesDocument>, 'first' | 'after'>;
 
 /** The most changes that a file is written of: more would keep server and browser busy for long. */
-export const mostSaved = 10_000;
+const mostSaved = 10_000;
 
 /** Asks for all changes that fit, the newest first, up to `mostSaved`. */
 export function collectChanges(filter: ChangeFilter): Promise<{ rows: ChangeRow[]; isComplete: boolean }> {

@@ -29,7 +29,7 @@ const originalsDocument = graphql(
 );
 
 /** The most originals that a page holds; who has more narrows them by the list of all templates. */
-export const mostOriginals = 1000;
+const mostOriginals = 1000;
 
 /** Originals that are asked for first: about what is seen at once. Nobody waits for the others. */
 const seenAtOnce = 30;
