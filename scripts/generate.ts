@@ -1,9 +1,6 @@
 /**
- * Generates both Prisma clients (with Pothos' types), and the schema as a type for the dashboard: `npm run generate`.
+ * Generates both Prisma clients (with Pothos' types), and the schema as a type for gql.tada: `npm run generate`.
  * Skips output that is up to date, unless `--force` is given.
- * Generates both Prisma clients (with Pothos' types), and the schema as a type for gql.tada: `npm run generate`. The
- * other scripts call it with `--missing`, which does nothing where they are there and no older than what they are made of:
- * `npm ci` runs no install scripts, so that it compiles nothing and fetches nothing but packages.
  */
 import { spawnSync } from 'node:child_process';
 import { readdirSync, rmSync, statSync } from 'node:fs';
