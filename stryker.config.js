@@ -1,4 +1,4 @@
-// Mutation testing. Select files with: npm run mutants -- --mutate src/time/back-off.ts
+// Mutation testing. Select files with: npm run mutants -- --mutate src/lib/back-off.ts
 export default {
   testRunner: 'vitest',
   vitest: { configFile: 'vitest.stryker.config.ts' },

@@ -7,8 +7,8 @@
  * shared storage's lock look every 1.1 s whether it is free, so that nobody reaches it.
  */
 import { cloneGuest } from '../src/proxmox/endpoints/guest-tasks.ts';
-import { clusterId, original, type ClassWorld } from '../test/classes/support/class-world.ts';
-import { openClassroom, type Classroom } from '../test/classes/support/classroom.ts';
+import { clusterId, original, type ClassWorld } from '../test/features/classes/support/class-world.ts';
+import { openClassroom, type Classroom } from '../test/features/classes/support/classroom.ts';
 
 const students = 30;
 const nodes = ['pve1', 'pve2', 'pve3'];

@@ -13,7 +13,7 @@ import { parseArgs } from 'node:util';
 import { z } from 'zod';
 import { startSimulator } from '../src/simulator/start.ts';
 import { openStore } from '../src/store/store.ts';
-import { password, user } from '../test/replication/support/small-world.ts';
+import { password, user } from '../test/features/replication/support/small-world.ts';
 import { startPostgres } from '../test/support/postgres.ts';
 import { startProgram, type Program } from './busy/programs.ts';
 import { buildScaleWorld } from './scale/world.ts';

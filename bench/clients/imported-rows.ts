@@ -1,9 +1,9 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
-import { importLegacy } from '../../src/import/import-legacy.ts';
+import { importLegacy } from '../../src/features/legacy-import/import-legacy.ts';
 import { openStore } from '../../src/store/store.ts';
-import { systemClock } from '../../src/time/clock.ts';
+import { systemClock } from '../../src/lib/clock.ts';
 
 /** Rows of the predecessor's database that are imported. */
 const importedRows = 5000;

@@ -1,6 +1,6 @@
-import { copyOnArrivals } from '../../src/links/copy-on.ts';
-import { createLaboratory, silentLogger } from '../../test/replication/support/laboratory.ts';
-import { northToSouth } from '../../test/links/support/two-sites.ts';
+import { copyOnArrivals } from '../../src/features/links/copy-on.ts';
+import { createLaboratory, silentLogger } from '../../test/features/replication/support/laboratory.ts';
+import { northToSouth } from '../../test/features/links/support/two-sites.ts';
 import { buildLinkWorld, entryHosts, gibibyte, nodeCount, templates } from './world.ts';
 
 export interface Measurement {

@@ -1,6 +1,6 @@
 import type { WorldInput } from '../../src/simulator/world.ts';
-import { readSites } from '../../test/links/support/two-sites.ts';
-import { buildTemplate } from '../../test/replication/support/small-world.ts';
+import { readSites } from '../../test/features/links/support/two-sites.ts';
+import { buildTemplate } from '../../test/features/replication/support/small-world.ts';
 
 export const gibibyte = 1024 ** 3;
 

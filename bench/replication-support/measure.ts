@@ -1,4 +1,4 @@
-import { createLaboratory } from '../../test/replication/support/laboratory.ts';
+import { createLaboratory } from '../../test/features/replication/support/laboratory.ts';
 import { buildBenchWorld } from './world.ts';
 
 export interface Measurement {

@@ -1,5 +1,5 @@
 import type { WorldInput } from '../../src/simulator/world.ts';
-import { buildTemplate, clusterId, password, user } from '../../test/replication/support/small-world.ts';
+import { buildTemplate, clusterId, password, user } from '../../test/features/replication/support/small-world.ts';
 
 export const gibibyte = 1024 ** 3;
 

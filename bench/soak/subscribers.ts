@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { describeError } from '../../src/errors/hub-error.ts';
+import { describeError } from '../../src/lib/hub-error.ts';
 
 /** Subscribers of whom one comes for each that goes. */
 export interface Subscribers {

@@ -1,4 +1,4 @@
-import { HubError } from '../errors/hub-error.ts';
+import { HubError } from '../lib/hub-error.ts';
 
 /** Why a request about tokens is refused. Nothing was changed. */
 export type AccessErrorCode = 'CLUSTER_NOT_FOUND' | 'INVALID_INPUT' | 'TOKEN_NOT_FOUND' | 'TOKEN_REVOKED';

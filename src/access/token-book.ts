@@ -1,8 +1,8 @@
-import type { Logger } from '../log/logger.ts';
+import type { Logger } from '../telemetry/logger.ts';
 import { isUnchanged, type TableVersions } from '../store/revision.ts';
 import { nameTables } from '../store/sql/tables.ts';
 import type { Store } from '../store/store.ts';
-import type { Clock } from '../time/clock.ts';
+import type { Clock } from '../lib/clock.ts';
 import type { KnownToken } from './judge-token.ts';
 import { readClusters } from './token-clusters.ts';
 

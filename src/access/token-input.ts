@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { checkInput } from '../errors/check-input.ts';
+import { checkInput } from '../lib/check-input.ts';
 import { AccessError } from './access-error.ts';
 import { roles } from './caller.ts';
 

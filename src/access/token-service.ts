@@ -2,7 +2,7 @@ import type { ApiToken } from '../../prisma/generated/sqlite/client.ts';
 import type { Database } from '../store/database.ts';
 import { explainUnknownCluster } from '../store/explain-unknown-cluster.ts';
 import type { Store } from '../store/store.ts';
-import type { Clock } from '../time/clock.ts';
+import type { Clock } from '../lib/clock.ts';
 import { AccessError, createTokenNotFound } from './access-error.ts';
 import { writeClusters } from './token-clusters.ts';
 import { checkExpiry, checkTokenInput, type CreateTokenInput } from './token-input.ts';

@@ -1,6 +1,6 @@
 import { parse } from 'yaml';
-import { InvalidPolicyError, checkPolicy } from '../replication/policy/check-policy.ts';
-import type { ReplicationPolicy } from '../replication/policy/policy.ts';
+import { InvalidPolicyError, checkPolicy } from '../features/replication/policy/check-policy.ts';
+import type { ReplicationPolicy } from '../features/replication/policy/policy.ts';
 import { CommandFailed, UsageError } from './cli-error.ts';
 
 /**

@@ -1,5 +1,5 @@
-import { suggest } from '../names/did-you-mean.ts';
-import { describeUnknownCluster } from '../names/unknown-cluster.ts';
+import { suggest } from '../lib/did-you-mean.ts';
+import { describeUnknownCluster } from '../lib/unknown-cluster.ts';
 import type { HubApi } from './api/hub-api.ts';
 import { CommandFailed } from './cli-error.ts';
 import { listClusters } from './clusters.ts';

@@ -1,4 +1,4 @@
-import { describeUnknownCluster } from '../names/unknown-cluster.ts';
+import { describeUnknownCluster } from '../lib/unknown-cluster.ts';
 import type { HubApi } from './api/hub-api.ts';
 import { CommandFailed, UsageError } from './cli-error.ts';
 import { refuseNoClusters } from './no-clusters.ts';

@@ -1,5 +1,5 @@
 import { constants } from 'node:os';
-import { HubError } from '../errors/hub-error.ts';
+import { HubError } from '../lib/hub-error.ts';
 
 /** Exit codes: everything done; something failed; the command line itself was wrong. */
 export const exitCodes = { done: 0, failed: 1, usage: 2 } as const;

@@ -1,5 +1,5 @@
 import { graphql, type ResultOf } from './api/graphql.ts';
-import { formatEndpoint } from '../names/endpoint.ts';
+import { formatEndpoint } from '../lib/endpoint.ts';
 import type { HubApi } from './api/hub-api.ts';
 import type { Block } from './output.ts';
 import { paint } from './output/line.ts';

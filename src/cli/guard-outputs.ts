@@ -1,4 +1,4 @@
-import { describeError } from '../errors/hub-error.ts';
+import { describeError } from '../lib/hub-error.ts';
 import type { TextOutput } from './surroundings.ts';
 
 /** What becomes of outputs that can no longer be written. */

@@ -1,9 +1,9 @@
 import type { Config } from '../config/config.ts';
-import { HubError } from '../errors/hub-error.ts';
-import type { Logger } from '../log/logger.ts';
-import type { TemplateHub } from '../main.ts';
+import { HubError } from '../lib/hub-error.ts';
+import type { Logger } from '../telemetry/logger.ts';
+import type { TemplateHub } from '../app/main.ts';
 import type { WaitingServer } from '../server/waiting-server.ts';
-import { computePause } from '../time/back-off.ts';
+import { computePause } from '../lib/back-off.ts';
 import type { Surroundings } from './surroundings.ts';
 
 /** What opening a hub takes. */

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { stringify } from 'yaml';
 import { graphql, type ResultOf } from './api/graphql.ts';
-import { checkPolicy } from '../replication/policy/check-policy.ts';
-import { defaultPolicy, type ReplicationPolicy } from '../replication/policy/policy.ts';
+import { checkPolicy } from '../features/replication/policy/check-policy.ts';
+import { defaultPolicy, type ReplicationPolicy } from '../features/replication/policy/policy.ts';
 import type { HubApi } from './api/hub-api.ts';
 import type { Block } from './output.ts';
 import { paint } from './output/line.ts';

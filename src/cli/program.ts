@@ -24,7 +24,7 @@ import { registerToken } from './commands/token.ts';
 import { registerWebhook } from './commands/webhook.ts';
 import { registerDemo } from './demo/demo.ts';
 import { registerSimulator } from './demo/simulator.ts';
-import { nameCommands } from '../log/own-command.ts';
+import { nameCommands } from '../telemetry/own-command.ts';
 import type { Surroundings } from './surroundings.ts';
 
 /** In the order of the help. */

@@ -1,6 +1,6 @@
 import { CommanderError, type Command } from 'commander';
-import { describeError, HubError } from '../errors/hub-error.ts';
-import { nameCommands } from '../log/own-command.ts';
+import { describeError, HubError } from '../lib/hub-error.ts';
+import { nameCommands } from '../telemetry/own-command.ts';
 import { CommandFailed, exitCodeOf, exitCodes, InterruptedError, UsageError } from './cli-error.ts';
 import { flush, writeJson, writeLine, writeText } from './output.ts';
 import { createProgram } from './program.ts';

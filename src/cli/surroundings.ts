@@ -1,8 +1,8 @@
 import { basename } from 'node:path';
 import type { Environment } from '../config/environment.ts';
-import type { ReaderOfHints } from '../log/own-command.ts';
+import type { ReaderOfHints } from '../telemetry/own-command.ts';
 import { listenToSignals } from './process-signals.ts';
-import { systemClock, type Clock, type Random } from '../time/clock.ts';
+import { systemClock, type Clock, type Random } from '../lib/clock.ts';
 
 /** A text stream that may be a terminal. */
 export interface TextOutput extends NodeJS.WritableStream, ReaderOfHints {

@@ -1,7 +1,7 @@
 import { existsSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { isMap, isSeq, parseDocument, type YAMLMap } from 'yaml';
 import { readTextFile } from '../config/read-text-file.ts';
-import { giveToOwner } from '../secrets/file-privacy.ts';
+import { giveToOwner } from '../lib/file-privacy.ts';
 
 /**
  * Writes a cluster's fingerprint (a list where its nodes have several) into a clusters file, JSON or YAML, leaving everything else (a YAML file's comments as

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { isUser, formatToken, parseToken } from '../names/account.ts';
-import { parseEndpoints, type Endpoint } from '../names/endpoint.ts';
-import { parseFingerprint } from '../names/fingerprint.ts';
+import { isUser, formatToken, parseToken } from '../lib/account.ts';
+import { parseEndpoints, type Endpoint } from '../lib/endpoint.ts';
+import { parseFingerprint } from '../lib/fingerprint.ts';
 
 const text = z.string().trim().min(1, 'must not be empty');
 

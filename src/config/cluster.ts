@@ -1,8 +1,8 @@
 import { X509Certificate } from 'node:crypto';
 import { resolve } from 'node:path';
 import { z } from 'zod';
-import { describeError, HubError } from '../errors/hub-error.ts';
-import { findSimilar, suggest } from '../names/did-you-mean.ts';
+import { describeError, HubError } from '../lib/hub-error.ts';
+import { findSimilar, suggest } from '../lib/did-you-mean.ts';
 import { clusterEntryKeys, clusterEntrySchema, type ClusterEntry } from './cluster-entry.ts';
 import type { ClusterConfig, TlsTrust } from './config.ts';
 import type { ConfigFault } from './config-error.ts';

@@ -1,6 +1,6 @@
 import { basename, extname } from 'node:path';
 import { z } from 'zod';
-import { describeError } from '../errors/hub-error.ts';
+import { describeError } from '../lib/hub-error.ts';
 import { clusterEntryKeys } from './cluster-entry.ts';
 import type { ConfigFault } from './config-error.ts';
 import { findDoubleKeys, parseJsonText, parseYamlText } from './parse-clusters.ts';

@@ -1,4 +1,4 @@
-import { hideUrlPassword } from '../secrets/hide-url-password.ts';
+import { hideUrlPassword } from '../lib/hide-url-password.ts';
 import type { Config } from './config.ts';
 import type { Settings } from './environment.ts';
 

@@ -1,4 +1,4 @@
-import { formatEndpoint } from '../names/endpoint.ts';
+import { formatEndpoint } from '../lib/endpoint.ts';
 import { clusterEntrySchema } from './cluster-entry.ts';
 import type { ConfigFault } from './config-error.ts';
 import { listPlaces } from './places.ts';

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { defaultLimits, logFormats, logLevels } from './config.ts';
 import type { ConfigFault } from './config-error.ts';
-import { isAllowEntry, isLoopbackAddress, isNetwork } from '../names/address-rule.ts';
-import { findSimilar, suggest } from '../names/did-you-mean.ts';
-import { parseEndpoint } from '../names/endpoint.ts';
+import { isAllowEntry, isLoopbackAddress, isNetwork } from '../lib/address-rule.ts';
+import { findSimilar, suggest } from '../lib/did-you-mean.ts';
+import { parseEndpoint } from '../lib/endpoint.ts';
 import { countText, durationText, flag, listText, optionalText, portText } from './fields.ts';
 import { Secret } from './secret.ts';
 import { checkSignOn, signOnFields } from './sign-on.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { suggest } from '../names/did-you-mean.ts';
+import { suggest } from '../lib/did-you-mean.ts';
 import type { ConfigFault } from './config-error.ts';
 
 /** Where an issue's faults are told, and the schema that knows which keys there could be. */

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { z } from 'zod';
-import { suggest } from '../names/did-you-mean.ts';
+import { suggest } from '../lib/did-you-mean.ts';
 import { readFileContent } from './clusters-file.ts';
 import type { ClusterConfig } from './config.ts';
 import type { ConfigFault } from './config-error.ts';

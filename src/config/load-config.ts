@@ -4,7 +4,7 @@ import { readCluster } from './cluster.ts';
 import { readClustersFile } from './clusters-file.ts';
 import { addSecrets, findStraySecrets } from './cluster-secrets.ts';
 import { listSecretSettings, withSecrets } from './secret-sources.ts';
-import { describeOpenFile, isOpenToOthers } from '../secrets/file-privacy.ts';
+import { describeOpenFile, isOpenToOthers } from '../lib/file-privacy.ts';
 import { readFamilies } from './families.ts';
 import { readLinks } from './links.ts';
 import { findDoubles } from './doubles.ts';

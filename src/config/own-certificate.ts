@@ -1,10 +1,10 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { resolve } from 'node:path';
-import { describeError } from '../errors/hub-error.ts';
+import { describeError } from '../lib/hub-error.ts';
 import type { OwnCertificate } from './config.ts';
 import type { ConfigFault } from './config-error.ts';
 import type { Settings } from './environment.ts';
-import { isOpenToOthers } from '../secrets/file-privacy.ts';
+import { isOpenToOthers } from '../lib/file-privacy.ts';
 import { readTextFile } from './read-text-file.ts';
 import { Secret } from './secret.ts';
 

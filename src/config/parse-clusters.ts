@@ -1,5 +1,5 @@
 import { LineCounter, parseDocument, YAMLError, type Document, type ErrorCode } from 'yaml';
-import { describeError } from '../errors/hub-error.ts';
+import { describeError } from '../lib/hub-error.ts';
 
 /** What a text holds, or why it holds nothing: no piece of the text, as it may be a password. */
 export type Parsed = { readonly content: unknown } | { readonly fault: string };

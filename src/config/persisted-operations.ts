@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { z } from 'zod';
-import { describeError } from '../errors/hub-error.ts';
+import { describeError } from '../lib/hub-error.ts';
 import type { PersistedOperations } from './config.ts';
 import type { ConfigFault } from './config-error.ts';
 import { readTextFile } from './read-text-file.ts';

@@ -1,4 +1,4 @@
-import type { Endpoint } from '../names/endpoint.ts';
+import type { Endpoint } from '../lib/endpoint.ts';
 import type { ClusterEntry } from './cluster-entry.ts';
 
 /** Where a node of a cluster answers. */

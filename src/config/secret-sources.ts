@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { describeError } from '../errors/hub-error.ts';
-import { isOpenToOthers } from '../secrets/file-privacy.ts';
+import { describeError } from '../lib/hub-error.ts';
+import { isOpenToOthers } from '../lib/file-privacy.ts';
 import { ConfigError, type ConfigFault } from './config-error.ts';
 import type { Environment } from './environment.ts';
 import { readTextFile } from './read-text-file.ts';

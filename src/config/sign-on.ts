@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { isLoopbackAddress } from '../names/address-rule.ts';
+import { isLoopbackAddress } from '../lib/address-rule.ts';
 import type { ConfigFault } from './config-error.ts';
 import { optionalText } from './fields.ts';
 import { Secret } from './secret.ts';

@@ -1,10 +1,10 @@
 import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
 import type { AuditBook } from '../access/audit/audit-book.ts';
 import type { Caller } from '../access/caller.ts';
-import type { AskedBy } from '../replication/replicator.ts';
+import type { AskedBy } from '../features/replication/replicator.ts';
 import { readElsewhere } from '../store/read-elsewhere.ts';
 import type { Store } from '../store/store.ts';
-import type { Clock } from '../time/clock.ts';
+import type { Clock } from '../lib/clock.ts';
 import { guardServices } from './guard/guard-services.ts';
 import { createLoaders, type Loaders } from './reads/loaders.ts';
 import type { Services } from './services.ts';

@@ -6,8 +6,8 @@ import {
   type ShownChannel,
   type ShownFamily,
   type ShownVersion,
-} from '../families/read-for.ts';
-import { judgeVersion } from '../families/rules/version-state.ts';
+} from '../features/families/read-for.ts';
+import { judgeVersion } from '../features/families/rules/version-state.ts';
 import { alsoReads } from './also-reads.ts';
 import { builder } from './builder.ts';
 import { askTime, type GraphqlContext } from './context.ts';

@@ -1,5 +1,5 @@
-import { translate, type Link } from '../links/link.ts';
-import { finalPhases } from '../replication/phases.ts';
+import { translate, type Link } from '../features/links/link.ts';
+import { finalPhases } from '../features/replication/phases.ts';
 import { builder } from './builder.ts';
 import { alsoReads } from './also-reads.ts';
 import { QuietHours, TemplateSelection } from './policy-parts.ts';

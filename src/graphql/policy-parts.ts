@@ -3,7 +3,7 @@ import type {
   QuietHours as Hours,
   ReplicationPolicy,
   TemplateSelector as Selector,
-} from '../replication/policy/policy.ts';
+} from '../features/replication/policy/policy.ts';
 import { builder } from './builder.ts';
 import { policyFields } from './policy-words.ts';
 

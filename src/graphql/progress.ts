@@ -5,7 +5,7 @@ import {
   measurePace,
   measureRun,
   measureStep,
-} from '../replication/progress/measure.ts';
+} from '../features/replication/progress/measure.ts';
 import { builder } from './builder.ts';
 import { computed } from './fields/computed.ts';
 import { toDate } from './moment.ts';

@@ -1,4 +1,4 @@
-import type { KeptReplica, ReplicaRemoval } from '../replication/replicator.ts';
+import type { KeptReplica, ReplicaRemoval } from '../features/replication/replicator.ts';
 import { builder } from './builder.ts';
 
 const RemovalCause = builder.enumType('RemovalCause', {

@@ -1,5 +1,5 @@
-import type { PolicyInForce } from '../replication/policy/policy-in-force.ts';
-import type { ReplicationPolicy } from '../replication/policy/policy.ts';
+import type { PolicyInForce } from '../features/replication/policy/policy-in-force.ts';
+import type { ReplicationPolicy } from '../features/replication/policy/policy.ts';
 import { builder } from './builder.ts';
 import {
   CopyLimits,

@@ -1,5 +1,5 @@
 import { decodeGlobalID } from '@pothos/plugin-relay';
-import { isStorable, unstorableText } from '../names/storable.ts';
+import { isStorable, unstorableText } from '../lib/storable.ts';
 import { RequestError } from './errors.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { Hold } from '../replication/hold/hold.ts';
+import type { Hold } from '../features/replication/hold/hold.ts';
 import { alsoReads } from './also-reads.ts';
 import { builder } from './builder.ts';
 import { askTime } from './context.ts';

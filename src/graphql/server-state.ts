@@ -1,5 +1,5 @@
 import type { Store } from '../store/store.ts';
-import type { Clock } from '../time/clock.ts';
+import type { Clock } from '../lib/clock.ts';
 import { createActivityFeed, type ActivityFeed } from './subscriptions/activity-feed.ts';
 import { createRunStates, type RunStates } from './subscriptions/run-states.ts';
 import { createToldChanges, type ToldChanges } from './subscriptions/told-changes.ts';

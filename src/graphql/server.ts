@@ -1,5 +1,5 @@
 import manifest from '../../package.json' with { type: 'json' };
-import type { Schedule } from '../replication/schedule.ts';
+import type { Schedule } from '../features/replication/schedule.ts';
 import { alsoReads } from './also-reads.ts';
 import { builder } from './builder.ts';
 import { askTime, type GraphqlContext } from './context.ts';

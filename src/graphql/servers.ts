@@ -1,4 +1,4 @@
-import { readServers, type LivingServer } from '../replication/servers/read-servers.ts';
+import { readServers, type LivingServer } from '../features/replication/servers/read-servers.ts';
 import { alsoReads } from './also-reads.ts';
 import { builder } from './builder.ts';
 import { askTime } from './context.ts';

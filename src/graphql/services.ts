@@ -1,8 +1,8 @@
-import type { ClassService } from '../classes/service/class-service.ts';
-import type { FamilyService } from '../families/service/family-service.ts';
-import type { Doctor } from '../doctor/doctor.ts';
-import type { LinkService } from '../links/create-links.ts';
-import type { Replicator } from '../replication/replicator.ts';
+import type { ClassService } from '../features/classes/service/class-service.ts';
+import type { FamilyService } from '../features/families/service/family-service.ts';
+import type { Doctor } from '../features/doctor/doctor.ts';
+import type { LinkService } from '../features/links/create-links.ts';
+import type { Replicator } from '../features/replication/replicator.ts';
 import type { TokenService } from '../access/token-service.ts';
 import type { WebhookService } from '../webhooks/webhook-service.ts';
 

@@ -1,5 +1,5 @@
-import { judgeResolution, type Resolution } from '../families/resolve/resolution.ts';
-import { readResolution } from '../families/resolve/resolve-template.ts';
+import { judgeResolution, type Resolution } from '../features/families/resolve/resolution.ts';
+import { readResolution } from '../features/families/resolve/resolve-template.ts';
 import { alsoReads } from './also-reads.ts';
 import { builder } from './builder.ts';
 import { findTime } from './family.ts';

@@ -1,4 +1,4 @@
-import { HubError, describeError } from '../errors/hub-error.ts';
+import { HubError, describeError } from '../lib/hub-error.ts';
 import type { Fault } from './observe/observation.ts';
 
 /** What was thrown, as a fault to be kept in an observation; an abort is thrown on. */

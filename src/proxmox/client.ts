@@ -1,12 +1,11 @@
-import { HubError } from '../errors/hub-error.ts';
-import type { Clock, Random } from '../time/clock.ts';
-import type { Tracing } from '../tracing/tracing.ts';
+import { HubError } from '../lib/hub-error.ts';
+import type { Clock, Random } from '../lib/clock.ts';
+import type { Tracing } from '../telemetry/tracing.ts';
 import type { Call } from './http/call.ts';
 import type { ProxmoxConnection } from './http/connection.ts';
 import type { ProxmoxErrorCode } from './failures/failure-codes.ts';
 import { createHttpsTransport } from './http/https-transport.ts';
-import type { Limiter } from './http/limiter.ts';
-import { createLimiter } from './http/limiter.ts';
+import { createLimiter, type Limiter } from './http/limiter.ts';
 import { isProxmoxError } from './failures/proxmox-error.ts';
 import { Refusal } from './failures/refusal.ts';
 import type { ClientLogger, ClientTimeouts, ObservedCall } from './client-options.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { HubError } from '../errors/hub-error.ts';
+import { HubError } from '../lib/hub-error.ts';
 
 /** What the unique id of a task says. */
 export interface Upid {

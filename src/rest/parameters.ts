@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { isStorable } from '../names/storable.ts';
+import { isStorable } from '../lib/storable.ts';
 
 /** Greatest number of GraphQL's Int; greater than any VMID, so what is cut to it finds nothing. */
 const greatestInt = 2_147_483_647;

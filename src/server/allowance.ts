@@ -1,4 +1,4 @@
-import type { Clock } from '../time/clock.ts';
+import type { Clock } from '../lib/clock.ts';
 import { replyError, type Reply } from './answers/reply.ts';
 
 /** How much of one caller is served in a minute; 0 = any number. */

@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { AuditBook } from '../access/audit/audit-book.ts';
 import { nobody, writeSight, type Caller } from '../access/caller.ts';
-import type { Logger } from '../log/logger.ts';
+import type { Logger } from '../telemetry/logger.ts';
 import { replyError, type Reply } from './answers/reply.ts';
 import { sendReply } from './answers/send-reply.ts';
 import { tooManyRequests, type Allowance } from './allowance.ts';

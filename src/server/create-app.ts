@@ -32,7 +32,7 @@ import { secureOptions } from './secure-app.ts';
 import { createStoresByCaller } from './stores-by-caller.ts';
 import { createStreamPlaces } from './stream-places.ts';
 import { createStreamWatch } from './stream-watch.ts';
-import { noTracing } from '../tracing/tracing.ts';
+import { noTracing } from '../telemetry/tracing.ts';
 import { traceRequests } from './trace-requests.ts';
 
 const defaultCacheBytes = 8_000_000;

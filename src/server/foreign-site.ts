@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { isLoopbackAddress } from '../names/address-rule.ts';
+import { isLoopbackAddress } from '../lib/address-rule.ts';
 
 /** Matches the lower-case names of headers that reverse proxies, CDNs and tunnels add. */
 const forwardingHeader = /^via$|forwarded|(?:real|client|connecting)-ip$/;

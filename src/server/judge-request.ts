@@ -2,7 +2,7 @@ import { anyoneHere, bootstrapAdmin } from '../access/caller.ts';
 import { isSameHash, judgeToken } from '../access/judge-token.ts';
 import type { TokenBook, Tokens } from '../access/token-book.ts';
 import { hashSecret, parseToken } from '../access/token-text.ts';
-import type { Clock } from '../time/clock.ts';
+import type { Clock } from '../lib/clock.ts';
 import { replyError } from './answers/reply.ts';
 import { checkLocalRequest } from './foreign-site.ts';
 import type { AskedRequest, Judged, JudgeRequest } from './judged.ts';

@@ -3,12 +3,12 @@ import type { OwnCertificate, PersistedOperations } from '../config/config.ts';
 import type { SignOnConfig } from '../config/sign-on.ts';
 import type { ShownSetting } from '../graphql/server-state.ts';
 import type { Services } from '../graphql/services.ts';
-import type { Logger } from '../log/logger.ts';
+import type { Logger } from '../telemetry/logger.ts';
 import type { Store } from '../store/store.ts';
 import type { RequestLimits } from './allowance.ts';
 import type { StreamLimits } from './stream-places.ts';
-import type { Clock } from '../time/clock.ts';
-import type { Tracing } from '../tracing/tracing.ts';
+import type { Clock } from '../lib/clock.ts';
+import type { Tracing } from '../telemetry/tracing.ts';
 
 /** How the server is set up. */
 export interface ServerSettings {

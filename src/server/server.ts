@@ -1,8 +1,8 @@
 import type { AddressInfo } from 'node:net';
 import { isLoopback } from '../config/environment.ts';
-import { HubError } from '../errors/hub-error.ts';
-import { formatEndpoint } from '../names/endpoint.ts';
-import type { Clock } from '../time/clock.ts';
+import { HubError } from '../lib/hub-error.ts';
+import { formatEndpoint } from '../lib/endpoint.ts';
+import type { Clock } from '../lib/clock.ts';
 import { createApp, type HubApp } from './create-app.ts';
 import type { OwnCertificate } from '../config/config.ts';
 import type { HubServerOptions } from './options.ts';

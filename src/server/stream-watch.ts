@@ -1,5 +1,5 @@
 import { writeSight } from '../access/caller.ts';
-import type { Clock } from '../time/clock.ts';
+import type { Clock } from '../lib/clock.ts';
 import type { AskedRequest, JudgeRequest } from './judged.ts';
 
 /** A stream that goes on as long as whoever asked for it may see the same. */

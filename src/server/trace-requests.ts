@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import type { Tell, Tracing } from '../tracing/tracing.ts';
+import type { Tell, Tracing } from '../telemetry/tracing.ts';
 import { classifyRoute } from './metrics/route-class.ts';
 
 /** Classes of routes whose requests are followed: probes and pages would only hide them. */

@@ -1,4 +1,4 @@
-import type { DrivenClock } from '../time/driven-clock.ts';
+import type { DrivenClock } from '../lib/driven-clock.ts';
 
 /** Advances a driven clock until the promise settles; for calls whose answer takes time (401s, locks, workers). */
 export async function drive<T>(clock: DrivenClock, promise: Promise<T>): Promise<T> {

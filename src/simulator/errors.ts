@@ -1,4 +1,4 @@
-import { HubError } from '../errors/hub-error.ts';
+import { HubError } from '../lib/hub-error.ts';
 
 /** A refusal that a handler raises: it becomes the status, the reason phrase and, by version, the body. */
 export class ApiError extends HubError {

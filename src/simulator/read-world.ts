@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { describeError } from '../errors/hub-error.ts';
+import { describeError } from '../lib/hub-error.ts';
 import { ControlError } from './errors.ts';
 import { type World, worldSchema } from './world.ts';
 

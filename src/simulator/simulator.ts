@@ -1,5 +1,5 @@
-import { describeUnknownCluster } from '../names/unknown-cluster.ts';
-import type { Clock, Random } from '../time/clock.ts';
+import { describeUnknownCluster } from '../lib/unknown-cluster.ts';
+import type { Clock, Random } from '../lib/clock.ts';
 import { accessHandlers } from './api/access.ts';
 import type { Handlers } from './api/call.ts';
 import { clusterHandlers } from './api/cluster.ts';

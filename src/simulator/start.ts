@@ -1,4 +1,4 @@
-import { type Clock, type Random, systemClock } from '../time/clock.ts';
+import { type Clock, type Random, systemClock } from '../lib/clock.ts';
 import {
   createSimulator,
   type Simulator,

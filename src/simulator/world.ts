@@ -3,7 +3,7 @@
  * in a file), all times epoch seconds, all rates bytes per second. `readWorld` loads one from YAML or JSON.
  */
 import { z } from 'zod';
-import { isUser } from '../names/account.ts';
+import { isUser } from '../lib/account.ts';
 import { bytesSchema } from './world/sizes.ts';
 
 const vmidSchema = z.int().min(100).max(999_999_999);

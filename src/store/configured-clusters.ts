@@ -1,4 +1,4 @@
-import { listPlaceNames, type Places } from '../names/endpoint.ts';
+import { listPlaceNames, type Places } from '../lib/endpoint.ts';
 import type { Database } from './database.ts';
 import { sql, type Sql } from './sql/sql.ts';
 import type { Store } from './store.ts';

@@ -1,4 +1,4 @@
-import { HubError } from '../errors/hub-error.ts';
+import { HubError } from '../lib/hub-error.ts';
 
 /** What cannot be done with a database. */
 export type Deed = 'opened' | 'used';

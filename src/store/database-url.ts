@@ -1,5 +1,5 @@
 import { isAbsolute, resolve } from 'node:path';
-import { HubError } from '../errors/hub-error.ts';
+import { HubError } from '../lib/hub-error.ts';
 
 /** Where the store lies: a SQLite file, or a PostgreSQL server. */
 export type DatabaseLocation =

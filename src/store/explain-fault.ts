@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { HubError } from '../errors/hub-error.ts';
+import type { HubError } from '../lib/hub-error.ts';
 import { parseDatabaseUrl } from './database-url.ts';
 import { explainPostgresqlError } from './postgresql/explain.ts';
 import { explainSqliteError, refusesWrites } from './sqlite/explain.ts';

@@ -1,4 +1,4 @@
-import { describeUnknownCluster } from '../names/unknown-cluster.ts';
+import { describeUnknownCluster } from '../lib/unknown-cluster.ts';
 import type { Database } from './database.ts';
 
 /** The words about a cluster that the store does not have. */

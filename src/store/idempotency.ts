@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { HubError } from '../errors/hub-error.ts';
+import { HubError } from '../lib/hub-error.ts';
 import type { Database } from './database.ts';
 
 /** Characters of the longest key. */

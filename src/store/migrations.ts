@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { HubError } from '../errors/hub-error.ts';
+import { HubError } from '../lib/hub-error.ts';
 
 /** One migration as it lies in `prisma/<provider>/migrations/<name>/migration.sql`. */
 export interface Migration {

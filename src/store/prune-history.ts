@@ -1,6 +1,6 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
-import type { Clock } from '../time/clock.ts';
+import type { Clock } from '../lib/clock.ts';
 import { chunk } from './chunk.ts';
 import type { Database } from './database.ts';
 import { raw, sql } from './sql/sql.ts';

@@ -1,6 +1,6 @@
 import { Webhook } from 'standardwebhooks';
-import { describeError } from '../errors/hub-error.ts';
-import type { Vault } from '../secrets/vault.ts';
+import { describeError } from '../lib/hub-error.ts';
+import type { Vault } from '../lib/vault.ts';
 import type { WebhookMessage } from './message.ts';
 import type { WebhookSend } from './send.ts';
 import { decodeStandardSecret } from './webhook-input.ts';

@@ -1,5 +1,5 @@
 import type { Store } from '../store/store.ts';
-import type { Clock } from '../time/clock.ts';
+import type { Clock } from '../lib/clock.ts';
 import { awaitWrittenChanges, readCursors } from './cursors.ts';
 import { queues, type Queue } from './queues.ts';
 

@@ -1,6 +1,6 @@
 import type { Store } from '../store/store.ts';
-import type { Clock, Random } from '../time/clock.ts';
-import { computePause, type BackOff } from '../time/back-off.ts';
+import type { Clock, Random } from '../lib/clock.ts';
+import { computePause, type BackOff } from '../lib/back-off.ts';
 import { goneStatus, type Outcome } from './attempt.ts';
 import { whereClaimed, type Delivery } from './claim.ts';
 import { deactivateWebhook } from './deactivate.ts';

@@ -1,4 +1,4 @@
-import { SecretKeyError } from '../secrets/vault.ts';
+import { SecretKeyError } from '../lib/vault.ts';
 import type { Store } from '../store/store.ts';
 
 /** What became of the secrets in the store. */

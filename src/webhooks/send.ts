@@ -4,8 +4,8 @@ import { Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import { isIP, type LookupFunction } from 'node:net';
 import got, { RequestError } from 'got';
-import { describeError, HubError } from '../errors/hub-error.ts';
-import type { AddressRule } from '../names/address-rule.ts';
+import { describeError, HubError } from '../lib/hub-error.ts';
+import type { AddressRule } from '../lib/address-rule.ts';
 
 /** One POST to a receiver. */
 export interface SendRequest {

@@ -1,4 +1,4 @@
-import { HubError } from '../errors/hub-error.ts';
+import { HubError } from '../lib/hub-error.ts';
 
 /** Why a request about a webhook is refused. Nothing was changed. */
 export type WebhookErrorCode =

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { ChangeKind, HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
-import { checkInput } from '../errors/check-input.ts';
+import { checkInput } from '../lib/check-input.ts';
 import { WebhookError } from './webhook-error.ts';
 
 /** The shortest secret that is taken, characters. */

@@ -1,6 +1,6 @@
 import type { Store } from '../store/store.ts';
-import { createBell } from '../time/bell.ts';
-import type { Clock, Random } from '../time/clock.ts';
+import { createBell } from '../lib/bell.ts';
+import type { Clock, Random } from '../lib/clock.ts';
 import { findDueWebhooks } from './claim.ts';
 import { deliverInOrder, type DeliverTools } from './deliver.ts';
 import { pruneDeliveries } from './prune.ts';

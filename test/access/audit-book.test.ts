@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createAuditBook } from '../../src/access/audit/audit-book.ts';
 import { nobody, ownProcess } from '../../src/access/caller.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
-import { systemClock } from '../../src/time/clock.ts';
+import { systemClock } from '../../src/lib/clock.ts';
 import { placeStore } from '../support/place-store.ts';
 
 const minute = 60_000;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createTokenBook, type TokenBook } from '../../src/access/token-book.ts';
 import { createTokenService } from '../../src/access/token-service.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
-import { systemClock } from '../../src/time/clock.ts';
+import { systemClock } from '../../src/lib/clock.ts';
 
 let folder: string;
 let store: Store;

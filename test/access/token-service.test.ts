@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createTokenService, type TokenService } from '../../src/access/token-service.ts';
 import { parseToken } from '../../src/access/token-text.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
-import { DrivenClock } from '../../src/time/driven-clock.ts';
+import { DrivenClock } from '../../src/lib/driven-clock.ts';
 import { placeStore } from '../support/place-store.ts';
 
 const clock = new DrivenClock();

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { print } from '@0no-co/graphql.web';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { policyFields } from '../../src/cli/policies.ts';
-import { replicationPolicySchema } from '../../src/replication/policy/policy.ts';
+import { replicationPolicySchema } from '../../src/features/replication/policy/policy.ts';
 import { makeFolder, runHubHere } from './support.ts';
 
 const place = makeFolder();

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { runCli } from '../../src/cli/run-cli.ts';
-import { systemClock, type Clock } from '../../src/time/clock.ts';
+import { systemClock, type Clock } from '../../src/lib/clock.ts';
 import { bareEnvironment } from './bare-environment.ts';
 
 /** A link to the launcher, as npm installs it. */

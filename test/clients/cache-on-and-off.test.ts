@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { buildSchema } from 'graphql';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { createLogger } from '../../src/log/logger.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
 import { createHubServer, type HubServer } from '../../src/server/server.ts';
 import { writeGraphiqlTabs } from '../../src/server/graphql/graphiql-tabs.ts';
-import { systemClock } from '../../src/time/clock.ts';
-import { createChoice } from '../fuzz/generate/choice.ts';
-import { writeOperation } from '../fuzz/generate/document.ts';
+import { systemClock } from '../../src/lib/clock.ts';
+import { createChoice } from '../campaigns/fuzz/generate/choice.ts';
+import { writeOperation } from '../campaigns/fuzz/generate/document.ts';
 import { startHub, type StartedHub } from '../server/start-hub.ts';
 import { sqlPlanner } from '../support/sql-planner.ts';
 

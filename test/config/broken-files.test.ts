@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ConfigError } from '../../src/config/config-error.ts';
 import { loadConfig } from '../../src/config/load-config.ts';
 import { loadStoreConfig } from '../../src/config/named-clusters.ts';
-import { replicationPolicySchema } from '../../src/replication/policy/policy.ts';
+import { replicationPolicySchema } from '../../src/features/replication/policy/policy.ts';
 import { propertyRuns } from '../support/property-runs.ts';
 
 let folder: string;

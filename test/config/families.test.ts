@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { ConfigError } from '../../src/config/config-error.ts';
 import { loadConfig } from '../../src/config/load-config.ts';
-import { familySchema } from '../../src/families/rules/family-spec.ts';
+import { familySchema } from '../../src/features/families/rules/family-spec.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'hub-families-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { ConfigError } from '../../src/config/config-error.ts';
 import { loadConfig } from '../../src/config/load-config.ts';
-import { linkRulesSchema } from '../../src/links/link-rules.ts';
+import { linkRulesSchema } from '../../src/features/links/link-rules.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'hub-links-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ConfigError } from '../../src/config/config-error.ts';
 import { loadConfig } from '../../src/config/load-config.ts';
 import { loadStoreConfig } from '../../src/config/named-clusters.ts';
-import { replicationPolicySchema } from '../../src/replication/policy/policy.ts';
+import { replicationPolicySchema } from '../../src/features/replication/policy/policy.ts';
 
 const token = 'hub@pve!hub=1';
 let folder: string;

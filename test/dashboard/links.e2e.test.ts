@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Secret } from '../../src/config/secret.ts';
 import { worldSchema } from '../../src/simulator/world.ts';
-import { northToSouth, readSites } from '../links/support/two-sites.ts';
+import { northToSouth, readSites } from '../features/links/support/two-sites.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
 describe('a link between clusters', { timeout: 60_000 }, () => {

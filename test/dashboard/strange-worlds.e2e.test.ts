@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { worldSchema, type World, type WorldInput } from '../../src/simulator/world.ts';
-import { buildTemplate, password, user } from '../replication/support/small-world.ts';
+import { buildTemplate, password, user } from '../features/replication/support/small-world.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
 const oddName = '<i>Büro & Söhne</i>, 100 % "alles", was hier je gewesen ist';

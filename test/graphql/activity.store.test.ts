@@ -5,8 +5,8 @@ import { createClient } from 'graphql-sse';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
 import { createTokenService } from '../../src/access/token-service.ts';
-import { createFamilyService } from '../../src/families/service/family-service.ts';
-import { systemClock } from '../../src/time/clock.ts';
+import { createFamilyService } from '../../src/features/families/service/family-service.ts';
+import { systemClock } from '../../src/lib/clock.ts';
 import { startHub, type StartedHub } from '../server/start-hub.ts';
 
 const apiToken = 'the-administrator-of-the-environment';

@@ -8,7 +8,7 @@ import { createPlanner } from '../../src/graphql/planner/create-planner.ts';
 import { createSchema } from '../../src/graphql/schema.ts';
 import { createServerState } from '../../src/graphql/server-state.ts';
 import { cutStore } from '../../src/store/cut-store.ts';
-import { systemClock as clock } from '../../src/time/clock.ts';
+import { systemClock as clock } from '../../src/lib/clock.ts';
 import { addThings } from '../server/access/things.ts';
 import { startHub, type StartedHub } from '../server/start-hub.ts';
 

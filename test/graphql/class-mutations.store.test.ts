@@ -1,10 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
-import { createLogger } from '../../src/log/logger.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
 import { createHubServer, type HubServer } from '../../src/server/server.ts';
-import { clusterId, original, stranger } from '../classes/support/class-world.ts';
-import { openClassroom, type Classroom } from '../classes/support/classroom.ts';
+import { clusterId, original, stranger } from '../features/classes/support/class-world.ts';
+import { openClassroom, type Classroom } from '../features/classes/support/classroom.ts';
 import { sqlPlanner } from '../support/sql-planner.ts';
 
 let room: Classroom;

@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { createFamilyService } from '../../src/families/service/family-service.ts';
-import { createLogger } from '../../src/log/logger.ts';
-import { createAddressRule } from '../../src/names/address-rule.ts';
-import { systemClock } from '../../src/time/clock.ts';
+import { createFamilyService } from '../../src/features/families/service/family-service.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
+import { createAddressRule } from '../../src/lib/address-rule.ts';
+import { systemClock } from '../../src/lib/clock.ts';
 import { createSend } from '../../src/webhooks/send.ts';
 import { createWebhookService } from '../../src/webhooks/webhook-service.ts';
 import { startHub } from '../server/start-hub.ts';

@@ -1,6 +1,6 @@
 import type { ReplicationService } from '../../src/graphql/services.ts';
-import { ReplicationError } from '../../src/replication/replication-error.ts';
-import { ReplicationEvents } from '../../src/replication/events.ts';
+import { ReplicationError } from '../../src/features/replication/replication-error.ts';
+import { ReplicationEvents } from '../../src/features/replication/events.ts';
 import type { Store } from '../../src/store/store.ts';
 
 /** A replicator that stores runs and does nothing else. The store is given once it is open. */

@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { createLogger } from '../../src/log/logger.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
 import { createProxmoxClient } from '../../src/proxmox/client.ts';
-import { createReplicator } from '../../src/replication/create-replicator.ts';
-import type { Replicator } from '../../src/replication/replicator.ts';
+import { createReplicator } from '../../src/features/replication/create-replicator.ts';
+import type { Replicator } from '../../src/features/replication/replicator.ts';
 import { createSimulator } from '../../src/simulator/simulator.ts';
 import type { Store } from '../../src/store/store.ts';
-import { systemClock as clock } from '../../src/time/clock.ts';
+import { systemClock as clock } from '../../src/lib/clock.ts';
 import { createSimulatorTransport } from '../proxmox/simulator-transport.ts';
-import { createRandom } from '../replication/support/random.ts';
-import { buildWorld, clusterId, password, user } from '../replication/support/small-world.ts';
+import { createRandom } from '../features/replication/support/random.ts';
+import { buildWorld, clusterId, password, user } from '../features/replication/support/small-world.ts';
 import { startHub, type StartedHub } from '../server/start-hub.ts';
 
 const configured = { nodes: { exclude: ['pve2'] }, limits: { perCluster: 2 } };

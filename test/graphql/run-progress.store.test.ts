@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { DrivenClock } from '../../src/time/driven-clock.ts';
+import { DrivenClock } from '../../src/lib/driven-clock.ts';
 import { startHub, type StartedHub } from '../server/start-hub.ts';
 
 const gibibyte = 1024n ** 3n;

@@ -5,9 +5,9 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
 import manifest from '../../package.json' with { type: 'json' };
 import { loadConfig } from '../../src/config/load-config.ts';
-import { createSilentLogger } from '../../src/log/logger.ts';
-import { createTemplateHub, type TemplateHub } from '../../src/main.ts';
-import { replicationPolicySchema } from '../../src/replication/policy/policy.ts';
+import { createSilentLogger } from '../../src/telemetry/logger.ts';
+import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
+import { replicationPolicySchema } from '../../src/features/replication/policy/policy.ts';
 import { findWorld, readWorld } from '../../src/simulator/read-world.ts';
 import { startSimulator, type StartedSimulator } from '../../src/simulator/start.ts';
 

@@ -4,7 +4,7 @@ import { anyoneHere } from '../../src/access/caller.ts';
 import { createContext } from '../../src/graphql/context.ts';
 import { createSchema } from '../../src/graphql/schema.ts';
 import { createServerState } from '../../src/graphql/server-state.ts';
-import { systemClock } from '../../src/time/clock.ts';
+import { systemClock } from '../../src/lib/clock.ts';
 import { startHub, type StartedHub } from '../server/start-hub.ts';
 import { watchStatements } from '../support/watch-statements.ts';
 

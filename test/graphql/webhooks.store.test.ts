@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { z } from 'zod';
-import { createLogger } from '../../src/log/logger.ts';
-import { systemClock } from '../../src/time/clock.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
+import { systemClock } from '../../src/lib/clock.ts';
 import { queueChanges } from '../../src/webhooks/queue-changes.ts';
 import { createWebhookSender } from '../../src/webhooks/webhook-sender.ts';
 import { createWebhookService } from '../../src/webhooks/webhook-service.ts';

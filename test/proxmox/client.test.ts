@@ -1,16 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { createProxmoxClient } from '../../src/proxmox/client.ts';
-import type { ProxmoxClient, ProxmoxClientOptions } from '../../src/proxmox/client.ts';
+import { createProxmoxClient, type ProxmoxClient, type ProxmoxClientOptions } from '../../src/proxmox/client.ts';
 import type { ObservedCall } from '../../src/proxmox/client-options.ts';
 import { convertToTemplate } from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { listGuests } from '../../src/proxmox/endpoints/guests.ts';
 import { getVersion } from '../../src/proxmox/endpoints/version.ts';
 import { createLimiter } from '../../src/proxmox/http/limiter.ts';
 import { ProxmoxError } from '../../src/proxmox/failures/proxmox-error.ts';
-import type { TransportRequest, TransportResponse } from '../../src/proxmox/http/transport.ts';
-import { TransportError } from '../../src/proxmox/http/transport.ts';
-import { DrivenClock } from '../../src/time/driven-clock.ts';
-import type { Tracing } from '../../src/tracing/tracing.ts';
+import { TransportError, type TransportRequest, type TransportResponse } from '../../src/proxmox/http/transport.ts';
+import { DrivenClock } from '../../src/lib/driven-clock.ts';
+import type { Tracing } from '../../src/telemetry/tracing.ts';
 
 const minute = 60_000;
 const version = { version: '8.4.21', release: '8.4', repoid: 'ab' };

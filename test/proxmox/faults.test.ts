@@ -7,9 +7,8 @@ import { updateGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
 import { getVersion } from '../../src/proxmox/endpoints/version.ts';
 import type { GuestAddress } from '../../src/proxmox/guests/guest.ts';
 import { ProxmoxError } from '../../src/proxmox/failures/proxmox-error.ts';
-import { systemClock } from '../../src/time/clock.ts';
-import type { Answerer, RawServer } from './raw-server.ts';
-import { connectTo, secrets, sendData, sendRefusal, startRawServer } from './raw-server.ts';
+import { systemClock } from '../../src/lib/clock.ts';
+import { connectTo, secrets, sendData, sendRefusal, startRawServer, type Answerer, type RawServer } from './raw-server.ts';
 
 const version = { version: '9.2.11', release: '9.2', repoid: 'ab12' };
 const upid = 'UPID:pve1:0035D677:03AB00C3:66DC5987:qmclone:9000:hub@pve!t:';

@@ -1,14 +1,11 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { createServer } from 'node:https';
-import type { Server } from 'node:https';
+import { createServer, type Server } from 'node:https';
 import { setImmediate } from 'node:timers/promises';
 import { generate } from 'selfsigned';
 import { fetchServerCertificate } from '../../src/proxmox/http/certificate.ts';
-import type { ProxmoxClient, ProxmoxClientOptions } from '../../src/proxmox/client.ts';
-import { createProxmoxClient } from '../../src/proxmox/client.ts';
+import { createProxmoxClient, type ProxmoxClient, type ProxmoxClientOptions } from '../../src/proxmox/client.ts';
 import type { ProxmoxConnection } from '../../src/proxmox/http/connection.ts';
-import type { Clock } from '../../src/time/clock.ts';
-import { systemClock } from '../../src/time/clock.ts';
+import { systemClock, type Clock } from '../../src/lib/clock.ts';
 
 export interface SeenRequest {
   method: string;

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ProxmoxClient } from '../../src/proxmox/client.ts';
-import { createProxmoxClient } from '../../src/proxmox/client.ts';
+import { createProxmoxClient, type ProxmoxClient } from '../../src/proxmox/client.ts';
 import { listClusterResources } from '../../src/proxmox/endpoints/cluster-resources.ts';
 import { getGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
 import {
@@ -15,14 +14,13 @@ import { getClusterStatus } from '../../src/proxmox/endpoints/cluster-status.ts'
 import { listStorageDefinitions } from '../../src/proxmox/endpoints/storages.ts';
 import { getVersion } from '../../src/proxmox/endpoints/version.ts';
 import { ProxmoxError } from '../../src/proxmox/failures/proxmox-error.ts';
-import type { TaskProgress } from '../../src/proxmox/tasks/wait-for-task.ts';
-import { waitForTask } from '../../src/proxmox/tasks/wait-for-task.ts';
+import { waitForTask, type TaskProgress } from '../../src/proxmox/tasks/wait-for-task.ts';
 import type { FaultInput } from '../../src/simulator/control/fault.ts';
 import { drive } from '../../src/simulator/drive.ts';
 import { createSimulator } from '../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../src/simulator/world.ts';
-import { systemClock } from '../../src/time/clock.ts';
-import { DrivenClock } from '../../src/time/driven-clock.ts';
+import { systemClock } from '../../src/lib/clock.ts';
+import { DrivenClock } from '../../src/lib/driven-clock.ts';
 import { createSimulatorTransport } from './simulator-transport.ts';
 
 const GiB = 1024 ** 3;

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { systemClock } from '../../src/time/clock.ts';
+import { systemClock } from '../../src/lib/clock.ts';
 import { createWebhookService } from '../../src/webhooks/webhook-service.ts';
 import { sendToLoopback } from '../webhooks/support/send-to-loopback.ts';
 import { startHub, type StartedHub } from './start-hub.ts';

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { createTokenService } from '../../src/access/token-service.ts';
-import { systemClock } from '../../src/time/clock.ts';
+import { systemClock } from '../../src/lib/clock.ts';
 import { startHub, type StartedHub } from './start-hub.ts';
 
 /** Returns the statuses of three cacheable requests: REST, GraphQL by GET and GraphQL by POST. */

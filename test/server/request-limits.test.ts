@@ -5,7 +5,7 @@ import { connectRemoteApi } from '../../src/cli/api/remote-api.ts';
 import { Secret } from '../../src/config/secret.ts';
 import { createAllowance } from '../../src/server/allowance.ts';
 import type { Store } from '../../src/store/store.ts';
-import { systemClock } from '../../src/time/clock.ts';
+import { systemClock } from '../../src/lib/clock.ts';
 import { createWebhookService } from '../../src/webhooks/webhook-service.ts';
 import { sendToLoopback } from '../webhooks/support/send-to-loopback.ts';
 import { apiToken } from './access/callers.ts';

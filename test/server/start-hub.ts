@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import type { Registry } from 'prom-client';
 import { z } from 'zod';
 import type { Services } from '../../src/graphql/services.ts';
-import { importLegacy } from '../../src/import/import-legacy.ts';
-import { createLogger, type Logger } from '../../src/log/logger.ts';
+import { importLegacy } from '../../src/features/legacy-import/import-legacy.ts';
+import { createLogger, type Logger } from '../../src/telemetry/logger.ts';
 import type { ServerSettings } from '../../src/server/options.ts';
 import { createHubServer } from '../../src/server/server.ts';
 import type { StandbyAddress } from '../../src/store/read-elsewhere.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
-import { systemClock, type Clock } from '../../src/time/clock.ts';
+import { systemClock, type Clock } from '../../src/lib/clock.ts';
 import { placeStore, secretKeys } from '../support/place-store.ts';
 import { sqlPlanner } from '../support/sql-planner.ts';
 

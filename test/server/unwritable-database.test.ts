@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, it } from 'vitest';
-import { systemClock } from '../../src/time/clock.ts';
+import { systemClock } from '../../src/lib/clock.ts';
 import { createWebhookService } from '../../src/webhooks/webhook-service.ts';
 import { sendToLoopback } from '../webhooks/support/send-to-loopback.ts';
 import { startHub, type StartedHub } from './start-hub.ts';

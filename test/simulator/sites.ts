@@ -5,7 +5,7 @@ import type { FaultInput } from '../../src/simulator/control/fault.ts';
 import { findWorld, readWorld } from '../../src/simulator/read-world.ts';
 import { createSimulator, type Simulator } from '../../src/simulator/simulator.ts';
 import type { World } from '../../src/simulator/world.ts';
-import { DrivenClock } from '../../src/time/driven-clock.ts';
+import { DrivenClock } from '../../src/lib/driven-clock.ts';
 import { readReply, type Reply, seededRandom } from './support.ts';
 
 export type Site = 'north' | 'south';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createSimulator } from '../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../src/simulator/world.ts';
-import { DrivenClock } from '../../src/time/driven-clock.ts';
+import { DrivenClock } from '../../src/lib/driven-clock.ts';
 import { Lab, seededRandom } from './support.ts';
 import { propertyRuns } from '../support/property-runs.ts';
 

@@ -3,7 +3,7 @@ import { createSimulator, type Simulator, type SimulatorResponse } from '../../s
 import type { ControlStepInput } from '../../src/simulator/control.ts';
 import type { FaultInput } from '../../src/simulator/control/fault.ts';
 import type { WorldInput } from '../../src/simulator/world.ts';
-import { DrivenClock } from '../../src/time/driven-clock.ts';
+import { DrivenClock } from '../../src/lib/driven-clock.ts';
 import { z } from 'zod';
 
 type ClusterInput = WorldInput['clusters'][number];

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { createLogger } from '../../src/log/logger.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
 import { explainStoreFault } from '../../src/store/explain-fault.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 

@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Clock } from '../../src/time/clock.ts';
-import { DrivenClock } from '../../src/time/driven-clock.ts';
+import type { Clock } from '../../src/lib/clock.ts';
+import { DrivenClock } from '../../src/lib/driven-clock.ts';
 
 const tickMs = 2;
 const stepMs = 200;

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Clock } from '../../src/time/clock.ts';
+import type { Clock } from '../../src/lib/clock.ts';
 
 /** Real time, `speed` times as fast; the same in every process, so that their clocks agree. */
 export function createScaledClock(speed: number): Clock {

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createWebhookSender } from '../../src/webhooks/webhook-sender.ts';
 import { createWebhookService } from '../../src/webhooks/webhook-service.ts';
-import { createLaboratory, silentLogger } from '../replication/support/laboratory.ts';
-import { buildWorld } from '../replication/support/small-world.ts';
+import { createLaboratory, silentLogger } from '../features/replication/support/laboratory.ts';
+import { buildWorld } from '../features/replication/support/small-world.ts';
 import { isSigned, startReceiver, type Receiver } from './support/receiver.ts';
 import { sendToLoopback } from './support/send-to-loopback.ts';
 

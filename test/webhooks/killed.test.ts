@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { WebhookSend } from '../../src/webhooks/send.ts';
 import { createWebhookSender } from '../../src/webhooks/webhook-sender.ts';
-import { driveUntil } from '../replication/support/drive-until.ts';
-import { Life } from '../replication/support/life.ts';
+import { driveUntil } from '../features/replication/support/drive-until.ts';
+import { Life } from '../features/replication/support/life.ts';
 import { openOutbox, type Outbox } from './support/outbox.ts';
 
 let outbox: Outbox;

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { expect, test } from 'vitest';
 import type { Config } from '../../src/config/config.ts';
-import { createLogger } from '../../src/log/logger.ts';
-import { createTemplateHub, type TemplateHub } from '../../src/main.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
+import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
 import { openStore } from '../../src/store/store.ts';
 import { startReceiver } from './support/receiver.ts';
 

@@ -1,6 +1,6 @@
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { systemClock } from '../../src/time/clock.ts';
+import { systemClock } from '../../src/lib/clock.ts';
 import { queueChanges } from '../../src/webhooks/queue-changes.ts';
 import { createWebhookService } from '../../src/webhooks/webhook-service.ts';
 import { startHub } from '../server/start-hub.ts';

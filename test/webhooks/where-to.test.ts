@@ -2,8 +2,8 @@
 import type { LookupAddress } from 'node:dns';
 import { createServer as createSocketServer } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { createAddressRule } from '../../src/names/address-rule.ts';
-import { createVault } from '../../src/secrets/vault.ts';
+import { createAddressRule } from '../../src/lib/address-rule.ts';
+import { createVault } from '../../src/lib/vault.ts';
 import { attemptDelivery } from '../../src/webhooks/attempt.ts';
 import { composeTest } from '../../src/webhooks/message.ts';
 import { createSend } from '../../src/webhooks/send.ts';

@@ -1,5 +1,5 @@
 import type { Store } from '../../store/store.ts';
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import type { Caller } from '../caller.ts';
 
 /** Who asks, from which address; null for a command on the store. */

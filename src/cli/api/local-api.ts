@@ -8,7 +8,7 @@ import { createSchema } from '../../graphql/schema.ts';
 import type { Services } from '../../graphql/services.ts';
 import { createServerState } from '../../graphql/server-state.ts';
 import type { Store } from '../../store/store.ts';
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import { parseResponse } from './graphql.ts';
 import { readResult, type HubApi } from './hub-api.ts';
 

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import { loadStoreConfig } from '../../config/named-clusters.ts';
 import { Secret } from '../../config/secret.ts';
 import { requireSecrets } from '../../config/secret-sources.ts';
-import { createLogger } from '../../log/logger.ts';
+import { createLogger } from '../../telemetry/logger.ts';
 import { addStoreOptions, loadSettings, overrideEnvironment, type SettingOptions } from '../load-settings.ts';
 import type { Surroundings } from '../surroundings.ts';
 import type { HubApi } from './hub-api.ts';
@@ -73,7 +73,7 @@ async function openReadingApi(options: ApiOptions, surroundings: Surroundings): 
   const { openStore } = await import('../../store/store.ts');
   const { createLocalApi } = await import('./local-api.ts');
   const { createTokenService } = await import('../../access/token-service.ts');
-  const { createAddressRule } = await import('../../names/address-rule.ts');
+  const { createAddressRule } = await import('../../lib/address-rule.ts');
   const { createSend } = await import('../../webhooks/send.ts');
   const { createWebhookService } = await import('../../webhooks/webhook-service.ts');
   const store = await openStore({
@@ -106,7 +106,7 @@ async function openComposedApi(options: ApiOptions, surroundings: Surroundings &
     replicationInterval: 0,
   };
   const logger = createLogger({ level: 'warn', format: settings.log.format, output: surroundings.stderr });
-  const { createTemplateHub } = await import('../../main.ts');
+  const { createTemplateHub } = await import('../../app/main.ts');
   const { createLocalApi } = await import('./local-api.ts');
   const { clock, random, folder } = surroundings;
   const hub = await createTemplateHub({ config, logger, folder, clock, random });

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
-import { nameKeyFile } from '../../secrets/key-file.ts';
+import { nameKeyFile } from '../../lib/key-file.ts';
 import { addDatabaseOption, findDatabase, type SettingOptions } from '../load-settings.ts';
 import { writeJson, writeLine } from '../output.ts';
 import { formatBytes } from '../progress/format.ts';

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { chooseClustersFile } from '../../config/environment.ts';
 import type { ClusterConfig } from '../../config/config.ts';
-import { parseFingerprint } from '../../names/fingerprint.ts';
+import { parseFingerprint } from '../../lib/fingerprint.ts';
 import { fetchServerCertificate } from '../../proxmox/http/certificate.ts';
 import { CommandFailed } from '../cli-error.ts';
 import {

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import type { ClusterConfig } from '../../config/config.ts';
-import { withClient } from '../../doctor/with-client.ts';
-import { suggest } from '../../names/did-you-mean.ts';
-import { parseEndpoint, type Endpoint } from '../../names/endpoint.ts';
+import { withClient } from '../../features/doctor/with-client.ts';
+import { suggest } from '../../lib/did-you-mean.ts';
+import { parseEndpoint, type Endpoint } from '../../lib/endpoint.ts';
 import { fetchServerCertificate, type ServerCertificate } from '../../proxmox/http/certificate.ts';
 import { TransportError } from '../../proxmox/http/transport.ts';
 import { listClusterResources, type ClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';

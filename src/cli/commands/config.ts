@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
-import { formatEndpoint } from '../../names/endpoint.ts';
-import { hideUrlPassword } from '../../secrets/hide-url-password.ts';
+import { formatEndpoint } from '../../lib/endpoint.ts';
+import { hideUrlPassword } from '../../lib/hide-url-password.ts';
 import { addStoreOptions, loadSettings, type SettingOptions } from '../load-settings.ts';
 import { refuseNoClusters } from '../no-clusters.ts';
 import { writeJson, writeLine } from '../output.ts';

@@ -1,10 +1,10 @@
 import { existsSync, statSync } from 'node:fs';
 import type { Command } from 'commander';
-import { hideUrlPassword, holdsSecret } from '../../secrets/hide-url-password.ts';
-import { nameKeyFile } from '../../secrets/key-file.ts';
+import { hideUrlPassword, holdsSecret } from '../../lib/hide-url-password.ts';
+import { nameKeyFile } from '../../lib/key-file.ts';
 import type { DatabaseLocation } from '../../store/database-url.ts';
 import type { Store } from '../../store/store.ts';
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import { CommandFailed, UsageError } from '../cli-error.ts';
 import { findDatabase } from '../load-settings.ts';
 import { writeJson, writeLine } from '../output.ts';

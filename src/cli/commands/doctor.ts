@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
 import { CommandFailed } from '../cli-error.ts';
-import { withClient } from '../../doctor/with-client.ts';
-import { withTwinGuard } from '../../doctor/with-twin-guard.ts';
-import type { Diagnosis } from '../../doctor/check.ts';
-import { examineCluster } from '../../doctor/examine-cluster.ts';
-import { judgeLinks } from '../../doctor/judge-links.ts';
+import { withClient } from '../../features/doctor/with-client.ts';
+import { withTwinGuard } from '../../features/doctor/with-twin-guard.ts';
+import type { Diagnosis } from '../../features/doctor/check.ts';
+import { examineCluster } from '../../features/doctor/examine-cluster.ts';
+import { judgeLinks } from '../../features/doctor/judge-links.ts';
 import { judgeFiles } from '../doctor/judge-files.ts';
 import { examineBooks } from '../doctor/examine-books.ts';
 import { examineLinks } from '../doctor/examine-links.ts';

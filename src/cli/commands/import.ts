@@ -34,7 +34,7 @@ async function importFile(
 ): Promise<void> {
   const environment = overrideEnvironment(surroundings.environment, options);
   const { databaseUrl, clusters } = loadStoreConfig({ environment, folder: surroundings.folder });
-  const { importLegacy } = await import('../../import/import-legacy.ts');
+  const { importLegacy } = await import('../../features/legacy-import/import-legacy.ts');
   const { openStore } = await import('../../store/store.ts');
   const place = options.dryRun ? copyDatabase(databaseUrl, surroundings.folder) : { url: databaseUrl };
   try {

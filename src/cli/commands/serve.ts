@@ -1,11 +1,11 @@
 import { unwatchFile, watchFile } from 'node:fs';
 import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
-import { describeError } from '../../errors/hub-error.ts';
+import { describeError } from '../../lib/hub-error.ts';
 import { explainStoreFault } from '../../store/explain-fault.ts';
-import { createLogger, type Logger } from '../../log/logger.ts';
-import type { TemplateHub } from '../../main.ts';
-import { openTracing } from '../../tracing/open-tracing.ts';
+import { createLogger, type Logger } from '../../telemetry/logger.ts';
+import type { TemplateHub } from '../../app/main.ts';
+import { openTracing } from '../../telemetry/open-tracing.ts';
 import { addStoreOptions, loadSettings, type SettingOptions } from '../load-settings.ts';
 import { refuseNoClusters } from '../no-clusters.ts';
 import { openPatiently } from '../open-patiently.ts';
@@ -37,7 +37,7 @@ async function serve(options: ServeOptions, surroundings: Surroundings): Promise
   const { clock, random, folder } = surroundings;
   const explain = (error: unknown) => explainStoreFault({ url: config.databaseUrl, folder }, error);
   const logger = createLogger({ level: config.log.level, format, output: surroundings.stdout, explain });
-  const { createTemplateHub } = await import('../../main.ts');
+  const { createTemplateHub } = await import('../../app/main.ts');
   const { signal } = surroundings;
   const tracing = await openTracing(surroundings.environment, logger);
   const open = (given: Config) =>

@@ -1,5 +1,5 @@
-import type { TemplateHub } from '../../main.ts';
-import type { PlanAnswer } from '../../replication/replicator.ts';
+import type { TemplateHub } from '../../app/main.ts';
+import type { PlanAnswer } from '../../features/replication/replicator.ts';
 
 /** Where the demo stands, counted in the store. */
 export interface DemoCounts {

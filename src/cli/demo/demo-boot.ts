@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { createWriteStream } from 'node:fs';
 import { defaultLimits, type Config } from '../../config/config.ts';
-import { privateFile } from '../../secrets/file-privacy.ts';
-import { createLogger } from '../../log/logger.ts';
-import { createTemplateHub, type TemplateHub } from '../../main.ts';
-import { openTracing } from '../../tracing/open-tracing.ts';
+import { privateFile } from '../../lib/file-privacy.ts';
+import { createLogger } from '../../telemetry/logger.ts';
+import { createTemplateHub, type TemplateHub } from '../../app/main.ts';
+import { openTracing } from '../../telemetry/open-tracing.ts';
 import type { World } from '../../simulator/world.ts';
 import type { Surroundings } from '../surroundings.ts';
 import type { DemoPlace } from './demo-place.ts';

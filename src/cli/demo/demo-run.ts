@@ -14,9 +14,9 @@ import {
   type DemoCounts,
   type Impossible,
 } from './count-demo.ts';
-import type { StepRow } from '../../replication/rows.ts';
+import type { StepRow } from '../../features/replication/rows.ts';
 import type { Store } from '../../store/store.ts';
-import { measureStep } from '../../replication/progress/measure.ts';
+import { measureStep } from '../../features/replication/progress/measure.ts';
 import { bootDemo, type DemoBoot } from './demo-boot.ts';
 import { openDemoPlace, type DemoPlace } from './demo-place.ts';
 import type { DemoOptions } from './demo.ts';

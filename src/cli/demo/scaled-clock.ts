@@ -1,4 +1,4 @@
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 
 /** A clock whose haste may be changed, also for those who sleep by it. */
 export interface ScaledClock extends Clock {

@@ -7,7 +7,7 @@ import { waitForEnd, type Surroundings } from '../surroundings.ts';
 import { readPort } from '../request-options.ts';
 import { createScaledClock } from './scaled-clock.ts';
 import { connectSimulated } from './simulated-clusters.ts';
-import { privateFile } from '../../secrets/file-privacy.ts';
+import { privateFile } from '../../lib/file-privacy.ts';
 
 interface SimulatorOptions {
   readonly port: number;

@@ -3,8 +3,8 @@ import { DatabaseError } from '../../store/database-error.ts';
 import { withApi } from '../api/open-api.ts';
 import type { SettingOptions } from '../load-settings.ts';
 import type { Surroundings } from '../surroundings.ts';
-import type { Check } from '../../doctor/check.ts';
-import { judgeLooseGuests } from '../../doctor/judge-loose.ts';
+import type { Check } from '../../features/doctor/check.ts';
+import { judgeLooseGuests } from '../../features/doctor/judge-loose.ts';
 
 const document = graphql(`
   {

@@ -1,5 +1,5 @@
-import { describeOpenFile } from '../../secrets/file-privacy.ts';
-import type { Check } from '../../doctor/check.ts';
+import { describeOpenFile } from '../../lib/file-privacy.ts';
+import type { Check } from '../../features/doctor/check.ts';
 
 /** Warns of files with secrets that every user of this machine can read. */
 export function judgeFiles(openFiles: readonly string[]): Check[] {

@@ -1,6 +1,6 @@
 import { DatabaseError } from '../../store/database-error.ts';
 import type { Config } from '../../config/config.ts';
-import { replicationPolicySchema, type ReplicationPolicy } from '../../replication/policy/policy.ts';
+import { replicationPolicySchema, type ReplicationPolicy } from '../../features/replication/policy/policy.ts';
 import type { Store } from '../../store/store.ts';
 
 /**

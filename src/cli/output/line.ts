@@ -1,6 +1,6 @@
 import { styleText } from 'node:util';
-import { nameCommands } from '../../log/own-command.ts';
-import { toPrintable } from '../../log/printable.ts';
+import { nameCommands } from '../../telemetry/own-command.ts';
+import { toPrintable } from '../../telemetry/printable.ts';
 import type { TextOutput } from '../surroundings.ts';
 
 type Style = 'bold' | 'dim' | 'red' | 'green' | 'yellow';

@@ -1,7 +1,7 @@
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
-import { nameCommands } from '../../log/own-command.ts';
-import { toPrintable } from '../../log/printable.ts';
+import { nameCommands } from '../../telemetry/own-command.ts';
+import { toPrintable } from '../../telemetry/printable.ts';
 import type { TextOutput } from '../surroundings.ts';
 import { renderText, wordsOf, type Text } from './line.ts';
 

@@ -1,7 +1,7 @@
 import CliTable from 'cli-table3';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
-import { toPrintable } from '../../log/printable.ts';
+import { toPrintable } from '../../telemetry/printable.ts';
 import type { TextOutput } from '../surroundings.ts';
 import { fitColumns, gap } from './fit-columns.ts';
 import { paint, renderText, reword, wordsOf, type Text } from './line.ts';

@@ -1,10 +1,10 @@
 import cliTruncate from 'cli-truncate';
 import { createLogUpdate } from 'log-update';
 import stringWidth from 'string-width';
-import { toPrintable } from '../../log/printable.ts';
+import { toPrintable } from '../../telemetry/printable.ts';
 import { paint, renderLine, type Line } from '../output/line.ts';
 import type { TextOutput } from '../surroundings.ts';
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import { formatLeft, formatPace, formatShare, joinParts } from './format.ts';
 import { isLastPhase, type ProgressView, type StepShown } from './progress-view.ts';
 import { describeSumsBriefly, measureSums, sumSteps } from './step-sums.ts';

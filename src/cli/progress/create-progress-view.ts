@@ -1,4 +1,4 @@
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import type { TextOutput } from '../surroundings.ts';
 import { createBarView } from './bar-view.ts';
 import { createPlainView } from './plain-view.ts';

@@ -1,4 +1,4 @@
-import type { ImportCounts, ImportNote, ImportReport, ReplicaCandidate } from '../../import/report.ts';
+import type { ImportCounts, ImportNote, ImportReport, ReplicaCandidate } from '../../features/legacy-import/report.ts';
 import { count } from '../words.ts';
 
 /** Rows of one kind of note that are shown before the rest is only counted. */

@@ -1,4 +1,4 @@
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 
 /** Watches over work that must not take longer than a limit. */
 export interface Deadlines {

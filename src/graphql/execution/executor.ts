@@ -7,8 +7,8 @@ import {
   type GraphQLError,
   type GraphQLSchema,
 } from 'graphql';
-import type { Logger } from '../../log/logger.ts';
-import type { Clock } from '../../time/clock.ts';
+import type { Logger } from '../../telemetry/logger.ts';
+import type { Clock } from '../../lib/clock.ts';
 import { askTime, toQuery, type GraphqlContext } from '../context.ts';
 import type { Planner } from '../planner/create-planner.ts';
 import { RequestError } from '../errors.ts';

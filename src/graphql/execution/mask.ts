@@ -1,6 +1,6 @@
 import { PothosValidationError } from '@pothos/core';
 import { GraphQLError } from 'graphql';
-import type { Logger } from '../../log/logger.ts';
+import type { Logger } from '../../telemetry/logger.ts';
 import { tellFault, type FaultTelling } from './tell-fault.ts';
 
 /** Where masked errors are told in full. */

@@ -14,7 +14,7 @@ import {
   type ValidationRule,
 } from 'graphql';
 import { LRUCache } from 'lru-cache';
-import { isStorable, unstorableText } from '../../names/storable.ts';
+import { isStorable, unstorableText } from '../../lib/storable.ts';
 import { RequestError } from '../errors.ts';
 import { countRootFields } from './count-root-fields.ts';
 import { findModels } from '../fields/find-models.ts';

@@ -1,4 +1,4 @@
-import { isReplicaOf, isSourceOf } from '../../replication/places/lineage.ts';
+import { isReplicaOf, isSourceOf } from '../../features/replication/places/lineage.ts';
 import type { LinkRead } from './field-read.ts';
 
 /** The original that a replica was made from. Of several rows the lowest id is taken, as REST does. */

@@ -1,4 +1,4 @@
-import { isStorable } from '../../names/storable.ts';
+import { isStorable } from '../../lib/storable.ts';
 import { RequestError } from '../errors.ts';
 import { isGroup, type FilterFields, type Given, type GivenObject, type Where } from './describe-filter.ts';
 

@@ -1,6 +1,6 @@
 import type { InputRef } from '@pothos/core';
 import { all, sql } from '../../store/sql/sql.ts';
-import { isNodeOf, isSourceOf } from '../../replication/places/lineage.ts';
+import { isNodeOf, isSourceOf } from '../../features/replication/places/lineage.ts';
 import { classFilter, ClassWhere } from './class-where.ts';
 import { clusterFilter, ClusterWhere } from './cluster-where.ts';
 import {

@@ -1,8 +1,8 @@
 import { hasRole, type Caller } from '../../access/caller.ts';
-import { findClass } from '../../classes/find-class.ts';
-import { describeUnknownCluster } from '../../names/unknown-cluster.ts';
-import { getRun } from '../../replication/control/cancel.ts';
-import { ReplicationError } from '../../replication/replication-error.ts';
+import { findClass } from '../../features/classes/find-class.ts';
+import { describeUnknownCluster } from '../../lib/unknown-cluster.ts';
+import { getRun } from '../../features/replication/control/cancel.ts';
+import { ReplicationError } from '../../features/replication/replication-error.ts';
 import type { Store } from '../../store/store.ts';
 import { RequestError } from '../errors.ts';
 

@@ -1,8 +1,8 @@
 import { isHubAdmin, seesCluster, type Caller } from '../../access/caller.ts';
-import type { ClassService } from '../../classes/service/class-service.ts';
-import type { LinkService } from '../../links/create-links.ts';
-import type { Link } from '../../links/link.ts';
-import type { LinkName } from '../../links/set-rules.ts';
+import type { ClassService } from '../../features/classes/service/class-service.ts';
+import type { LinkService } from '../../features/links/create-links.ts';
+import type { Link } from '../../features/links/link.ts';
+import type { LinkName } from '../../features/links/set-rules.ts';
 import type { Store } from '../../store/store.ts';
 import type { ReplicationService, Services } from '../services.ts';
 import { createDoor, type Door } from './door.ts';

@@ -1,5 +1,5 @@
 import type { Class } from '../../../prisma/generated/sqlite/client.ts';
-import type { ClassPlan } from '../../classes/plan/class-plan.ts';
+import type { ClassPlan } from '../../features/classes/plan/class-plan.ts';
 import { builder } from '../builder.ts';
 import { ClassPlanRef } from '../class-plan.ts';
 import { ClassRef } from '../class.ts';

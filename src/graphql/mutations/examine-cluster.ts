@@ -1,4 +1,4 @@
-import type { Check } from '../../doctor/check.ts';
+import type { Check } from '../../features/doctor/check.ts';
 import { builder } from '../builder.ts';
 import { addClusterInput } from './pause-cluster.ts';
 import { answerMutation, requireDoctor, UserError, type Answer } from './user-error.ts';

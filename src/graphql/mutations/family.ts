@@ -1,6 +1,6 @@
-import type { FamilyService } from '../../families/service/family-service.ts';
-import type { ChannelMoved } from '../../families/service/move-channel.ts';
-import type { Revoked } from '../../families/service/revoke-version.ts';
+import type { FamilyService } from '../../features/families/service/family-service.ts';
+import type { ChannelMoved } from '../../features/families/service/move-channel.ts';
+import type { Revoked } from '../../features/families/service/revoke-version.ts';
 import { builder } from '../builder.ts';
 import type { GraphqlContext } from '../context.ts';
 import { answerMutation, MutationError, UserError, type Answer } from './user-error.ts';

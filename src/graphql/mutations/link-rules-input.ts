@@ -1,4 +1,4 @@
-import type { PolicyFault } from '../../replication/policy/check-policy.ts';
+import type { PolicyFault } from '../../features/replication/policy/check-policy.ts';
 import { builder } from '../builder.ts';
 import { OutdatedRule, policyFields } from '../policy-words.ts';
 import { dropAllNulls, QuietHoursInput, TemplateSelectionInput } from './policy-input.ts';

@@ -1,6 +1,6 @@
-import type { Link } from '../../links/link.ts';
-import type { SurveyedLink } from '../../links/survey/survey-link.ts';
-import { InvalidPolicyError } from '../../replication/policy/check-policy.ts';
+import type { Link } from '../../features/links/link.ts';
+import type { SurveyedLink } from '../../features/links/survey/survey-link.ts';
+import { InvalidPolicyError } from '../../features/replication/policy/check-policy.ts';
 import { builder } from '../builder.ts';
 import type { GraphqlContext } from '../context.ts';
 import { LinkRef } from '../link.ts';

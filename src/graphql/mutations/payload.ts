@@ -1,5 +1,5 @@
 import type { ReplicationRun } from '../../../prisma/generated/sqlite/client.ts';
-import { mostUnconfirmed } from '../../replication/confirm-removal.ts';
+import { mostUnconfirmed } from '../../features/replication/confirm-removal.ts';
 import { builder } from '../builder.ts';
 import { ReplicationRunRef } from '../replication-run.ts';
 import { UserError, type Answer } from './user-error.ts';

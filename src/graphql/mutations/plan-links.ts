@@ -1,6 +1,6 @@
-import type { SurveyedLink } from '../../links/survey/survey-link.ts';
-import { judgeEntries, type JudgedEntry } from '../../links/plan/judge-entries.ts';
-import type { LinkLine } from '../../links/plan/link-plan.ts';
+import type { SurveyedLink } from '../../features/links/survey/survey-link.ts';
+import { judgeEntries, type JudgedEntry } from '../../features/links/plan/judge-entries.ts';
+import type { LinkLine } from '../../features/links/plan/link-plan.ts';
 import { builder } from '../builder.ts';
 import { PlanState, ReplicationPlanWarning } from './replicate.ts';
 import { answerMutation, requireLinks, UserError, type Answer } from './user-error.ts';

@@ -1,4 +1,4 @@
-import type { RemovalAnswer } from '../../replication/replicator.ts';
+import type { RemovalAnswer } from '../../features/replication/replicator.ts';
 import { builder } from '../builder.ts';
 import { KeptReplicaRef, ReplicaRemovalRef } from '../replica-removal.ts';
 import { ReplicationRunRef } from '../replication-run.ts';

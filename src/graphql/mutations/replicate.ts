@@ -1,5 +1,5 @@
 import type { ReplicationRun } from '../../../prisma/generated/sqlite/client.ts';
-import type { PlanAnswer, PlanLine } from '../../replication/replicator.ts';
+import type { PlanAnswer, PlanLine } from '../../features/replication/replicator.ts';
 import { builder } from '../builder.ts';
 import type { GraphqlContext } from '../context.ts';
 import { GuestKind } from '../enums.ts';

@@ -1,5 +1,5 @@
-import type { PolicyChangeAnswer } from '../../replication/replicator.ts';
-import { InvalidPolicyError } from '../../replication/policy/check-policy.ts';
+import type { PolicyChangeAnswer } from '../../features/replication/replicator.ts';
+import { InvalidPolicyError } from '../../features/replication/policy/check-policy.ts';
 import { builder } from '../builder.ts';
 import { ClusterRef } from '../cluster.ts';
 import type { GraphqlContext } from '../context.ts';

@@ -1,4 +1,4 @@
-import type { FamilyMember, SavedFamily } from '../../families/service/save-family.ts';
+import type { FamilyMember, SavedFamily } from '../../features/families/service/save-family.ts';
 import { builder } from '../builder.ts';
 import { requireFamilies } from './family.ts';
 import { answerMutation, MutationError, UserError, type Answer } from './user-error.ts';

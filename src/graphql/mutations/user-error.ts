@@ -1,11 +1,11 @@
 import { AccessError } from '../../access/access-error.ts';
-import { ClassError } from '../../classes/class-error.ts';
-import type { ClassService } from '../../classes/service/class-service.ts';
-import type { Doctor } from '../../doctor/doctor.ts';
-import { HubError } from '../../errors/hub-error.ts';
-import { FamilyError } from '../../families/family-error.ts';
-import type { LinkService } from '../../links/create-links.ts';
-import { ReplicationError } from '../../replication/replication-error.ts';
+import { ClassError } from '../../features/classes/class-error.ts';
+import type { ClassService } from '../../features/classes/service/class-service.ts';
+import type { Doctor } from '../../features/doctor/doctor.ts';
+import { HubError } from '../../lib/hub-error.ts';
+import { FamilyError } from '../../features/families/family-error.ts';
+import type { LinkService } from '../../features/links/create-links.ts';
+import { ReplicationError } from '../../features/replication/replication-error.ts';
 import { IdempotencyKeyError } from '../../store/idempotency.ts';
 import { WebhookError } from '../../webhooks/webhook-error.ts';
 import { builder } from '../builder.ts';

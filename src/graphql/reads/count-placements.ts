@@ -16,8 +16,8 @@ import {
   selectReplica,
   selectStep,
   selectVerdict,
-} from '../../replication/places/places.ts';
-import { judgePlacement, type PlacementStatus } from '../../replication/places/judge-placement.ts';
+} from '../../features/replication/places/places.ts';
+import { judgePlacement, type PlacementStatus } from '../../features/replication/places/judge-placement.ts';
 
 /** How often something is the case in a cluster, for an original on a node. */
 export interface PlacementCount {

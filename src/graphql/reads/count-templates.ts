@@ -5,7 +5,7 @@ import { RowRef } from '../../store/sql/row-ref.ts';
 import { all, join, sql } from '../../store/sql/sql.ts';
 import type { ArrangedRead } from '../fields/root-read.ts';
 import { equalColumns } from '../rows/equal-columns.ts';
-import { compareTexts } from '../../names/compare-texts.ts';
+import { compareTexts } from '../../lib/compare-texts.ts';
 import { readScope, type ClusterScope } from './cluster-scope.ts';
 
 /** How many templates there are under one heading, and how much disk they take. */

@@ -1,6 +1,6 @@
 import { all, sql, type Sql, type SqlValue } from '../../store/sql/sql.ts';
 import type { RowRef } from '../../store/sql/row-ref.ts';
-import { isReplicaOf } from '../../replication/places/lineage.ts';
+import { isReplicaOf } from '../../features/replication/places/lineage.ts';
 import type { RowsRead } from '../fields/root-read.ts';
 import { isThereIn, type ClusterScope } from './cluster-scope.ts';
 

@@ -1,6 +1,6 @@
 import type { Template } from '../../../prisma/generated/sqlite/client.ts';
 import type { RowRef } from '../../store/sql/row-ref.ts';
-import { isSameCluster } from '../../replication/places/lineage.ts';
+import { isSameCluster } from '../../features/replication/places/lineage.ts';
 import { all, any, sql, type Sql, type SqlValue } from '../../store/sql/sql.ts';
 import { arrangeRows } from '../fields/arrange-rows.ts';
 import type { ArrangedRead } from '../fields/root-read.ts';

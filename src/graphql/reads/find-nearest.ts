@@ -1,7 +1,7 @@
 import type { Template } from '../../../prisma/generated/sqlite/client.ts';
 import { all, sql, type Sql, type SqlValue } from '../../store/sql/sql.ts';
 import type { RowRef } from '../../store/sql/row-ref.ts';
-import { isNodeOf } from '../../replication/places/lineage.ts';
+import { isNodeOf } from '../../features/replication/places/lineage.ts';
 import { arrangeRows } from '../fields/arrange-rows.ts';
 import {
   arrangeDistribution,

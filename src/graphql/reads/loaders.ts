@@ -7,11 +7,11 @@ import type {
   Template,
   TemplateChange,
 } from '../../../prisma/generated/sqlite/client.ts';
-import type { Hold } from '../../replication/hold/hold.ts';
-import { readHolds } from '../../replication/hold/read-holds.ts';
-import type { PolicyInForce } from '../../replication/policy/policy-in-force.ts';
+import type { Hold } from '../../features/replication/hold/hold.ts';
+import { readHolds } from '../../features/replication/hold/read-holds.ts';
+import type { PolicyInForce } from '../../features/replication/policy/policy-in-force.ts';
 import type { Store } from '../../store/store.ts';
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import type { LinkRead } from '../fields/field-read.ts';
 import { replicaLink, sourceLink } from '../fields/links.ts';
 import { loadKeyed } from '../rows/load-rows.ts';

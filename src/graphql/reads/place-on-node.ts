@@ -9,7 +9,7 @@ import {
   formerMemberCode,
   judgePlacement,
   type PlacementStatus,
-} from '../../replication/places/judge-placement.ts';
+} from '../../features/replication/places/judge-placement.ts';
 
 /** What is the case for an original on one node. */
 export interface Placement {

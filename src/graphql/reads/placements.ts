@@ -15,7 +15,7 @@ import {
   selectReplica,
   selectStep,
   selectVerdict,
-} from '../../replication/places/places.ts';
+} from '../../features/replication/places/places.ts';
 import { placeOnNode, type Placement } from './place-on-node.ts';
 
 const text = z.string().nullable();

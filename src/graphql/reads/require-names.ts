@@ -1,5 +1,5 @@
 import type { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
-import { describeUnknownCluster, tellKnown } from '../../names/unknown-cluster.ts';
+import { describeUnknownCluster, tellKnown } from '../../lib/unknown-cluster.ts';
 import { RequestError } from '../errors.ts';
 
 /** Refuses the id of a cluster that the store has never heard of. @throws {RequestError} CLUSTER_NOT_FOUND */

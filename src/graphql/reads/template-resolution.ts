@@ -3,13 +3,13 @@ import {
   judgeResolution,
   type Resolution,
   type ResolutionRequest,
-} from '../../families/resolve/resolution.ts';
+} from '../../features/families/resolve/resolution.ts';
 import {
   gatherResolution,
   readResolutionFact,
   selectVersion,
   type ResolutionFact,
-} from '../../families/resolve/resolve-template.ts';
+} from '../../features/families/resolve/resolve-template.ts';
 import { RequestError } from '../errors.ts';
 import type { ArrangedRead } from '../fields/root-read.ts';
 

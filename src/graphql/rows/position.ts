@@ -1,6 +1,6 @@
 import * as enums from '../../../prisma/generated/sqlite/enums.ts';
 import { z } from 'zod';
-import { isStorable } from '../../names/storable.ts';
+import { isStorable } from '../../lib/storable.ts';
 import { writeFacts } from '../../store/sql/fact.ts';
 import type { RowRef, SqlTarget } from '../../store/sql/row-ref.ts';
 import { all, any, raw, sql, type Sql, type SqlValue } from '../../store/sql/sql.ts';

@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache';
 import { writeSight, type Caller } from '../../access/caller.ts';
 import type { Store } from '../../store/store.ts';
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import { findActivity, type Activity } from './find-activity.ts';
 import { StepMemory } from './step-memory.ts';
 

@@ -1,5 +1,5 @@
 import { encodeGlobalID } from '@pothos/plugin-relay';
-import { readFamiliesFor } from '../../families/read-for.ts';
+import { readFamiliesFor } from '../../features/families/read-for.ts';
 import { builder } from '../builder.ts';
 import type { GraphqlContext } from '../context.ts';
 import { FamilyRef } from '../family.ts';

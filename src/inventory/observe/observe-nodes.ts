@@ -1,6 +1,6 @@
 import type { ClusterResources, NodeResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import type { ClusterMember, ClusterStatus } from '../../proxmox/endpoints/cluster-status.ts';
-import { compareTexts } from '../../names/compare-texts.ts';
+import { compareTexts } from '../../lib/compare-texts.ts';
 import type { ObservedNode, ObservedNodeState, ObservedStorage } from './observation.ts';
 
 /** All nodes of the cluster, sorted by name. A node is listed when it is online; what is in doubt is found later. */

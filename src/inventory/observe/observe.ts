@@ -1,7 +1,7 @@
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { ClusterResources, GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import type { Limiter } from '../../proxmox/http/limiter.ts';
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import { assembleObservation } from './assemble-observation.ts';
 import { findFreeIds } from './find-gone.ts';
 import { askStatus, findSilence, listCluster, type ClusterLists } from './list-cluster.ts';

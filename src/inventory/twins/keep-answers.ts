@@ -1,4 +1,4 @@
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 
 /** The kept answer for a key, else what `ask` answers now. */
 export type KeptAnswers<Answer> = (key: string, ask: () => Promise<Answer>) => Promise<Answer>;

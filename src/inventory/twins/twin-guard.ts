@@ -1,10 +1,10 @@
-import { formatEndpoint } from '../../names/endpoint.ts';
+import { formatEndpoint } from '../../lib/endpoint.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError, ProxmoxError } from '../../proxmox/failures/proxmox-error.ts';
 import type { Call } from '../../proxmox/http/call.ts';
 import { defaultPort } from '../../proxmox/http/connection.ts';
-import type { Clock } from '../../time/clock.ts';
-import { unlessAborted } from '../../time/unless-aborted.ts';
+import type { Clock } from '../../lib/clock.ts';
+import { unlessAborted } from '../../lib/unless-aborted.ts';
 import type { IdentityBook } from './identity-book.ts';
 import { keepAnswers, type KeptAnswers } from './keep-answers.ts';
 import { readIdentity } from './read-identity.ts';

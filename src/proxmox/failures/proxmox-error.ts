@@ -1,4 +1,4 @@
-import { HubError } from '../../errors/hub-error.ts';
+import { HubError } from '../../lib/hub-error.ts';
 import type { FailureClass, ProxmoxErrorCode, Retryable } from './failure-codes.ts';
 import type { HttpMethod } from '../http/transport.ts';
 

@@ -1,4 +1,4 @@
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import { adviseCredentials } from './advice.ts';
 import { ProxmoxError } from './proxmox-error.ts';
 import type { HttpMethod } from '../http/transport.ts';

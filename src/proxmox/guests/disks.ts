@@ -1,4 +1,4 @@
-import { compareTexts } from '../../names/compare-texts.ts';
+import { compareTexts } from '../../lib/compare-texts.ts';
 
 /** A drive or mount point of a guest's configuration. */
 export interface Disk {

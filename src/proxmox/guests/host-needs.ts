@@ -1,4 +1,4 @@
-import { compareTexts } from '../../names/compare-texts.ts';
+import { compareTexts } from '../../lib/compare-texts.ts';
 import type { GuestKind } from './guest.ts';
 import { parseProperties } from './property-string.ts';
 

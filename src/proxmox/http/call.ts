@@ -1,5 +1,5 @@
 import type { ZodType } from 'zod';
-import { HubError } from '../../errors/hub-error.ts';
+import { HubError } from '../../lib/hub-error.ts';
 import type { HttpMethod } from './transport.ts';
 import type { ProxmoxErrorCode } from '../failures/failure-codes.ts';
 

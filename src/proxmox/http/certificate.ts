@@ -1,8 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
-import type { PeerCertificate, TLSSocket } from 'node:tls';
-import { connect } from 'node:tls';
-import { parseFingerprint } from '../../names/fingerprint.ts';
+import { connect, type PeerCertificate, type TLSSocket } from 'node:tls';
+import { parseFingerprint } from '../../lib/fingerprint.ts';
 import { defaultPort } from './connection.ts';
 import { TransportError } from './transport.ts';
 

@@ -1,4 +1,4 @@
-import type { SpanOptions } from '../../tracing/tracing.ts';
+import type { SpanOptions } from '../../telemetry/tracing.ts';
 import { isUpid } from '../upid.ts';
 
 /** What a request to Proxmox is called in a trace: its path with the kinds of things in place of their names. Pure. */

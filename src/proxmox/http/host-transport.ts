@@ -1,10 +1,9 @@
 import got, { RequestError } from 'got';
-import { describeError } from '../../errors/hub-error.ts';
-import { formatEndpoint } from '../../names/endpoint.ts';
+import { describeError } from '../../lib/hub-error.ts';
+import { formatEndpoint } from '../../lib/endpoint.ts';
 import { answerLimits, refuseSize } from './answer-limits.ts';
 import { decodeBody } from './decode-body.ts';
-import { TransportError } from './transport.ts';
-import type { Transport, TransportRequest } from './transport.ts';
+import { TransportError, type Transport, type TransportRequest } from './transport.ts';
 import { TrustedAgent, type TrustedAgentOptions } from './trusted-agent.ts';
 
 export interface HttpsTransport {

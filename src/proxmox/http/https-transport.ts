@@ -1,7 +1,6 @@
-import { formatEndpoint } from '../../names/endpoint.ts';
-import type { Clock } from '../../time/clock.ts';
-import type { ProxmoxConnection } from './connection.ts';
-import { defaultPort } from './connection.ts';
+import { formatEndpoint } from '../../lib/endpoint.ts';
+import type { Clock } from '../../lib/clock.ts';
+import { defaultPort, type ProxmoxConnection } from './connection.ts';
 import { createFailover } from './failover.ts';
 import { createHostTransport, type HttpsTransport } from './host-transport.ts';
 import { MemberRoads, type OpenRoad } from './member-roads.ts';

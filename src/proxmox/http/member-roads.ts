@@ -1,4 +1,4 @@
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import type { TlsTrust } from './connection.ts';
 import { readFingerprints, readMembers, type Member } from './members.ts';
 import { NodeWay, type Road } from './node-way.ts';

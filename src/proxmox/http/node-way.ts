@@ -1,8 +1,7 @@
-import type { Clock } from '../../time/clock.ts';
-import { unlessAborted } from '../../time/unless-aborted.ts';
+import type { Clock } from '../../lib/clock.ts';
+import { unlessAborted } from '../../lib/unless-aborted.ts';
 import { withTimeLimit } from './time-limit.ts';
-import type { Transport, TransportRequest, TransportResponse } from './transport.ts';
-import { TransportError } from './transport.ts';
+import { TransportError, type Transport, type TransportRequest, type TransportResponse } from './transport.ts';
 
 /** A way to one node of a cluster. */
 export interface Road {

@@ -1,5 +1,5 @@
-import type { Clock } from '../../time/clock.ts';
-import { noTracing, type Tracing } from '../../tracing/tracing.ts';
+import type { Clock } from '../../lib/clock.ts';
+import { noTracing, type Tracing } from '../../telemetry/tracing.ts';
 import { isUpid } from '../upid.ts';
 import { cut, findExcess, findExcessRows } from './answer-limits.ts';
 import { readData, readServerWords } from './answer.ts';
@@ -20,8 +20,7 @@ import { isProxmoxError, ProxmoxError } from '../failures/proxmox-error.ts';
 import { redact } from './redact.ts';
 import type { Authorization } from '../session/session.ts';
 import { withTimeLimit } from './time-limit.ts';
-import { TransportError } from './transport.ts';
-import type { Transport, TransportRequest, TransportResponse } from './transport.ts';
+import { TransportError, type Transport, type TransportRequest, type TransportResponse } from './transport.ts';
 
 export interface RequesterOptions {
   clusterId: string;

@@ -1,4 +1,4 @@
-import type { Clock, Random } from '../../time/clock.ts';
+import type { Clock, Random } from '../../lib/clock.ts';
 
 export interface BackOff {
   clock: Clock;

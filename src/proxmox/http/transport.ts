@@ -1,4 +1,4 @@
-import { HubError } from '../../errors/hub-error.ts';
+import { HubError } from '../../lib/hub-error.ts';
 
 export type HttpMethod = 'GET' | 'POST' | 'PUT' | 'DELETE';
 

@@ -1,11 +1,9 @@
 import { readFile } from 'node:fs/promises';
-import type { AgentOptions } from 'node:https';
-import { Agent } from 'node:https';
+import { Agent, type AgentOptions } from 'node:https';
 import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import type { ConnectionOptions, TLSSocket } from 'node:tls';
-import { connect } from 'node:tls';
-import { describeError } from '../../errors/hub-error.ts';
+import { connect, type ConnectionOptions, type TLSSocket } from 'node:tls';
+import { describeError } from '../../lib/hub-error.ts';
 import { checkFingerprint, readCertificateEnd, secured, serverNameOf } from './certificate.ts';
 import type { TlsTrust } from './connection.ts';
 import { TransportError } from './transport.ts';

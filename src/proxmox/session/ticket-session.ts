@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import type { Call } from '../http/call.ts';
 import { maybeFlag } from '../lenient.ts';
 import { isProxmoxError, ProxmoxError } from '../failures/proxmox-error.ts';

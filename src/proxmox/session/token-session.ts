@@ -1,5 +1,5 @@
-import { HubError } from '../../errors/hub-error.ts';
-import { formatToken, parseToken } from '../../names/account.ts';
+import { HubError } from '../../lib/hub-error.ts';
+import { formatToken, parseToken } from '../../lib/account.ts';
 import type { Authorization, Session } from './session.ts';
 
 /**

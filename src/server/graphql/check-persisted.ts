@@ -1,6 +1,6 @@
 import { GraphQLError, parse, validate, type GraphQLSchema } from 'graphql';
 import type { PersistedOperations } from '../../config/config.ts';
-import { HubError } from '../../errors/hub-error.ts';
+import { HubError } from '../../lib/hub-error.ts';
 
 /** Persisted operations that nobody could execute: the file is of another schema, or mistyped. */
 class PersistedOperationsError extends HubError {

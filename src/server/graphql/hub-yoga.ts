@@ -2,7 +2,7 @@ import { GraphQLError } from 'graphql';
 import { createYoga, type YogaServerInstance } from 'graphql-yoga';
 import type { PersistedOperations } from '../../config/config.ts';
 import type { Executor } from '../../graphql/execution/executor.ts';
-import type { Logger } from '../../log/logger.ts';
+import type { Logger } from '../../telemetry/logger.ts';
 import type { Allowance } from '../allowance.ts';
 import { useExecutor } from './plugins/use-executor.ts';
 import { useJsonOnly } from './plugins/use-json-only.ts';

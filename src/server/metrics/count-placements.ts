@@ -3,7 +3,7 @@ import { countedPlacements } from '../../graphql/reads/count-placements.ts';
 import { isUnchanged, type TableVersions } from '../../store/revision.ts';
 import { nameTables } from '../../store/sql/tables.ts';
 import type { Store } from '../../store/store.ts';
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import type { Figure } from './store-facts.ts';
 
 /** What is counted is kept at least so long, milliseconds: on a large cluster counting takes a while. */

@@ -1,7 +1,7 @@
 import { Gauge, type Registry } from 'prom-client';
-import type { Logger } from '../../log/logger.ts';
+import type { Logger } from '../../telemetry/logger.ts';
 import type { Store } from '../../store/store.ts';
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import { createPlacementCounter } from './count-placements.ts';
 import { readStoreFacts } from './store-facts.ts';
 import { storeGauges } from './store-gauges.ts';

@@ -2,7 +2,7 @@ import type { FastifyInstance } from 'fastify';
 import type { Services } from '../../graphql/services.ts';
 import { createMigrationCheck, type MigrationFault } from '../../store/check-migrations.ts';
 import type { Store } from '../../store/store.ts';
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import { replyJson, type Reply } from '../answers/reply.ts';
 import { judgeClusters, type Judgement } from '../judge-clusters.ts';
 import { readConfiguredClusters, type ClusterFacts } from '../metrics/store-facts.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { roles, type Caller, type Role } from '../../access/caller.ts';
 import type { SignOnConfig } from '../../config/sign-on.ts';
-import { toPrintable } from '../../log/printable.ts';
+import { toPrintable } from '../../telemetry/printable.ts';
 
 /** What counts here of what an issuer says about somebody. */
 export const identitySchema = z.strictObject({

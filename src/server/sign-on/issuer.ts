@@ -8,8 +8,8 @@ import {
   type Configuration,
 } from 'openid-client';
 import type { SignOnConfig } from '../../config/sign-on.ts';
-import { describeError, HubError } from '../../errors/hub-error.ts';
-import type { Logger } from '../../log/logger.ts';
+import { describeError, HubError } from '../../lib/hub-error.ts';
+import type { Logger } from '../../telemetry/logger.ts';
 
 /** What is known of an issuer. */
 export interface IssuerFacts {

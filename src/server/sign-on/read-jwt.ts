@@ -2,7 +2,7 @@ import { errors, jwtVerify, type JWTPayload } from 'jose';
 import { LRUCache } from 'lru-cache';
 import { hashSecret } from '../../access/token-text.ts';
 import type { SignOnConfig } from '../../config/sign-on.ts';
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import { readIdentity, type Identity } from './identity.ts';
 import type { Issuer } from './issuer.ts';
 

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { SecretKeyError, type Vault } from '../../secrets/vault.ts';
+import { SecretKeyError, type Vault } from '../../lib/vault.ts';
 
 /** Values that browsers keep for this server, and can neither read nor change. */
 export interface Sealed<Value> {

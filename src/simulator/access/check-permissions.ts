@@ -1,4 +1,4 @@
-import { realmOf } from '../../names/account.ts';
+import { realmOf } from '../../lib/account.ts';
 import { checkFormat } from '../api/formats.ts';
 import type { Check, Endpoint } from '../api/schema.ts';
 import type { RawParameters } from '../api/parameters.ts';

@@ -1,4 +1,4 @@
-import { ownerOf } from '../../names/account.ts';
+import { ownerOf } from '../../lib/account.ts';
 import { refuse, refuseParameters } from '../errors.ts';
 import { Answer } from '../http/envelope.ts';
 import type { ApiCall, Handlers } from './call.ts';

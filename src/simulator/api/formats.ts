@@ -1,5 +1,5 @@
 import { isIPv4, isIPv6 } from 'node:net';
-import { isUser, parseTokenId } from '../../names/account.ts';
+import { isUser, parseTokenId } from '../../lib/account.ts';
 import { splitList } from '../engine/text-list.ts';
 
 /** Checks of named formats: undefined when the value is fine, else the complaint as Proxmox words it. */

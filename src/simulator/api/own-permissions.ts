@@ -1,5 +1,5 @@
 import type { Identity } from '../access/permissions.ts';
-import { parseTokenId } from '../../names/account.ts';
+import { parseTokenId } from '../../lib/account.ts';
 import { refuseRights } from '../errors.ts';
 import type { ApiCall } from './call.ts';
 

@@ -1,6 +1,6 @@
 import { isDriveKey, parseDrive } from '../engine/drives.ts';
 import { createGuest } from '../engine/guests.ts';
-import { describeError } from '../../errors/hub-error.ts';
+import { describeError } from '../../lib/hub-error.ts';
 import { refuse, refuseRights, WorkerKilled } from '../errors.ts';
 import { checkDeviceRights, checkSerialRights } from '../guests/device-rights.ts';
 import { checkDriveAccess } from '../guests/drive-access.ts';

@@ -1,4 +1,4 @@
-import { parseTokenId } from '../../names/account.ts';
+import { parseTokenId } from '../../lib/account.ts';
 import { normalisePath } from '../access/paths.ts';
 import { listPrivileges } from '../access/privileges.ts';
 import { refuse, refuseParameters } from '../errors.ts';

@@ -1,4 +1,4 @@
-import { ownerOf, parseTokenId } from '../../names/account.ts';
+import { ownerOf, parseTokenId } from '../../lib/account.ts';
 import type { Task } from '../engine/tasks.ts';
 
 /** What lists and the status show of every task. */

@@ -1,4 +1,4 @@
-import { formatTokenId, ownerOf } from '../../names/account.ts';
+import { formatTokenId, ownerOf } from '../../lib/account.ts';
 import type { Task } from '../engine/tasks.ts';
 import { formatUpid, parseUpid, type UpidParts } from '../engine/upid.ts';
 import { refuse, refuseParameters, refuseRights } from '../errors.ts';

@@ -1,4 +1,4 @@
-import { realmOf } from '../../names/account.ts';
+import { realmOf } from '../../lib/account.ts';
 import type { WorldUser } from '../world.ts';
 import { refuse } from '../errors.ts';
 import type { ApiCall, Handlers } from './call.ts';

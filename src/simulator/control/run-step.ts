@@ -1,6 +1,6 @@
-import { describeUnknownCluster } from '../../names/unknown-cluster.ts';
-import type { Clock } from '../../time/clock.ts';
-import { DrivenClock } from '../../time/driven-clock.ts';
+import { describeUnknownCluster } from '../../lib/unknown-cluster.ts';
+import type { Clock } from '../../lib/clock.ts';
+import { DrivenClock } from '../../lib/driven-clock.ts';
 import type { ControlReport, ControlStep } from '../control.ts';
 import { drive } from '../drive.ts';
 import type { Cluster } from '../engine/cluster.ts';

@@ -1,4 +1,4 @@
-import type { Clock, Random } from '../../time/clock.ts';
+import type { Clock, Random } from '../../lib/clock.ts';
 import { AccessBook } from '../access/access-book.ts';
 import { Permissions } from '../access/permissions.ts';
 import { TicketOffice } from '../access/tickets.ts';

@@ -1,4 +1,4 @@
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import { WorkerKilled, WorkerStopped } from '../errors.ts';
 import { describeExit, type Task, type TaskBook } from './tasks.ts';
 import { formatUpid, type UpidParts } from './upid.ts';

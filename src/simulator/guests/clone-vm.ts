@@ -1,7 +1,7 @@
 import { changeDrive, formatDrive, parseVolumeId } from '../engine/drives.ts';
 import { createGuest, describeConfigPath, type Guest, isTemplate } from '../engine/guests.ts';
 import { describeVolume, type Volume } from '../engine/volumes.ts';
-import { describeError } from '../../errors/hub-error.ts';
+import { describeError } from '../../lib/hub-error.ts';
 import { refuse, WorkerKilled } from '../errors.ts';
 import { requireActive } from '../storage/access.ts';
 import { cleanUp } from '../storage/clean-up.ts';

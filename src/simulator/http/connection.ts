@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { describeError } from '../../errors/hub-error.ts';
+import { describeError } from '../../lib/hub-error.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import { ConnectionCut } from '../errors.ts';
 import type { Served } from './served.ts';

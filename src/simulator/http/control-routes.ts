@@ -1,5 +1,5 @@
 import { ZodError } from 'zod';
-import { describeError } from '../../errors/hub-error.ts';
+import { describeError } from '../../lib/hub-error.ts';
 import { controlStepSchema } from '../control.ts';
 import { ControlError } from '../errors.ts';
 import type { Served } from './served.ts';

@@ -1,4 +1,4 @@
-import { formatEndpoint } from '../../names/endpoint.ts';
+import { formatEndpoint } from '../../lib/endpoint.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import type { Served } from './served.ts';
 import { type Authority, makeAuthority, makeNodeCertificate } from './certificates.ts';

@@ -1,4 +1,4 @@
-import { describeError } from '../../errors/hub-error.ts';
+import { describeError } from '../../lib/hub-error.ts';
 import { refuse, WorkerKilled, WorkerStopped } from '../errors.ts';
 import { requireGuest } from '../guests/guest-lock.ts';
 import type { MigrationLog } from '../guests/migration-log.ts';

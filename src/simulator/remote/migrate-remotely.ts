@@ -1,4 +1,4 @@
-import { describeError } from '../../errors/hub-error.ts';
+import { describeError } from '../../lib/hub-error.ts';
 import type { Guest } from '../engine/guests.ts';
 import { refuse, WorkerKilled } from '../errors.ts';
 import { usualLockWait, withFileLock, withGuestLock } from '../guests/guest-lock.ts';

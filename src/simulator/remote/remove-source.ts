@@ -1,4 +1,4 @@
-import { describeError } from '../../errors/hub-error.ts';
+import { describeError } from '../../lib/hub-error.ts';
 import type { Fault } from '../control/fault.ts';
 import type { Guest } from '../engine/guests.ts';
 import { WorkerKilled, WorkerStopped } from '../errors.ts';

@@ -1,4 +1,4 @@
-import { describeError } from '../../errors/hub-error.ts';
+import { describeError } from '../../lib/hub-error.ts';
 import { renderConfig } from '../engine/config-text.ts';
 import { parseVolumeId } from '../engine/drives.ts';
 import { describeVolume, type Volume } from '../engine/volumes.ts';

@@ -1,4 +1,4 @@
-import { describeError } from '../../errors/hub-error.ts';
+import { describeError } from '../../lib/hub-error.ts';
 import { describeVolume, type Volume } from '../engine/volumes.ts';
 import { ApiError, refuse, TunnelClosed } from '../errors.ts';
 import type { MigrationLog } from '../guests/migration-log.ts';

@@ -1,4 +1,4 @@
-import { describeError } from '../../errors/hub-error.ts';
+import { describeError } from '../../lib/hub-error.ts';
 import { describeVolume } from '../engine/volumes.ts';
 import { WorkerKilled } from '../errors.ts';
 import { requireGuest } from '../guests/guest-lock.ts';

@@ -1,4 +1,4 @@
-import { describeError } from '../../errors/hub-error.ts';
+import { describeError } from '../../lib/hub-error.ts';
 import type { Volume } from '../engine/volumes.ts';
 import { freeVolume } from './allocate.ts';
 import type { StorageCall } from './storage-lock.ts';

@@ -1,5 +1,5 @@
 import type { Channel } from '../engine/transfers.ts';
-import { describeError } from '../../errors/hub-error.ts';
+import { describeError } from '../../lib/hub-error.ts';
 import { refuse, WorkerKilled } from '../errors.ts';
 import { measureSpace, requireActive } from './access.ts';
 import {

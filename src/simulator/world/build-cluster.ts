@@ -1,4 +1,4 @@
-import type { Clock, Random } from '../../time/clock.ts';
+import type { Clock, Random } from '../../lib/clock.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { createGuest } from '../engine/guests.ts';
 import { broadcast, broadcastInterval, refreshStatistics } from '../engine/statistics.ts';

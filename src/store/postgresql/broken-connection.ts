@@ -1,4 +1,4 @@
-import { describeError } from '../../errors/hub-error.ts';
+import { describeError } from '../../lib/hub-error.ts';
 
 const broken = /57P01|connection terminated|closed the connection|ECONNRESET/i;
 

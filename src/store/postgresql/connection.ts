@@ -1,6 +1,6 @@
 import { Socket } from 'node:net';
 import pg from 'pg';
-import { readPlainUrl } from '../../secrets/hide-url-password.ts';
+import { readPlainUrl } from '../../lib/hide-url-password.ts';
 
 /**
  * Milliseconds. A server that stands still in the middle of a transaction holds up the others no longer than this: its locks

@@ -1,5 +1,5 @@
-import { readPlainUrl } from '../../secrets/hide-url-password.ts';
-import { describeError, HubError } from '../../errors/hub-error.ts';
+import { readPlainUrl } from '../../lib/hide-url-password.ts';
+import { describeError, HubError } from '../../lib/hub-error.ts';
 import { DatabaseError, readErrorCode, type Deed } from '../database-error.ts';
 
 /** Says why a database of PostgreSQL cannot be opened (or used), and what to do about it; the password is never shown. */

@@ -8,7 +8,7 @@ import type {
   Transaction,
 } from '@prisma/driver-adapter-utils';
 import { z } from 'zod';
-import type { Clock } from '../../time/clock.ts';
+import type { Clock } from '../../lib/clock.ts';
 import { keptMark } from '../sql/kept.ts';
 import { refusesWrites } from './explain.ts';
 import { openPlannerConnection, type PlannerConnection } from './planner-connection.ts';

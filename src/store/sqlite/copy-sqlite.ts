@@ -1,7 +1,7 @@
 import { closeSync, openSync, rmSync, statSync } from 'node:fs';
 import Database from 'better-sqlite3';
 import { z } from 'zod';
-import { privateFile } from '../../secrets/file-privacy.ts';
+import { privateFile } from '../../lib/file-privacy.ts';
 import { DatabaseError } from '../database-error.ts';
 import { explainSqliteError } from './explain.ts';
 

@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs';
-import { describeError, HubError } from '../../errors/hub-error.ts';
+import { describeError, HubError } from '../../lib/hub-error.ts';
 import { DatabaseError, readErrorCode, type Deed } from '../database-error.ts';
 
 /** Says why a SQLite file cannot be opened (or used), and what to do about it. Errors that say so themselves stay as they are. */

@@ -1,8 +1,8 @@
 import { closeSync, mkdirSync, openSync, realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { privateFile, privateFolder, restrictToOwner } from '../../secrets/file-privacy.ts';
+import { privateFile, privateFolder, restrictToOwner } from '../../lib/file-privacy.ts';
 import { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
-import { systemClock } from '../../time/clock.ts';
+import { systemClock } from '../../lib/clock.ts';
 import type { Backend } from '../backend.ts';
 import type { Migration } from '../migrations.ts';
 import { createSqliteAdapter } from './adapter.ts';

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import Database from 'better-sqlite3';
-import { giveToOwner, privateFolder } from '../../secrets/file-privacy.ts';
+import { giveToOwner, privateFolder } from '../../lib/file-privacy.ts';
 import { DatabaseError } from '../database-error.ts';
 import { readOwnMigrations } from '../migrations.ts';
 import { claimSqlite } from './claim.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { createScaledClock } from '../../../src/cli/demo/scaled-clock.ts';
-import { DrivenClock } from '../../../src/time/driven-clock.ts';
+import { DrivenClock } from '../../../src/lib/driven-clock.ts';
 
 it('makes time pass faster, and sleeps shorter', async () => {
   const clock = new DrivenClock(1000);

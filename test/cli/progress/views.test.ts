@@ -4,7 +4,7 @@ import stringWidth from 'string-width';
 import { describe, expect, it } from 'vitest';
 import { createProgressView } from '../../../src/cli/progress/create-progress-view.ts';
 import type { StepShown } from '../../../src/cli/progress/progress-view.ts';
-import { DrivenClock } from '../../../src/time/driven-clock.ts';
+import { DrivenClock } from '../../../src/lib/driven-clock.ts';
 
 const gibibyte = 1024n ** 3n;
 

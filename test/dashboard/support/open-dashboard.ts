@@ -5,12 +5,12 @@ import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { createScaledClock } from '../../../src/cli/demo/scaled-clock.ts';
 import { connectSimulated } from '../../../src/cli/demo/simulated-clusters.ts';
 import { defaultLimits, type Config } from '../../../src/config/config.ts';
-import { createSilentLogger } from '../../../src/log/logger.ts';
-import { createTemplateHub, type TemplateHub } from '../../../src/main.ts';
+import { createSilentLogger } from '../../../src/telemetry/logger.ts';
+import { createTemplateHub, type TemplateHub } from '../../../src/app/main.ts';
 import { findWorld, readWorld } from '../../../src/simulator/read-world.ts';
 import type { World } from '../../../src/simulator/world.ts';
 import { startSimulator, type StartedSimulator } from '../../../src/simulator/start.ts';
-import { systemClock } from '../../../src/time/clock.ts';
+import { systemClock } from '../../../src/lib/clock.ts';
 import { openBrowser } from '../../browser/open-browser.ts';
 
 /** A whole Template Hub on simulated clusters, and a browser that looks at it. */

@@ -7,7 +7,7 @@ import type { Simulator } from '../../../src/simulator/simulator.ts';
 import { startSimulator } from '../../../src/simulator/start.ts';
 import type { ClusterState } from '../../../src/simulator/state.ts';
 import type { World, WorldCluster } from '../../../src/simulator/world.ts';
-import { systemClock } from '../../../src/time/clock.ts';
+import { systemClock } from '../../../src/lib/clock.ts';
 import { makeFolder, runHubHere, type Outcome } from '../../cli/support.ts';
 import { startIdleClock } from '../../support/idle-clock.ts';
 

@@ -7,7 +7,7 @@ import { createPlanner } from '../../../src/graphql/planner/create-planner.ts';
 import { createSchema } from '../../../src/graphql/schema.ts';
 import { createServerState } from '../../../src/graphql/server-state.ts';
 import type { Store } from '../../../src/store/store.ts';
-import type { Clock } from '../../../src/time/clock.ts';
+import type { Clock } from '../../../src/lib/clock.ts';
 
 export const schema = createSchema();
 /** A moment when a run is under way. */

@@ -9,7 +9,7 @@ import { startHub, type StartedHub } from '../../server/start-hub.ts';
 import { startPostgres, type PostgresServer } from '../../support/postgres.ts';
 import { createComparison, schema, type Comparison } from './compare-answers.ts';
 import { fillStore, oddTexts } from './fill-store.ts';
-import { createChoice } from '../../fuzz/generate/choice.ts';
+import { createChoice } from '../../campaigns/fuzz/generate/choice.ts';
 import { writeDocument, type Supply } from './write-document.ts';
 
 /** What real clients send. */

@@ -7,7 +7,7 @@ import {
   parseTransit,
   type Marker,
 } from '../../../src/inventory/lineage/marker.ts';
-import { template } from '../../replication/plan/support/observed.ts';
+import { template } from '../../features/replication/plan/support/observed.ts';
 
 const marker: Marker = {
   kind: 'arrival',

@@ -4,7 +4,7 @@ import { assembleObservation, type Collected } from '../../../src/inventory/obse
 import type { GuestKnowledge } from '../../../src/inventory/observe/observe-guests.ts';
 import { createTemplateCache } from '../../../src/inventory/observe/template-cache.ts';
 import type { GuestResource } from '../../../src/proxmox/endpoints/cluster-resources.ts';
-import { node, template } from '../../replication/plan/support/observed.ts';
+import { node, template } from '../../features/replication/plan/support/observed.ts';
 
 const fault = { code: 'FORBIDDEN', message: 'no' };
 const details = template({ vmid: 100, node: 'pve1' }).details;

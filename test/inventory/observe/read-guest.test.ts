@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { fromRowKind, toRowKind } from '../../../src/inventory/lineage/row-kind.ts';
-import { template } from '../../replication/plan/support/observed.ts';
+import { template } from '../../features/replication/plan/support/observed.ts';
 
 const base = 'local:100/base-100-disk-0.raw';
 const describe = (config: Record<string, string>) => template({ vmid: 100, node: 'pve1', config }).details;

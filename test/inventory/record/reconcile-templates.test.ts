@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClusterObservation, ObservedTemplate } from '../../../src/inventory/observe/observation.ts';
 import type { TemplateRow } from '../../../src/inventory/observe/known-templates.ts';
 import { reconcileTemplates } from '../../../src/inventory/record/reconcile-templates.ts';
-import { observe, storage, template } from '../../replication/plan/support/observed.ts';
+import { observe, storage, template } from '../../features/replication/plan/support/observed.ts';
 import { templateRow } from '../support/template-row.ts';
 
 const now = 1000;

@@ -2,7 +2,7 @@ import type { Call } from '../../../src/proxmox/http/call.ts';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
 import { ProxmoxError } from '../../../src/proxmox/failures/proxmox-error.ts';
 import type { ProxmoxErrorCode } from '../../../src/proxmox/failures/failure-codes.ts';
-import { DrivenClock } from '../../../src/time/driven-clock.ts';
+import { DrivenClock } from '../../../src/lib/driven-clock.ts';
 
 /** A guest of the fake cluster. `stale` changes what `/cluster/resources` says of it. */
 export interface FakeGuest {

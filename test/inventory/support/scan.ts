@@ -1,6 +1,6 @@
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
 import type { Store } from '../../../src/store/store.ts';
-import type { Clock } from '../../../src/time/clock.ts';
+import type { Clock } from '../../../src/lib/clock.ts';
 import { readKnownTemplates } from '../../../src/inventory/observe/known-templates.ts';
 import type { ClusterObservation } from '../../../src/inventory/observe/observation.ts';
 import { observeCluster } from '../../../src/inventory/observe/observe.ts';

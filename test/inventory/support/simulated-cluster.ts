@@ -3,7 +3,7 @@ import type { Transport } from '../../../src/proxmox/http/transport.ts';
 import { drive } from '../../../src/simulator/drive.ts';
 import { createSimulator, type Simulator } from '../../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../../src/simulator/world.ts';
-import { DrivenClock } from '../../../src/time/driven-clock.ts';
+import { DrivenClock } from '../../../src/lib/driven-clock.ts';
 import { createSimulatorTransport } from '../../proxmox/simulator-transport.ts';
 
 const secret = '00000000-0000-4000-8000-000000000001';

@@ -6,7 +6,7 @@ import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
 import { getVersion } from '../../../src/proxmox/endpoints/version.ts';
 import type { ProxmoxErrorCode } from '../../../src/proxmox/failures/failure-codes.ts';
 import { ProxmoxError } from '../../../src/proxmox/failures/proxmox-error.ts';
-import { DrivenClock } from '../../../src/time/driven-clock.ts';
+import { DrivenClock } from '../../../src/lib/driven-clock.ts';
 
 /** What a cluster says when it is asked who it is: its authority and its first node's address, a failure, or nothing at all. */
 type Said =

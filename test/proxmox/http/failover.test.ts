@@ -7,7 +7,7 @@ import {
   type TransportResponse,
 } from '../../../src/proxmox/http/transport.ts';
 import { drive } from '../../../src/simulator/drive.ts';
-import { DrivenClock } from '../../../src/time/driven-clock.ts';
+import { DrivenClock } from '../../../src/lib/driven-clock.ts';
 
 /** What is wrong with a node: nobody listens, its connections break, it never answers, it lost quorum, it reaches no other. */
 type Trouble = 'refuses' | 'breaks' | 'hangs' | 'parted' | 'cut off';

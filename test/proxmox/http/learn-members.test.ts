@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { MemberRoads } from '../../../src/proxmox/http/member-roads.ts';
-import { DrivenClock } from '../../../src/time/driven-clock.ts';
+import { DrivenClock } from '../../../src/lib/driven-clock.ts';
 
 const request = { method: 'GET', path: '/api2/json/cluster/status', headers: {} } as const;
 

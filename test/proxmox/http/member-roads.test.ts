@@ -5,7 +5,7 @@ import { getClusterStatus } from '../../../src/proxmox/endpoints/cluster-status.
 import { getVersion } from '../../../src/proxmox/endpoints/version.ts';
 import type { TlsTrust } from '../../../src/proxmox/http/connection.ts';
 import { startSimulator, type StartedSimulator } from '../../../src/simulator/start.ts';
-import { buildWorld, clusterId, password, user } from '../../replication/support/small-world.ts';
+import { buildWorld, clusterId, password, user } from '../../features/replication/support/small-world.ts';
 import { impatientClock } from '../raw-server.ts';
 
 let started: StartedSimulator;

@@ -3,7 +3,7 @@ import { createAuditBook } from '../../../src/access/audit/audit-book.ts';
 import { ownProcess, type Role } from '../../../src/access/caller.ts';
 import { createTokenService } from '../../../src/access/token-service.ts';
 import type { Store } from '../../../src/store/store.ts';
-import { systemClock } from '../../../src/time/clock.ts';
+import { systemClock } from '../../../src/lib/clock.ts';
 import { FakeReplicator } from '../../graphql/fake-replicator.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 import { apiToken } from './callers.ts';

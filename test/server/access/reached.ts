@@ -1,6 +1,6 @@
 import type { Services } from '../../../src/graphql/services.ts';
-import { ReplicationEvents } from '../../../src/replication/events.ts';
-import { ReplicationError } from '../../../src/replication/replication-error.ts';
+import { ReplicationEvents } from '../../../src/features/replication/events.ts';
+import { ReplicationError } from '../../../src/features/replication/replication-error.ts';
 
 /** What a mutation answers that was let through to its service. */
 export const reachedCode = 'STOPPED';

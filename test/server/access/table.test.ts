@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { createSchema } from '../../../src/graphql/schema.ts';
-import { createLogger } from '../../../src/log/logger.ts';
+import { createLogger } from '../../../src/telemetry/logger.ts';
 import { createApp } from '../../../src/server/create-app.ts';
-import { systemClock } from '../../../src/time/clock.ts';
+import { systemClock } from '../../../src/lib/clock.ts';
 import { startIssuer, type TestIssuer } from '../../support/issuer.ts';
 import { trust } from '../sign-on/hub.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import type { Role } from '../../../src/access/caller.ts';
 import { createTokenService, type ShownToken } from '../../../src/access/token-service.ts';
 import type { Store } from '../../../src/store/store.ts';
-import { systemClock, type Clock } from '../../../src/time/clock.ts';
+import { systemClock, type Clock } from '../../../src/lib/clock.ts';
 import { startHub, type StartedHub, type StartOptions } from '../start-hub.ts';
 import { apiToken } from './callers.ts';
 import { createReachedServices } from './reached.ts';

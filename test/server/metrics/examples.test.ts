@@ -5,7 +5,7 @@ import { Registry } from 'prom-client';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { classify, createCallMetrics } from '../../../src/call-metrics.ts';
+import { classify, createCallMetrics } from '../../../src/telemetry/call-metrics.ts';
 import { classifyRoute } from '../../../src/server/metrics/route-class.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 

@@ -2,7 +2,7 @@ import { createPublicKey } from 'node:crypto';
 import { Writable } from 'node:stream';
 import { generateKeyPair, SignJWT, UnsecuredJWT } from 'jose';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { createLogger } from '../../../src/log/logger.ts';
+import { createLogger } from '../../../src/telemetry/logger.ts';
 import { audience, startIssuer, type TestIssuer } from '../../support/issuer.ts';
 import { apiToken } from '../access/callers.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';

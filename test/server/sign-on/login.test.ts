@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { createTokenService } from '../../../src/access/token-service.ts';
-import { systemClock } from '../../../src/time/clock.ts';
+import { systemClock } from '../../../src/lib/clock.ts';
 import { Browser } from '../../support/browser.ts';
 import { startIssuer, type TestIssuer } from '../../support/issuer.ts';
 import { apiToken } from '../access/callers.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { copyStore } from '../../../src/store/copy/copy-store.ts';
-import { systemClock } from '../../../src/time/clock.ts';
+import { systemClock } from '../../../src/lib/clock.ts';
 import { apiToken } from '../access/callers.ts';
 import { startHub, type StartedHub, type StartOptions } from '../start-hub.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { LockTable } from '../../../src/simulator/engine/locks.ts';
-import { DrivenClock } from '../../../src/time/driven-clock.ts';
+import { DrivenClock } from '../../../src/lib/driven-clock.ts';
 
 describe('locks', () => {
   test('shared holders go together, an exclusive one waits for all of them', async () => {

@@ -1,4 +1,4 @@
-import { createAddressRule } from '../../../src/names/address-rule.ts';
+import { createAddressRule } from '../../../src/lib/address-rule.ts';
 import { createSend } from '../../../src/webhooks/send.ts';
 
 /** Sends as a server does whose administrator allows webhooks to this machine. */

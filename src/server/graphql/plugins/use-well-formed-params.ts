@@ -1,5 +1,5 @@
 import type { Plugin } from 'graphql-yoga';
-import { isStorable, unstorableText } from '../../../names/storable.ts';
+import { isStorable, unstorableText } from '../../../lib/storable.ts';
 import { refuse } from './refuse.ts';
 
 /** Deepest nesting of parameters; what reads them goes down level by level. */

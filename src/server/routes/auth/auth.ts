@@ -1,9 +1,9 @@
 import cookie from '@fastify/cookie';
 import type { FastifyInstance } from 'fastify';
 import type { AuditBook } from '../../../access/audit/audit-book.ts';
-import type { Logger } from '../../../log/logger.ts';
-import type { Vault } from '../../../secrets/vault.ts';
-import type { Clock } from '../../../time/clock.ts';
+import type { Logger } from '../../../telemetry/logger.ts';
+import type { Vault } from '../../../lib/vault.ts';
+import type { Clock } from '../../../lib/clock.ts';
 import type { Allowance } from '../../allowance.ts';
 import { pendingLoginSchema } from '../../sign-on/pending-login.ts';
 import { createSealed } from '../../sign-on/sealed.ts';

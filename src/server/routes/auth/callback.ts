@@ -7,8 +7,8 @@ import {
 } from 'openid-client';
 import type { AuditBook } from '../../../access/audit/audit-book.ts';
 import { nobody } from '../../../access/caller.ts';
-import type { Logger } from '../../../log/logger.ts';
-import type { Clock } from '../../../time/clock.ts';
+import type { Logger } from '../../../telemetry/logger.ts';
+import type { Clock } from '../../../lib/clock.ts';
 import { tooManyRequests, type Allowance } from '../../allowance.ts';
 import { replyError, type Reply } from '../../answers/reply.ts';
 import { nameAsker } from '../../name-asker.ts';

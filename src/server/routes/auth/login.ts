@@ -6,7 +6,7 @@ import {
   randomPKCECodeVerifier,
   randomState,
 } from 'openid-client';
-import type { Clock } from '../../../time/clock.ts';
+import type { Clock } from '../../../lib/clock.ts';
 import { replyError, type Reply } from '../../answers/reply.ts';
 import { IssuerError } from '../../sign-on/issuer.ts';
 import { loginLimit, type PendingLogin } from '../../sign-on/pending-login.ts';

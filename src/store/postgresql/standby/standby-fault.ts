@@ -1,4 +1,4 @@
-import { HubError } from '../../../errors/hub-error.ts';
+import { HubError } from '../../../lib/hub-error.ts';
 import { explainPostgresqlError } from '../explain.ts';
 
 /** A server that is no standby of the database. */

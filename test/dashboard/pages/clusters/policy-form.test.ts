@@ -4,7 +4,7 @@ import { buildSchema, getNamedType, isInputObjectType, type GraphQLInputObjectTy
 import { describe, expect, it } from 'vitest';
 import { toFile, toForm, toInput } from '../../../../src/dashboard/pages/clusters/policy-form.ts';
 import type { Policy } from '../../../../src/dashboard/pages/clusters/policy.ts';
-import { checkPolicy } from '../../../../src/replication/policy/check-policy.ts';
+import { checkPolicy } from '../../../../src/features/replication/policy/check-policy.ts';
 
 const schema = buildSchema(readFileSync(join(import.meta.dirname, '../../../../schema.graphql'), 'utf8'));
 

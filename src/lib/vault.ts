@@ -1,0 +1,103 @@
+import { createCipheriv, createDecipheriv, createHash, hkdfSync, randomBytes } from 'node:crypto';
+import { HubError } from './hub-error.ts';
+
+/** Encrypts the secrets of the store: AES-256-GCM, each with a random nonce. */
+export interface Vault {
+  /** False where there is no key and none can be made: then nothing can be sealed. */
+  readonly isClosed: boolean;
+  /** With the current key. @throws {SecretKeyError} where there is none */
+  seal(secret: string): string;
+  /** What was sealed with the current or a former key; what never was comes back as it is. @throws {SecretKeyError} */
+  open(sealed: string): string;
+  /** Whether it is sealed with the current key. */
+  isCurrent(sealed: string): boolean;
+  /** A vault for something else: neither opens what the other sealed. Where there is no key, it has one of its own life. */
+  forPurpose(purpose: string): Vault;
+  /** Makes another key the current one; absent where keys are given from outside. */
+  readonly rotate?: () => void;
+}
+
+/** The key that something was sealed with is not there. */
+export class SecretKeyError extends HubError {}
+
+/** Where keys come from. */
+export interface KeySource {
+  /** Texts that keys are made of, the current one first; with `make` there is one in the end. */
+  read(need: { readonly make: boolean }): readonly string[];
+  readonly rotate?: () => void;
+}
+
+const mark = 'sealed:v1:';
+const cipher = 'aes-256-gcm';
+/** Bytes. */
+const nonceLength = 12;
+const tagLength = 16;
+
+/** Makes a vault; keys are asked for each time, as another process may have changed them. */
+export function createVault(source: KeySource | undefined, purpose = 'secrets of the store'): Vault {
+  const list = (make: boolean) => (source?.read({ make }) ?? []).map((text) => deriveKey(text, purpose));
+  return {
+    isClosed: source !== undefined,
+    rotate: source?.rotate,
+    forPurpose: (other) => createVault(source ?? makePassingKey(), other),
+    seal: (secret) => {
+      const [key] = list(true);
+      if (key) return seal(secret, key);
+      throw new SecretKeyError('SECRET_KEY_MISSING', noKey);
+    },
+    open: (sealed) => open(sealed, list(false)),
+    isCurrent: (sealed) => {
+      const [key] = list(false);
+      return key !== undefined && sealed.startsWith(`${mark}${key.name}:`);
+    },
+  };
+}
+
+const noKey =
+  'A PostgreSQL database keeps no secret in the clear: set SECRET_KEY (openssl rand -hex 32), the same for each server.';
+
+interface Key {
+  /** Says which key it is, and nothing about it. */
+  readonly name: string;
+  readonly bytes: Buffer;
+}
+
+/** A key that is gone with this process. */
+function makePassingKey(): KeySource {
+  const key = randomBytes(32).toString('base64url');
+  return { read: () => [key] };
+}
+
+function deriveKey(text: string, purpose: string): Key {
+  const bytes = Buffer.from(hkdfSync('sha256', text, '', `template-hub ${purpose}`, 32));
+  return { name: createHash('sha256').update(bytes).digest('hex').slice(0, 12), bytes };
+}
+
+function seal(secret: string, { name, bytes }: Key): string {
+  const nonce = randomBytes(nonceLength);
+  const sealing = createCipheriv(cipher, bytes, nonce).setAAD(Buffer.from(name));
+  const hidden = Buffer.concat([sealing.update(secret, 'utf8'), sealing.final()]);
+  return `${mark}${name}:${Buffer.concat([nonce, sealing.getAuthTag(), hidden]).toString('base64url')}`;
+}
+
+function open(sealed: string, keys: readonly Key[]): string {
+  if (!sealed.startsWith(mark)) return sealed;
+  const [name = '', text = ''] = sealed.slice(mark.length).split(':');
+  const key = keys.find((one) => one.name === name);
+  const wrong =
+    'A secret of the store is sealed with another key: set SECRET_KEY (or SECRET_KEY_FORMER) to it.';
+  if (!key) throw new SecretKeyError('SECRET_KEY_MISSING', wrong);
+  const bytes = Buffer.from(text, 'base64url');
+  try {
+    const opening = createDecipheriv(cipher, key.bytes, bytes.subarray(0, nonceLength), {
+      authTagLength: tagLength,
+    })
+      .setAAD(Buffer.from(name))
+      .setAuthTag(bytes.subarray(nonceLength, nonceLength + tagLength));
+    const secret = [opening.update(bytes.subarray(nonceLength + tagLength)), opening.final()];
+    return Buffer.concat(secret).toString('utf8');
+  } catch (error) {
+    const message = 'A secret of the store was changed by somebody: give the webhook another one.';
+    throw new SecretKeyError('SECRET_DAMAGED', message, { cause: error });
+  }
+}

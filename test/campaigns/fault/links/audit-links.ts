@@ -1,0 +1,99 @@
+import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
+import type { ClusterState, GuestState, SimulatorState } from '../../../../src/simulator/state.ts';
+import type { Store } from '../../../../src/store/store.ts';
+import { emptyBooks, findLostOriginals, findStrayVolumes, isOurs, type Books } from '../support/books.ts';
+import { findForgotten } from '../support/forgotten.ts';
+import { readAdvice } from './advice.ts';
+
+export interface LinkAudit {
+  /** Before anything was done. */
+  before: SimulatorState;
+  after: SimulatorState;
+  store: Store;
+}
+
+/** Holds both clusters against what they were: one copy of each original is to be in the south, and nothing else anywhere. */
+export async function auditLinks({ before, after, store }: LinkAudit): Promise<Books> {
+  const [north, south] = before.clusters;
+  const target = after.clusters[1];
+  if (!north || !south || !target) throw new Error('a link needs two clusters');
+  const originals = north.guests.filter(({ template }) => template);
+  const copies = target.guests.filter(isArrival);
+  const counted = originals.map(({ vmid }) => ({
+    vmid,
+    count: copies.filter((copy) => sourceOf(copy) === vmid).length,
+  }));
+  const sent = target.counts.arrivals;
+  const books: Books = {
+    ...emptyBooks(),
+    missing: counted.filter(({ count }) => count === 0).map(({ vmid }) => `${vmid} → south`),
+    duplicates: [
+      ...counted.filter(({ count }) => count > 1).map(({ vmid, count }) => `${vmid} → south (${count})`),
+      ...(sent > originals.length ? [`${sent} guests arrived for ${originals.length} originals`] : []),
+    ],
+    lost: await findUnregistered(copies, store),
+  };
+  for (const first of [north, south]) {
+    const last = after.clusters.find(({ id }) => id === first.id);
+    if (!last) continue;
+    const say = (text: string) => `${first.id}: ${text}`;
+    books.orphans.push(...findLeftovers(first, last).map(describe).map(say));
+    books.orphans.push(...findStrayVolumes(last, first).map(say));
+    books.lost.push(...findLostOriginals(first, last).map(say));
+    books.forgotten.push(...(await findForgotten(last, store)).map(say));
+    const gone = first.guests.filter(({ vmid }) => !last.guests.some((guest) => guest.vmid === vmid));
+    books.foreignDeleted.push(...gone.map(describe).map(say));
+  }
+  return books;
+}
+
+/** What is locked for good, or volumes without a guest, that nothing names with a command: nobody would ever remove them. */
+export async function findUnnamed({ before, after, store }: LinkAudit): Promise<string[]> {
+  const advice = await readAdvice(store, after);
+  return before.clusters.flatMap((first) => {
+    const last = after.clusters.find(({ id }) => id === first.id);
+    if (!last) return [];
+    const named = new Set(advice.filter(({ cluster }) => cluster === first.id).map(({ vmid }) => vmid));
+    const locked = findLeftovers(first, last).filter(({ lock }) => lock !== undefined);
+    const volumes = last.volumes
+      .filter(({ vmid }) => vmid !== undefined && !named.has(vmid))
+      .map(({ volid }) => volid);
+    return [
+      ...locked.filter(({ vmid }) => !named.has(vmid)).map(describe),
+      ...findStrayVolumes(last, first).filter((text) => volumes.some((volid) => text.includes(volid))),
+    ].map((text) => `${first.id}: ${text}`);
+  });
+}
+
+/** New guests that are no copies: what the simulator's own "somebody" makes is neither locked nor marked. */
+function findLeftovers(first: ClusterState, last: ClusterState): GuestState[] {
+  return last.guests
+    .filter(({ vmid }) => !first.guests.some((guest) => guest.vmid === vmid))
+    .filter((guest) => !isArrival(guest) && (guest.lock !== undefined || isOurs(guest)));
+}
+
+function isArrival(guest: GuestState): boolean {
+  return guest.template && parseMarker(guest.config['description'], guest.vmid)?.kind === 'arrival';
+}
+
+function sourceOf({ config, vmid }: GuestState): number | undefined {
+  return parseMarker(config['description'], vmid)?.source;
+}
+
+function describe({ vmid, node, name, lock }: GuestState): string {
+  return `guest ${vmid} (${name}) on ${node} (${lock ?? 'unlocked'})`;
+}
+
+/** The database has to know every copy, where it is and whose it is. */
+async function findUnregistered(copies: readonly GuestState[], { prisma }: Store): Promise<string[]> {
+  const rows = await prisma.template.findMany({ where: { sourceClusterId: 'north', state: 'PRESENT' } });
+  return copies
+    .filter(
+      (copy) =>
+        !rows.some(
+          ({ vmid, node, sourceVmid }) =>
+            vmid === copy.vmid && node === copy.node && sourceVmid === sourceOf(copy),
+        ),
+    )
+    .map(({ vmid, node }) => `row of copy ${vmid} on ${node}`);
+}

@@ -1,0 +1,79 @@
+import { createRandom } from '../../../features/replication/support/random.ts';
+import type { PlannedRun, RunPlan } from '../support/plan-runs.ts';
+import { spread } from '../support/spread.ts';
+import type { Break } from './link-run.ts';
+import { runLinks } from './run-links.ts';
+
+const places: readonly Break['at'][] = [
+  'opened',
+  'sending',
+  'imported',
+  'configured',
+  'unlocked',
+  'deleting',
+  'deleted',
+];
+const causes: readonly Break['by'][] = [
+  'source-stopped',
+  'source-killed',
+  'tunnel-stopped',
+  'tunnel-killed',
+  'network-cut',
+  'storage-full',
+];
+const allBreaks = places.flatMap((at) => causes.map((by): Break => ({ at, by })));
+
+/**
+ * Plans runs of a link: one for each place at which the product waits, the rest at any point. Two of three have a transfer
+ * that breaks, each way in turn; of every four one loses its database; of every five one has clusters that do not reach
+ * each other for a while.
+ */
+export async function planLinks(options: { runs: number; seed: number; share: number }): Promise<RunPlan> {
+  const { runs, seed, share } = options;
+  const random = createRandom(seed);
+  const { sites, points } = await locate(seed);
+  const chosen = spread(sites, runs);
+  const anywhere = () => ({ point: 1 + Math.floor(random() * points) });
+  const planned = Array.from({ length: runs }, (_, index): PlannedRun => {
+    const site = chosen[index];
+    const broken = allBreaks[(index - Math.floor(index / 3)) % allBreaks.length];
+    return {
+      kind: 'links',
+      seed: seed * 100_000 + index,
+      share,
+      killAt: site === undefined ? [anywhere(), anywhere()] : [{ site: site.name, latest: site.latest }],
+      forgets: random() < 1 / 4,
+      breaks: index % 3 === 2 || broken === undefined ? [] : [broken],
+      apartAfter: random() < 1 / 5 ? Math.floor(random() * 400) : undefined,
+    };
+  });
+  return { runs: planned, sites: sites.map(({ name }) => name) };
+}
+
+/** A place at which the product waits, and the point by which a server has come there, or does not come any more. */
+interface Site {
+  name: string;
+  latest: number;
+}
+
+/** Points that faults put before a place at the most. */
+const detour = 400;
+
+/** One run without faults, to see where the product waits. */
+async function locate(seed: number): Promise<{ sites: Site[]; points: number }> {
+  const seen: string[][] = [];
+  const { points } = await runLinks({
+    seed,
+    share: 0,
+    killAt: [{ point: Number.MAX_SAFE_INTEGER }],
+    forgets: false,
+    breaks: [],
+    observe: ({ life }) => {
+      life.locate = true;
+      seen.push(life.sites);
+    },
+  });
+  const [first = []] = seen;
+  const sites = [...new Set(first)].map((name) => ({ name, latest: first.indexOf(name) + detour }));
+  return { sites, points: points.length };
+}

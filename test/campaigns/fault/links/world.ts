@@ -1,0 +1,38 @@
+import type { WorldInput } from '../../../../src/simulator/world.ts';
+import { readSites } from '../../../features/links/support/two-sites.ts';
+import { machine } from '../../../features/replication/support/small-world.ts';
+
+const mebibyte = 1024 ** 2;
+
+/**
+ * Two clusters whose templates are small, so that a run takes little time. Somebody has a machine of an original's name in
+ * each of them.
+ */
+export async function buildSites(): Promise<WorldInput> {
+  const { clusters } = await readSites();
+  return {
+    clusters: clusters.map((cluster) => ({
+      ...cluster,
+      guests: [
+        ...(cluster.guests ?? []).map((guest) => ({ ...guest, disks: (guest.disks ?? []).map(shrink) })),
+        ...impostors.filter(({ site }) => site === cluster.id).map(({ guest }) => guest),
+      ],
+    })),
+  };
+}
+
+type Disk = NonNullable<NonNullable<WorldInput['clusters'][number]['guests']>[number]['disks']>[number];
+
+function shrink(disk: Disk): Disk {
+  const isLarge = disk.key === 'scsi0' || disk.key === 'rootfs';
+  return isLarge ? { ...disk, size: 512 * mebibyte, data: 128 * mebibyte } : disk;
+}
+
+const impostors = [
+  { site: 'north', guest: withDisksOn('files', machine(201, 'north2', 'debian-12')) },
+  { site: 'south', guest: withDisksOn('vault', machine(201, 'south2', 'debian-12')) },
+];
+
+function withDisksOn(storage: string, guest: ReturnType<typeof machine>): ReturnType<typeof machine> {
+  return { ...guest, disks: (guest.disks ?? []).map((disk) => ({ ...disk, storage })) };
+}

@@ -1,0 +1,43 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { startHub, type RunningHub } from '../../../cli/support.ts';
+import { buildWorld } from '../../../features/replication/support/small-world.ts';
+
+/** An administrator's. */
+export const token = 'an-administrator-of-these-servers-alone';
+
+/** Simulates a cluster with more to be replicated than 100 short lives get done, and writes a clusters file for it. */
+export async function startSimulated(folder: string): Promise<RunningHub> {
+  const world = buildWorld({ nodes: 12, local: 24, shared: 0 });
+  writeFileSync(join(folder, 'world.json'), JSON.stringify(world));
+  const words = ['--world', './world.json', '--speed', '20', '--write-clusters', 'clusters.json'];
+  const simulator = startHub(['simulator', ...words], { folder });
+  await simulator.waitFor(/fingerprint/);
+  return simulator;
+}
+
+/** Starts the server as users do; it may not listen yet. */
+export function serve(folder: string): RunningHub {
+  const environment = {
+    API_TOKEN: token,
+    DATABASE_URL: 'file:./hub.db',
+    WEBHOOK_ALLOW: '127.0.0.1',
+    REQUESTS_PER_MINUTE: '0',
+    MUTATIONS_PER_MINUTE: '0',
+    NODE_COMPILE_CACHE: join(folder, 'compiled'),
+  };
+  return startHub(['serve', '--port', '0', '--log-level', 'error', '--json'], { folder, environment });
+}
+
+/** Starts the server; resolves once it listens. */
+export async function startServer(folder: string): Promise<{ hub: RunningHub; url: string }> {
+  const hub = serve(folder);
+  const [, url = ''] = await hub.waitFor(/^\{"url":"(.*)"\}$/);
+  return { hub, url };
+}
+
+/** Sends a signal and waits until the process is gone. */
+export async function end(hub: RunningHub, signal: NodeJS.Signals): Promise<void> {
+  hub.kill(signal);
+  await hub.ended;
+}

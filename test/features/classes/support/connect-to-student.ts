@@ -1,0 +1,24 @@
+import { formatMarker } from '../../../../src/inventory/lineage/marker.ts';
+import type { ProxmoxClient } from '../../../../src/proxmox/client.ts';
+import { clientOn } from '../../../proxmox/recorded.ts';
+
+/** A cluster of one guest, 200 on pve1, with this configuration and the marker of a student's machine of a class. */
+export function connectToStudent({
+  markedClass,
+  ...config
+}: { markedClass?: number } & object): ProxmoxClient {
+  const vmid = 200;
+  const marker = { kind: 'student', vmid, source: 100, generation: '0'.repeat(16), token: 't' } as const;
+  const description = markedClass && formatMarker({ ...marker, classId: markedClass });
+  const guest = { id: `qemu/${vmid}`, type: 'qemu', vmid, node: 'pve1', status: 'stopped' };
+  const answers = {
+    '/cluster/resources': [guest],
+    '/config': { description, digest: 'd', ...config },
+    '/status/current': guest,
+    '/access/permissions': {},
+  };
+  return clientOn(async ({ path }) => {
+    const data = Object.entries(answers).find(([part]) => path.includes(part))?.[1] ?? [];
+    return { status: 200, reason: 'OK', body: JSON.stringify({ data }) };
+  }).client;
+}

@@ -1,0 +1,146 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { createFamilyService } from '../../../src/features/families/service/family-service.ts';
+import { systemClock } from '../../../src/lib/clock.ts';
+import { startHub, type StartedHub } from '../../server/start-hub.ts';
+
+let hub: StartedHub;
+beforeAll(async () => {
+  hub = await startHub({
+    createServices: (store) => ({ families: createFamilyService({ store, clock: systemClock }) }),
+  });
+  const { prisma } = hub.store;
+  const state = 'ONLINE' as const;
+  for (const [clusterId, name] of [
+    ['cluster1', 'pve1'],
+    ['cluster1', 'pve2'],
+    ['cluster2', 'pve1'],
+  ] as const)
+    await prisma.node.upsert({
+      where: { clusterId_name: { clusterId, name } },
+      create: { clusterId, name, state },
+      update: { state },
+    });
+  const place = { clusterId: 'cluster1', clusterIp: '10.220.15.249' };
+  await prisma.template.createMany({
+    data: [
+      { ...place, vmid: 7001, name: 'alpine-1.0', node: 'pve1' },
+      { ...place, vmid: 7002, name: 'alpine-1.1', node: 'pve1' },
+      { ...place, vmid: 7102, name: 'copy', node: 'pve2', isReplica: true, sourceVmid: 7002 },
+    ],
+  });
+});
+afterAll(() => hub.close());
+
+const rules = JSON.stringify({
+  name: 'alpine',
+  originals: { names: ['alpine-*'] },
+  version: { pattern: 'alpine-(?<version>.+)' },
+});
+const saveDocument =
+  'mutation ($input: SaveFamilyInput!) { saveFamily(input: $input) { members { vmid version } userErrors { code field } } }';
+const members = [
+  { vmid: 7002, version: '1.1' },
+  { vmid: 7001, version: '1.0' },
+];
+
+async function get(path: string, headers: Record<string, string> = {}) {
+  const response = await fetch(`${hub.url}/api/families/${path}`, { headers });
+  return { status: response.status, etag: response.headers.get('etag') ?? '', text: await response.text() };
+}
+
+test('a dry run shows what belongs to a family, and stores nothing', async () => {
+  const { data } = await hub.query(saveDocument, { input: { rules, dryRun: true } });
+  expect(data).toEqual({ saveFamily: { members, userErrors: [] } });
+  expect(await hub.query('{ families { name } }')).toEqual({ data: { families: [] } });
+  const wrong = await hub.query(saveDocument, { input: { rules: '{' } });
+  const userErrors = [{ code: 'INVALID_INPUT', field: ['input', 'rules'] }];
+  expect(wrong.data).toEqual({ saveFamily: { members: null, userErrors } });
+});
+
+test('a family has versions, and latest is the newest that is on every node', async () => {
+  await hub.query(saveDocument, { input: { rules } });
+  const { data } = await hub.query(
+    '{ family(name: "alpine") { isInFile remarks channels { name version } versions { name state originals { vmid } } moves { channel who toVersion } } }',
+  );
+  expect(data).toEqual({
+    family: {
+      isInFile: false,
+      remarks: [],
+      channels: [{ name: 'latest', version: '1.1' }],
+      versions: [
+        { name: '1.1', state: 'READY', originals: [{ vmid: 7002 }] },
+        { name: '1.0', state: 'REPLICATING', originals: [{ vmid: 7001 }] },
+      ],
+      moves: [{ channel: 'latest', who: null, toVersion: '1.1' }],
+    },
+  });
+});
+
+test.each([
+  ['family: "alpine", node: "pve2"', { vmid: 7102, node: 'pve2', reasonCode: null }],
+  ['family: "alpine", clusterId: "cluster1"', { vmid: 7002, node: 'pve1', reasonCode: null }],
+  ['family: "alpine", channel: "1.0", node: "pve2"', { reasonCode: 'NOT_ON_NODE' }],
+  ['family: "alpine", clusterId: "cluster2"', { reasonCode: 'NOT_IN_CLUSTER' }],
+  ['family: "alpine", node: "pve1"', { reasonCode: 'NODE_AMBIGUOUS' }],
+  ['family: "alpine", node: "pve9"', { reasonCode: 'NODE_NOT_FOUND' }],
+  ['family: "alpine", clusterId: "nowhere"', { reasonCode: 'CLUSTER_NOT_FOUND' }],
+  ['family: "alpine", channel: "stable", node: "pve2"', { reasonCode: 'CHANNEL_NOT_FOUND' }],
+  ['family: "arch", node: "pve2"', { reasonCode: 'FAMILY_NOT_FOUND' }],
+])('resolveTemplate(%s)', async (args, expected) => {
+  const { data } = await hub.query(`{ resolveTemplate(${args}) { vmid node reasonCode reason } }`);
+  const nothing = { vmid: null, node: null };
+  const reason = expected.reasonCode === null ? null : expect.stringMatching(/\.$/);
+  expect(data).toEqual({ resolveTemplate: { ...nothing, ...expected, reason } });
+});
+
+test('a clone has to have a place', async () => {
+  const { errors } = await hub.query('{ resolveTemplate(family: "alpine") { vmid } }');
+  expect(errors?.[0]?.extensions).toMatchObject({ code: 'BAD_USER_INPUT' });
+  expect((await get('alpine/channels/latest')).status).toBe(400);
+});
+
+test('the route answers JSON with an ETag, or the VMID alone, and follows a promotion and a revocation', async () => {
+  const stable = 'alpine/channels/stable?node=pve2';
+  expect(await get(stable)).toMatchObject({
+    status: 404,
+    text: expect.stringContaining('neither a channel'),
+  });
+  const move = (mutation: string) => hub.query(`mutation { ${mutation} { userErrors { code } } }`);
+  const promoted = await move(
+    'promoteVersion(input: { family: "alpine", version: "1.1", channel: "stable" })',
+  );
+  expect(promoted.data).toEqual({ promoteVersion: { userErrors: [] } });
+
+  const { status, etag, text } = await get(stable);
+  expect([status, JSON.parse(text)]).toEqual([
+    200,
+    {
+      family: 'alpine',
+      version: '1.1',
+      vmid: 7102,
+      name: 'copy',
+      node: 'pve2',
+      cluster_id: 'cluster1',
+      is_replica: true,
+      linked_clones: null,
+    },
+  ]);
+  expect((await get(stable, { 'if-none-match': etag })).status).toBe(304);
+  expect(await get(stable, { accept: 'text/plain' })).toMatchObject({ status: 200, text: '7102\n' });
+
+  await move('revokeVersion(input: { family: "alpine", version: "1.1", reason: "a key leaked" })');
+  expect(await get(stable, { accept: 'text/plain' })).toMatchObject({
+    status: 410,
+    text: 'Version 1.1 of alpine was revoked: a key leaked\n',
+  });
+});
+
+test('nobody is sent to a cluster that is no longer in the configuration', async () => {
+  const question =
+    '{ resolveTemplate(family: "alpine", channel: "1.0", clusterId: "cluster1", node: "pve1") { vmid reasonCode } }';
+  const before = await hub.query(question);
+  expect(before.data).toEqual({ resolveTemplate: { vmid: 7001, reasonCode: null } });
+  await hub.store.prisma.cluster.updateMany({ data: { configured: false } });
+  const { data } = await hub.query(question);
+  expect(data).toEqual({ resolveTemplate: { vmid: null, reasonCode: 'NODE_NOT_FOUND' } });
+});

@@ -1,0 +1,62 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { readFamiliesFor } from '../../../src/features/families/read-for.ts';
+import { createRetention } from '../../../src/features/families/record/create-retention.ts';
+import { createFamilyService } from '../../../src/features/families/service/family-service.ts';
+import { recordConfiguredFamilies } from '../../../src/features/families/service/record-configured.ts';
+import { createLaboratory } from '../replication/support/laboratory.ts';
+import { buildWorld } from '../replication/support/small-world.ts';
+
+const family = {
+  name: 'template',
+  originals: { names: ['template-*'] },
+  version: { pattern: 'template-(?<version>.+)' },
+  keep: { versions: 1 },
+  removeOriginals: true,
+};
+
+/** Replicates two versions and retires the older one, whose replica the next run would remove. */
+async function openWithRetiredVersion() {
+  const lab = await createLaboratory({
+    world: buildWorld({ nodes: 2, local: 2, shared: 0 }),
+    retention: createRetention,
+  });
+  onTestFinished(() => lab.close());
+  const run = async () => {
+    const server = lab.boot();
+    await lab.settle(server);
+    await lab.drive(server.replicator.stop());
+  };
+  await run();
+  await createFamilyService(lab).save({ family });
+  expect(await lab.store.prisma.leavingOriginal.count()).toBe(1);
+  return { lab, run, prisma: lab.store.prisma };
+}
+
+test.each([
+  ['versions that do not fit the order', { ...family.version, order: 'DATE' }, 'template-9000'],
+  ['a pattern that RE2 rejects', { pattern: 'template-(?<version>.{1,2000})' }, 'RE2'],
+])('a stored family with %s is reported and retires nothing', async (_title, version, reported) => {
+  const { lab, run, prisma } = await openWithRetiredVersion();
+  await prisma.family.updateMany({ data: { spec: JSON.stringify({ ...family, version }) } });
+  await recordConfiguredFamilies(lab, { families: [] });
+  await run();
+  expect(await prisma.replicationStep.count({ where: { kind: 'REMOVE' } })).toBe(0);
+  expect(await prisma.leavingOriginal.count()).toBe(0);
+  expect((await readFamiliesFor(lab.store))[0]?.remarks[0]).toContain(reported);
+
+  await createFamilyService(lab).save({ family });
+  expect((await readFamiliesFor(lab.store))[0]?.remarks).toEqual([]);
+});
+
+test('a retired original that is renamed to an invalid version keeps its replica', async () => {
+  const { lab, run, prisma } = await openWithRetiredVersion();
+  await lab.drive(
+    lab.simulator.control({ do: 'set-guest', vmid: 9000, config: { name: 'template-docker' } }),
+  );
+  await lab.drive(lab.clock.sleep(60_000));
+  await run();
+  await createFamilyService(lab).save({ family });
+  await run();
+  expect(await prisma.replicationStep.count({ where: { kind: 'REMOVE' } })).toBe(0);
+  expect(await prisma.leavingOriginal.count()).toBe(0);
+});

@@ -1,0 +1,59 @@
+import { findWorld, readWorld } from '../../../../src/simulator/read-world.ts';
+import type { WorldInput } from '../../../../src/simulator/world.ts';
+import type { Link } from '../../../../src/features/links/link.ts';
+import { linkRulesSchema } from '../../../../src/features/links/link-rules.ts';
+import {
+  createLaboratory,
+  type Laboratory,
+  type LaboratoryOptions,
+} from '../../replication/support/laboratory.ts';
+import { password, user } from '../../replication/support/small-world.ts';
+
+const fingerprint = Array.from({ length: 32 }, () => 'AB').join(':');
+const token = 'link@pve!north=00000000-0000-4000-8000-0000000000b2';
+
+/** The way of templates from the north to the south. */
+export function northToSouth(more: Partial<Link> = {}): Link {
+  return {
+    from: 'north',
+    to: 'south',
+    ...linkRulesSchema.parse({}),
+    storage: { '*': 'vault' },
+    bridge: { '*': 'lan' },
+    token: { reveal: () => token },
+    fingerprint,
+    entries: [{ host: '10.50.0.11', port: 8006 }],
+    ...more,
+  };
+}
+
+/** Only the template of this name. */
+export function pick(name: string): Link['templates'] {
+  const nothing = { names: [], tags: [], pools: [], vmids: [] };
+  return { include: { ...nothing, names: [name] }, exclude: nothing };
+}
+
+/** The simulated world of two clusters; the hub logs in with a password. */
+export async function readSites(): Promise<WorldInput> {
+  const world: WorldInput = await readWorld(findWorld('two-sites'));
+  return {
+    clusters: world.clusters.map((cluster) => ({
+      ...cluster,
+      nodes: cluster.nodes.map((node) => ({ ...node, fingerprint })),
+      users: [...(cluster.users ?? []).filter(({ id }) => id !== user), { id: user, password }],
+    })),
+  };
+}
+
+/** Both sites and a link, without replication within them unless told. */
+export async function openSites(options: Partial<LaboratoryOptions> = {}): Promise<Laboratory> {
+  const world = options.world ?? (await readSites());
+  const policy = { mode: 'ON_DEMAND' };
+  return createLaboratory({ world, policy, links: [northToSouth()], ...options });
+}
+
+/** What is in a cluster by name: vmid, node, and whether it is a template. */
+export function listGuests({ simulator }: Laboratory, site: 'north' | 'south') {
+  const guests = simulator.state().clusters.find(({ id }) => id === site)?.guests ?? [];
+  return guests.map(({ vmid, name, node, template, lock }) => ({ vmid, name, node, template, lock }));
+}

@@ -1,0 +1,210 @@
+/** What placements say of real runs, asked over GraphQL. */
+import { execute, parse } from 'graphql';
+import { afterEach, expect, test } from 'vitest';
+import { z } from 'zod';
+import { anyoneHere } from '../../../src/access/caller.ts';
+import { createContext } from '../../../src/graphql/context.ts';
+import { createSchema } from '../../../src/graphql/schema.ts';
+import { createServerState } from '../../../src/graphql/server-state.ts';
+import { createLaboratory, type Laboratory, type LabServer } from './support/laboratory.ts';
+import { buildWorld, clusterId } from './support/small-world.ts';
+
+const schema = createSchema();
+let laboratory: Laboratory;
+let server: LabServer;
+afterEach(() => laboratory.close());
+
+async function boot(policy: object, world = buildWorld({ nodes: 4 })): Promise<void> {
+  laboratory = await createLaboratory({ world, policy });
+  server = laboratory.boot();
+  await laboratory.settle(server);
+}
+
+async function ask(source: string, variableValues: Record<string, unknown> = {}): Promise<unknown> {
+  const { store, clock } = laboratory;
+  const contextValue = createContext({
+    store,
+    services: { replicator: server.replicator },
+    clock,
+    server: createServerState({ store, clock }),
+    caller: anyoneHere,
+    origin: null,
+    unlimited: false,
+    trigger: 'MUTATION',
+    requestId: 'test',
+  });
+  const answering = Promise.resolve(
+    execute({ schema, document: parse(source), contextValue, variableValues }),
+  );
+  const result = await laboratory.drive(answering);
+  expect(result?.errors).toBeUndefined();
+  return result?.data;
+}
+
+const placed = z.object({
+  templates: z.object({
+    nodes: z.array(
+      z.object({
+        vmid: z.int(),
+        placements: z.array(
+          z.object({ node: z.string(), status: z.string(), reasonCode: z.string().nullable() }),
+        ),
+      }),
+    ),
+  }),
+});
+
+/** `status reason` of each node of an original, by name. */
+async function look(vmid: number): Promise<string[]> {
+  const data = await ask(
+    `{ templates(where: { isReplica: { eq: false }, vmid: { eq: ${vmid} } }) { nodes { vmid placements { node status reasonCode } } } }`,
+  );
+  const [found] = placed.parse(data).templates.nodes;
+  return found?.placements.map(({ status, reasonCode }) => [status, reasonCode ?? []].flat().join(' ')) ?? [];
+}
+
+/** How often verdicts were written. */
+const countWrites = () => laboratory.store.revision.current().get('plan_verdicts');
+
+test('what the policy does not want is told as it is, and written once', async () => {
+  await boot({ nodes: { exclude: ['pve4'] }, sharedStorage: 'skip' });
+  expect(await look(9000)).toEqual(['PRESENT', 'PRESENT', 'PRESENT', 'NOT_WANTED EXCLUDED_NODE']);
+  const shared = 'SHARED SHARED_STORAGE';
+  expect(await look(9500)).toEqual(['PRESENT', shared, shared, 'NOT_WANTED EXCLUDED_NODE']);
+  expect(await ask('{ placementCounts { clusterId status count } }')).toEqual({
+    placementCounts: [
+      { clusterId, status: 'NOT_WANTED', count: 2 },
+      { clusterId, status: 'PRESENT', count: 4 },
+      { clusterId, status: 'SHARED', count: 2 },
+    ],
+  });
+  const before = countWrites();
+  const [run] = (await laboratory.drive(server.replicator.request({ trigger: 'TIMER' }))) ?? [];
+  await laboratory.drive(server.replicator.finished(run?.id ?? 0));
+  expect(countWrites()).toBe(before);
+});
+
+test('another policy is told of soon, and no run begins for it', async () => {
+  await boot({ nodes: { exclude: ['*'] } });
+  const unwanted = 'NOT_WANTED EXCLUDED_NODE';
+  expect(await look(9000)).toEqual(['PRESENT', unwanted, unwanted, unwanted]);
+  const runs = await laboratory.store.prisma.replicationRun.count();
+  await laboratory.drive(
+    server.replicator.setPolicy({ clusterId, policy: { nodes: { exclude: ['pve4'] } } }),
+  );
+  await laboratory.drive(laboratory.clock.sleep(10_000));
+  expect(await look(9000)).toEqual(['PRESENT', 'MISSING', 'MISSING', unwanted]);
+  await laboratory.drive(server.replicator.resetPolicy(clusterId));
+  await laboratory.drive(laboratory.clock.sleep(10_000));
+  expect(await look(9000)).toEqual(['PRESENT', unwanted, unwanted, unwanted]);
+  expect(await laboratory.store.prisma.replicationRun.count()).toBe(runs);
+});
+
+test('a cluster that does not answer: what was there is named, and what was known comes back with it', async () => {
+  await boot({ nodes: { exclude: ['pve4'] } });
+  const { fault } = await laboratory.simulator.control({
+    do: 'fault-on',
+    cluster: clusterId,
+    fault: { kind: 'cut-connection', when: 'before' },
+  });
+  const [failing] = (await laboratory.drive(server.replicator.request({ trigger: 'TIMER' }))) ?? [];
+  await laboratory.drive(server.replicator.finished(failing?.id ?? 0));
+  const data = await ask(
+    `{ template(clusterId: "${clusterId}", vmid: 9000) { placements { status original vmid template { name state } step { phase } } } }`,
+  );
+  const seen = (name: string, vmid: unknown) => ({
+    status: 'UNKNOWN',
+    original: vmid === 9000,
+    vmid,
+    template: { name, state: 'PRESENT' },
+    step: null,
+  });
+  const replica = seen('template-9000-replica', expect.any(Number));
+  const nothing = { status: 'UNKNOWN', original: false, vmid: null, template: null, step: null };
+  expect(data).toEqual({
+    template: { placements: [seen('template-9000', 9000), replica, replica, nothing] },
+  });
+  await laboratory.simulator.control({ do: 'fault-off', cluster: clusterId, id: fault });
+  await laboratory.drive(server.replicator.scan(clusterId));
+  expect(await look(9000)).toEqual(['PRESENT', 'PRESENT', 'PRESENT', 'NOT_WANTED EXCLUDED_NODE']);
+});
+
+const replicate = `mutation ($input: ReplicateInput!) {
+  replicate(input: $input) {
+    run { databaseId }
+    plans { lines { sourceVmid targetNode state } }
+    userErrors { code field }
+  }
+}`;
+
+test('single places are copied, and no others of their rows and columns', async () => {
+  await boot({ mode: 'ON_DEMAND' });
+  const places = [
+    { vmid: 9000, node: 'pve2' },
+    { vmid: 9500, node: 'pve3' },
+  ];
+  const lines = places.map(({ vmid, node }) => ({ sourceVmid: vmid, targetNode: node, state: 'WANTED' }));
+  expect(await ask(replicate, { input: { clusterId, places, dryRun: true } })).toEqual({
+    replicate: { run: null, plans: [{ lines }], userErrors: [] },
+  });
+  const input = { clusterId, places, idempotencyKey: 'once' };
+  const first = await ask(replicate, { input });
+  const { replicate: answer } = z
+    .object({ replicate: z.object({ run: z.object({ databaseId: z.int() }) }) })
+    .parse(first);
+  await laboratory.drive(server.replicator.finished(answer.run.databaseId));
+  const asked = 'NOT_WANTED ON_DEMAND';
+  expect(await look(9000)).toEqual(['PRESENT', 'PRESENT', asked, asked]);
+  expect(await look(9500)).toEqual(['PRESENT', asked, 'PRESENT', asked]);
+
+  expect(await ask(replicate, { input })).toEqual(first);
+  const others = { ...input, places: places.slice(1) };
+  expect(await ask(replicate, { input: others })).toMatchObject({
+    replicate: { userErrors: [{ code: 'IDEMPOTENCY_CONFLICT', field: ['input', 'idempotencyKey'] }] },
+  });
+});
+
+test('while a run waits, further places join it; lists of templates and nodes get a run of their own', async () => {
+  await boot({ mode: 'ON_DEMAND' });
+  await laboratory.drive(server.replicator.pause(clusterId));
+  const request = async (scope: object) => {
+    const asked = server.replicator.request({ clusterId, trigger: 'MUTATION', ...scope });
+    return (await laboratory.drive(asked))?.[0]?.id ?? 0;
+  };
+  const first = await request({ places: [{ vmid: 9000, node: 'pve2' }] });
+  expect(await request({ places: [{ vmid: 9500, node: 'pve3' }] })).toBe(first);
+  const other = await request({ vmids: [9500], nodes: ['pve4'] });
+  expect(other).not.toBe(first);
+  await laboratory.drive(server.replicator.resume(clusterId));
+  await laboratory.drive(server.replicator.finished(other));
+  const steps = await laboratory.store.prisma.replicationStep.findMany({ orderBy: { id: 'asc' } });
+  expect(steps.map(({ sourceVmid, targetNode }) => `${sourceVmid}@${targetNode}`).toSorted()).toEqual([
+    '9000@pve2',
+    '9500@pve3',
+    '9500@pve4',
+  ]);
+});
+
+test.each([
+  ['a template', { vmid: 9001, node: 'pve2' }, 'TEMPLATE_NOT_FOUND', ['places', '1', 'vmid']],
+  ['a node', { vmid: 9000, node: 'pve9' }, 'NODE_NOT_FOUND', ['places', '1', 'node']],
+])('%s that is not there is named by its place in the list', async (_name, wrong, code, field) => {
+  await boot({ mode: 'ON_DEMAND' });
+  const places = [{ vmid: 9000, node: 'pve2' }, wrong];
+  for (const dryRun of [true, false])
+    expect(await ask(replicate, { input: { clusterId, places, dryRun } })).toMatchObject({
+      replicate: { run: null, userErrors: [{ code, field: ['input', ...field] }] },
+    });
+});
+
+test('places are of one cluster that is named, and stand alone', async () => {
+  await boot({ mode: 'ON_DEMAND' });
+  const places = [{ vmid: 9000, node: 'pve2' }];
+  const refuse = async (input: object, code: string, field: string) =>
+    expect(await ask(replicate, { input })).toMatchObject({
+      replicate: { run: null, userErrors: [{ code, field: ['input', field] }] },
+    });
+  await refuse({ places }, 'INVALID_INPUT', 'clusterId');
+  await refuse({ places, clusterId: 'nowhere' }, 'CLUSTER_NOT_FOUND', 'clusterId');
+  await refuse({ places, clusterId, nodes: ['pve2'] }, 'INVALID_INPUT', 'places');
+});

@@ -1,0 +1,164 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createLinks, type LinkService } from '../../../../src/features/links/create-links.ts';
+import type { Link } from '../../../../src/features/links/link.ts';
+import { createProxmoxClient, type ProxmoxClient } from '../../../../src/proxmox/client.ts';
+import type { Transport } from '../../../../src/proxmox/http/transport.ts';
+import { createReplicator } from '../../../../src/features/replication/create-replicator.ts';
+import type { StepExtension } from '../../../../src/features/replication/order.ts';
+import type { Retention } from '../../../../src/features/replication/retention.ts';
+import type {
+  ReplicationLogger,
+  Replicator,
+  ReplicatorOptions,
+} from '../../../../src/features/replication/replicator.ts';
+import { createSimulator, type Simulator, type SimulatorOptions } from '../../../../src/simulator/simulator.ts';
+import type { WorldInput } from '../../../../src/simulator/world.ts';
+import { openStore, type Store } from '../../../../src/store/store.ts';
+import type { Clock, Random } from '../../../../src/lib/clock.ts';
+import { DrivenClock } from '../../../../src/lib/driven-clock.ts';
+import { createSimulatorTransport } from '../../../proxmox/simulator-transport.ts';
+import { placeStore, secretKeys } from '../../../support/place-store.ts';
+import { driveUntil } from './drive-until.ts';
+import { Life, type KillPoint, type Stall } from './life.ts';
+import { createRandom } from './random.ts';
+import { password, user } from './small-world.ts';
+
+export interface LaboratoryOptions {
+  world: WorldInput;
+  seed?: number;
+  /** Stands between the servers and the simulator, for instance to break answers. */
+  spoil?: (transport: Transport) => Transport;
+  logger?: ReplicationLogger;
+  attempts?: number;
+  intervals?: ReplicatorOptions['intervals'];
+  policy?: unknown;
+  /** Told of every request that the simulator has answered. */
+  onRequest?: SimulatorOptions['onRequest'];
+  /** Told of each server that boots. */
+  observe?: (server: LabServer, laboratory: Laboratory) => void;
+  /** Made anew for each server, on its own clock. */
+  extensions?: (clock: Clock) => readonly StepExtension[];
+  /** The same. */
+  retention?: (tools: Pick<LabServer, 'store' | 'clock'>) => Retention;
+  /** Between the clusters of the world, by the addresses of its nodes. */
+  links?: readonly Link[];
+}
+
+/** One server of a laboratory. */
+export interface LabServer {
+  life: Life;
+  replicator: Replicator;
+  store: Store;
+  clients: ReadonlyMap<string, ProxmoxClient>;
+  links?: LinkService;
+  /** Stands still for ever once the server was killed. */
+  clock: Clock;
+}
+
+/** A simulator, a database and any number of servers on them, all on one driven clock. */
+export interface Laboratory {
+  clock: DrivenClock;
+  simulator: Simulator;
+  random: Random;
+  /** A new server on the same database and simulator. */
+  boot(options?: { killAt?: KillPoint; stall?: Omit<Stall, 'clock'>; policy?: unknown }): LabServer;
+  /** Moves time until the promise settles or every server of the laboratory was killed. */
+  drive<Result>(promise: Promise<Result>, over?: () => boolean): Promise<Result | undefined>;
+  /** Starts a server and lets it come to rest. */
+  settle(server: LabServer): Promise<void>;
+  /** As if the file had been deleted: the next server finds an empty database. */
+  forgetDatabase(): Promise<void>;
+  store: Store;
+  close(): Promise<void>;
+}
+
+const silent = () => undefined;
+/** Says nothing. */
+export const silentLogger: ReplicationLogger = { debug: silent, info: silent, warn: silent, error: silent };
+
+export async function createLaboratory(options: LaboratoryOptions): Promise<Laboratory> {
+  const { world, seed = 1, spoil = (transport) => transport, logger = silentLogger } = options;
+  const random = createRandom(seed);
+  const clock = new DrivenClock();
+  const { onRequest } = options;
+  const clusterIds = world.clusters.map(({ id }) => id);
+  const simulator = createSimulator({ world, clock, random, ...(onRequest ? { onRequest } : {}) });
+  const folder = mkdtempSync(join(tmpdir(), 'template-hub-lab-'));
+  const lives: Life[] = [];
+  const laboratory: Laboratory = {
+    clock,
+    simulator,
+    random,
+    store: await openFresh(folder, 1, clusterIds),
+    boot: ({ killAt, stall, policy = options.policy } = {}) => {
+      const life = new Life(killAt, stall && { ...stall, clock });
+      lives.push(life);
+      const store = life.watchStore(laboratory.store);
+      const lived = life.watchClock(clock);
+      const connect = (clusterId: string): ProxmoxClient => {
+        const transport = life.watchTransport(
+          spoil(createSimulatorTransport(simulator, { cluster: clusterId })),
+        );
+        const host = hostOf(clusterId);
+        const connection = { clusterId, host, user, password, tls: { mode: 'insecure' } as const };
+        return createProxmoxClient({ connection, clock: lived, random, transport });
+      };
+      const clients = new Map(clusterIds.map((id) => [id, connect(id)]));
+      const policies = new Map(clusterIds.map((id) => [id, policy ?? {}]));
+      const { attempts, intervals } = options;
+      const owner = `server-${lives.length}`;
+      const enter = ({ to, token }: Link, { host }: { host: string }): ProxmoxClient => {
+        const node = nodeAt(world, host);
+        const transport = life.watchTransport(
+          spoil(createSimulatorTransport(simulator, { cluster: to, node })),
+        );
+        const connection = { clusterId: to, host, token: token.reveal(), tls: { mode: 'insecure' } as const };
+        return createProxmoxClient({ connection, clock: lived, random, transport, attempts: 1 });
+      };
+      const tools = { store, clients, clock: lived, random, logger };
+      const retention = options.retention?.({ store, clock: lived });
+      const linked = createLinks({ ...tools, retention, links: options.links ?? [], connect: enter });
+      const extensions = [...(options.extensions?.(lived) ?? []), linked.extension];
+      const named = { owner, attempts, extensions, retention, ways: linked.ways };
+      const base = { ...tools, policies, ...named };
+      const replicator = createReplicator({ ...base, intervals: { runMs: 0, ...intervals } });
+      const server = { life, replicator, store, clients, links: linked.service, clock: lived };
+      options.observe?.(server, laboratory);
+      return server;
+    },
+    drive: (promise, over) => driveUntil(clock, lives, { promise, over }),
+    settle: async ({ replicator, life }) => {
+      const settling = replicator.start().then(() => replicator.settled());
+      await laboratory.drive(settling, () => life.killed);
+    },
+    forgetDatabase: async () => {
+      await laboratory.store.close();
+      laboratory.store = await openFresh(folder, lives.length + 2, clusterIds);
+    },
+    close: async () => {
+      for (const life of lives) life.kill();
+      clock.end();
+      await laboratory.store.close();
+      rmSync(folder, { recursive: true, force: true });
+    },
+  };
+  return laboratory;
+}
+
+function nodeAt({ clusters }: WorldInput, host: string): string | undefined {
+  return clusters.flatMap(({ nodes }) => nodes).find(({ ip }) => ip === host)?.name;
+}
+
+function hostOf(clusterId: string): string {
+  return `${clusterId}.test`;
+}
+
+async function openFresh(folder: string, number: number, clusterIds: readonly string[]): Promise<Store> {
+  const file = join(folder, `hub-${number}.db`);
+  const store = await openStore({ url: await placeStore(file), secretKeys });
+  for (const id of clusterIds)
+    await store.prisma.cluster.create({ data: { id, name: id, host: hostOf(id) } });
+  return store;
+}
