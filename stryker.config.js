@@ -1,10 +1,10 @@
-// Mutation testing. Select files with: npm run mutants -- --mutate src/lib/back-off.ts
+// Mutation testing. Select files with: npm run mutants -- --mutate src/lib/backoff.ts
 export default {
   testRunner: 'vitest',
   vitest: { configFile: 'vitest.stryker.config.ts' },
   mutate: [
-    'src/{access,classes,inventory,proxmox}/**/*.ts',
-    'src/{families/rules,graphql/planner,replication/plan,replication/policy}/**/*.ts',
+    'src/{access,features/classes,inventory,proxmox}/**/*.ts',
+    'src/{features/*/plan,features/replication/policy,graphql/sql}/**/*.ts',
   ],
   reporters: ['clear-text', 'progress'],
   dryRunTimeoutMinutes: 20,

@@ -30,7 +30,7 @@ export default defineConfig({
         test: {
           name: 'no-planner',
           include: ['test/{clients,graphql,rest,server/access}/**/*.test.ts'],
-          exclude: [e2eTests, 'test/graphql/{execution,planner,subscriptions}/**'],
+          exclude: [e2eTests, 'test/graphql/{execution,sql/planner,subscriptions}/**'],
           env: { TEST_SQL_PLANNER: 'false' },
         },
       },
@@ -40,7 +40,7 @@ export default defineConfig({
         test: {
           name: 'postgresql',
           include: [storeTests],
-          globalSetup: './test/support/start-for-all.ts',
+          globalSetup: './test/support/postgres-global-setup.ts',
           env: { TEST_STORE: 'postgresql' },
         },
       },

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { z } from 'zod';
 import { lists } from './busy/lists.ts';
-import { startProgram, waitFor, type Program } from './busy/programs.ts';
+import { startProgram, waitFor, type Program } from './support/processes.ts';
 import { buildBusyWorld, stepsOfRun } from './busy/world.ts';
 
 const seconds = Number(process.env['BENCH_SECONDS'] ?? 30);
@@ -24,8 +24,8 @@ try {
   await waitFor(runIsBusy);
   const own = await measureOwnCpu(hub);
   const hitRate = await measureHitRate();
-  say(`a run of ${stepsOfRun} steps under the policy that the product has by itself, ${seconds} s each`);
-  say(`BUSY hit_rate=${hitRate.toFixed(3)} own_cpu=${own.toFixed(3)}`);
+  print(`a run of ${stepsOfRun} steps under the policy that the product has by itself, ${seconds} s each`);
+  print(`BUSY hit_rate=${hitRate.toFixed(3)} own_cpu=${own.toFixed(3)}`);
 } finally {
   for (const program of programs.toReversed()) await program.stop();
   rmSync(folder, { recursive: true });
@@ -59,7 +59,7 @@ async function runIsBusy(): Promise<true | undefined> {
     steps: z.array(z.object({ phase: z.string() })),
   });
   const shape = z.object({ data: z.object({ replicationRuns: z.object({ nodes: z.tuple([run]) }) }) });
-  const [{ stepsTotal, steps }] = shape.parse(await ask(JSON.stringify({ query }))).data.replicationRuns
+  const [{ stepsTotal, steps }] = shape.parse(await sendQuery(JSON.stringify({ query }))).data.replicationRuns
     .nodes;
   const copying = steps.filter(({ phase }) => phase === 'CLONING').length;
   return stepsTotal === stepsOfRun && copying >= 2 ? true : undefined;
@@ -74,11 +74,11 @@ async function measureOwnCpu(hub: Program): Promise<number> {
 
 async function measureHitRate(): Promise<number> {
   // Twice: an answer is kept when it is asked for again.
-  for (const list of [...lists, ...lists]) await ask(list);
+  for (const list of [...lists, ...lists]) await sendQuery(list);
   const before = await readLookups();
   const asked: Promise<unknown>[] = [];
   for (let turn = 0; turn < seconds * requestsPerSecond; turn += 1) {
-    asked.push(ask(lists[turn % lists.length] ?? ''));
+    asked.push(sendQuery(lists[turn % lists.length] ?? ''));
     await setTimeout(1000 / requestsPerSecond);
   }
   await Promise.all(asked);
@@ -87,7 +87,7 @@ async function measureHitRate(): Promise<number> {
   return hits / (hits + after.miss - before.miss);
 }
 
-async function ask(body: string): Promise<unknown> {
+async function sendQuery(body: string): Promise<unknown> {
   const response = await fetch(`${url}/graphql`, {
     method: 'POST',
     headers: {
@@ -110,6 +110,6 @@ async function readLookups(): Promise<{ hit: number; miss: number }> {
   return { hit: read('hit'), miss: read('miss') };
 }
 
-function say(line: string): void {
+function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }

@@ -12,7 +12,7 @@ import { openClassroom, type Classroom } from '../test/features/classes/support/
 
 const students = 30;
 const nodes = ['pve1', 'pve2', 'pve3'];
-const atOnce = 4;
+const concurrency = 4;
 /** What the simulator's idle storage takes for a volume, milliseconds. */
 const idleMs = 30;
 
@@ -89,15 +89,15 @@ async function measureBound(room: Classroom, classId: number, { shared }: Case):
         full: false,
         target: shared ? target : undefined,
       });
-      if (!(await isWell(room, upid))) queue.push(target);
+      if (!(await isHealthy(room, upid))) queue.push(target);
     }
   };
-  await room.drive(Promise.all(queues.flatMap((queue) => Array.from({ length: atOnce }, () => work(queue)))));
+  await room.drive(Promise.all(queues.flatMap((queue) => Array.from({ length: concurrency }, () => work(queue)))));
   return room.clock.now() - started;
 }
 
 /** Waits for a task in the simulator's own books. */
-async function isWell({ simulator, clock }: Classroom, upid: string): Promise<boolean> {
+async function isHealthy({ simulator, clock }: Classroom, upid: string): Promise<boolean> {
   for (;;) {
     const task = simulator.state().clusters[0]?.tasks.find((other) => other.upid === upid);
     if (task?.status === 'stopped') return task.exitStatus === 'OK';

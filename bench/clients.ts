@@ -12,13 +12,13 @@ import { collectCursors } from './clients/collect-cursors.ts';
 import { addNodesAndRuns } from './clients/fill-store.ts';
 import { writeBody } from './clients/fill-variables.ts';
 import { importRows, restRequests } from './clients/imported-rows.ts';
-import { listLeftAlone, type FilledDocument } from './clients/planned-share.ts';
+import { listUnplanned, type FilledDocument } from './clients/planned-share.ts';
 import { readDocuments, screens } from './clients/read-documents.ts';
-import { median } from './median.ts';
-import { hubServer, serverFlags } from './product.ts';
+import { median } from './support/median.ts';
+import { hubServer, serverFlags } from './support/server-command.ts';
 import { benchCases } from './read/cases.ts';
 import { writeDataset } from './read/dataset.ts';
-import { measure, type BenchRequest, type PerTurn } from './read/measure.ts';
+import { measure, type BenchRequest, type PerRequest } from './read/measure.ts';
 import { pin, startPinned, type PinnedServer } from './read/pinned-server.ts';
 
 const seconds = Number(process.env['BENCH_SECONDS'] ?? 2);
@@ -54,16 +54,16 @@ try {
       const [first, again] = await measureDocument({ document, known }, { hub, bare });
       cold.push(first);
       hot.push(again);
-      say(`${document.name.padEnd(34)} cold ${first.toFixed(2).padStart(6)}  hot ${again.toFixed(2)}`);
+      print(`${document.name.padEnd(34)} cold ${first.toFixed(2).padStart(6)}  hot ${again.toFixed(2)}`);
     }
     figures.push(`${name}=${median(cold).toFixed(2)}`);
   }
-  const left = await listLeftAlone(database, filled);
-  for (const name of left) say(`left alone: ${name}`);
+  const left = await listUnplanned(database, filled);
+  for (const name of left) print(`left alone: ${name}`);
   figures.push(`rest=${(await measureRest(bare)).toFixed(2)}`);
   figures.push(`planned=${(1 - left.length / documents.length).toFixed(2)}`);
   figures.push(`hot=${median(hot).toFixed(2)}`);
-  say(`CLIENTS ${figures.join(' ')}`);
+  print(`CLIENTS ${figures.join(' ')}`);
 } finally {
   for (const server of servers) await server.stop();
   rmSync(folder, { recursive: true });
@@ -80,7 +80,7 @@ async function measureDocument(
   { document, known }: FilledDocument,
   { hub, bare }: { hub: PinnedServer; bare: PinnedServer },
 ): Promise<[number, number]> {
-  const request = (body: PerTurn): BenchRequest => ({
+  const request = (body: PerRequest): BenchRequest => ({
     method: 'POST',
     path: '/graphql',
     headers: document.headers,
@@ -115,12 +115,12 @@ async function measureRest(bare: PinnedServer): Promise<number> {
   let worst = 0;
   for (const [name, path] of Object.entries(restRequests)) {
     const cost = await compare(hub, { method: 'GET', path }, bare);
-    say(`${`rest/${name}`.padEnd(34)} cold ${cost.toFixed(2).padStart(6)}`);
+    print(`${`rest/${name}`.padEnd(34)} cold ${cost.toFixed(2).padStart(6)}`);
     worst = Math.max(worst, cost);
   }
   return worst;
 }
 
-function say(line: string): void {
+function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }

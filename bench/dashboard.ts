@@ -9,13 +9,13 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { z } from 'zod';
 import { openBrowser } from '../test/browser/open-browser.ts';
-import { startProgram, waitFor, type Program } from './busy/programs.ts';
+import { startProgram, waitFor, type Program } from './support/processes.ts';
 import { buildLocalCluster } from './busy/world.ts';
 import { watchPage } from './dashboard/watch-page.ts';
 
 const minutesOfChanges = 30;
 const speed = 10;
-const copiesAtOnce = 16;
+const concurrency = 16;
 const port = 18_124;
 const url = `http://127.0.0.1:${port}`;
 
@@ -33,10 +33,10 @@ try {
   const { firstTable, updates, longTasks, heap } = await measurePage();
   const update = updates.toSorted((a, b) => a - b)[Math.floor(updates.length * 0.95)] ?? NaN;
   const long = longTasks.filter((duration) => duration > 100).length;
-  say(
+  print(
     `${updates.length} updates; the time is what 95 % of them took at most, long tasks are those over 100 ms`,
   );
-  say(
+  print(
     `DASHBOARD first_table_ms=${Math.round(firstTable)} update_ms=${Math.round(update)} long_tasks=${long} heap_mb=${Math.round(heap / 1e6)}`,
   );
 } finally {
@@ -54,9 +54,9 @@ async function startHub(): Promise<void> {
   programs.push(startProgram(folder, [...simulator, '--write-clusters', 'clusters.json']));
   await waitFor(async () => existsSync(file) || undefined);
   const limits = {
-    perCluster: copiesAtOnce,
-    perSource: copiesAtOnce,
-    perStorage: copiesAtOnce,
+    perCluster: concurrency,
+    perSource: concurrency,
+    perStorage: concurrency,
     perTarget: 1,
   };
   const entries = z.array(z.looseObject({})).parse(JSON.parse(readFileSync(file, 'utf8')));
@@ -75,7 +75,7 @@ async function copiesAreMoving(): Promise<true | undefined> {
   const counted = z.array(z.object({ status: z.string(), count: z.int() }));
   const { data } = z.object({ data: z.object({ placementCounts: counted }) }).parse(await response.json());
   const moving = data.placementCounts.filter(({ status }) => status === 'BEING_MADE');
-  return moving.reduce((sum, { count }) => sum + count, 0) >= 3 * copiesAtOnce || undefined;
+  return moving.reduce((sum, { count }) => sum + count, 0) >= 3 * concurrency || undefined;
 }
 
 async function measurePage() {
@@ -96,6 +96,6 @@ async function measurePage() {
   }
 }
 
-function say(line: string): void {
+function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }

@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { hubServer, serverFlags } from './product.ts';
+import { hubServer, serverFlags } from './support/server-command.ts';
 import { benchCases, type BenchCase } from './read/cases.ts';
 import { writeDataset } from './read/dataset.ts';
 import { measure, type Measured } from './read/measure.ts';

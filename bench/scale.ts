@@ -11,11 +11,11 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-import { startSimulator } from '../src/simulator/start.ts';
+import { startSimulator } from '../src/simulator/simulator.ts';
 import { openStore } from '../src/store/store.ts';
 import { password, user } from '../test/features/replication/support/small-world.ts';
 import { startPostgres } from '../test/support/postgres.ts';
-import { startProgram, type Program } from './busy/programs.ts';
+import { startProgram, type Program } from './support/processes.ts';
 import { buildScaleWorld } from './scale/world.ts';
 
 const { values } = parseArgs({
@@ -58,7 +58,7 @@ try {
   await startServers();
   await scanAll(began);
   const [rows, firstSeconds, firstCalls] = [await store.prisma.template.count(), secondsSince(began), calls];
-  say(`first scan: ${firstSeconds.toFixed(0)} s, ${(firstCalls / clusterCount).toFixed(0)} calls a cluster`);
+  print(`first scan: ${firstSeconds.toFixed(0)} s, ${(firstCalls / clusterCount).toFixed(0)} calls a cluster`);
   const before = { ...(await readSettledCounts()), calls, cpu: readCpu() };
   const again = performance.now();
   await scanAll(again);
@@ -71,12 +71,12 @@ try {
   ];
   const memory = Math.max(...servers.map((server) => server.readMemory())) / 1024 ** 2;
   const cpu = ((readCpu() - before.cpu) / scans) * 1000;
-  say(
+  print(
     `scan without changes: ${scans} scans, ${cpu.toFixed(0)} ms of a processor each, all of them within ${round.toFixed(0)} s`,
   );
   await stopServers();
   const ready = await startServers();
-  say(
+  print(
     `SCALE rows=${rows} rescan_statements_per_cluster=${statements.toFixed(2)} calls_per_cluster=${called.toFixed(2)} ` +
       `rss_mb=${memory.toFixed(0)} ready_s=${ready.toFixed(2)}`,
   );
@@ -116,7 +116,7 @@ async function startServers(): Promise<number> {
       REPLICATE_AT_START: 'false',
       LOG_LEVEL: 'warn',
       NODE_OPTIONS: `--import=${join(import.meta.dirname, 'scale', 'count-statements.mjs')}`,
-      COUNTS_FILE: nameCounts(index),
+      COUNTS_FILE: getCountsPath(index),
     }),
   );
   await Promise.all(
@@ -150,7 +150,7 @@ async function scanAll(since: number): Promise<void> {
     await delay(500);
 }
 
-function nameCounts(index: number): string {
+function getCountsPath(index: number): string {
   return join(folder, `counts${index}.json`);
 }
 
@@ -173,7 +173,7 @@ async function readSettledCounts(): Promise<{ statements: number; scans: number 
 function readCounts(): { statements: number; scans: number } {
   const shape = z.object({ statements: z.int(), scans: z.int() });
   const sum = { statements: 0, scans: 0 };
-  for (const file of servers.map((_, index) => nameCounts(index)).filter((name) => existsSync(name))) {
+  for (const file of servers.map((_, index) => getCountsPath(index)).filter((name) => existsSync(name))) {
     const { statements, scans } = shape.parse(JSON.parse(readFileSync(file, 'utf8')));
     sum.statements += statements;
     sum.scans += scans;
@@ -189,6 +189,6 @@ function secondsSince(moment: number): number {
   return (performance.now() - moment) / 1000;
 }
 
-function say(line: string): void {
+function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }

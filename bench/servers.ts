@@ -9,8 +9,8 @@ import { z } from 'zod';
 import { chunk } from '../src/store/chunk.ts';
 import { openStore } from '../src/store/store.ts';
 import { startPostgres } from '../test/support/postgres.ts';
-import { median } from './median.ts';
-import { hubServer, serverFlags } from './product.ts';
+import { median } from './support/median.ts';
+import { hubServer, serverFlags } from './support/server-command.ts';
 import { benchCases } from './read/cases.ts';
 import { measure, type BenchRequest } from './read/measure.ts';
 import { pin, startPinned, type PinnedServer } from './read/pinned-server.ts';
@@ -19,7 +19,7 @@ const { values } = parseArgs({ options: { servers: { type: 'string', default: '4
 const count = z.coerce.number().int().positive().parse(values.servers);
 const [rounds, seconds, warmUpSeconds] = [5, 2, 8];
 /** Of what as many machines would do, so much is to be left. */
-const leastShare = 3.5 / 4;
+const minShare = 3.5 / 4;
 
 const request = benchCases.find(({ name }) => name === 'hot_list')?.hub;
 if (!request) throw new Error('the list is not among the cases');
@@ -31,22 +31,22 @@ try {
   pin(process.pid, 1);
   for (let index = 0; index < count; index += 1)
     servers.push(await startPinned(hubServer, databaseUrl, serverFlags));
-  for (const server of servers) await askAll([server], request, warmUpSeconds);
+  for (const server of servers) await queryAll([server], request, warmUpSeconds);
   const times: number[] = [];
   for (let round = 0; round < rounds; round += 1) {
-    const alone = await askAll(servers.slice(0, 1), request, seconds);
-    times.push((await askAll(servers, request, seconds)) / alone);
+    const alone = await queryAll(servers.slice(0, 1), request, seconds);
+    times.push((await queryAll(servers, request, seconds)) / alone);
   }
   const typical = median(times);
   process.stdout.write(`SERVERS count=${count} times=${typical.toFixed(2)}\n`);
-  process.exitCode = typical >= leastShare * count ? 0 : 1;
+  process.exitCode = typical >= minShare * count ? 0 : 1;
 } finally {
   await Promise.all(servers.map((server) => server.stop()));
   await postgres.stop();
 }
 
 /** @returns what these servers answer in a second, each on a processor of its own. */
-async function askAll(asked: readonly PinnedServer[], what: BenchRequest, time: number): Promise<number> {
+async function queryAll(asked: readonly PinnedServer[], what: BenchRequest, time: number): Promise<number> {
   const before = await readCpu(asked);
   let answered = 0;
   for (const server of asked)

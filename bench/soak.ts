@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 import autocannon from 'autocannon';
 import { z } from 'zod';
 import { lists } from './busy/lists.ts';
-import { startProgram, waitFor, type Program } from './busy/programs.ts';
+import { startProgram, waitFor, type Program } from './support/processes.ts';
 import { startHostileCluster } from './soak/hostile-cluster.ts';
 import { listMedians, measureGrowth } from './soak/memory.ts';
 import { startSubscribers } from './soak/subscribers.ts';
@@ -21,7 +21,7 @@ const seconds = 60 * z.coerce.number().positive().parse(values.minutes);
 const warmUpSeconds = 20;
 const capacitySeconds = 20;
 const subscribers = 500;
-const mostGrowth = 0.05;
+const maxGrowth = 0.05;
 const port = 18_124;
 const url = `http://127.0.0.1:${port}`;
 
@@ -34,7 +34,7 @@ try {
   await fire(warmUpSeconds);
   const rate = (await fire(capacitySeconds)).requests.total / capacitySeconds;
   if (rate === 0) throw new Error('the server answers nothing');
-  say(
+  print(
     `${Math.round(rate)} requests a second are all that it answers; half of them for ${values.minutes} min`,
   );
   const audience = startSubscribers(url, subscribers);
@@ -45,18 +45,18 @@ try {
   clearInterval(sampling);
   const copies = (await countCopies()) - before.copies;
   const { came, faults } = await audience.stop();
-  for (const fault of faults.slice(0, 10)) say(fault);
-  say(`${copies} copies, ${came} subscribers, ${hostile.countTricks() - before.tricks} hostile answers`);
+  for (const fault of faults.slice(0, 10)) print(fault);
+  print(`${copies} copies, ${came} subscribers, ${hostile.countTricks() - before.tricks} hostile answers`);
   const errors = result.errors + result.non2xx + result.mismatches + faults.length;
   const medians = listMedians(samples);
-  say(
+  print(
     `memory by fifths of the time: ${medians.map((bytes) => Math.round(bytes / 1024 ** 2)).join(', ')} MiB`,
   );
   const growth = measureGrowth(medians);
-  say(
+  print(
     `SOAK requests=${result.requests.total} errors=${errors} p99_ms=${result.latency.p99} rss_growth=${growth.toFixed(3)}`,
   );
-  process.exitCode = errors === 0 && growth <= mostGrowth ? 0 : 1;
+  process.exitCode = errors === 0 && growth <= maxGrowth ? 0 : 1;
 } finally {
   for (const program of programs.toReversed()) await program.stop();
   await hostile.close();
@@ -123,6 +123,6 @@ function fire(duration: number, overallRate?: number): Promise<autocannon.Result
   });
 }
 
-function say(line: string): void {
+function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }

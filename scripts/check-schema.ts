@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { findBreaks } from './schema-changes.ts';
+import { listBreakingChanges } from './schema-changes.ts';
 
 const root = join(import.meta.dirname, '..');
 const file = 'schema.graphql';
@@ -15,7 +15,7 @@ const before = readCommitted();
 if (before === undefined) {
   process.stdout.write(`There is no ${file} at ${revision} to compare with: nothing was checked.\n`);
 } else {
-  const breaks = findBreaks(before, readFileSync(join(root, file), 'utf8'));
+  const breaks = listBreakingChanges(before, readFileSync(join(root, file), 'utf8'));
   for (const one of breaks) process.stdout.write(`breaks clients: ${one}\n`);
   if (breaks.length > 0) {
     process.stdout.write(`Deprecate first (deprecationReason), commit, and remove later.\n`);

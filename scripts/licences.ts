@@ -1,8 +1,8 @@
 /** Lists the licences of the packages that are shipped: `npm run -s licences`. */
 import { join } from 'node:path';
-import { readShipped } from './shipped.ts';
+import { readBundledPackages } from './bundled-packages.ts';
 
-const shipped = readShipped(join(import.meta.dirname, '..'));
+const shipped = readBundledPackages(join(import.meta.dirname, '..'));
 const lines = [...shipped].map(([folder, { version, license }]) => {
   const name = folder.slice(folder.lastIndexOf('node_modules/') + 'node_modules/'.length);
   return { license: license ?? 'UNKNOWN', text: `${name} ${version}` };

@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { z } from 'zod';
 import manifest from '../package.json' with { type: 'json' };
-import { developmentPeer, readShipped } from './shipped.ts';
+import { developmentPeer, readBundledPackages } from './bundled-packages.ts';
 
 const root = join(import.meta.dirname, '..');
 const ranges = z.record(z.string(), z.string()).optional();
@@ -27,7 +27,7 @@ const unused = [
 
 const staging = mkdtempSync(join(tmpdir(), 'template-hub-package-'));
 try {
-  const packages = [...readShipped(root).keys()];
+  const packages = [...readBundledPackages(root).keys()];
   for (const path of [...manifest.files, 'README.md', 'LICENSE', ...packages])
     cpSync(join(root, path), join(staging, path), { recursive: true, verbatimSymlinks: true, force: false });
   for (const path of globSync(unused, { cwd: staging })) rmSync(join(staging, path), { recursive: true });

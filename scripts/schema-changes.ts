@@ -15,8 +15,8 @@ import {
  * What breaks existing operations between two schemas (SDL), a sentence each. Whatever was deprecated before may change
  * or go.
  */
-export function findBreaks(before: string, after: string): string[] {
-  const promised = readPromised(parse(before, { noLocation: true }));
+export function listBreakingChanges(before: string, after: string): string[] {
+  const promised = readStableSchema(parse(before, { noLocation: true }));
   const breaking: ReadonlySet<string> = new Set(Object.values(BreakingChangeType));
   return findSchemaChanges(promised, buildSchema(after))
     .filter(({ type }) => breaking.has(type))
@@ -24,7 +24,7 @@ export function findBreaks(before: string, after: string): string[] {
 }
 
 /** A schema without what is deprecated, and without the types that only led there. */
-function readPromised(document: DocumentNode): GraphQLSchema {
+function readStableSchema(document: DocumentNode): GraphQLSchema {
   const removeDeprecated = (node: ASTNode) =>
     'directives' in node && node.directives?.some(({ name }) => name.value === 'deprecated')
       ? null

@@ -6,14 +6,14 @@ import '../bin/check-node.js';
 
 export type { Template, Class, Cluster } from '../prisma/generated/sqlite/client.ts';
 export type { ClusterConfig, Config, TlsTrust } from './config/config.ts';
-export { ConfigError, type ConfigFault } from './config/config-error.ts';
-export { loadConfig, type LoadOptions } from './config/load-config.ts';
+export { ConfigError, type ConfigFault } from './config/errors.ts';
+export { loadConfig, type LoadOptions } from './config/loader.ts';
 export { Secret } from './config/secret.ts';
 export { HubError } from './lib/hub-error.ts';
-export { importLegacy, type ImportOptions } from './features/legacy-import/import-legacy.ts';
+export { importLegacy, type ImportOptions } from './features/legacy-import/service.ts';
 export type { ImportReport } from './features/legacy-import/report.ts';
 export { createLogger, createSilentLogger, type Logger, type LoggerOptions } from './telemetry/logger.ts';
 export { createTemplateHub, type TemplateHub, type TemplateHubOptions } from './app/main.ts';
-export type { Replicator } from './features/replication/replicator.ts';
+export type { Replicator } from './features/replication/types.ts';
 export { openStore, type Store } from './store/store.ts';
 export { systemClock, type Clock, type Random } from './lib/clock.ts';

@@ -1,13 +1,13 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
-import { connectSimulated } from '../src/cli/demo/simulated-clusters.ts';
+import { simulatedClusterConfigs } from '../src/cli/commands/demo/simulated-config.ts';
 import { createSilentLogger } from '../src/telemetry/logger.ts';
 import { createTemplateHub } from '../src/app/main.ts';
-import { findWorld, readWorld } from '../src/simulator/read-world.ts';
-import { startSimulator } from '../src/simulator/start.ts';
-import { makeFolder } from './cli/support.ts';
-import { makeConfig } from './support/make-config.ts';
+import { findWorld, readWorld } from '../src/simulator/world/schema.ts';
+import { startSimulator } from '../src/simulator/simulator.ts';
+import { createTempFolder } from './cli/support.ts';
+import { createTestConfig } from './support/config.ts';
 import { createScaledClock } from './support/scaled-clock.ts';
 
 const templates = z.array(z.object({ node: z.string(), proxmox_vmid: z.number(), is_replica: z.boolean() }));
@@ -15,15 +15,15 @@ const graphqlResponse = z.strictObject({ data: z.object({ templates: z.object({ 
 const query = '{ templates(first: 100) { nodes { node proxmox_vmid: vmid is_replica: isReplica } } }';
 
 test('replicates at boot and serves the replicas over GraphQL and REST', { timeout: 120_000 }, async () => {
-  const directory = makeFolder();
+  const directory = createTempFolder();
   onTestFinished(() => directory.remove());
   const world = await readWorld(findWorld('demo'));
   // Only the simulator runs fast: the application keeps its real timeouts.
   const proxmox = await startSimulator({ world, clock: createScaledClock(40) });
   onTestFinished(() => proxmox.close());
-  const config = makeConfig({
+  const config = createTestConfig({
     databaseUrl: `file:${join(directory.folder, 'hub.db')}`,
-    clusters: connectSimulated(world, proxmox.addresses),
+    clusters: simulatedClusterConfigs(world, proxmox.addresses),
     replicateAtStart: true,
   });
   const hub = await createTemplateHub({ config, logger: createSilentLogger() });

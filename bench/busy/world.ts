@@ -1,4 +1,4 @@
-import type { WorldInput } from '../../src/simulator/world.ts';
+import type { WorldInput } from '../../src/simulator/world/schema.ts';
 import { buildTemplate, clusterId, password, user } from '../../test/features/replication/support/small-world.ts';
 
 const gibibyte = 1024 ** 3;

@@ -9,10 +9,10 @@ import {
   type SelectionSetNode,
 } from 'graphql';
 import { z } from 'zod';
-import { fillVariables, values, type MakeValue } from './fill-variables.ts';
+import { fillVariables, values, type ValueFactory } from './fill-variables.ts';
 import type { ClientDocument } from './read-documents.ts';
 
-const answer = z.object({
+const responseSchema = z.object({
   data: z.record(z.string(), z.object({ pageInfo: z.object({ endCursor: z.string() }) })),
 });
 
@@ -26,7 +26,7 @@ const pages = 100;
 export async function collectCursors(
   document: ClientDocument,
   url: string,
-): Promise<Record<string, MakeValue>> {
+): Promise<Record<string, ValueFactory>> {
   const [variable, name] =
     Object.entries(document.variables).find(([, value]) => value === '$CURSOR' || value === '$RUNCURSOR') ??
     [];
@@ -40,7 +40,7 @@ export async function collectCursors(
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify({ query, variables: { ...variables, [variable]: cursors.at(-1) ?? null } }),
     });
-    const [list] = Object.values(answer.safeParse(await response.json()).data?.data ?? {});
+    const [list] = Object.values(responseSchema.safeParse(await response.json()).data?.data ?? {});
     if (!list) break;
     cursors.push(list.pageInfo.endCursor);
   }

@@ -1,7 +1,7 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
-import { importLegacy } from '../../src/features/legacy-import/import-legacy.ts';
+import { importLegacy } from '../../src/features/legacy-import/service.ts';
 import { openStore } from '../../src/store/store.ts';
 import { systemClock } from '../../src/lib/clock.ts';
 
@@ -52,11 +52,11 @@ function describeRow(id: number) {
   };
 }
 
-const vmidOf = (turn: number): number => 101 + family * ((turn * 791) % (importedRows / family));
+const getVmid = (turn: number): number => 101 + family * ((turn * 791) % (importedRows / family));
 
 /** Cold requests to the REST routes: each turn asks for something else. */
 export const restRequests: Readonly<Record<string, (turn: number) => string>> = {
-  'by-name': (turn) => `/api/templates/by-name/template-${vmidOf(turn)}?turn=${turn}`,
-  nodes: (turn) => `/api/templates/nodes?vmid=${vmidOf(turn)}&turn=${turn}`,
-  'list by vmid': (turn) => `/api/templates?vmid=${vmidOf(turn)}&turn=${turn}`,
+  'by-name': (turn) => `/api/templates/by-name/template-${getVmid(turn)}?turn=${turn}`,
+  nodes: (turn) => `/api/templates/nodes?vmid=${getVmid(turn)}&turn=${turn}`,
+  'list by vmid': (turn) => `/api/templates?vmid=${getVmid(turn)}&turn=${turn}`,
 };

@@ -1,18 +1,18 @@
 import { parse } from 'graphql';
-import { createPlanner } from '../../src/graphql/planner/create-planner.ts';
-import { createSchema } from '../../src/graphql/schema.ts';
+import { createPlanner } from '../../src/graphql/sql/planner/planner.ts';
+import { createSchema } from '../../src/graphql/schema/index.ts';
 import { openStore } from '../../src/store/store.ts';
-import { fillVariables, type MakeValue } from './fill-variables.ts';
+import { fillVariables, type ValueFactory } from './fill-variables.ts';
 import type { ClientDocument } from './read-documents.ts';
 
 /** A document and the values of its variables. */
 export interface FilledDocument {
   readonly document: ClientDocument;
-  readonly known: Readonly<Record<string, MakeValue>>;
+  readonly known: Readonly<Record<string, ValueFactory>>;
 }
 
 /** The names of the documents that the planner leaves alone. */
-export async function listLeftAlone(file: string, documents: readonly FilledDocument[]): Promise<string[]> {
+export async function listUnplanned(file: string, documents: readonly FilledDocument[]): Promise<string[]> {
   const store = await openStore({ url: `file:${file}` });
   const planner = createPlanner(createSchema(), store);
   const left: string[] = [];

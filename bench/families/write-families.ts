@@ -1,4 +1,4 @@
-import { recordConfiguredFamilies } from '../../src/features/families/service/record-configured.ts';
+import { recordConfiguredFamilies } from '../../src/features/families/definitions.ts';
 import { openStore } from '../../src/store/store.ts';
 import { systemClock } from '../../src/lib/clock.ts';
 

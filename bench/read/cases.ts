@@ -1,5 +1,5 @@
 import { dataset } from './dataset.ts';
-import type { BenchRequest, PerTurn } from './measure.ts';
+import type { BenchRequest, PerRequest } from './measure.ts';
 
 /** One question, as each server is asked it. */
 export interface BenchCase {
@@ -27,7 +27,7 @@ const stats =
   '{ stats { totalTemplates originalTemplates replicaTemplates classTemplates templatesByNode { node count } } }';
 
 /** Somewhere in the table, another place each turn. */
-const place = (turn: number): number => (turn * 7919) % (dataset.rows - 200);
+const location = (turn: number): number => (turn * 7919) % (dataset.rows - 200);
 
 /** The same each time, or other ones each turn. */
 type Variables = object | ((turn: number) => object);
@@ -46,24 +46,24 @@ function getGraphql(query: string, variables: Variables): BenchRequest {
   return get(write(variables, (one) => path + encodeURIComponent(JSON.stringify(one))));
 }
 
-function get(path: PerTurn): BenchRequest {
+function get(path: PerRequest): BenchRequest {
   return { method: 'GET', path };
 }
 
-function write(variables: Variables, text: (variables: object) => string): PerTurn {
+function write(variables: Variables, text: (variables: object) => string): PerRequest {
   return typeof variables === 'function' ? (turn) => text(variables(turn)) : text(variables);
 }
 
 const globalId = (id: number): string => Buffer.from(`Template:${id}`).toString('base64');
-const vmidOf = (turn: number): number => 101 + 5 * Math.floor(place(turn) / 5);
+const getVmid = (turn: number): number => 101 + 5 * Math.floor(location(turn) / 5);
 
 /** Every case hot (the same request again and again) and cold (other variables each time), where both are asked for. */
 export const benchCases: readonly BenchCase[] = [
   { name: 'hot_list', hub: post(list, { after: 1000 }), bare: get('/list?after=1000') },
   {
     name: 'cold_list',
-    hub: post(list, (turn) => ({ after: place(turn) })),
-    bare: get((turn) => `/list?after=${place(turn)}`),
+    hub: post(list, (turn) => ({ after: location(turn) })),
+    bare: get((turn) => `/list?after=${location(turn)}`),
   },
   {
     name: 'hot_one',
@@ -72,8 +72,8 @@ export const benchCases: readonly BenchCase[] = [
   },
   {
     name: 'cold_one',
-    hub: getGraphql(one, (turn) => ({ id: globalId(1 + place(turn)) })),
-    bare: get((turn) => `/one?id=${1 + place(turn)}`),
+    hub: getGraphql(one, (turn) => ({ id: globalId(1 + location(turn)) })),
+    bare: get((turn) => `/one?id=${1 + location(turn)}`),
   },
   {
     name: 'hot_one_post',
@@ -87,8 +87,8 @@ export const benchCases: readonly BenchCase[] = [
   },
   {
     name: 'cold_nested',
-    hub: post(nested, (turn) => ({ after: place(turn) })),
-    mercurius: post(nestedPlain, (turn) => ({ after: place(turn) })),
+    hub: post(nested, (turn) => ({ after: location(turn) })),
+    mercurius: post(nestedPlain, (turn) => ({ after: location(turn) })),
   },
   {
     name: 'hot_distribution',
@@ -97,8 +97,8 @@ export const benchCases: readonly BenchCase[] = [
   },
   {
     name: 'cold_distribution',
-    hub: post(distribution, (turn) => ({ vmid: vmidOf(turn) })),
-    bare: get((turn) => `/distribution?vmid=${vmidOf(turn)}`),
+    hub: post(distribution, (turn) => ({ vmid: getVmid(turn) })),
+    bare: get((turn) => `/distribution?vmid=${getVmid(turn)}`),
   },
   { name: 'hot_stats', hub: post(stats, {}), bare: get('/stats') },
   {

@@ -2,13 +2,13 @@ import autocannon from 'autocannon';
 import type { PinnedServer } from './pinned-server.ts';
 
 /** A text that is the same in all requests, or another one each turn. */
-export type PerTurn = string | ((turn: number) => string);
+export type PerRequest = string | ((turn: number) => string);
 
 /** Requests of a kind. */
 export interface BenchRequest {
   readonly method: 'GET' | 'POST';
-  readonly path: PerTurn;
-  readonly body?: PerTurn;
+  readonly path: PerRequest;
+  readonly body?: PerRequest;
   /** Besides what a body needs. */
   readonly headers?: Readonly<Record<string, string>>;
 }
@@ -74,6 +74,6 @@ function fire({ url }: PinnedServer, request: BenchRequest, duration: number, fi
   return autocannon({ url, connections, duration, requests });
 }
 
-function fill(text: PerTurn, turn: number): string {
+function fill(text: PerRequest, turn: number): string {
   return typeof text === 'string' ? text : text(turn);
 }

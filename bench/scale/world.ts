@@ -1,5 +1,5 @@
 import { formatMarker, unknownGeneration } from '../../src/inventory/lineage/marker.ts';
-import type { WorldInput } from '../../src/simulator/world.ts';
+import type { WorldInput } from '../../src/simulator/world/schema.ts';
 import { buildTemplate, password, user } from '../../test/features/replication/support/small-world.ts';
 
 const gibibyte = 1024 ** 3;

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
 import { gzipSync } from 'node:zlib';
-import { sendData, startRawServer, type Answerer } from '../../test/proxmox/raw-server.ts';
+import { sendData, startRawServer, type Responder } from '../../test/proxmox/support/raw-server.ts';
 
 const mebibyte = 1024 ** 2;
 const bomb = gzipSync(Buffer.alloc(500 * mebibyte, 32), { level: 9 });
@@ -27,7 +27,7 @@ const tricks: readonly ((response: ServerResponse) => void)[] = [
 /** A server that shows itself as a Proxmox and does harm to whoever asks it, each time in another way. */
 export async function startHostileCluster() {
   let turn = 0;
-  const answer: Answerer = ({ path }, response) => {
+  const answer: Responder = ({ path }, response) => {
     // Now and then its version is told, so that somebody goes on to its lists.
     if (path.endsWith('/version') && turn % 2 === 1) {
       sendData(response, { version: '9.2.11', release: '9.2', repoid: 'ab12' });

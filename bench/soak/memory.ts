@@ -1,4 +1,4 @@
-import { median } from '../median.ts';
+import { median } from '../support/median.ts';
 
 const parts = 5;
 

@@ -1,4 +1,4 @@
-import type { WorldInput } from '../../src/simulator/world.ts';
+import type { WorldInput } from '../../src/simulator/world/schema.ts';
 import { buildBusyWorld } from '../busy/world.ts';
 
 /** Two clusters that work, each with copies to be made for longer than a soak lasts. */

@@ -1,5 +1,5 @@
 import { AccessRole } from '../../prisma/generated/sqlite/enums.ts';
-import type { Sight } from '../store/sql/sight.ts';
+import type { AccessScope } from '../store/sql/access-scope.ts';
 
 /** What a caller may do. Each role may do what the ones before it may. */
 export const roles = [AccessRole.VIEWER, AccessRole.OPERATOR, AccessRole.ADMIN] as const;
@@ -20,14 +20,14 @@ export interface Caller {
 export const bootstrapAdmin: Caller = { name: 'API_TOKEN', role: 'ADMIN', clusters: null, tokenId: null };
 
 /** Whoever asks a server that has no token yet: it listens on loopback only. */
-export const anyoneHere: Caller = { name: 'anyone', role: 'ADMIN', clusters: null, tokenId: null };
+export const localAdmin: Caller = { name: 'anyone', role: 'ADMIN', clusters: null, tokenId: null };
 
 /** A command that has the store itself, or this server on its own behalf. */
-export const ownProcess: Caller = { name: 'command line', role: 'ADMIN', clusters: null, tokenId: null };
+export const systemCaller: Caller = { name: 'command line', role: 'ADMIN', clusters: null, tokenId: null };
 
 /** Who something is said to be done by; undefined where nobody knows. */
-export function nameAuthor(caller: Caller): string | undefined {
-  return caller === anyoneHere ? undefined : caller.name;
+export function getActorName(caller: Caller): string | undefined {
+  return caller === localAdmin ? undefined : caller.name;
 }
 
 /** Whether a caller may do what a role may. */
@@ -46,19 +46,19 @@ export function isHubAdmin(caller: Pick<Caller, 'role' | 'clusters'>): boolean {
 }
 
 /** The same text for all callers who are answered the same. */
-export function writeSight({ role, clusters }: Pick<Caller, 'role' | 'clusters'>): string {
+export function accessScopeKey({ role, clusters }: Pick<Caller, 'role' | 'clusters'>): string {
   return clusters === null ? role : `${role} ${JSON.stringify(clusters.toSorted())}`;
 }
 
 /** Who is not known, and is told nothing but whether the server runs. */
-export const nobody: Caller = { name: 'nobody', role: 'VIEWER', clusters: [], tokenId: null };
+export const anonymousCaller: Caller = { name: 'nobody', role: 'VIEWER', clusters: [], tokenId: null };
 
 /** Whether there is a cluster for a caller. */
-export function seesCluster({ clusters }: Pick<Caller, 'clusters'>, clusterId: string): boolean {
+export function canAccessCluster({ clusters }: Pick<Caller, 'clusters'>, clusterId: string): boolean {
   return clusters === null || clusters.includes(clusterId);
 }
 
 /** What there is for a caller. */
-export function findSight(caller: Pick<Caller, 'role' | 'clusters'>): Sight {
+export function getAccessScope(caller: Pick<Caller, 'role' | 'clusters'>): AccessScope {
   return { clusters: caller.clusters, hub: isHubAdmin(caller) };
 }

@@ -1,37 +1,28 @@
-import { createClassExtension } from '../features/classes/work/class-extension.ts';
-import { createClassService } from '../features/classes/service/create-class-service.ts';
-import type { ClassService } from '../features/classes/service/class-service.ts';
-import type { ClusterConfig, Config } from '../config/config.ts';
-import type { LinkConfig } from '../config/link.ts';
-import { revealConnection } from '../config/reveal-connection.ts';
-import { createDoctor, type Doctor, type DoctorOptions } from '../features/doctor/doctor.ts';
+import { createClassService, type ClassService } from '../features/classes/service.ts';
+import { revealConnection, type ClusterConfig, type Config, type LinkConfig } from '../config/config.ts';
+import { createDoctor, type Doctor, type DoctorOptions } from '../features/doctor/service.ts';
 import type { Logger } from '../telemetry/logger.ts';
-import { openIdentityBook } from '../inventory/twins/identity-book.ts';
-import { TwinGuard } from '../inventory/twins/twin-guard.ts';
+import { createDatabaseIdentityStore, DuplicateClusterGuard } from '../inventory/duplicate-clusters.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../proxmox/client.ts';
-import type { ObservedCall } from '../proxmox/client-options.ts';
-import { createCloneBook } from '../features/families/record/clone-book.ts';
-import { createRetention } from '../features/families/record/create-retention.ts';
-import { createFamilyKeeper } from '../features/families/record/family-keeper.ts';
-import { createTagKeeper } from '../features/families/tags/tag-keeper.ts';
-import { createLimiter } from '../proxmox/http/limiter.ts';
-import { copyOnArrivals } from '../features/links/copy-on.ts';
-import { createLinks, type LinkService } from '../features/links/create-links.ts';
-import { examineLinks } from '../features/links/examine-links.ts';
-import type { Entry, Link } from '../features/links/link.ts';
-import { linkRulesSchema } from '../features/links/link-rules.ts';
-import { keepConfigured, nameFamilies } from './record-configured.ts';
-import { createReplicator } from '../features/replication/create-replicator.ts';
-import type { Replicator } from '../features/replication/replicator.ts';
+import type { ObservedCall } from '../proxmox/http/requester.ts';
+import { createFamilyReconciler } from '../features/families/reconciler.ts';
+import { createTagReconciler } from '../features/families/tags/reconciler.ts';
+import { createLimiter } from '../lib/concurrency.ts';
+import { replicateAfterTransfers } from '../features/links/handlers/follow-up.ts';
+import { diagnoseLinks, type LinkService } from '../features/links/service.ts';
+import { linkRulesSchema, type Link } from '../features/links/link.ts';
+import { runConfigSync, listFamilyNames } from './config-sync.ts';
+import type { Replicator } from '../features/replication/types.ts';
 import type { Store } from '../store/store.ts';
-import type { TroubleTeller } from './health-log.ts';
+import type { HealthLog } from './health-log.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import type { Tracing } from '../telemetry/tracing.ts';
+import { createJobServices } from './job-services.ts';
 
 /** Requests to all clusters together. */
 const maxInFlight = 20;
 
-export interface WorkshopOptions {
+export interface ClusterServicesOptions {
   readonly config: Config;
   readonly store: Store;
   readonly logger: Logger;
@@ -43,13 +34,13 @@ export interface WorkshopOptions {
   /** Told of each request to Proxmox when it is over. */
   observe(call: ObservedCall): void;
   /** Tells what goes wrong with clusters. */
-  readonly troubles: TroubleTeller;
+  readonly troubles: HealthLog;
   /** Called when a template's row has changed. */
   onTemplate(): void;
 }
 
 /** What works with the configured clusters. Another configuration needs another one. */
-export interface Workshop {
+export interface ClusterServices {
   /** Absent when offline: then Proxmox is never contacted. */
   readonly replicator: Replicator | undefined;
   readonly classes: ClassService;
@@ -65,38 +56,30 @@ export interface Workshop {
 }
 
 /** Connects the clusters with the store. Nothing is sent before the start. */
-export function createWorkshop(options: WorkshopOptions): Workshop {
+export function createClusterServices(options: ClusterServicesOptions): ClusterServices {
   const { config, store, logger, clock, random, tracing, troubles, onTemplate } = options;
   const { clients, twins } = connectClusters(options);
   const tools = { store, clients, clock, random, tracing, logger };
-  const retention = createRetention({ store, clock });
-  const links = createLinks({
-    ...tools,
-    retention,
-    links: (config.links ?? []).map(toLink),
-    connect: enterBy(options),
-  });
-  const replicator = config.offline
+  const jobs = config.offline
     ? undefined
-    : createReplicator({
+    : createJobServices({
         ...tools,
         policies: new Map(config.clusters.map((cluster) => [cluster.id, cluster.replication])),
-        families: nameFamilies(config),
+        families: listFamilyNames(config),
         intervals: {
           runMs: config.replicationInterval,
           scanMs: config.scanInterval,
           ...(options.leaseMs !== undefined && { leaseMs: options.leaseMs }),
         },
         runAtStart: config.replicateAtStart,
-        extensions: [createClassExtension({ clock }), createCloneBook({ clock }), links.extension],
-        retention,
-        ways: links.ways,
+        links: (config.links ?? []).map(toLink),
       });
+  const replicator = jobs?.replicator;
   replicator?.events.on('template', onTemplate);
   if (replicator) troubles.listen(replicator.events);
-  if (replicator) copyOnArrivals(replicator, logger);
-  const families = createFamilyKeeper(tools);
-  const tags = replicator && createTagKeeper({ ...tools, replicator });
+  if (replicator) replicateAfterTransfers(replicator, logger);
+  const families = createFamilyReconciler(tools);
+  const tags = replicator && createTagReconciler({ ...tools, replicator });
   let isStarted = false;
   const follow = () => {
     families.nudge();
@@ -115,23 +98,23 @@ export function createWorkshop(options: WorkshopOptions): Workshop {
     followFamilies: () => {
       if (isStarted) follow();
     },
-    links: config.offline ? undefined : links.service,
+    links: jobs?.links,
     classes: createClassService({ ...tools, replicator }),
     doctor:
-      replicator &&
+      jobs &&
       createDoctor({
         ...tools,
         clusters: config.clusters,
         guard: (client) => twins.guard(client),
-        findPolicy: findPolicyBy(replicator),
-        examineLinks: (clusterId) => examineLinks(links.service, clusterId),
+        findPolicy: createPolicyLookup(jobs.replicator),
+        examineLinks: (clusterId) => diagnoseLinks(jobs.links, clusterId),
       }),
     start: async () => {
       // Families may be others than at the last end.
       isStarted = true;
       follow();
       await replicator?.start({ shares: true });
-      if (replicator) keeping = keepConfigured(tools, config, { signal: stopping.signal, onChange: follow });
+      if (replicator) keeping = runConfigSync(tools, config, { signal: stopping.signal, onChange: follow });
     },
     stop: async () => {
       stopping.abort();
@@ -149,31 +132,14 @@ function toLink({ rules, ...access }: LinkConfig): Link {
   return { ...access, ...linkRulesSchema.parse(rules) };
 }
 
-/** Knocks at a link's target as its token. One try: whoever asks has more to do. */
-function enterBy({ clock, random }: WorkshopOptions): (link: Link, entry: Entry) => ProxmoxClient {
-  return ({ to, token, fingerprint }, { host, port }) =>
-    createProxmoxClient({
-      connection: {
-        clusterId: to,
-        host,
-        port,
-        token: token.reveal(),
-        tls: fingerprint ? { mode: 'fingerprint', sha256: fingerprint } : { mode: 'system' },
-      },
-      clock,
-      random,
-      attempts: 1,
-    });
-}
-
-function findPolicyBy(replicator: Replicator): DoctorOptions['findPolicy'] {
+function createPolicyLookup(replicator: Replicator): DoctorOptions['findPolicy'] {
   return async (clusterId) => (await replicator.readPolicies([clusterId])).get(clusterId)?.policy;
 }
 
 /** Clients of all clusters, of none when offline. One that has two entries is worked with under the first. */
-function connectClusters({ config, store, clock, ...tools }: WorkshopOptions): {
+function connectClusters({ config, store, clock, ...tools }: ClusterServicesOptions): {
   clients: ReadonlyMap<string, ProxmoxClient>;
-  twins: TwinGuard;
+  twins: DuplicateClusterGuard;
 } {
   const { logger, random, tracing, observe } = tools;
   const limiter = createLimiter(maxInFlight);
@@ -189,6 +155,6 @@ function connectClusters({ config, store, clock, ...tools }: WorkshopOptions): {
     });
   const entries = config.offline ? [] : config.clusters;
   const clients = new Map(entries.map((cluster) => [cluster.id, connect(cluster)]));
-  const twins = new TwinGuard({ entries, clients, book: openIdentityBook(store), clock });
+  const twins = new DuplicateClusterGuard({ entries, clients, book: createDatabaseIdentityStore(store), clock });
   return { clients: new Map([...clients].map(([id, client]) => [id, twins.guard(client)])), twins };
 }

@@ -1,44 +1,44 @@
-import type { ClusterScanned, ReplicationEvents } from '../features/replication/events.ts';
-import type { RunRow } from '../features/replication/rows.ts';
+import type { ClusterScanned, JobEvents } from '../jobs/events.ts';
+import type { RunRow } from '../jobs/rows.ts';
 import type { Clock } from '../lib/clock.ts';
 
 /** A trouble that was told and is not over. */
-interface Trouble {
+interface ActiveFailure {
   readonly code: string;
   /** Epoch milliseconds. */
   readonly since: number;
 }
 
 /** What is told of a cluster, by the code of its last scan. */
-const words: Readonly<Record<string, string>> = {
+const messagesByCode: Readonly<Record<string, string>> = {
   TLS_UNTRUSTED: 'Cluster shows another certificate: nothing is sent to it',
   UNAUTHENTICATED: 'Cluster refuses the login',
   SAME_CLUSTER: 'Cluster is the same as that of another entry: nothing is done for this one',
 };
 
 /** Codes of a run that failed because of its cluster, which is told already. */
-const ofCluster = new Set(['UNREACHABLE', 'TLS_UNTRUSTED', 'SAME_CLUSTER', 'UNAUTHENTICATED', 'TIMEOUT']);
+const clusterErrorCodes = new Set(['UNREACHABLE', 'TLS_UNTRUSTED', 'SAME_CLUSTER', 'UNAUTHENTICATED', 'TIMEOUT']);
 
 /** Where troubles are told; a pino logger fits. */
-export interface TroubleLogger {
+export interface HealthLogger {
   info(fields: object, message: string): void;
   warn(fields: object, message: string): void;
 }
 
 /** Tells each trouble of a cluster once, however often it is met, and once that it is over. */
-export class TroubleTeller {
-  readonly #logger: TroubleLogger;
+export class HealthLog {
+  readonly #logger: HealthLogger;
   readonly #clock: Clock;
-  readonly #scans = new Map<string, Trouble>();
-  readonly #runs = new Map<string, Trouble>();
+  readonly #scans = new Map<string, ActiveFailure>();
+  readonly #runs = new Map<string, ActiveFailure>();
 
-  constructor(logger: TroubleLogger, clock: Clock) {
+  constructor(logger: HealthLogger, clock: Clock) {
     this.#logger = logger;
     this.#clock = clock;
   }
 
   /** Listens to what a replicator meets. */
-  listen(events: ReplicationEvents): void {
+  listen(events: JobEvents): void {
     events.on('scan', (scan) => this.#takeScan(scan));
     events.on('run', (run) => this.#takeRun(run));
   }
@@ -52,21 +52,21 @@ export class TroubleTeller {
       clusterId,
       code,
       reason: errorMessage,
-      text: words[code ?? ''] ?? text,
+      text: messagesByCode[code ?? ''] ?? text,
       over: 'Cluster is scanned again',
     });
   }
 
   #takeRun({ id, clusterId, status, outcome, errorCode }: RunRow): void {
     if (status !== 'FINISHED' || outcome === 'CANCELLED') return;
-    if (outcome === 'FAILED' && ofCluster.has(errorCode ?? '')) return;
+    if (outcome === 'FAILED' && clusterErrorCodes.has(errorCode ?? '')) return;
     const code = outcome === 'SUCCEEDED' ? undefined : (errorCode ?? outcome ?? 'FAILED');
     const text = `Run ${id} failed, or a part of it`;
     this.#take(this.#runs, { clusterId, code, text, over: 'Runs of the cluster succeed again' });
   }
 
   #take(
-    troubles: Map<string, Trouble>,
+    troubles: Map<string, ActiveFailure>,
     {
       clusterId,
       code,

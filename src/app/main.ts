@@ -1,30 +1,28 @@
 import { Registry } from 'prom-client';
 import { createTokenService } from '../access/token-service.ts';
 import type { Config } from '../config/config.ts';
-import { describeSettings } from '../config/describe-settings.ts';
-import { describeChanges, describeWaiting } from '../config/describe-changes.ts';
-import { hideUrlPassword } from '../lib/hide-url-password.ts';
-import { createFamilyService } from '../features/families/service/family-service.ts';
-import { tellChanges } from '../features/families/service/tell-changes.ts';
+import { describeConfigChanges, describeRestartRequired, describeSettings } from '../config/description.ts';
+import { redactUrl } from '../lib/url-redaction.ts';
+import { createFamilyService } from '../features/families/service.ts';
 import type { Services } from '../graphql/services.ts';
 import type { Logger } from '../telemetry/logger.ts';
-import type { Replicator } from '../features/replication/replicator.ts';
-import { createCallMetrics } from '../telemetry/call-metrics.ts';
-import { recordConfigured } from './record-configured.ts';
+import type { Replicator } from '../features/replication/types.ts';
+import { createProxmoxMetrics } from '../proxmox/metrics.ts';
+import { recordConfigured } from './config-sync.ts';
 import type { ServerSettings } from '../server/options.ts';
-import { createHubServer, isOpen, type HubServer } from '../server/server.ts';
-import { createHistoryPruner } from '../store/prune-history.ts';
-import type { StandbyAddress } from '../store/read-elsewhere.ts';
+import { createHubServer, isAuthUnconfigured, type HubServer } from '../server/server.ts';
+import { createHistoryPruner } from '../store/history-pruner.ts';
+import type { StandbyOptions } from '../store/backend.ts';
 import { openStore, type Store } from '../store/store.ts';
-import { TroubleTeller } from './health-log.ts';
+import { HealthLog } from './health-log.ts';
 import { systemClock, type Clock, type Random } from '../lib/clock.ts';
 import { noTracing, type Tracing } from '../telemetry/tracing.ts';
-import { sealAtStart } from '../webhooks/seal-secrets.ts';
+import { encryptWebhookSecretsAtStartup } from '../webhooks/secrets.ts';
 import { createAddressRule } from '../lib/address-rule.ts';
-import { createSend } from '../webhooks/send.ts';
-import { createWebhookSender } from '../webhooks/webhook-sender.ts';
-import { createWebhookService } from '../webhooks/webhook-service.ts';
-import { createWorkshop, type Workshop } from './cluster-services.ts';
+import { createWebhookTransport } from '../webhooks/transport.ts';
+import { createWebhookSender } from '../webhooks/sender.ts';
+import { createWebhookService } from '../webhooks/service.ts';
+import { createClusterServices, type ClusterServices } from './cluster-services.ts';
 
 export interface TemplateHubOptions {
   readonly config: Config;
@@ -64,17 +62,17 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
   await recordConfigured({ store, clock }, config);
   const tools = { store, clock, random, logger, leaseMs: options.leaseMs };
   const registry = new Registry();
-  const observe = createCallMetrics(registry);
-  const troubles = new TroubleTeller(logger, clock);
-  const send = createSend(createAddressRule(config.webhookAllow));
+  const observe = createProxmoxMetrics(registry);
+  const troubles = new HealthLog(logger, clock);
+  const send = createWebhookTransport(createAddressRule(config.webhookAllow));
   const sender = createWebhookSender({ ...tools, send });
   const pruner = createHistoryPruner({
     ...tools,
     historyMs: config.historyRetention,
     auditMs: config.auditKeep,
   });
-  const workshops = createWorkshops(config, (given) =>
-    createWorkshop({ ...tools, tracing, config: given, observe, troubles, onTemplate: () => sender.nudge() }),
+  const workshops = createReloadableServices(config, (given) =>
+    createClusterServices({ ...tools, tracing, config: given, observe, troubles, onTemplate: () => sender.nudge() }),
   );
   const services = {
     get replicator() {
@@ -89,7 +87,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     get links() {
       return workshops.current().links;
     },
-    families: tellChanges(createFamilyService(tools), () => workshops.current().followFamilies()),
+    families: createFamilyService(tools, () => workshops.current().followFamilies()),
     webhooks: createWebhookService({ ...tools, send }),
     tokens: createTokenService(tools),
   };
@@ -112,7 +110,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     server,
     start: async () => {
       const { url } = await server.listen();
-      if (await isOpen(config, store)) logger.warn(config.trustProxy.length > 0 ? proxyWarning : openWarning);
+      if (await isAuthUnconfigured(config, store)) logger.warn(config.trustProxy.length > 0 ? proxyWarning : openWarning);
       sender.start();
       pruner.start();
       await workshops.start();
@@ -123,7 +121,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
       if (isRenewed) server.useCertificate((certificate = given.certificate));
       const changes = await workshops.replace(given, () => recordConfigured(tools, given));
       server.forgetAnswers();
-      const waiting = describeWaiting(config, given);
+      const waiting = describeRestartRequired(config, given);
       return [...(isRenewed ? ['certificate of this server'] : []), ...changes, ...waiting];
     },
     stop: async () => {
@@ -144,20 +142,20 @@ async function openConfigured({ config, logger, folder, signal }: TemplateHubOpt
     secretKeys: config.secretKeys?.map((key) => key.reveal()),
   });
   logger.info(
-    { database: hideUrlPassword(config.databaseUrl), applied: store.appliedMigrations },
+    { database: redactUrl(config.databaseUrl), applied: store.appliedMigrations },
     'Store opened',
   );
   for (const warning of config.warnings) logger.warn(warning);
-  await sealAtStart(store, logger);
+  await encryptWebhookSecretsAtStartup(store, logger);
   return store;
 }
 
 function describeStandby(
   { databaseReadUrl: standbyUrl }: Config,
   logger: Logger,
-): StandbyAddress | undefined {
+): StandbyOptions | undefined {
   if (standbyUrl === undefined) return undefined;
-  const standby = hideUrlPassword(standbyUrl);
+  const standby = redactUrl(standbyUrl);
   return {
     standbyUrl,
     tell: (reason) => {
@@ -168,8 +166,8 @@ function describeStandby(
 }
 
 /** The workshop in use, and how another takes its place. */
-interface Workshops {
-  current(): Workshop;
+interface ReloadableServices {
+  current(): ClusterServices;
   start(): Promise<void>;
   /**
    * Where something is another: ends the one in use, calls `record`, starts the next. Otherwise `record` is called all the same:
@@ -179,13 +177,13 @@ interface Workshops {
   stop(): Promise<void>;
 }
 
-function createWorkshops(first: Config, open: (config: Config) => Workshop): Workshops {
+function createReloadableServices(first: Config, open: (config: Config) => ClusterServices): ReloadableServices {
   let config = first;
   let workshop = open(first);
   let stopped = false;
   let turn: Promise<unknown> = Promise.resolve();
   const replaceNow = async (wanted: Config, record: () => Promise<void>) => {
-    const changes = describeChanges(config, wanted);
+    const changes = describeConfigChanges(config, wanted);
     if (stopped) return changes;
     if (changes.length === 0) {
       await record();

@@ -1,9 +1,9 @@
 #!/usr/bin/env node
-import { exitCodes } from './cli-error.ts';
-import { guardOutputs } from './guard-outputs.ts';
-import { runCli } from './run-cli.ts';
-import { takeSurroundings } from './surroundings.ts';
+import { exitCodes } from './errors.ts';
+import { guardOutputs } from './output/writer.ts';
+import { runCli } from './program.ts';
+import { createProcessContext } from './context.ts';
 
 const outputs = guardOutputs(process);
-const code = await runCli(process.argv.slice(2), takeSurroundings());
+const code = await runCli(process.argv.slice(2), createProcessContext());
 process.exitCode = outputs.isLost() ? exitCodes.failed : code;

@@ -1,7 +1,6 @@
-import type { LinkConfig } from './link.ts';
-import type { Place } from './places.ts';
+import type { NodeEndpoint } from './cluster-entry.ts';
 import type { Secret } from './secret.ts';
-import type { SignOnConfig } from './sign-on.ts';
+import type { OidcConfig } from './oidc.ts';
 
 export const logLevels = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'] as const;
 export type LogLevel = (typeof logLevels)[number];
@@ -31,7 +30,7 @@ export interface ClusterConfig<Policy = unknown> {
   readonly host: string;
   readonly port: number;
   /** Further nodes of it, asked in turn while the first does not answer. */
-  readonly alternatives?: readonly Place[];
+  readonly alternatives?: readonly NodeEndpoint[];
   /** Never taken for the same cluster as another entry. */
   readonly separate?: boolean;
   /** `name@realm`, for instance `root@pam`. */
@@ -60,7 +59,7 @@ export const defaultLimits = {
 } as const;
 
 /** The certificate that this server shows, with its key. */
-export interface OwnCertificate {
+export interface ServerTlsConfig {
   /** PEM, the server's own first. */
   readonly cert: string;
   readonly key: Secret;
@@ -74,7 +73,7 @@ export interface Config<Policy = unknown> {
   readonly port: number;
   /** An administrator's token, beside those of the store. */
   readonly apiToken?: Secret;
-  readonly signOn?: SignOnConfig;
+  readonly signOn?: OidcConfig;
   /** May hold a password: show it through `hideUrlPassword`. */
   readonly databaseUrl: string;
   /** Of a standby that answers queries; the same goes for it. */
@@ -105,7 +104,7 @@ export interface Config<Policy = unknown> {
   readonly sqlPlanner?: boolean;
   readonly persistedOperations?: PersistedOperations;
   /** Set where the server speaks HTTPS itself. */
-  readonly certificate?: OwnCertificate;
+  readonly certificate?: ServerTlsConfig;
   /** Streams at once: of one caller, and of all. */
   readonly streams: { readonly each: number; readonly all: number };
   /** Connections at once; further ones are closed. */
@@ -120,4 +119,37 @@ export interface Config<Policy = unknown> {
   readonly openFiles?: readonly string[];
   /** What is allowed but worth saying aloud at start. */
   readonly warnings: readonly string[];
+}
+
+/** How templates of one cluster are brought to another. */
+export interface LinkConfig {
+  /** Ids of the two clusters. */
+  readonly from: string;
+  readonly to: string;
+  /** An API token of the target: `user@realm!tokenid=secret`. */
+  readonly token: Secret;
+  /** SHA-256 of the certificate that the source's nodes see; without it they must trust its authority. */
+  readonly fingerprint?: string;
+  /** Where the source's nodes reach nodes of the target. */
+  readonly entries: readonly NodeEndpoint[];
+  /** Which templates, when and how: what the schema given to `loadConfig` makes of the entry's other keys. */
+  readonly rules: unknown;
+}
+
+/** How to connect to a cluster, secrets in clear: for the Proxmox client only. */
+export interface RevealedConnection {
+  readonly clusterId: string;
+  readonly host: string;
+  readonly port: number;
+  readonly alternatives?: readonly NodeEndpoint[];
+  readonly user?: string;
+  readonly password?: string;
+  readonly token?: string;
+  readonly tls: TlsTrust;
+}
+
+export function revealConnection(cluster: ClusterConfig): RevealedConnection {
+  const { id, host, port, alternatives, user, password, token, tls } = cluster;
+  const secrets = { password: password?.reveal(), token: token?.reveal() };
+  return { clusterId: id, host, port, alternatives, user, ...secrets, tls };
 }

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { defaultLimits, logFormats, logLevels } from './config.ts';
-import type { ConfigFault } from './config-error.ts';
+import type { ConfigFault } from './errors.ts';
 import { isAllowEntry, isLoopbackAddress, isNetwork } from '../lib/address-rule.ts';
-import { findSimilar, suggest } from '../lib/did-you-mean.ts';
+import { findSimilar, didYouMean } from '../lib/suggestions.ts';
 import { parseEndpoint } from '../lib/endpoint.ts';
-import { countText, durationText, flag, listText, optionalText, portText } from './fields.ts';
+import { countField, durationField, booleanField, listField, optionalString, portField } from './fields.ts';
 import { Secret } from './secret.ts';
-import { checkSignOn, signOnFields } from './sign-on.ts';
+import { validateOidcSettings, oidcFields } from './oidc.ts';
 
 /** The variables of a process, as in `process.env`. */
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -15,50 +15,50 @@ const defaultDatabaseUrl = 'file:./data/template-hub.db';
 const defaultClustersFile = 'clusters.json';
 
 /** Shorter tokens of the environment are refused, characters. */
-const shortestToken = 32;
+const minTokenLength = 32;
 /** And those of fewer different characters. */
-const fewestCharacters = 8;
+const minDistinctCharacters = 8;
 
 const environmentSchema = z.object({
-  HOST: listeningHost(),
-  PORT: portText(8080, true),
-  API_TOKEN: strongToken(),
-  SECRET_KEY: strongToken(),
-  SECRET_KEY_FORMER: strongToken(),
-  DATABASE_URL: optionalText()
+  HOST: listenHostField(),
+  PORT: portField(8080, true),
+  API_TOKEN: strongTokenField(),
+  SECRET_KEY: strongTokenField(),
+  SECRET_KEY_FORMER: strongTokenField(),
+  DATABASE_URL: optionalString()
     .transform((url) => url ?? defaultDatabaseUrl)
     .refine(
       (url) => /^file:.+/.test(url) || isPostgresqlUrl(url),
       'must be file:<path> for SQLite or postgresql://… for PostgreSQL',
     ),
-  DATABASE_READ_URL: optionalText().refine(
+  DATABASE_READ_URL: optionalString().refine(
     (url) => url === undefined || isPostgresqlUrl(url),
     'must be postgresql://… of a standby',
   ),
-  OFFLINE: flag(false),
-  REPLICATE_AT_START: flag(true),
-  AUDIT_KEEP: durationText(400 * 86_400_000),
-  HISTORY_RETENTION: durationText(90 * 86_400_000),
-  SCAN_INTERVAL: durationText(5 * 60_000),
-  REPLICATION_INTERVAL: durationText(30 * 60_000),
-  LOG_LEVEL: choice(logLevels, 'info'),
-  LOG_FORMAT: choice(logFormats, 'auto'),
-  DASHBOARD: flag(true),
-  GRAPHIQL: flag(true),
-  INTROSPECTION: flag(true),
-  SQL_PLANNER: flag(true),
-  PERSISTED_OPERATIONS: optionalText(),
-  PERSISTED_ONLY: flag(false),
-  TLS_CERT_FILE: optionalText(),
-  TLS_KEY_FILE: optionalText(),
-  STREAMS_OF_ONE: countText(defaultLimits.streams.each),
-  STREAMS_OF_ALL: countText(defaultLimits.streams.all),
-  CONNECTIONS: countText(defaultLimits.connections),
-  REQUESTS_PER_MINUTE: countText(defaultLimits.perMinute.requests, 0),
-  MUTATIONS_PER_MINUTE: countText(defaultLimits.perMinute.mutations, 0),
-  TRUST_PROXY: listText(isNetwork, 'an address or a network (10.1.0.0/16) of a proxy'),
-  WEBHOOK_ALLOW: listText(isAllowEntry, 'an address, a network (10.1.0.0/16) or a host name'),
-  ...signOnFields,
+  OFFLINE: booleanField(false),
+  REPLICATE_AT_START: booleanField(true),
+  AUDIT_KEEP: durationField(400 * 86_400_000),
+  HISTORY_RETENTION: durationField(90 * 86_400_000),
+  SCAN_INTERVAL: durationField(5 * 60_000),
+  REPLICATION_INTERVAL: durationField(30 * 60_000),
+  LOG_LEVEL: enumField(logLevels, 'info'),
+  LOG_FORMAT: enumField(logFormats, 'auto'),
+  DASHBOARD: booleanField(true),
+  GRAPHIQL: booleanField(true),
+  INTROSPECTION: booleanField(true),
+  SQL_PLANNER: booleanField(true),
+  PERSISTED_OPERATIONS: optionalString(),
+  PERSISTED_ONLY: booleanField(false),
+  TLS_CERT_FILE: optionalString(),
+  TLS_KEY_FILE: optionalString(),
+  STREAMS_OF_ONE: countField(defaultLimits.streams.each),
+  STREAMS_OF_ALL: countField(defaultLimits.streams.all),
+  CONNECTIONS: countField(defaultLimits.connections),
+  REQUESTS_PER_MINUTE: countField(defaultLimits.perMinute.requests, 0),
+  MUTATIONS_PER_MINUTE: countField(defaultLimits.perMinute.mutations, 0),
+  TRUST_PROXY: listField(isNetwork, 'an address or a network (10.1.0.0/16) of a proxy'),
+  WEBHOOK_ALLOW: listField(isAllowEntry, 'an address, a network (10.1.0.0/16) or a host name'),
+  ...oidcFields,
 });
 
 /** The settings of the environment, apart from the clusters. */
@@ -75,7 +75,7 @@ export function readSettings(environment: Environment, faults: ConfigFault[]): S
   const settings = environmentSchema.parse(Object.fromEntries(good));
   checkPersisted(settings, faults);
   if (!bad.has('DATABASE_URL')) checkStandby(settings, faults);
-  checkSignOn(settings, faults);
+  validateOidcSettings(settings, faults);
   return result.success ? settings : undefined;
 }
 
@@ -88,19 +88,19 @@ export function listSecretKeys({ SECRET_KEY: current, SECRET_KEY_FORMER: former 
 export const settingNames: readonly string[] = [...Object.keys(environmentSchema.shape), 'CLUSTERS_FILE'];
 
 /** Variables of OpenSSL that are near to settings. */
-const ofOthers: ReadonlySet<string> = new Set(['SSL_CERT_FILE']);
+const unrelatedVariables: ReadonlySet<string> = new Set(['SSL_CERT_FILE']);
 
 /** Variables that look like settings and are none, with what was probably meant. */
 export function findUnknownSettings(environment: Environment, others: readonly string[]): string[] {
   const known = [...settingNames, ...others];
   return Object.keys(environment)
-    .filter((name) => !known.includes(name) && !ofOthers.has(name) && name.includes('_'))
-    .filter((name) => name.startsWith('PVE_') || isNear(name, known))
-    .map((name) => `${name} is not known and was ignored${suggest(name, known)}`);
+    .filter((name) => !known.includes(name) && !unrelatedVariables.has(name) && name.includes('_'))
+    .filter((name) => name.startsWith('PVE_') || isLikelyTypo(name, known))
+    .map((name) => `${name} is not known and was ignored${didYouMean(name, known)}`);
 }
 
 /** One or two letters away: a longer way leads to other programs' variables. */
-function isNear(name: string, known: readonly string[]): boolean {
+function isLikelyTypo(name: string, known: readonly string[]): boolean {
   const similar = findSimilar(name, known, 2);
   return similar !== undefined && similar.includes('_');
 }
@@ -117,8 +117,8 @@ export function isLoopback(host: string): boolean {
 }
 
 /** Where to listen: a name or an address, without brackets in the end. */
-function listeningHost(): z.ZodType<string> {
-  return optionalText().transform((text, context) => {
+function listenHostField(): z.ZodType<string> {
+  return optionalString().transform((text, context) => {
     const endpoint = parseEndpoint(text ?? '127.0.0.1');
     if (endpoint && endpoint.port === undefined) return endpoint.host;
     const message = endpoint
@@ -130,16 +130,16 @@ function listeningHost(): z.ZodType<string> {
 }
 
 /** The token of an administrator; its value is repeated nowhere. */
-function strongToken() {
-  return optionalText()
+function strongTokenField() {
+  return optionalString()
     .refine((token) => token === undefined || isStrong(token), {
-      error: `is too weak: it must have ${shortestToken} random characters at least; make one with: openssl rand -hex 32`,
+      error: `is too weak: it must have ${minTokenLength} random characters at least; make one with: openssl rand -hex 32`,
     })
     .transform((token) => (token === undefined ? undefined : new Secret(token)));
 }
 
 function isStrong(token: string): boolean {
-  return token.length >= shortestToken && new Set(token).size >= fewestCharacters;
+  return token.length >= minTokenLength && new Set(token).size >= minDistinctCharacters;
 }
 
 function checkPersisted(settings: Settings, faults: ConfigFault[]): void {
@@ -166,11 +166,11 @@ function checkStandby(
   });
 }
 
-function choice<const Values extends readonly [string, ...string[]]>(
+function enumField<const Values extends readonly [string, ...string[]]>(
   values: Values,
   otherwise: Values[number],
 ) {
-  return optionalText()
+  return optionalString()
     .transform((text) => text?.toLowerCase() ?? otherwise)
     .pipe(z.enum(values, { error: `must be one of ${values.join(', ')}` }));
 }

@@ -3,7 +3,7 @@ import { z } from 'zod';
 const units: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
 /** A text that is trimmed; a blank one counts as absent. */
-export function optionalText(): z.ZodType<string | undefined> {
+export function optionalString(): z.ZodType<string | undefined> {
   return z
     .string()
     .trim()
@@ -12,8 +12,8 @@ export function optionalText(): z.ZodType<string | undefined> {
 }
 
 /** `true`, `yes`, `on`, `1` and their opposites, in any case; blank or absent = `otherwise`. */
-export function flag(otherwise: boolean): z.ZodType<boolean> {
-  return optionalText().transform((text, context) => {
+export function booleanField(otherwise: boolean): z.ZodType<boolean> {
+  return optionalString().transform((text, context) => {
     if (text === undefined) return otherwise;
     if (/^(true|yes|on|1)$/i.test(text)) return true;
     if (/^(false|no|off|0)$/i.test(text)) return false;
@@ -23,8 +23,8 @@ export function flag(otherwise: boolean): z.ZodType<boolean> {
 }
 
 /** A list, separated by commas or blanks; each entry must be what `isOne` takes. */
-export function listText(isOne: (entry: string) => boolean, what: string): z.ZodType<readonly string[]> {
-  return optionalText().transform((text, context) => {
+export function listField(isOne: (entry: string) => boolean, what: string): z.ZodType<readonly string[]> {
+  return optionalString().transform((text, context) => {
     const entries = text?.split(/[,\s]+/).filter((entry) => entry !== '') ?? [];
     const wrong = entries.find((entry) => !isOne(entry));
     if (wrong === undefined) return entries;
@@ -34,9 +34,9 @@ export function listText(isOne: (entry: string) => boolean, what: string): z.Zod
 }
 
 /** A TCP port as text; 0 (any free one) only where `anyFree` is set. */
-export function portText(otherwise: number, anyFree = false): z.ZodType<number> {
+export function portField(otherwise: number, anyFree = false): z.ZodType<number> {
   const lowest = anyFree ? 0 : 1;
-  return optionalText().transform((text, context) => {
+  return optionalString().transform((text, context) => {
     if (text === undefined) return otherwise;
     const port = /^\d{1,5}$/.test(text) ? Number(text) : -1;
     if (port >= lowest && port <= 65_535) return port;
@@ -46,8 +46,8 @@ export function portText(otherwise: number, anyFree = false): z.ZodType<number> 
 }
 
 /** A whole number from `lowest` to a million, as text. */
-export function countText(otherwise: number, lowest = 1): z.ZodType<number> {
-  return optionalText().transform((text, context) => {
+export function countField(otherwise: number, lowest = 1): z.ZodType<number> {
+  return optionalString().transform((text, context) => {
     if (text === undefined) return otherwise;
     const count = /^\d{1,7}$/.test(text) ? Number(text) : -1;
     if (count >= lowest && count <= 1_000_000) return count;
@@ -60,8 +60,8 @@ export function countText(otherwise: number, lowest = 1): z.ZodType<number> {
 }
 
 /** A duration such as `90s`, `5m`, `1h30m` or `0`/`off` (never); a bare number is seconds. Gives milliseconds. */
-export function durationText(otherwise: number): z.ZodType<number> {
-  return optionalText().transform((text, context) => {
+export function durationField(otherwise: number): z.ZodType<number> {
+  return optionalString().transform((text, context) => {
     if (text === undefined) return otherwise;
     const duration = parseDuration(text);
     if (duration !== undefined) return duration;

@@ -1,19 +1,40 @@
 import { basename } from 'node:path';
 import { z } from 'zod';
-import { suggest } from '../lib/did-you-mean.ts';
+import { didYouMean } from '../lib/suggestions.ts';
+import { clusterEntrySchema, listNodeEndpoints, type NodeEndpoint } from './cluster-entry.ts';
 import { readFileContent } from './clusters-file.ts';
-import type { ClusterConfig } from './config.ts';
-import type { ConfigFault } from './config-error.ts';
+import type { ClusterConfig, LinkConfig } from './config.ts';
 import type { Environment } from './environment.ts';
-import { describeIssues } from './issues.ts';
-import { linkEntrySchema, type LinkEntry } from './link-entry.ts';
-import type { LinkConfig } from './link.ts';
-import { listPlaces, type Place } from './places.ts';
-import { nameLinkSecret } from './secret-sources.ts';
+import { toConfigIssues, type ConfigFault } from './errors.ts';
+import { linkSecretVariable } from './secret-sources.ts';
 import { Secret } from './secret.ts';
 
+const { id, host, token, fingerprint } = clusterEntrySchema.shape;
+
+const noPassword = z.undefined({
+  error:
+    'is never used by a link: the source cluster would be told it. Make an API token at the target (docs/links.md) and give it as "token"',
+});
+
+/** One entry of the clusters file's `links`, without what says which templates go over it and how. */
+export const linkEntrySchema = z.strictObject({
+  from: id,
+  to: id,
+  token: token.unwrap(),
+  user: noPassword.optional(),
+  password: noPassword.optional(),
+  fingerprint: fingerprint
+    .unwrap()
+    .refine((one) => typeof one === 'string', 'must be one: that of the node that is entered')
+    .transform(String)
+    .optional(),
+  entry: host.optional(),
+});
+
+export type LinkEntry = z.output<typeof linkEntrySchema>;
+
 /** What links are read from, and where faults go. */
-interface LinkReading {
+interface LinksContext {
   readonly file: string;
   readonly environment: Environment;
   readonly clusters: readonly ClusterConfig[];
@@ -25,10 +46,10 @@ interface LinkReading {
 }
 
 const withLinks = z.object({ links: z.unknown() });
-const ends = z.looseObject({ from: z.string(), to: z.string() });
+const withClusterIds = z.looseObject({ from: z.string(), to: z.string() });
 
 /** Reads what a clusters file of the form `{ clusters: […], links: […] }` says of links. */
-export function readLinks(reading: LinkReading): readonly LinkConfig[] {
+export function readLinks(reading: LinksContext): readonly LinkConfig[] {
   const { file, faults } = reading;
   // What is wrong with the file itself was told when its clusters were read.
   const { links } = withLinks.safeParse(readFileContent({ file, required: false }, [])).data ?? {};
@@ -53,20 +74,20 @@ export function readLinks(reading: LinkReading): readonly LinkConfig[] {
 
 /** A link with its token from the environment, where it holds none. */
 function addToken(raw: unknown, environment: Environment): unknown {
-  const { data } = ends.safeParse(raw);
+  const { data } = withClusterIds.safeParse(raw);
   if (!data || 'token' in data) return raw;
-  const token = environment[nameLinkSecret(data)];
+  const token = environment[linkSecretVariable(data)];
   return token ? { ...data, token } : raw;
 }
 
-type Placed = LinkReading & { readonly place: (key: string) => string };
+type LinkEntryContext = LinksContext & { readonly place: (key: string) => string };
 
-function readLink(raw: unknown, reading: Placed): LinkConfig | undefined {
+function readLink(raw: unknown, reading: LinkEntryContext): LinkConfig | undefined {
   const { faults, place, rules } = reading;
   const schema = rules ? linkEntrySchema.extend(rules.shape) : linkEntrySchema.loose();
   const result = schema.safeParse(raw);
   if (!result.success) {
-    faults.push(...describeIssues(result.error, { schema, where: place }));
+    faults.push(...toConfigIssues(result.error, { schema, where: place }));
     return undefined;
   }
   const before = faults.length;
@@ -78,22 +99,22 @@ function readLink(raw: unknown, reading: Placed): LinkConfig | undefined {
   const fingerprint = chooseFingerprint(link, target, reading);
   if (faults.length > before) return undefined;
   const { from, to, token, entry } = link;
-  const access = { from, to, token: new Secret(token), fingerprint, entries: listEntries(entry, target) };
-  return { ...access, rules: dropAccess(result.data) };
+  const access = { from, to, token: new Secret(token), fingerprint, entries: listLinkEndpoints(entry, target) };
+  return { ...access, rules: omitConnectionKeys(result.data) };
 }
 
 /** An entry's keys that say nothing of the way. */
-function dropAccess(entry: object): unknown {
+function omitConnectionKeys(entry: object): unknown {
   return Object.fromEntries(Object.entries(entry).filter(([key]) => !(key in linkEntrySchema.shape)));
 }
 
-function findCluster(end: 'from' | 'to', link: LinkEntry, reading: Placed): ClusterConfig | undefined {
+function findCluster(end: 'from' | 'to', link: LinkEntry, reading: LinkEntryContext): ClusterConfig | undefined {
   const { clusters, faults, place } = reading;
   const cluster = clusters.find(({ id }) => id === link[end]);
   const ids = clusters.map(({ id }) => id);
   // One whose own entry is wrong is told there.
   if (!cluster && !reading.isCut)
-    faults.push({ where: place(end), message: `names no cluster of this file${suggest(link[end], ids)}` });
+    faults.push({ where: place(end), message: `names no cluster of this file${didYouMean(link[end], ids)}` });
   return cluster;
 }
 
@@ -101,7 +122,7 @@ function findCluster(end: 'from' | 'to', link: LinkEntry, reading: Placed): Clus
 function chooseFingerprint(
   { fingerprint }: LinkEntry,
   { tls, id }: ClusterConfig,
-  { faults, place }: Placed,
+  { faults, place }: LinkEntryContext,
 ): string | undefined {
   if (fingerprint !== undefined) return fingerprint;
   if (tls.mode === 'fingerprint' && typeof tls.sha256 === 'string') return tls.sha256;
@@ -113,7 +134,7 @@ function chooseFingerprint(
   return undefined;
 }
 
-function listEntries(entry: LinkEntry['entry'], target: ClusterConfig): readonly Place[] {
-  if (entry !== undefined) return listPlaces({ host: entry, port: undefined });
+function listLinkEndpoints(entry: LinkEntry['entry'], target: ClusterConfig): readonly NodeEndpoint[] {
+  if (entry !== undefined) return listNodeEndpoints({ host: entry, port: undefined });
   return [{ host: target.host, port: target.port }, ...(target.alternatives ?? [])];
 }

@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
 
-const shown = '***';
+const redacted = '***';
 
 /** A password or token that shows itself to nobody by accident: texts, JSON and logs of it read `***`. */
 export class Secret {
@@ -16,14 +16,14 @@ export class Secret {
   }
 
   toString(): string {
-    return shown;
+    return redacted;
   }
 
   toJSON(): string {
-    return shown;
+    return redacted;
   }
 
   [inspect.custom](): string {
-    return shown;
+    return redacted;
   }
 }

@@ -1,8 +1,8 @@
 import type { ComponentType } from 'preact';
 import { LocationProvider, Route, Router, useLocation } from 'preact-iso/router';
-import { Frame } from './frame/frame.tsx';
-import { SignIn } from './frame/sign-in.tsx';
-import { isSignedOut } from './live/currency.ts';
+import { Layout } from './layout/layout.tsx';
+import { SignIn } from './layout/sign-in.tsx';
+import { isSignedOut } from './live/connection.ts';
 import { ChangesPage } from './pages/changes/changes.tsx';
 import { ClassPage } from './pages/classes/class.tsx';
 import { ClassesPage } from './pages/classes/classes.tsx';
@@ -10,13 +10,15 @@ import { ClusterPage } from './pages/clusters/cluster.tsx';
 import { ClustersPage } from './pages/clusters/clusters.tsx';
 import { FamiliesPage } from './pages/families/families.tsx';
 import { FamilyPage } from './pages/families/family.tsx';
-import { NotFoundPage } from './pages/not-found.tsx';
 import { OverviewPage } from './pages/overview/overview.tsx';
 import { RunPage } from './pages/runs/run.tsx';
 import { RunsPage } from './pages/runs/runs.tsx';
 import { SettingsPage } from './pages/settings/settings.tsx';
 import { TemplatePage } from './pages/templates/template.tsx';
 import { TemplatesPage } from './pages/templates/templates.tsx';
+import { usePageTitle } from './components/hooks.ts';
+import { NotFound } from './components/query-result.tsx';
+import { notFoundTexts as texts } from './texts/common.ts';
 
 /** Links that the router handles. The browser loads all others, such as GraphiQL. */
 const scope = /^(?:\?|\/(?:templates|runs|clusters|families|classes|changes|settings)?(?:[/?]|$))/;
@@ -41,9 +43,9 @@ const pages: ReadonlyMap<string, ComponentType> = new Map([
 export function App({ reopen }: { reopen: () => void }) {
   return (
     <LocationProvider scope={scope}>
-      <Frame>
+      <Layout>
         <Routes />
-      </Frame>
+      </Layout>
       {isSignedOut.value && <SignIn onSignedIn={reopen} />}
     </LocationProvider>
   );
@@ -59,5 +61,15 @@ function Routes() {
       ))}
       <Route default component={NotFoundPage} />
     </Router>
+  );
+}
+
+/** A page that is not there; old links get here. */
+export function NotFoundPage() {
+  usePageTitle(texts.title);
+  return (
+    <NotFound text={texts.title}>
+      <a href="/">{texts.back}</a>
+    </NotFound>
   );
 }

@@ -1,8 +1,8 @@
 /** The dashboard: a page of the server that asks its GraphQL API, like any other client. */
 import { render } from 'preact';
 import { App } from './app.tsx';
-import { followActivity } from './live/follow.ts';
-import { useScheme } from './live/scheme.ts';
+import { startLiveUpdates } from './live/feed.ts';
+import { applyColorScheme } from './layout/color-scheme.ts';
 import './styles/tokens.css';
 import './styles/base.css';
 import './styles/parts.css';
@@ -11,7 +11,7 @@ import './styles/overview.css';
 import './styles/runs.css';
 import './styles/forms.css';
 
-useScheme();
-const feed = followActivity();
-const place = document.querySelector('#app');
-if (place) render(<App reopen={() => feed.reopen()} />, place);
+applyColorScheme();
+const feed = startLiveUpdates();
+const container = document.querySelector('#app');
+if (container) render(<App reopen={() => feed.reopen()} />, container);

@@ -1,14 +1,13 @@
 import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
-import type { AuditBook } from '../access/audit/audit-book.ts';
+import type { AuditLog } from '../access/audit-log.ts';
 import type { Caller } from '../access/caller.ts';
-import type { AskedBy } from '../features/replication/replicator.ts';
-import { readElsewhere } from '../store/read-elsewhere.ts';
+import { preferStandby } from '../store/backend.ts';
 import type { Store } from '../store/store.ts';
 import type { Clock } from '../lib/clock.ts';
-import { guardServices } from './guard/guard-services.ts';
-import { createLoaders, type Loaders } from './reads/loaders.ts';
-import type { Services } from './services.ts';
+import { guardServices, type Services } from './services.ts';
+import { createLoaders, type Loaders } from './loaders.ts';
 import type { ServerState } from './server-state.ts';
+import type { ManualTrigger } from '../jobs/rows.ts';
 
 /** What a context is made of. */
 export interface ContextOptions {
@@ -22,11 +21,11 @@ export interface ContextOptions {
   /** Address that they ask from; null for a command on the store. */
   readonly origin: string | null;
   /** Where it is written down who did what; absent where nobody keeps books. */
-  readonly audit?: AuditBook;
+  readonly audit?: AuditLog;
   /** For documents of this program itself, such as those of the REST routes: no page limit and no cost limit. */
   readonly unlimited: boolean;
   /** What runs are said to be started by: a client of the API, or a command of this process. */
-  readonly trigger: AskedBy;
+  readonly trigger: ManualTrigger;
   /** Names the request in logs and masked errors. */
   readonly requestId: string;
   /** Aborted when the client goes. */
@@ -43,13 +42,13 @@ export interface GraphqlContext extends ContextOptions {
 }
 
 /** The time that an answer is made to depend on, epoch milliseconds: it is not kept for others who ask the same. */
-export function askTime({ clock, answer }: GraphqlContext): number {
+export function readTimeUncached({ clock, answer }: GraphqlContext): number {
   answer.isOwn = true;
   return clock.now();
 }
 
 /** Who asks, for an answer that tells more of them than what they may see: others are not given it. */
-export function askCaller({ caller, answer }: GraphqlContext): Caller {
+export function readCallerUncached({ caller, answer }: GraphqlContext): Caller {
   answer.isOwn = true;
   return caller;
 }
@@ -62,8 +61,8 @@ export function createContext(options: ContextOptions): GraphqlContext {
 }
 
 /** The context for a query: what it reads may come from a standby. */
-export function toQuery(context: GraphqlContext): GraphqlContext {
-  const store = readElsewhere(context.store);
+export function toQueryContext(context: GraphqlContext): GraphqlContext {
+  const store = preferStandby(context.store);
   if (store === context.store) return context;
   return { ...context, store, prisma: store.prisma, loaders: createLoaders({ ...context, store }) };
 }

@@ -1,11 +1,10 @@
 import type { Store } from '../store/store.ts';
 import type { Clock } from '../lib/clock.ts';
 import { createActivityFeed, type ActivityFeed } from './subscriptions/activity-feed.ts';
-import { createRunStates, type RunStates } from './subscriptions/run-states.ts';
-import { createToldChanges, type ToldChanges } from './subscriptions/told-changes.ts';
+import { createCommittedChanges, createRunStates, type CommittedChanges, type RunStates } from './subscriptions/shared-reads.ts';
 
 /** A setting as administrators are shown it: its value holds no secret. */
-export interface ShownSetting {
+export interface SettingView {
   readonly name: string;
   readonly value: string;
 }
@@ -14,11 +13,11 @@ export interface ShownSetting {
 export interface ServerState {
   readonly startedAt: Date;
   /** Absent where nobody told the configuration. */
-  readonly settings: readonly ShownSetting[] | undefined;
+  readonly settings: readonly SettingView[] | undefined;
   /** Whether GraphiQL is served beside the API. */
   readonly graphiql: boolean;
   readonly runStates: RunStates;
-  readonly toldChanges: ToldChanges;
+  readonly committedChanges: CommittedChanges;
   readonly activity: ActivityFeed;
 }
 
@@ -26,7 +25,7 @@ export interface ServerState {
 interface StateOptions {
   readonly store: Store;
   readonly clock: Clock;
-  readonly settings?: readonly ShownSetting[];
+  readonly settings?: readonly SettingView[];
   /** Default: no. */
   readonly graphiql?: boolean;
 }
@@ -38,7 +37,7 @@ export function createServerState({ store, clock, settings, graphiql = false }: 
     settings,
     graphiql,
     runStates: createRunStates(store),
-    toldChanges: createToldChanges(store),
+    committedChanges: createCommittedChanges(store),
     activity: createActivityFeed({ store, clock }),
   };
 }

@@ -1,10 +1,19 @@
-import type { ClassService } from '../features/classes/service/class-service.ts';
-import type { FamilyService } from '../features/families/service/family-service.ts';
-import type { Doctor } from '../features/doctor/doctor.ts';
-import type { LinkService } from '../features/links/create-links.ts';
-import type { Replicator } from '../features/replication/replicator.ts';
+import { canAccessCluster, hasRole, isHubAdmin, type Caller } from '../access/caller.ts';
 import type { TokenService } from '../access/token-service.ts';
-import type { WebhookService } from '../webhooks/webhook-service.ts';
+import { findClass } from '../features/classes/context.ts';
+import type { ClassService } from '../features/classes/service.ts';
+import type { Doctor } from '../features/doctor/service.ts';
+import type { FamilyService } from '../features/families/service.ts';
+import type { Link } from '../features/links/link.ts';
+import type { LinkKey } from '../features/links/repository.ts';
+import type { LinkService } from '../features/links/service.ts';
+import { JobError } from '../jobs/errors.ts';
+import type { Replicator } from '../features/replication/types.ts';
+import { describeUnknownCluster } from '../lib/suggestions.ts';
+import type { Store } from '../store/store.ts';
+import type { WebhookService } from '../webhooks/service.ts';
+import { RequestError } from './errors.ts';
+import { getRun } from '../jobs/runtime.ts';
 
 /** The part of the replicator that the API uses. */
 export type ReplicationService = Pick<
@@ -35,4 +44,148 @@ export interface Services {
   readonly families?: FamilyService;
   readonly webhooks?: WebhookService;
   readonly tokens?: TokenService;
+}
+
+/**
+ * The services for a caller: each request goes through the door first. One that has no such check would not fit the
+ * types. Some are others once the configuration was read again: they are looked up when they are used.
+ */
+export function guardServices(services: Services, given: { caller: Caller; store: Store }): Services {
+  if (isHubAdmin(given.caller)) return services;
+  const guard = createAccessGuard(given);
+  const { families, webhooks, tokens } = services;
+  return {
+    get replicator() {
+      const { replicator } = services;
+      return replicator && guardReplicator(replicator, guard);
+    },
+    get classes() {
+      const { classes } = services;
+      return classes && guardClasses(classes, guard);
+    },
+    get links() {
+      const { links } = services;
+      return links && guardLinks(links, given.caller, guard);
+    },
+    get doctor() {
+      const { doctor } = services;
+      const sees = (clusterId: string) => canAccessCluster(given.caller, clusterId);
+      return (
+        doctor && {
+          examine: async (clusterId: string) => doctor.examine(guard.requireCluster(clusterId), sees),
+        }
+      );
+    },
+    families,
+    webhooks,
+    tokens,
+  };
+}
+
+function guardReplicator(inner: ReplicationService, guard: AccessGuard): ReplicationService {
+  return {
+    // These are asked by what was found in the caller's own store.
+    events: inner.events,
+    findHolds: (runIds) => inner.findHolds(runIds),
+    progress: async (runId) => inner.progress(await guard.requireRun(runId)),
+    readPolicies: (clusterIds) => inner.readPolicies(clusterIds.map(guard.requireCluster)),
+    readSchedule: (clusterIds) => inner.readSchedule(clusterIds.map(guard.requireCluster)),
+    scan: async (clusterId) => inner.scan(guard.resolveCluster(clusterId)),
+    request: async (request) => inner.request({ ...request, clusterId: guard.resolveCluster(request.clusterId) }),
+    plan: async (request) => inner.plan({ ...request, clusterId: guard.resolveCluster(request.clusterId) }),
+    cancel: async (runId) => inner.cancel(await guard.requireRun(runId)),
+    retry: async (runId, trigger) => inner.retry(await guard.requireRetryableRun(runId), trigger),
+    pause: async (clusterId, by) => inner.pause(guard.requireCluster(clusterId), by),
+    resume: async (clusterId) => inner.resume(guard.requireCluster(clusterId)),
+    setPolicy: async (change) => inner.setPolicy({ ...change, clusterId: guard.requireCluster(change.clusterId) }),
+    resetPolicy: async (clusterId) => inner.resetPolicy(guard.requireCluster(clusterId)),
+    removeReplicas: async (request) =>
+      inner.removeReplicas({ ...request, clusterId: guard.requireCluster(request.clusterId) }),
+  };
+}
+
+/** A link is for who has both of its clusters. */
+function guardLinks(inner: LinkService, { clusters }: Caller, guard: AccessGuard): LinkService {
+  const isThere = ({ from, to }: Pick<Link, 'from' | 'to'>) =>
+    clusters === null || (clusters.includes(from) && clusters.includes(to));
+  const toEnd = (id: string | undefined) => (id === undefined ? undefined : guard.requireCluster(id));
+  const toName = ({ from, to }: LinkKey) => ({ from: guard.requireCluster(from), to: guard.requireCluster(to) });
+  return {
+    list: async () => (await inner.list()).filter(isThere),
+    set: async (name, rules) => inner.set(toName(name), rules),
+    tryOut: async (name, rules) => inner.tryOut(toName(name), rules),
+    reset: async (name) => inner.reset(toName(name)),
+    plan: async ({ from, to }) => {
+      const plans = await inner.plan({ from: toEnd(from), to: toEnd(to) });
+      return plans.filter(({ plan }) => isThere(plan));
+    },
+  };
+}
+
+function guardClasses(inner: ClassService, guard: AccessGuard): ClassService {
+  const requireClass = async <Input extends { readonly classId: number }>(input: Input) => ({
+    ...input,
+    classId: await guard.requireClass(input.classId),
+  });
+  return {
+    createClass: async (input) => inner.createClass({ ...input, clusterId: guard.requireCluster(input.clusterId) }),
+    previewClass: async (input) =>
+      inner.previewClass({ ...input, clusterId: guard.requireCluster(input.clusterId) }),
+    deployClass: async (input) => inner.deployClass(await requireClass(input)),
+    addStudents: async (input) => inner.addStudents(await requireClass(input)),
+    resetStudent: async (input) => inner.resetStudent(await requireClass(input)),
+    deleteClass: async (input) => inner.deleteClass(await requireClass(input)),
+    registerClassTemplate: async (input) =>
+      inner.registerClassTemplate({
+        ...(await requireClass(input)),
+        clusterId: guard.requireCluster(input.clusterId),
+      }),
+    attachMachine: async (input) => inner.attachMachine(await requireClass(input)),
+  };
+}
+
+/** Lets a caller through to what there is for them; of anything else is said what is said of what does not exist. */
+export interface AccessGuard {
+  /** The cluster that is meant. @throws ReplicationError CLUSTER_NOT_FOUND */
+  readonly requireCluster: (clusterId: string) => string;
+  /** The same where none may be named, which means all of them. @throws ReplicationError CLUSTER_NOT_FOUND */
+  readonly resolveCluster: (clusterId: string | undefined) => string | undefined;
+  /** @throws ReplicationError RUN_NOT_FOUND */
+  readonly requireRun: (runId: number) => Promise<number>;
+  /** The same of a run that is to be repeated: one that removes guests is for who may remove them. */
+  readonly requireRetryableRun: (runId: number) => Promise<number>;
+  /** @throws ClassError CLASS_NOT_FOUND */
+  readonly requireClass: (classId: number) => Promise<number>;
+}
+
+const destructiveRunKinds = new Set(['REMOVAL', 'CLASS_DELETE']);
+
+/** Makes the door; the store is the caller's. */
+export function createAccessGuard({ caller, store }: { caller: Caller; store: Store }): AccessGuard {
+  const { clusters } = caller;
+  const requireCluster = (clusterId: string) => {
+    if (clusters === null || clusters.includes(clusterId)) return clusterId;
+    throw clusterNotFound(describeUnknownCluster(clusterId, clusters));
+  };
+  return {
+    requireCluster,
+    resolveCluster: (clusterId) => {
+      if (clusterId !== undefined) return requireCluster(clusterId);
+      if (clusters === null) return undefined;
+      const [only, ...others] = clusters;
+      if (only !== undefined && others.length === 0) return only;
+      throw clusterNotFound(`Say which cluster is meant: ${clusters.join(', ')}.`);
+    },
+    requireRun: async (runId) => (await getRun({ store }, runId)).id,
+    requireRetryableRun: async (runId) => {
+      const { id, kind } = await getRun({ store }, runId);
+      if (!destructiveRunKinds.has(kind) || hasRole(caller, 'ADMIN')) return id;
+      throw new RequestError('FORBIDDEN', 'a run that removes guests is repeated by an administrator');
+    },
+    requireClass: async (classId) => (await findClass(store.prisma, classId)).id,
+  };
+}
+
+function clusterNotFound(message: string): JobError {
+  return new JobError('CLUSTER_NOT_FOUND', message);
 }

@@ -20,12 +20,12 @@ const tokenIdPattern = new RegExp(`^(${user})!(${tokenName})$`);
 const tokenPattern = new RegExp(String.raw`^(?:PVEAPIToken[=\s])?(${user})!(${tokenName})(?:=|\s)(\S+)$`);
 
 /** Whether a text is a user of Proxmox, `name@realm`. */
-export function isUser(text: string): boolean {
+export function isProxmoxUser(text: string): boolean {
   return userPattern.test(text);
 }
 
 /** The realm of a user. */
-export function realmOf(user: string): string {
+export function getRealm(user: string): string {
   return user.slice(user.lastIndexOf('@') + 1);
 }
 
@@ -53,6 +53,6 @@ export function formatToken(token: ApiToken): string {
 }
 
 /** Whose name a user, or a token's id, goes by: the user. */
-export function ownerOf(account: string): string {
+export function getAccountUser(account: string): string {
   return parseTokenId(account)?.user ?? account;
 }

@@ -15,12 +15,12 @@ const plain = /^([^:]+)(?::(\d{1,5}))?$/;
  */
 export function parseEndpoint(text: string): Endpoint | undefined {
   const written = text.trim();
-  if (isIPv6(written)) return check({ host: written });
+  if (isIPv6(written)) return validateEndpoint({ host: written });
   const [, address, portAfterAddress] = bracketed.exec(written) ?? [];
   if (address !== undefined)
-    return isIPv6(address) ? check({ host: address, port: toPort(portAfterAddress) }) : undefined;
+    return isIPv6(address) ? validateEndpoint({ host: address, port: toPort(portAfterAddress) }) : undefined;
   const [, host, port] = plain.exec(written) ?? [];
-  return host === undefined ? undefined : check({ host, port: toPort(port) });
+  return host === undefined ? undefined : validateEndpoint({ host, port: toPort(port) });
 }
 
 /** Reads a list of places, separated by commas, semicolons or blanks. Undefined when one of them is none. */
@@ -37,7 +37,7 @@ export function formatEndpoint({ host, port }: Endpoint): string {
 }
 
 /** What a URL cannot hold is no place, nor is a port that no machine has. */
-function check(endpoint: Endpoint): Endpoint | undefined {
+function validateEndpoint(endpoint: Endpoint): Endpoint | undefined {
   const { host, port } = endpoint;
   const isPort = port === undefined || (port >= 1 && port <= 65_535);
   const isHost = /^[^\s/@?#%\\[\]]+$/.test(host) && URL.canParse(`https://${formatEndpoint({ host })}`);
@@ -50,13 +50,13 @@ function toPort(digits: string | undefined): number | undefined {
 }
 
 /** Where a cluster answers: at one place, and where that does not, at others. */
-export interface Places {
+export interface ClusterEndpoints {
   readonly host: string;
   readonly port: number;
   readonly alternatives?: readonly { readonly host: string; readonly port: number }[];
 }
 
 /** Whatever somebody may have called a cluster by: each of its hosts, alone and with its port. The first one is its host. */
-export function listPlaceNames({ host, port, alternatives = [] }: Places): string[] {
+export function listEndpointAliases({ host, port, alternatives = [] }: ClusterEndpoints): string[] {
   return [{ host, port }, ...alternatives].flatMap((place) => [place.host, formatEndpoint(place)]);
 }

@@ -1,4 +1,6 @@
-import { createCipheriv, createDecipheriv, createHash, hkdfSync, randomBytes } from 'node:crypto';
+import { createCipheriv, createDecipheriv, createHash, hkdfSync, randomBytes, randomUUID } from 'node:crypto';
+import { linkSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { copyOwnership, privateFileMode } from './file-permissions.ts';
 import { HubError } from './hub-error.ts';
 
 /** Encrypts the secrets of the store: AES-256-GCM, each with a random nonce. */
@@ -22,12 +24,12 @@ export class SecretKeyError extends HubError {}
 
 /** Where keys come from. */
 export interface KeySource {
-  /** Texts that keys are made of, the current one first; with `make` there is one in the end. */
-  read(need: { readonly make: boolean }): readonly string[];
+  /** Texts that keys are made of, the current one first; with `create` there is one in the end. */
+  read(need: { readonly create: boolean }): readonly string[];
   readonly rotate?: () => void;
 }
 
-const mark = 'sealed:v1:';
+const ciphertextPrefix = 'sealed:v1:';
 const cipher = 'aes-256-gcm';
 /** Bytes. */
 const nonceLength = 12;
@@ -35,25 +37,25 @@ const tagLength = 16;
 
 /** Makes a vault; keys are asked for each time, as another process may have changed them. */
 export function createVault(source: KeySource | undefined, purpose = 'secrets of the store'): Vault {
-  const list = (make: boolean) => (source?.read({ make }) ?? []).map((text) => deriveKey(text, purpose));
+  const list = (create: boolean) => (source?.read({ create }) ?? []).map((text) => deriveKey(text, purpose));
   return {
     isClosed: source !== undefined,
     rotate: source?.rotate,
-    forPurpose: (other) => createVault(source ?? makePassingKey(), other),
+    forPurpose: (other) => createVault(source ?? createEphemeralKeySource(), other),
     seal: (secret) => {
       const [key] = list(true);
-      if (key) return seal(secret, key);
-      throw new SecretKeyError('SECRET_KEY_MISSING', noKey);
+      if (key) return encrypt(secret, key);
+      throw new SecretKeyError('SECRET_KEY_MISSING', missingKeyMessage);
     },
-    open: (sealed) => open(sealed, list(false)),
+    open: (sealed) => decrypt(sealed, list(false)),
     isCurrent: (sealed) => {
       const [key] = list(false);
-      return key !== undefined && sealed.startsWith(`${mark}${key.name}:`);
+      return key !== undefined && sealed.startsWith(`${ciphertextPrefix}${key.name}:`);
     },
   };
 }
 
-const noKey =
+const missingKeyMessage =
   'A PostgreSQL database keeps no secret in the clear: set SECRET_KEY (openssl rand -hex 32), the same for each server.';
 
 interface Key {
@@ -63,7 +65,7 @@ interface Key {
 }
 
 /** A key that is gone with this process. */
-function makePassingKey(): KeySource {
+function createEphemeralKeySource(): KeySource {
   const key = randomBytes(32).toString('base64url');
   return { read: () => [key] };
 }
@@ -73,16 +75,16 @@ function deriveKey(text: string, purpose: string): Key {
   return { name: createHash('sha256').update(bytes).digest('hex').slice(0, 12), bytes };
 }
 
-function seal(secret: string, { name, bytes }: Key): string {
+function encrypt(secret: string, { name, bytes }: Key): string {
   const nonce = randomBytes(nonceLength);
   const sealing = createCipheriv(cipher, bytes, nonce).setAAD(Buffer.from(name));
   const hidden = Buffer.concat([sealing.update(secret, 'utf8'), sealing.final()]);
-  return `${mark}${name}:${Buffer.concat([nonce, sealing.getAuthTag(), hidden]).toString('base64url')}`;
+  return `${ciphertextPrefix}${name}:${Buffer.concat([nonce, sealing.getAuthTag(), hidden]).toString('base64url')}`;
 }
 
-function open(sealed: string, keys: readonly Key[]): string {
-  if (!sealed.startsWith(mark)) return sealed;
-  const [name = '', text = ''] = sealed.slice(mark.length).split(':');
+function decrypt(sealed: string, keys: readonly Key[]): string {
+  if (!sealed.startsWith(ciphertextPrefix)) return sealed;
+  const [name = '', text = ''] = sealed.slice(ciphertextPrefix.length).split(':');
   const key = keys.find((one) => one.name === name);
   const wrong =
     'A secret of the store is sealed with another key: set SECRET_KEY (or SECRET_KEY_FORMER) to it.';
@@ -99,5 +101,64 @@ function open(sealed: string, keys: readonly Key[]): string {
   } catch (error) {
     const message = 'A secret of the store was changed by somebody: give the webhook another one.';
     throw new SecretKeyError('SECRET_DAMAGED', message, { cause: error });
+  }
+}
+
+/** The file with the keys of a SQLite database. */
+export function getKeyFilePath(databaseFile: string): string {
+  return `${databaseFile}.key`;
+}
+
+/** Keys of a SQLite database's file of them, the current one first; it is made when a key is needed. */
+export function openKeyFile(database: string): KeySource {
+  const file = getKeyFilePath(database);
+  return {
+    read: ({ create }) => {
+      const keys = readLines(file);
+      if (keys.length > 0 || !create) return keys;
+      createKeyFile(database);
+      return readLines(file);
+    },
+    rotate: () => rotateKeyFile(database),
+  };
+}
+
+/** Puts a new key before the current one, which stays as the former: a server may still be sealing with it. */
+function rotateKeyFile(database: string): void {
+  const file = getKeyFilePath(database);
+  const [current] = readLines(file);
+  const beside = writeTemporaryKeyFile(database, [generateKey(), ...(current === undefined ? [] : [current])]);
+  renameSync(beside, file);
+}
+
+/** Of several processes that need one at once, one makes it. */
+function createKeyFile(database: string): void {
+  const beside = writeTemporaryKeyFile(database, [generateKey()]);
+  try {
+    linkSync(beside, getKeyFilePath(database));
+  } catch (error) {
+    if (!(error instanceof Error && 'code' in error && error.code === 'EEXIST')) throw error;
+  } finally {
+    rmSync(beside);
+  }
+}
+
+function writeTemporaryKeyFile(database: string, keys: readonly string[]): string {
+  const beside = `${getKeyFilePath(database)}.${randomUUID()}`;
+  writeFileSync(beside, `${keys.join('\n')}\n`, { mode: privateFileMode, flag: 'wx', flush: true });
+  copyOwnership(beside, database);
+  return beside;
+}
+
+function generateKey(): string {
+  return randomBytes(32).toString('base64url');
+}
+
+function readLines(file: string): string[] {
+  try {
+    return readFileSync(file, 'utf8').split(/\s+/).filter(Boolean);
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return [];
+    throw error;
   }
 }

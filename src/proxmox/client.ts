@@ -3,17 +3,12 @@ import type { Clock, Random } from '../lib/clock.ts';
 import type { Tracing } from '../telemetry/tracing.ts';
 import type { Call } from './http/call.ts';
 import type { ProxmoxConnection } from './http/connection.ts';
-import type { ProxmoxErrorCode } from './failures/failure-codes.ts';
+import { isProxmoxError, type ProxmoxErrorCode } from './errors.ts';
 import { createHttpsTransport } from './http/https-transport.ts';
-import { createLimiter, type Limiter } from './http/limiter.ts';
-import { isProxmoxError } from './failures/proxmox-error.ts';
-import { Refusal } from './failures/refusal.ts';
-import type { ClientLogger, ClientTimeouts, ObservedCall } from './client-options.ts';
-import { Requester } from './http/requester.ts';
-import { withAttempts } from './http/retry.ts';
-import type { Authorization, Session } from './session/session.ts';
-import { createTicketSession } from './session/ticket-session.ts';
-import { createTokenSession } from './session/token-session.ts';
+import { createLimiter, type Limiter } from '../lib/concurrency.ts';
+import { AuthBackoff, TicketSession, createTokenSession, type Authorization, type Session } from './session.ts';
+import { Requester, type ClientLogger, type ClientTimeouts, type ObservedCall } from './http/requester.ts';
+import { withRetries } from './http/retry.ts';
 import type { Transport } from './http/transport.ts';
 
 export interface ProxmoxClientOptions {
@@ -56,7 +51,7 @@ export interface ProxmoxClient {
 const defaultTimeouts: ClientTimeouts = { connectMs: 10_000, responseMs: 60_000 };
 
 /** Failures on the way that are tried again at once, when a repeat is safe. A server that is slow is left in peace. */
-const passing: readonly ProxmoxErrorCode[] = ['UNREACHABLE', 'NODE_UNREACHABLE', 'MALFORMED_ANSWER'];
+const transientCodes: readonly ProxmoxErrorCode[] = ['UNREACHABLE', 'NODE_UNREACHABLE', 'MALFORMED_ANSWER'];
 
 class Client implements ProxmoxClient {
   readonly clusterId: string;
@@ -68,7 +63,7 @@ class Client implements ProxmoxClient {
   readonly #attempts: number;
   readonly #requester: Requester;
   readonly #session: Session;
-  readonly #refusal: Refusal;
+  readonly #authBackoff: AuthBackoff;
 
   constructor(options: ProxmoxClientOptions) {
     const { connection, clock, random, attempts = 3 } = options;
@@ -77,7 +72,7 @@ class Client implements ProxmoxClient {
     this.clock = clock;
     this.random = random;
     this.#attempts = attempts;
-    this.#refusal = new Refusal(clock, connection.clusterId);
+    this.#authBackoff = new AuthBackoff(clock, connection.clusterId);
     const { requester, certificateEnd, close } = openRequester(options);
     this.#requester = requester;
     this.certificateEnd = certificateEnd;
@@ -88,26 +83,26 @@ class Client implements ProxmoxClient {
   async call<Result>(call: Call<Result>): Promise<Result> {
     const { signal, retryOn = [] } = call;
     const repeatable = (error: unknown) =>
-      isProxmoxError(error, ...retryOn, ...passing) &&
+      isProxmoxError(error, ...retryOn, ...transientCodes) &&
       (error.retryable === 'safe' || retryOn.includes(error.code));
     const { clock, random } = this;
-    return withAttempts({ clock, random, signal, attempts: this.#attempts, repeatable }, () =>
+    return withRetries({ clock, random, signal, attempts: this.#attempts, repeatable }, () =>
       this.#once(call),
     );
   }
 
   /** Sends the call; when its ticket was refused, once more with a new one. A 401 has executed nothing. */
   async #once<Result>(call: Call<Result>): Promise<Result> {
-    this.#refusal.check(call.method, call.path);
+    this.#authBackoff.check(call.method, call.path);
     const authorization = await this.#authorize(call);
     try {
       const result = await this.#requester.send(call, authorization);
-      this.#refusal.forget();
+      this.#authBackoff.forget();
       return result;
     } catch (error) {
       if (!isProxmoxError(error, 'UNAUTHENTICATED')) throw error;
       if (!this.#session.refuse(authorization)) {
-        this.#refusal.remember(error.serverMessage);
+        this.#authBackoff.remember(error.serverMessage);
         throw error;
       }
     }
@@ -118,7 +113,7 @@ class Client implements ProxmoxClient {
     try {
       return await this.#session.authorize(method, signal);
     } catch (error) {
-      if (isProxmoxError(error, 'UNAUTHENTICATED')) this.#refusal.remember(error.serverMessage);
+      if (isProxmoxError(error, 'UNAUTHENTICATED')) this.#authBackoff.remember(error.serverMessage);
       throw error;
     }
   }
@@ -132,7 +127,7 @@ class Client implements ProxmoxClient {
       );
     }
     const { clock } = this;
-    return createTicketSession({ clusterId, clock, user, password, send: this.#login });
+    return new TicketSession({ clusterId, clock, user, password, send: this.#login });
   }
 
   /** A login may be repeated whatever became of the first one. */
@@ -140,7 +135,7 @@ class Client implements ProxmoxClient {
     const { clock, random } = this;
     const repeatable = (error: unknown) => isProxmoxError(error, 'UNREACHABLE', 'OUTCOME_UNKNOWN');
     const attempt = () => this.#requester.send(call, { headers: {}, secrets });
-    return withAttempts({ clock, random, attempts: this.#attempts, repeatable }, attempt);
+    return withRetries({ clock, random, attempts: this.#attempts, repeatable }, attempt);
   };
 }
 

@@ -1,6 +1,5 @@
 import { z } from 'zod';
-import { errorAnswer, nodesAnswer, statsAnswer, templateRow } from './answers.ts';
-import { channelAnswer } from './channel.ts';
+import { channelResponse, errorResponse, nodesResponse, statsResponse, templateRow } from './responses.ts';
 import { channelParameters, clusterParameters, listParameters, nodesParameters } from './parameters.ts';
 
 /** A JSON Schema of draft 2020-12, or any other part of the document: plain JSON. */
@@ -16,10 +15,10 @@ export interface OpenApiDocument extends JsonObject {
 const schemas = {
   Template: templateRow,
   Templates: z.array(templateRow).describe('Templates in ascending id.'),
-  NodeMap: nodesAnswer.describe('Where an original and its replicas are.'),
-  Channel: channelAnswer.describe('The template to clone from.'),
-  Stats: statsAnswer.describe('Every template counted once: class template, else replica, else original.'),
-  Error: errorAnswer.describe('What is wrong with the request.'),
+  NodeMap: nodesResponse.describe('Where an original and its replicas are.'),
+  Channel: channelResponse.describe('The template to clone from.'),
+  Stats: statsResponse.describe('Every template counted once: class template, else replica, else original.'),
+  Error: errorResponse.describe('What is wrong with the request.'),
 } as const;
 type SchemaName = keyof typeof schemas;
 
@@ -47,14 +46,14 @@ function describePaths(): OpenApiDocument['paths'] {
       operationId: 'resolveTemplate',
       summary: 'The template to clone from on a node; for text/plain its VMID and nothing else.',
       parameters: [
-        describePlace('family', 'Name of the family.'),
-        describePlace('channel', 'Name of a channel, or else of a version.'),
+        describePathParameter('family', 'Name of the family.'),
+        describePathParameter('channel', 'Name of a channel, or else of a version.'),
         ...describeQuery(channelParameters),
       ],
       answer: 'Channel',
       others: {
-        404: describeAnswer('Error', 'There is no such family, channel or node, or it is not there.'),
-        410: describeAnswer('Error', 'The version was revoked.'),
+        404: describeResponse('Error', 'There is no such family, channel or node, or it is not there.'),
+        410: describeResponse('Error', 'The version was revoked.'),
       },
     }),
     '/api/templates': describeRead({
@@ -75,7 +74,7 @@ function describePaths(): OpenApiDocument['paths'] {
       parameters: describeQuery(nodesParameters, ['vmid']),
       answer: 'NodeMap',
       others: {
-        404: describeAnswer('Error', 'There is no original with that VMID.'),
+        404: describeResponse('Error', 'There is no original with that VMID.'),
       },
       headers: { Warning: { $ref: '#/components/headers/Warning' } },
     }),
@@ -105,19 +104,19 @@ function describeRead({ answer, others, headers: own, ...route }: RouteDescripti
     get: {
       ...route,
       responses: {
-        200: { ...describeAnswer(answer, route.summary), headers: tagged },
+        200: { ...describeResponse(answer, route.summary), headers: tagged },
         304: { description: 'The answer whose ETag If-None-Match names is still true.' },
-        400: describeAnswer('Error', 'A parameter does not fit its type, or is missing.'),
-        401: describeAnswer('Error', 'The server asks for a token.'),
-        429: describeAnswer('Error', 'Too many requests of one caller; Retry-After says when to ask again.'),
+        400: describeResponse('Error', 'A parameter does not fit its type, or is missing.'),
+        401: describeResponse('Error', 'The server asks for a token.'),
+        429: describeResponse('Error', 'Too many requests of one caller; Retry-After says when to ask again.'),
         ...others,
-        500: describeAnswer('Error', 'A fault of the server; its log tells more under the X-Request-Id.'),
+        500: describeResponse('Error', 'A fault of the server; its log tells more under the X-Request-Id.'),
       },
     },
   };
 }
 
-function describeAnswer(name: SchemaName, description: string): JsonObject {
+function describeResponse(name: SchemaName, description: string): JsonObject {
   const schema = { $ref: `#/components/schemas/${name}` };
   return { description, content: { 'application/json': { schema } } };
 }
@@ -125,7 +124,7 @@ function describeAnswer(name: SchemaName, description: string): JsonObject {
 /** The parameters of a query string, by the types that they are read as. */
 function describeQuery(parameters: z.ZodObject, required: readonly string[] = []): JsonObject[] {
   return Object.entries(parameters.shape).map(([name, type]) => {
-    const { description, $schema: _dialect, ...schema } = z.toJSONSchema(type, tidy);
+    const { description, $schema: _dialect, ...schema } = z.toJSONSchema(type, jsonSchemaOptions);
     return { name, in: 'query', required: required.includes(name), description, schema };
   });
 }
@@ -133,7 +132,7 @@ function describeQuery(parameters: z.ZodObject, required: readonly string[] = []
 function describeSchemas(): Record<SchemaName, JsonObject> {
   const registry = z.registry<{ id: SchemaName }>();
   for (const name of schemaNames) registry.add(schemas[name], { id: name });
-  const made = z.toJSONSchema(registry, { ...tidy, uri: (id) => `#/components/schemas/${id}` }).schemas;
+  const made = z.toJSONSchema(registry, { ...jsonSchemaOptions, uri: (id) => `#/components/schemas/${id}` }).schemas;
   const describe = (name: SchemaName): JsonObject => {
     const { $schema: _dialect, $id: _id, ...schema } = made[name] ?? {};
     return schema;
@@ -151,14 +150,14 @@ function describeSchemas(): Record<SchemaName, JsonObject> {
 const schemaNames = ['Template', 'Templates', 'NodeMap', 'Channel', 'Stats', 'Error'] as const;
 
 /** The safe range of JavaScript's numbers says nothing about the values: it is left out. */
-const tidy = {
+const jsonSchemaOptions = {
   override: ({ jsonSchema }: { jsonSchema: z.core.JSONSchema.BaseSchema }) => {
     if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum;
     if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum;
   },
 };
 
-function describePlace(name: string, description: string): JsonObject {
+function describePathParameter(name: string, description: string): JsonObject {
   return { name, in: 'path', required: true, description, schema: { type: 'string', minLength: 1 } };
 }
 

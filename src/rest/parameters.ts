@@ -1,17 +1,17 @@
 import { z } from 'zod';
-import { isStorable } from '../lib/storable.ts';
+import { isStorable } from '../lib/validation.ts';
 
 /** Greatest number of GraphQL's Int; greater than any VMID, so what is cut to it finds nothing. */
-const greatestInt = 2_147_483_647;
+const maxInt = 2_147_483_647;
 
 /** Blanks around, a sign and ASCII digits. */
 const integer = z
   .string()
   .regex(/^\s*[+-]?[0-9]+\s*$/, 'must be an integer')
-  .transform((text) => Math.max(-greatestInt, Math.min(greatestInt, Number(text))))
+  .transform((text) => Math.max(-maxInt, Math.min(maxInt, Number(text))))
   .pipe(z.int());
 
-const yesOrNo = z
+const booleanFlag = z
   .string()
   .regex(/^(?:true|false|1|0)$/i, 'must be true or false')
   .transform((text) => /^(?:true|1)$/i.test(text))
@@ -33,8 +33,8 @@ export const clusterParameters = z.object({
 export const listParameters = clusterParameters.extend({
   node: text.optional().describe('Only on the node of this name.'),
   vmid: integer.optional().describe('Only with this VMID.'),
-  is_replica: yesOrNo.optional().describe('Only replicas, or only others.'),
-  is_class_template: yesOrNo.optional().describe('Only class templates, or only others.'),
+  is_replica: booleanFlag.optional().describe('Only replicas, or only others.'),
+  is_class_template: booleanFlag.optional().describe('Only class templates, or only others.'),
   class_id: integer.optional().describe('Only of the class with this number.'),
 });
 

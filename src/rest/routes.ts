@@ -1,8 +1,7 @@
-import { setImmediate as nextTurn } from 'node:timers/promises';
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import type { GraphqlContext } from '../graphql/context.ts';
-import type { Answer, Executor } from '../graphql/execution/executor.ts';
-import { noStats, nodesResult, statsResult, writeNodes, type FoundDistribution } from './answers.ts';
-import { prefersText, readChannel } from './channel.ts';
+import type { OperationResult, Executor } from '../graphql/execution/executor.ts';
+import { emptyStats, extractList, extractPage, nodesResult, prefersText, readChannel, statsResult, toNodesResponse, type DistributionResult, type SerializedRows } from './responses.ts';
 import { documents } from './documents.ts';
 import {
   channelParameters,
@@ -14,10 +13,9 @@ import {
   readParameters,
   readText,
 } from './parameters.ts';
-import { cutList, cutPage, type WrittenRows } from './rows.ts';
 
 /** What a route answers. */
-export interface RestAnswer {
+export interface RestResponse {
   readonly status: number;
   /** The answer as JSON: whole, or where it is large in pieces, each read when the one before was taken. */
   readonly json: string | AsyncIterable<string>;
@@ -42,7 +40,7 @@ export interface RestRoute {
   /** The tables that it reads, by Prisma's names. */
   readonly models: readonly string[];
   /** Answers a request. Faults of the server are thrown. */
-  answer(request: RestRequest): Promise<RestAnswer>;
+  answer(request: RestRequest): Promise<RestResponse>;
 }
 
 /** The four routes of the predecessor, and that of channels. */
@@ -68,20 +66,20 @@ type RunDocument = (variables: Record<string, unknown>, request: RestRequest) =>
 function createRoute(
   executor: Executor,
   source: string,
-  work: (run: RunDocument, request: RestRequest) => Promise<RestAnswer>,
+  work: (run: RunDocument, request: RestRequest) => Promise<RestResponse>,
 ): RestRoute {
   const operation = executor.prepare(source);
   if ('errors' in operation)
     throw new AggregateError(operation.errors, 'a REST document does not fit the schema');
   const run: RunDocument = async (variables, { context, signal }) =>
-    writeAnswer(await executor.execute(operation, { variables, context, signal }));
+    serializeResult(await executor.execute(operation, { variables, context, signal }));
   return {
     models: operation.models,
-    answer: (request) => answerParameterErrors(() => work(run, request)),
+    answer: (request) => handleParameterErrors(() => work(run, request)),
   };
 }
 
-function writeAnswer(answer: Answer): string {
+function serializeResult(answer: OperationResult): string {
   if ('json' in answer) return answer.json;
   const { errors } = answer.result;
   if (errors?.some(({ extensions }) => extensions['code'] === 'CLUSTER_NOT_FOUND'))
@@ -90,14 +88,14 @@ function writeAnswer(answer: Answer): string {
   return JSON.stringify(answer.result);
 }
 
-function answerJson(status: number, value: unknown, headers?: Readonly<Record<string, string>>): RestAnswer {
+function jsonResponse(status: number, value: unknown, headers?: Readonly<Record<string, string>>): RestResponse {
   return { status, json: JSON.stringify(value), ...(headers && { headers }) };
 }
 
 /** Rows that are read and written at once. More of them are sent in pieces, so that nobody else has to wait for them. */
-const rowsAtOnce = 1000;
+const batchSize = 1000;
 
-async function listTemplates(run: RunDocument, request: RestRequest): Promise<RestAnswer> {
+async function listTemplates(run: RunDocument, request: RestRequest): Promise<RestResponse> {
   const values = readParameters(listParameters, request.query);
   const where = {
     state: { ne: 'MISSING' },
@@ -110,19 +108,19 @@ async function listTemplates(run: RunDocument, request: RestRequest): Promise<Re
     classId: equals(values.class_id),
   };
   const read = async (after: string | null) =>
-    cutPage(await run({ where, first: rowsAtOnce, after }, request));
+    extractPage(await run({ where, first: batchSize, after }, request));
   const first = await read(null);
   return { status: 200, json: first.next === null ? `[${first.text}]` : writePages(first, read) };
 }
 
 async function* writePages(
-  first: WrittenRows,
-  read: (after: string | null) => Promise<WrittenRows>,
+  first: SerializedRows,
+  read: (after: string | null) => Promise<SerializedRows>,
 ): AsyncGenerator<string> {
   yield `[${first.text}`;
   for (let { next } = first; next !== null;) {
     // Who reads as fast as it is written would else hold up all others until the end of the list.
-    await nextTurn();
+    await yieldToEventLoop();
     const page = await read(next);
     if (page.text !== '') yield `,${page.text}`;
     ({ next } = page);
@@ -130,33 +128,33 @@ async function* writePages(
   yield ']';
 }
 
-async function listByName(run: RunDocument, request: RestRequest): Promise<RestAnswer> {
+async function listByName(run: RunDocument, request: RestRequest): Promise<RestResponse> {
   const name = decodeName(request.path.slice(request.path.lastIndexOf('/') + 1));
-  if (name === '') return answerJson(404, { error: 'there is nothing at this path' });
-  return { status: 200, json: `[${cutList(await run({ name, ...readCluster(request) }, request))}]` };
+  if (name === '') return jsonResponse(404, { error: 'there is nothing at this path' });
+  return { status: 200, json: `[${extractList(await run({ name, ...readCluster(request) }, request))}]` };
 }
 
-async function showNodes(run: RunDocument, request: RestRequest): Promise<RestAnswer> {
+async function showNodes(run: RunDocument, request: RestRequest): Promise<RestResponse> {
   if (readText('vmid', request.query) === undefined) throw new ParameterError('vmid parameter required');
   const { vmid } = readParameters(nodesParameters, request.query);
   const answer = await run({ vmid, ...readCluster(request) }, request);
   const { nodeDistribution: found } = nodesResult.parse(JSON.parse(answer)).data;
-  if (!found) return answerJson(404, { error: 'Original template not found' });
-  return answerJson(200, writeNodes(found), warnOfOthers(found));
+  if (!found) return jsonResponse(404, { error: 'Original template not found' });
+  return jsonResponse(200, toNodesResponse(found), ambiguityWarning(found));
 }
 
 /** Of an unknown cluster nothing is counted: the contract refuses no name that GraphQL refuses. */
-async function showStats(run: RunDocument, request: RestRequest): Promise<RestAnswer> {
+async function showStats(run: RunDocument, request: RestRequest): Promise<RestResponse> {
   try {
-    return answerJson(200, statsResult.parse(JSON.parse(await run(readCluster(request), request))));
+    return jsonResponse(200, statsResult.parse(JSON.parse(await run(readCluster(request), request))));
   } catch (error) {
-    if (error instanceof UnknownClusterError) return answerJson(200, noStats);
+    if (error instanceof UnknownClusterError) return jsonResponse(200, emptyStats);
     throw error;
   }
 }
 
 /** Who wants plain text is sent the VMID and nothing else, or the words that say why there is none. */
-async function showChannel(run: RunDocument, request: RestRequest): Promise<RestAnswer> {
+async function showChannel(run: RunDocument, request: RestRequest): Promise<RestResponse> {
   const { node, cluster_id: clusterId } = readParameters(channelParameters, request.query);
   if (node === undefined && clusterId === undefined) throw new ParameterError('node or cluster_id required');
   const [, family = '', channel = ''] =
@@ -165,8 +163,8 @@ async function showChannel(run: RunDocument, request: RestRequest): Promise<Rest
   const answer = readChannel(await run({ ...names, node, clusterId }, request));
   const isFound = 'found' in answer;
   const json = isFound
-    ? answerJson(200, answer.found)
-    : answerJson(answer.status, { error: answer.error, code: answer.code });
+    ? jsonResponse(200, answer.found)
+    : jsonResponse(answer.status, { error: answer.error, code: answer.code });
   const text = isFound ? String(answer.found.vmid) : answer.error;
   return prefersText(request.accept) ? { ...json, text } : json;
 }
@@ -187,10 +185,10 @@ function decodeName(encoded: string): string {
 }
 
 /** Names the other clusters that have an original of the vmid, when the request named none. */
-function warnOfOthers({
+function ambiguityWarning({
   templateVmid,
   otherClusters,
-}: FoundDistribution): Record<string, string> | undefined {
+}: DistributionResult): Record<string, string> | undefined {
   if (otherClusters.length === 0) return undefined;
   const names = otherClusters.map((name) => name.replaceAll(/[^\x20-\x7e]|["\\]/g, '?')).join(', ');
   return {
@@ -202,11 +200,11 @@ function equals<Value>(value: Value | undefined): { eq: Value } | undefined {
   return value === undefined ? undefined : { eq: value };
 }
 
-async function answerParameterErrors(work: () => Promise<RestAnswer>): Promise<RestAnswer> {
+async function handleParameterErrors(work: () => Promise<RestResponse>): Promise<RestResponse> {
   try {
     return await work();
   } catch (error) {
-    if (error instanceof ParameterError) return answerJson(400, { error: error.message });
+    if (error instanceof ParameterError) return jsonResponse(400, { error: error.message });
     throw error;
   }
 }

@@ -1,12 +1,11 @@
 import type { Registry } from 'prom-client';
-import type { OwnCertificate, PersistedOperations } from '../config/config.ts';
-import type { SignOnConfig } from '../config/sign-on.ts';
-import type { ShownSetting } from '../graphql/server-state.ts';
+import type { ServerTlsConfig, PersistedOperations } from '../config/config.ts';
+import type { OidcConfig } from '../config/oidc.ts';
+import type { SettingView } from '../graphql/server-state.ts';
 import type { Services } from '../graphql/services.ts';
 import type { Logger } from '../telemetry/logger.ts';
 import type { Store } from '../store/store.ts';
-import type { RequestLimits } from './allowance.ts';
-import type { StreamLimits } from './stream-places.ts';
+import type { RequestLimits, StreamLimits } from './limits.ts';
 import type { Clock } from '../lib/clock.ts';
 import type { Tracing } from '../telemetry/tracing.ts';
 
@@ -18,9 +17,9 @@ export interface ServerSettings {
   /** The token that every route asks for. */
   readonly apiToken?: string;
   /** Takes the word of an issuer for who somebody is. */
-  readonly signOn?: SignOnConfig;
+  readonly signOn?: OidcConfig;
   /** Speaks HTTPS with it; without one, HTTP. */
-  readonly certificate?: OwnCertificate;
+  readonly certificate?: ServerTlsConfig;
   /** Streams at once. Default 1000 of one caller, 2000 of all. */
   readonly streams?: StreamLimits;
   /** Connections at once; further ones are closed. Default 10,000. */
@@ -42,7 +41,7 @@ export interface ServerSettings {
   /** Bytes of answers that are kept in memory; 0 keeps none. Default 8 MB. */
   readonly cacheBytes?: number;
   /** The configuration as administrators are shown it, without secrets. */
-  readonly shown?: readonly ShownSetting[];
+  readonly shown?: readonly SettingView[];
   /** Between two scans of a cluster, milliseconds; 0 (the default) = none. */
   readonly scanInterval?: number;
 }

@@ -3,10 +3,9 @@ import { isLoopback } from '../config/environment.ts';
 import { HubError } from '../lib/hub-error.ts';
 import { formatEndpoint } from '../lib/endpoint.ts';
 import type { Clock } from '../lib/clock.ts';
-import { createApp, type HubApp } from './create-app.ts';
-import type { OwnCertificate } from '../config/config.ts';
+import { createHttpApp, replaceCertificate, type HttpApp } from './app.ts';
+import type { ServerTlsConfig } from '../config/config.ts';
 import type { HubServerOptions } from './options.ts';
-import { useCertificate } from './secure-app.ts';
 
 /** The HTTP server: GraphQL, the REST routes, health and metrics. */
 export interface HubServer {
@@ -15,7 +14,7 @@ export interface HubServer {
   /** Where it listens; empty before. */
   readonly url: string;
   /** Shows another certificate from now on. Nothing happens where the server speaks HTTP. */
-  useCertificate(certificate: OwnCertificate): void;
+  useCertificate(certificate: ServerTlsConfig): void;
   /** Answers nothing more from memory that it was asked before: what is configured has changed, and some answers tell it. */
   forgetAnswers(): void;
   /** Ends streams, waits for requests under way, and closes. */
@@ -23,7 +22,7 @@ export interface HubServer {
 }
 
 /** A server that would let everybody in from other machines. */
-class OpenServerError extends HubError {
+class AuthNotConfiguredError extends HubError {
   constructor(host: string) {
     super(
       'SERVER_OPEN',
@@ -33,12 +32,12 @@ class OpenServerError extends HubError {
 }
 
 /** Requests under way get this long to end when the server closes, milliseconds. */
-const closeLimit = 5000;
+const shutdownTimeoutMs = 5000;
 
 /** Makes the server; nothing listens yet. */
 export function createHubServer(options: HubServerOptions): HubServer {
   const closing = new AbortController();
-  const { app, cache } = createApp(options, closing.signal);
+  const { app, cache } = createHttpApp(options, closing.signal);
   let url = '';
   return {
     get url() {
@@ -46,24 +45,24 @@ export function createHubServer(options: HubServerOptions): HubServer {
     },
     listen: async () => {
       const { host, port: wanted } = options.settings;
-      if (!isLoopback(host) && (await isOpen(options.settings, options.store)))
-        throw new OpenServerError(host);
+      if (!isLoopback(host) && (await isAuthUnconfigured(options.settings, options.store)))
+        throw new AuthNotConfiguredError(host);
       await app.listen({ host, port: wanted });
-      const port = readPort(app.server.address());
+      const port = getListeningPort(app.server.address());
       url = `${options.settings.certificate ? 'https' : 'http'}://${formatEndpoint({ host, port })}`;
       return { url, host, port };
     },
-    useCertificate: (certificate) => useCertificate(app, certificate),
+    useCertificate: (certificate) => replaceCertificate(app, certificate),
     forgetAnswers: () => cache.clear(),
     close: async () => {
       closing.abort();
-      await close(app, options.clock);
+      await closeGracefully(app, options.clock);
     },
   };
 }
 
 /** Whether nobody is asked who they are: no token was ever made, and there is no single sign-on. */
-export async function isOpen(
+export async function isAuthUnconfigured(
   { apiToken, signOn }: { readonly apiToken?: unknown; readonly signOn?: unknown },
   { prisma }: Pick<HubServerOptions['store'], 'prisma'>,
 ): Promise<boolean> {
@@ -71,14 +70,14 @@ export async function isOpen(
 }
 
 /** The port of a server that listens on one. */
-export function readPort(address: AddressInfo | string | null): number {
+export function getListeningPort(address: AddressInfo | string | null): number {
   if (address === null || typeof address === 'string') throw new TypeError('the server listens on no port');
   return address.port;
 }
 
-async function close(app: HubApp['app'], clock: Clock): Promise<void> {
+async function closeGracefully(app: HttpApp['app'], clock: Clock): Promise<void> {
   const done = new AbortController();
-  const tooLong = clock.sleep(closeLimit, done.signal).then(
+  const tooLong = clock.sleep(shutdownTimeoutMs, done.signal).then(
     () => app.server.closeAllConnections(),
     (error: unknown) => {
       if (!done.signal.aborted) throw error;

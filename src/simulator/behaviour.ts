@@ -13,7 +13,7 @@ export interface Behaviour {
   readonly brokenJson: { readonly status: 500 | 501; readonly line: number };
   readonly bodyLimit: number;
   /** A bad ticket or token is refused with its own reason instead of `Authentication failed!`. */
-  readonly specificRefusals: boolean;
+  readonly specificAuthErrors: boolean;
   readonly sdn: boolean;
   readonly memoryAsText: boolean;
   readonly lxcVmidAsText: boolean;
@@ -44,9 +44,9 @@ export interface Behaviour {
   /** The log of a task that never was is a list, of one line; before it was the bare line. */
   readonly listsNoLog: boolean;
   /** The progress of an image that is sent has a log line each second; before it was one line with carriage returns. */
-  readonly tellsProgressInLines: boolean;
+  readonly logsProgressInLines: boolean;
   /** The status of high availability tells of the watchdogs. */
-  readonly tellsWatchdogs: boolean;
+  readonly reportsWatchdogs: boolean;
 }
 
 export type SchemaVersion = '7.4' | '8.4' | '9.1' | '9.2';
@@ -64,7 +64,7 @@ export function describeVersion(version: string): Behaviour {
     messageInBody: at(8, 4),
     brokenJson: { status: at(8, 4) ? 500 : 501, line: at(9, 0) ? 934 : at(8, 4) ? 917 : 867 },
     bodyLimit: (at(8, 4) ? 512 : 64) * 1024,
-    specificRefusals: !(at(9, 1, 5) || (major === 8 && at(8, 4, 17))),
+    specificAuthErrors: !(at(9, 1, 5) || (major === 8 && at(8, 4, 17))),
     sdn: at(8, 0),
     memoryAsText: at(8, 1),
     lxcVmidAsText: major === 7,
@@ -82,8 +82,8 @@ export function describeVersion(version: string): Behaviour {
     clarifiesRequirements: at(9, 0),
     readsBridgeSize: at(9, 0),
     listsNoLog: at(9, 0),
-    tellsProgressInLines: at(9, 2),
-    tellsWatchdogs: at(9, 2),
+    logsProgressInLines: at(9, 2),
+    reportsWatchdogs: at(9, 2),
   };
 }
 

@@ -14,17 +14,17 @@ export class ApiError extends HubError {
 }
 
 /** The usual way a handler ends in failure: status 500 with the text. */
-export function refuse(message: string): ApiError {
+export function serverError(message: string): ApiError {
   return new ApiError(500, message);
 }
 
 /** Status 400 with one text a parameter. */
-export function refuseParameters(errors: Readonly<Record<string, string>>): ApiError {
+export function parameterError(errors: Readonly<Record<string, string>>): ApiError {
   return new ApiError(400, 'Parameter verification failed.', errors);
 }
 
 /** Status 403; without a detail the bare sentence. */
-export function refuseRights(detail?: string): ApiError {
+export function permissionError(detail?: string): ApiError {
   return new ApiError(
     403,
     detail === undefined ? 'Permission check failed' : `Permission check failed (${detail})`,
@@ -32,7 +32,7 @@ export function refuseRights(detail?: string): ApiError {
 }
 
 /** A refusal of the HTTP layer itself: no JSON, and the body (if any) is plain text without a content type. */
-export class HttpRefusal extends HubError {
+export class HttpError extends HubError {
   readonly status: number;
   readonly body: string;
 
@@ -44,7 +44,7 @@ export class HttpRefusal extends HubError {
 }
 
 /** The connection ends without an answer: refused, or cut. */
-export class ConnectionCut extends HubError {
+export class ConnectionDropped extends HubError {
   constructor(code: 'ECONNREFUSED' | 'ECONNRESET') {
     super(code, code === 'ECONNREFUSED' ? 'connection refused' : 'connection reset before the answer');
   }

@@ -1,34 +1,33 @@
-import { describeUnknownCluster } from '../lib/unknown-cluster.ts';
-import type { Clock, Random } from '../lib/clock.ts';
+import { systemClock, type Clock, type Random } from '../lib/clock.ts';
+import { describeUnknownCluster } from '../lib/suggestions.ts';
 import { accessHandlers } from './api/access.ts';
 import type { Handlers } from './api/call.ts';
-import { clusterHandlers } from './api/cluster.ts';
-import { makeLxcHandlers } from './api/lxc.ts';
-import { mappingHandlers } from './api/mappings.ts';
+import { clusterHandlers, mappingHandlers } from './api/cluster.ts';
+import { createLxcHandlers } from './api/lxc.ts';
 import { networkHandlers } from './api/networks.ts';
 import { nodeHandlers } from './api/node.ts';
 import { poolHandlers } from './api/pools.ts';
-import { makeQemuHandlers } from './api/qemu.ts';
-import { Router } from './api/router.ts';
-import { makeRemoteHandlers } from './api/remote-migration.ts';
+import { createQemuHandlers } from './api/qemu.ts';
+import { createRemoteHandlers } from './api/remote-migration.ts';
+import { Router } from './api/schema.ts';
 import { storageHandlers } from './api/storage.ts';
 import { taskHandlers } from './api/tasks.ts';
-import { controlStepSchema } from './control.ts';
-import { runStep } from './control/run-step.ts';
+import { controlStepSchema } from './control/schema.ts';
+import { runStep } from './control/steps.ts';
 import type { Cluster } from './engine/cluster.ts';
 import { ControlError } from './errors.ts';
 import { withConnectionFaults } from './http/connection-faults.ts';
-import { listenAll, type ListenOptions, type SimulatorAddress } from './http/listen.ts';
+import type { SimulatorBackend } from './http/control-routes.ts';
+import { serveRequest, type Server } from './http/dispatch.ts';
+import { listenAll, type ListenOptions, type SimulatorAddress } from './http/listener.ts';
 import type { SimulatorRequest, SimulatorResponse } from './http/message.ts';
-import type { Served } from './http/served.ts';
-import { serveRequest, type Server } from './http/serve.ts';
 import { Network } from './remote/network.ts';
 import { describeCluster } from './state.ts';
-import { type WorldInput, worldSchema } from './world.ts';
-import { buildCluster } from './world/build-cluster.ts';
-import { snapshotCluster } from './world/snapshot-cluster.ts';
+import { worldSchema, type WorldInput } from './world/schema.ts';
+import { buildCluster } from './world/builder.ts';
+import { snapshotCluster } from './world/snapshot.ts';
 
-export type { SimulatorAddress } from './http/listen.ts';
+export type { SimulatorAddress } from './http/listener.ts';
 export type { SimulatorRequest, SimulatorResponse } from './http/message.ts';
 
 export interface SimulatorOptions {
@@ -42,7 +41,7 @@ export interface SimulatorOptions {
 }
 
 /** One or more Proxmox VE installations that answer like real ones. */
-export interface Simulator extends Served {
+export interface Simulator extends SimulatorBackend {
   /** Serves over HTTPS: one listener a cluster, and one a node that has an address of its own. */
   listen(options?: ListenOptions): Promise<readonly SimulatorAddress[]>;
   close(): Promise<void>;
@@ -108,15 +107,39 @@ function createServer(cluster: Cluster, network: Network): Server {
   const handlers: Handlers = {
     ...clusterHandlers,
     ...nodeHandlers,
-    ...makeQemuHandlers(options('nodes/n/qemu/100/config')),
-    ...makeLxcHandlers(options('nodes/n/lxc/100/config')),
+    ...createQemuHandlers(options('nodes/n/qemu/100/config')),
+    ...createLxcHandlers(options('nodes/n/lxc/100/config')),
     ...storageHandlers,
     ...taskHandlers,
     ...poolHandlers,
     ...accessHandlers,
     ...networkHandlers,
     ...mappingHandlers,
-    ...makeRemoteHandlers(network),
+    ...createRemoteHandlers(network),
   };
   return { cluster, router, handlers };
+}
+
+export interface StartOptions {
+  readonly world: WorldInput;
+  readonly host?: string;
+  readonly port?: number;
+  readonly clock?: Clock;
+  readonly random?: Random;
+  readonly onRequest?: SimulatorOptions['onRequest'];
+}
+
+/** A simulator that is being served. */
+export interface StartedSimulator {
+  readonly simulator: Simulator;
+  readonly addresses: readonly SimulatorAddress[];
+  close(): Promise<void>;
+}
+
+/** Builds a simulator and serves it over HTTPS. */
+export async function startSimulator(options: StartOptions): Promise<StartedSimulator> {
+  const { world, clock = systemClock, random = Math.random, onRequest } = options;
+  const simulator = createSimulator({ world, clock, random, ...(onRequest ? { onRequest } : {}) });
+  const addresses = await simulator.listen({ host: options.host ?? '127.0.0.1', port: options.port ?? 0 });
+  return { simulator, addresses, close: () => simulator.close() };
 }

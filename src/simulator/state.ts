@@ -2,7 +2,7 @@ import type { Cluster, Counts } from './engine/cluster.ts';
 import { isTemplate } from './engine/guests.ts';
 import { describeGuestName } from './engine/statistics.ts';
 import { describeVolume } from './engine/volumes.ts';
-import type { Fault } from './control/fault.ts';
+import type { Fault } from './faults.ts';
 
 /** The books of a simulator, as they are and not as the API shows them. */
 export interface SimulatorState {

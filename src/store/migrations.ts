@@ -1,7 +1,10 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { z } from 'zod';
+import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
 import { HubError } from '../lib/hub-error.ts';
+import type { DatabaseLocation } from './database-url.ts';
 
 /** One migration as it lies in `prisma/<provider>/migrations/<name>/migration.sql`. */
 export interface Migration {
@@ -21,7 +24,7 @@ export interface AppliedMigration {
 export class MigrationError extends HubError {}
 
 /** Layout of Prisma's book, so that `prisma migrate` understands a database that this runner made. */
-export const createBook = `CREATE TABLE IF NOT EXISTS "_prisma_migrations" (
+export const createMigrationsTableSql = `CREATE TABLE IF NOT EXISTS "_prisma_migrations" (
   "id" TEXT PRIMARY KEY NOT NULL,
   "checksum" TEXT NOT NULL,
   "finished_at" TIMESTAMP,
@@ -33,7 +36,7 @@ export const createBook = `CREATE TABLE IF NOT EXISTS "_prisma_migrations" (
 )`;
 
 /** The migrations that this version has for a provider. */
-export function readOwnMigrations(provider: 'sqlite' | 'postgresql'): Migration[] {
+export function readBundledMigrations(provider: 'sqlite' | 'postgresql'): Migration[] {
   return readMigrations(join(import.meta.dirname, '..', '..', 'prisma', provider, 'migrations'));
 }
 
@@ -55,7 +58,7 @@ export function readMigrations(folder: string): Migration[] {
  * @throws {MigrationError} MIGRATION_UNKNOWN when the database was made by a newer version,
  *   MIGRATION_CHANGED when an applied migration is not the one that this version has.
  */
-export function selectPending(
+export function selectPendingMigrations(
   migrations: readonly Migration[],
   applied: readonly AppliedMigration[],
 ): Migration[] {
@@ -77,4 +80,45 @@ export function selectPending(
   }
   const done = new Set(applied.map((migration) => migration.name));
   return migrations.filter((migration) => !done.has(migration.name));
+}
+
+/** How an open database has come to differ from this version since it was opened. */
+export interface MigrationMismatch {
+  /** `newer`: a newer version has migrated it. `wrong`: it was replaced by one that this version cannot work with. */
+  readonly kind: 'newer' | 'wrong';
+  readonly reason: string;
+}
+
+/** Selects the completed migrations. */
+export const selectAppliedMigrationsSql =
+  'SELECT migration_name AS name, checksum FROM _prisma_migrations WHERE finished_at IS NOT NULL';
+
+/** Validates the rows of `selectAppliedMigrationsSql`. */
+export const appliedMigrationsSchema = z.array(z.object({ name: z.string(), checksum: z.string() }));
+
+/** Makes a look into the database's book of migrations; undefined when all are applied, and no others. */
+export function createMigrationCheck({
+  prisma,
+  provider,
+}: { prisma: PrismaClient; provider: DatabaseLocation['provider'] }): () => Promise<MigrationMismatch | undefined> {
+  const migrations = readBundledMigrations(provider);
+  return async () => {
+    const rows = await prisma.$queryRawUnsafe(selectAppliedMigrationsSql);
+    return compareMigrations(migrations, appliedMigrationsSchema.parse(rows));
+  };
+}
+
+/** Compares what is applied with what this version has. Pure. */
+function compareMigrations(
+  migrations: readonly Migration[],
+  applied: readonly AppliedMigration[],
+): MigrationMismatch | undefined {
+  try {
+    const [first] = selectPendingMigrations(migrations, applied);
+    if (first === undefined) return undefined;
+    return { kind: 'wrong', reason: `the migration ${first.name} is not applied: start this server anew` };
+  } catch (error) {
+    if (!(error instanceof MigrationError)) throw error;
+    return { kind: error.code === 'MIGRATION_UNKNOWN' ? 'newer' : 'wrong', reason: error.message };
+  }
 }

@@ -1,32 +1,27 @@
 import { existsSync } from 'node:fs';
 import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
-import type { Backend } from './backend.ts';
+import { noNotifications, type Notifications, type StandbyOptions, type StandbyReader, type StoreBackend } from './backend.ts';
 import type { ChangeFeed } from './change-feed.ts';
 import type { Database } from './database.ts';
-import { DatabaseError } from './database-error.ts';
+import { DatabaseError, explainPostgresqlError, explainSqliteError } from './errors.ts';
 import { parseDatabaseUrl, type DatabaseLocation } from './database-url.ts';
-import { readOwnMigrations } from './migrations.ts';
-import { explainPostgresqlError } from './postgresql/explain.ts';
-import { openKeyFile } from '../lib/key-file.ts';
-import { createVault, type KeySource, type Vault } from '../lib/vault.ts';
-import type { QueryReads, StandbyAddress } from './read-elsewhere.ts';
-import { repeatTransaction } from './repeat-transaction.ts';
+import { readBundledMigrations } from './migrations.ts';
+import { createVault, openKeyFile, type KeySource, type Vault } from '../lib/vault.ts';
+import { retryTransaction } from './retry.ts';
 import type { Revision } from './revision.ts';
-import { noSignals, type Signals } from './signals.ts';
-import type { Sight } from './sql/sight.ts';
+import type { AccessScope } from './sql/access-scope.ts';
 import { readTables, type Tables } from './sql/tables.ts';
-import { explainSqliteError } from './sqlite/explain.ts';
 
 /** The open database of Template Hub. */
 export interface Store {
   readonly prisma: PrismaClient;
-  /** Absent where no standby answers queries; see `readElsewhere`. */
-  readonly queries?: QueryReads;
+  /** Absent where no standby answers queries; see `preferStandby`. */
+  readonly queries?: StandbyReader;
   readonly provider: DatabaseLocation['provider'];
   /** What statements of one's own are written with. */
   readonly tables: Tables;
   /** For whom it is read; absent where there is everything. */
-  readonly sight?: Sight;
+  readonly scope?: AccessScope;
   /** Names of the migrations that were applied at this start. */
   readonly appliedMigrations: readonly string[];
   /** Tells whether anything was written since a moment: what cached answers are keyed by. */
@@ -34,7 +29,7 @@ export interface Store {
   /** What is written, thing by thing: what streams are told by. */
   readonly changes: ChangeFeed;
   /** Between the processes on a PostgreSQL; SQLite has none. */
-  readonly signals: Signals;
+  readonly signals: Notifications;
   /**
    * One short transaction: reads and writes only, never a call to Proxmox inside. Where it conflicts with another one it is
    * done again, so `work` changes nothing but the database.
@@ -52,7 +47,7 @@ export interface Store {
   close(): Promise<void>;
 }
 
-export interface OpenOptions {
+export interface OpenStoreOptions {
   /** A DATABASE_URL. */
   readonly url: string;
   /** Folder that a relative file counts from; default: the working directory. */
@@ -65,7 +60,7 @@ export interface OpenOptions {
    */
   readonly secretKeys?: readonly string[];
   /** Of PostgreSQL only. Nobody waits for it. */
-  readonly standby?: StandbyAddress;
+  readonly standby?: StandbyOptions;
   /** Aborted: a PostgreSQL that does not answer is waited for no longer. */
   readonly signal?: AbortSignal;
   /** Receives warnings about the database's setup. */
@@ -80,7 +75,7 @@ const transactionLimits = { maxWait: 30_000, timeout: 15_000 };
  *
  * @throws {DatabaseUrlError | DatabaseError | MigrationError} when the URL or the database does not fit.
  */
-export async function openStore(options: OpenOptions): Promise<Store> {
+export async function openStore(options: OpenStoreOptions): Promise<Store> {
   const location = parseDatabaseUrl(options.url, options.folder);
   if (options.mustExist) requireFile(location);
   const backend = await openBackend(location, options);
@@ -93,9 +88,9 @@ export async function openStore(options: OpenOptions): Promise<Store> {
     appliedMigrations,
     revision,
     changes,
-    signals: signals ?? noSignals,
+    signals: signals ?? noNotifications,
     transaction: async (work) => {
-      const result = await repeatTransaction((onWorked) =>
+      const result = await retryTransaction((onWorked) =>
         prisma.$transaction(async (database) => {
           const worked = await work(database);
           onWorked();
@@ -107,10 +102,10 @@ export async function openStore(options: OpenOptions): Promise<Store> {
     },
     canWrite: async () => {
       if (!writes?.isRefused) return true;
-      writes.isRefused = !(await tryToWrite(prisma));
+      writes.isRefused = !(await probeWrite(prisma));
       return !writes.isRefused;
     },
-    vault: createVault(chooseKeys(location, options.secretKeys)),
+    vault: createVault(selectKeySource(location, options.secretKeys)),
     wipe: async () => {
       if (location.provider === 'sqlite') await wipeSqlite(prisma);
     },
@@ -123,7 +118,7 @@ export async function openStore(options: OpenOptions): Promise<Store> {
 }
 
 /** Writes a row that needs room, and takes it away: what is small finds a place in a full database as well. */
-async function tryToWrite(prisma: PrismaClient): Promise<boolean> {
+async function probeWrite(prisma: PrismaClient): Promise<boolean> {
   const name = 'can it be written';
   const where = { name };
   const row = { name, owner: 'x'.repeat(65_536), expiresAt: new Date(0) };
@@ -140,22 +135,22 @@ async function tryToWrite(prisma: PrismaClient): Promise<boolean> {
 /** Only the code of the database that is used is loaded: each Prisma client takes megabytes. */
 async function openBackend(
   location: DatabaseLocation,
-  { signal, standby, warn }: Pick<OpenOptions, 'signal' | 'standby' | 'warn'>,
-): Promise<Backend> {
-  const migrations = readOwnMigrations(location.provider);
+  { signal, standby, warn }: Pick<OpenStoreOptions, 'signal' | 'standby' | 'warn'>,
+): Promise<StoreBackend> {
+  const migrations = readBundledMigrations(location.provider);
   if (location.provider === 'sqlite') {
-    const { openSqlite } = await import('./sqlite/open.ts');
+    const { openSqlite } = await import('./sqlite/backend.ts');
     return openSqlite(location.file, migrations, warn).catch((error: unknown) => {
       throw explainSqliteError(location.file, error);
     });
   }
-  const { openPostgresql } = await import('./postgresql/open.ts');
+  const { openPostgresql } = await import('./postgresql/backend.ts');
   return openPostgresql(location.url, { migrations, signal, standby, warn }).catch((error: unknown) => {
     throw explainPostgresqlError(location.url, error);
   });
 }
 
-function chooseKeys(location: DatabaseLocation, given: readonly string[] = []): KeySource | undefined {
+function selectKeySource(location: DatabaseLocation, given: readonly string[] = []): KeySource | undefined {
   if (given.length > 0) return { read: () => given };
   return location.provider === 'sqlite' ? openKeyFile(location.file) : undefined;
 }

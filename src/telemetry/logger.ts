@@ -1,17 +1,16 @@
 import { Writable } from 'node:stream';
-import { pino, stdSerializers, stdTimeFunctions, type DestinationStream, type Logger } from 'pino';
+import { pino, stdSerializers, stdTimeFunctions, type DestinationStream, type LevelWithSilent, type Logger } from 'pino';
 import pretty from 'pino-pretty';
 import type { HubError } from '../lib/hub-error.ts';
-import type { LogFormat, LogLevel } from '../config/config.ts';
-import { cleanLine } from './clean-line.ts';
-import { nameCommands, type ReaderOfHints } from './own-command.ts';
+import { rewriteCommandHints, type CommandHintOptions } from './command-hints.ts';
+import { toPrintable, toPrintableLines } from './printable.ts';
 
 export type { Logger } from 'pino';
 
 export interface LoggerOptions {
-  readonly level: LogLevel;
+  readonly level: LevelWithSilent;
   /** `auto` is pretty on a terminal and JSON elsewhere. */
-  readonly format: LogFormat;
+  readonly format: 'auto' | 'json' | 'pretty';
   /** Where the lines go; default: standard output. */
   readonly output?: LogOutput;
   /** What an error means that is nobody's mistake: it is told in these words, without its stack. */
@@ -19,7 +18,7 @@ export interface LoggerOptions {
 }
 
 /** A stream that may be a terminal. */
-export interface LogOutput extends NodeJS.WritableStream, ReaderOfHints {
+export interface LogOutput extends NodeJS.WritableStream, CommandHintOptions {
   readonly isTTY?: boolean;
   /** Of a terminal: whether colours are shown, which NO_COLOR forbids. */
   hasColors?(): boolean;
@@ -74,27 +73,45 @@ function prettify(output: LogOutput): DestinationStream {
     colorize: output.isTTY === true && output.hasColors?.() !== false,
     translateTime: 'SYS:HH:MM:ss',
     singleLine: true,
-    destination: tolerate(output),
+    destination: createTolerantStream(output),
   });
-  return { write: (line) => void shown.write(nameCommands(cleanLine(line), output)) };
+  return { write: (line) => void shown.write(rewriteCommandHints(sanitizeLine(line), output)) };
 }
 
 function writeTo(output: LogOutput): DestinationStream {
-  surviveFaults(output);
-  return { write: (line) => void output.write(nameCommands(cleanLine(line), output)) };
+  ignoreWriteErrors(output);
+  return { write: (line) => void output.write(rewriteCommandHints(sanitizeLine(line), output)) };
 }
 
 /** An output for pino-pretty, which would end with the first line that cannot be written. */
-function tolerate(output: LogOutput): Writable {
-  surviveFaults(output);
+function createTolerantStream(output: LogOutput): Writable {
+  ignoreWriteErrors(output);
   return new Writable({
     decodeStrings: false,
     write: (chunk: string | Uint8Array, _encoding, done) => void output.write(chunk, () => done()),
   });
 }
 
-function surviveFaults(output: LogOutput): void {
-  output.on('error', () => {
-    // A log has nowhere to tell that it cannot be written; the next line is tried again.
-  });
+function ignoreWriteErrors(output: LogOutput): void {
+  // Loggers may share an output, which needs the listener only once.
+  output.off('error', ignoreError).on('error', ignoreError);
+}
+
+function ignoreError(): void {
+  // The logger cannot report its own write failure. The next line is written as usual.
+}
+
+/** What a line of JSON has in it where a text holds a control character, escaped or not. */
+const controlCharacters = /\\[bfnrtu]|[\u007F-\u009F\u061C\u200E\u200F\u2028-\u202E\u2066-\u2069\uFEFF]/;
+
+/** A line of the log, whose texts may come from anywhere, without control characters in them; stacks keep their lines. */
+export function sanitizeLine(line: string): string {
+  if (!controlCharacters.test(line)) return line;
+  const cleaned: unknown = JSON.parse(line, sanitizeValue);
+  return `${JSON.stringify(cleaned)}\n`;
+}
+
+function sanitizeValue(key: string, value: unknown): unknown {
+  if (typeof value !== 'string') return value;
+  return key === 'stack' ? toPrintableLines(value) : toPrintable(value);
 }

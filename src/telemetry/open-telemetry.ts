@@ -9,7 +9,7 @@ import {
   type Context,
   type Tracer,
 } from '@opentelemetry/api';
-import { W3CTraceContextPropagator } from '@opentelemetry/core';
+import { ExportResultCode, W3CTraceContextPropagator } from '@opentelemetry/core';
 import { OTLPTraceExporter } from '@opentelemetry/exporter-trace-otlp-http';
 import {
   defaultResource,
@@ -17,17 +17,15 @@ import {
   envDetector,
   resourceFromAttributes,
 } from '@opentelemetry/resources';
-import { BasicTracerProvider, BatchSpanProcessor } from '@opentelemetry/sdk-trace-node';
+import { BasicTracerProvider, BatchSpanProcessor, type SpanExporter } from '@opentelemetry/sdk-trace-node';
 import manifest from '../../package.json' with { type: 'json' };
-import type { TracingLogger } from './open-tracing.ts';
-import { tellFailures } from './tell-failures.ts';
-import type { SpanOptions, Subject, Tracing } from './tracing.ts';
+import type { SpanOptions, SpanSubject, Tracing, TracingLogger } from './tracing.ts';
 
 /** A receiver gets so long for a batch unless told otherwise: the process ends within 10 s. Milliseconds. */
-const exportLimit = 3000;
+const exportTimeoutMs = 3000;
 
 /** Where in a trace something is done, and what that is about. */
-interface Place {
+interface SpanScope {
   readonly context: Context;
   readonly about: Attributes;
 }
@@ -39,7 +37,7 @@ export function createTracing(
 ): Tracing {
   const isTold =
     environment['OTEL_EXPORTER_OTLP_TIMEOUT'] ?? environment['OTEL_EXPORTER_OTLP_TRACES_TIMEOUT'];
-  const exporter = new OTLPTraceExporter(isTold ? {} : { timeoutMillis: exportLimit });
+  const exporter = new OTLPTraceExporter(isTold ? {} : { timeoutMillis: exportTimeoutMs });
   const named = resourceFromAttributes({
     'service.name': 'template-hub',
     'service.version': manifest.version,
@@ -48,22 +46,22 @@ export function createTracing(
     resource: defaultResource()
       .merge(named)
       .merge(detectResources({ detectors: [envDetector] })),
-    spanProcessors: [new BatchSpanProcessor(tellFailures(exporter, logger))],
+    spanProcessors: [new BatchSpanProcessor(logExportFailures(exporter, logger))],
   });
   const tracer = provider.getTracer(manifest.name, manifest.version);
   return {
     isOn: true,
-    follow: createFollow(tracer),
+    follow: createWithSpan(tracer),
     // What could not be sent was told.
     close: () => provider.shutdown().catch(() => undefined),
   };
 }
 
-function createFollow(tracer: Tracer): Tracing['follow'] {
-  const places = new AsyncLocalStorage<Place>();
+function createWithSpan(tracer: Tracer): Tracing['follow'] {
+  const places = new AsyncLocalStorage<SpanScope>();
   return async (span, work) => {
-    const above = findAbove(span, places.getStore());
-    const about = { ...above.about, ...nameSubject(span.about) };
+    const above = findParentScope(span, places.getStore());
+    const about = { ...above.about, ...toAttributes(span.about) };
     const started = tracer.startSpan(
       span.name,
       { kind: SpanKind[span.kind ?? 'INTERNAL'], attributes: { ...about, ...span.details } },
@@ -73,12 +71,12 @@ function createFollow(tracer: Tracer): Tracing['follow'] {
     try {
       return await places.run(place, () =>
         work(({ about: more, details }) => {
-          started.setAttributes({ ...nameSubject(more), ...details });
+          started.setAttributes({ ...toAttributes(more), ...details });
         }),
       );
     } catch (error) {
       // Messages may repeat what somebody sent.
-      started.setAttribute('error.type', nameError(error)).setStatus({ code: SpanStatusCode.ERROR });
+      started.setAttribute('error.type', getErrorType(error)).setStatus({ code: SpanStatusCode.ERROR });
       throw error;
     } finally {
       started.end();
@@ -87,20 +85,38 @@ function createFollow(tracer: Tracer): Tracing['follow'] {
 }
 
 const propagator = new W3CTraceContextPropagator();
-const nowhere: Place = { context: ROOT_CONTEXT, about: {} };
+const rootScope: SpanScope = { context: ROOT_CONTEXT, about: {} };
 
-function findAbove({ headers, isRoot }: SpanOptions, current: Place | undefined): Place {
+function findParentScope({ headers, isRoot }: SpanOptions, current: SpanScope | undefined): SpanScope {
   if (headers) return { context: propagator.extract(ROOT_CONTEXT, headers, defaultTextMapGetter), about: {} };
-  return isRoot ? nowhere : (current ?? nowhere);
+  return isRoot ? rootScope : (current ?? rootScope);
 }
 
-function nameSubject(about: Subject = {}): Attributes {
+function toAttributes(about: SpanSubject = {}): Attributes {
   const named = Object.entries(about).filter(([, value]) => value !== null && value !== undefined);
   return Object.fromEntries(named.map(([name, value]) => [`template_hub.${name}`, value]));
 }
 
 /** The word for programs, where an error has one. */
-function nameError(error: unknown): string {
+function getErrorType(error: unknown): string {
   if (!(error instanceof Error)) return 'unknown';
   return 'code' in error && typeof error.code === 'string' ? error.code : error.name;
+}
+
+/** Tells once that traces cannot be sent, and once that they are sent again: OpenTelemetry itself says nothing. */
+export function logExportFailures(exporter: SpanExporter, logger: TracingLogger): SpanExporter {
+  let isFailing = false;
+  return {
+    export: (spans, done) =>
+      exporter.export(spans, (result) => {
+        const failed = result.code !== ExportResultCode.SUCCESS;
+        if (failed && !isFailing)
+          logger.warn({ reason: result.error?.message }, 'Traces cannot be sent: some are lost');
+        if (!failed && isFailing) logger.info({}, 'Traces are sent again');
+        isFailing = failed;
+        done(result);
+      }),
+    forceFlush: async () => exporter.forceFlush?.(),
+    shutdown: () => exporter.shutdown(),
+  };
 }

@@ -1,5 +1,5 @@
 /** What a span is about. Spans below it are about the same, unless they say otherwise. */
-export interface Subject {
+export interface SpanSubject {
   /** Number of a run. */
   readonly run?: number;
   /** Number of a step. */
@@ -12,7 +12,7 @@ export interface Subject {
 }
 
 /** What a span tells besides, by the names of OpenTelemetry's conventions. Never a secret, never an input. */
-export type Details = Readonly<Record<string, string | number | undefined>>;
+export type SpanAttributes = Readonly<Record<string, string | number | undefined>>;
 
 /** A piece of work that is followed. */
 export interface SpanOptions {
@@ -20,8 +20,8 @@ export interface SpanOptions {
   readonly name: string;
   /** SERVER: a request to this server; CLIENT: one of its own to another. Default INTERNAL. */
   readonly kind?: 'SERVER' | 'CLIENT' | 'INTERNAL';
-  readonly about?: Subject;
-  readonly details?: Details;
+  readonly about?: SpanSubject;
+  readonly details?: SpanAttributes;
   /** Headers that name the span above it, where that is another program's. */
   readonly headers?: Readonly<Record<string, unknown>>;
   /** It belongs to nothing above, whoever gave the occasion. */
@@ -29,23 +29,29 @@ export interface SpanOptions {
 }
 
 /** Adds what is only known once the work is under way. */
-export type Tell = (more: { readonly about?: Subject; readonly details?: Details }) => void;
+export type AnnotateSpan = (more: { readonly about?: SpanSubject; readonly details?: SpanAttributes }) => void;
 
 /** Follows what the hub does, for OpenTelemetry. */
 export interface Tracing {
   /** False: nobody looks, and what would only prepare a span need not be done. */
   readonly isOn: boolean;
   /** Does the work within a span: what it does itself, also later, is below it. */
-  follow<Result>(span: SpanOptions, work: (tell: Tell) => Promise<Result>): Promise<Result>;
+  follow<Result>(span: SpanOptions, work: (tell: AnnotateSpan) => Promise<Result>): Promise<Result>;
   /** Sends what was not sent yet, as far as that is soon done. */
   close(): Promise<void>;
 }
 
-const tellNobody: Tell = () => {};
+const ignoreAnnotation: AnnotateSpan = () => {};
 
 /** Follows nothing. */
 export const noTracing: Tracing = {
   isOn: false,
-  follow: (_span, work) => work(tellNobody),
+  follow: (_span, work) => work(ignoreAnnotation),
   close: () => Promise.resolve(),
 };
+
+/** What tracing tells; a pino logger fits. */
+export interface TracingLogger {
+  info(fields: object, message: string): void;
+  warn(fields: object, message: string): void;
+}

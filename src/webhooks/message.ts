@@ -11,7 +11,7 @@ export interface WebhookMessage {
 }
 
 /** The message of a delivery. Only what never changes again is in it, so that each try says the same. */
-export function composeMessage(
+export function createChangeMessage(
   delivery: { readonly id: number; readonly webhookId: number },
   change: TemplateChange,
 ): WebhookMessage {
@@ -28,11 +28,11 @@ export function composeMessage(
     runId,
     detail,
   };
-  return compose({ id: String(delivery.id), webhookId: delivery.webhookId, event: kind, change: told });
+  return createMessage({ id: String(delivery.id), webhookId: delivery.webhookId, event: kind, change: told });
 }
 
 /** The message of a delivery that tells of an event. */
-export function composeEvent(
+export function createEventMessage(
   delivery: { readonly id: number; readonly webhookId: number },
   { id: databaseId, at, kind, clusterId, runId, outcome, code, message, family, version, channel }: HubEvent,
 ): WebhookMessage {
@@ -47,7 +47,7 @@ export function composeEvent(
     message,
     ...(family === null ? {} : { family, version, channel }),
   };
-  return compose({
+  return createMessage({
     id: String(delivery.id),
     webhookId: delivery.webhookId,
     event: kind,
@@ -57,11 +57,11 @@ export function composeEvent(
 }
 
 /** A message that tells of nothing, to see whether a receiver answers. */
-export function composeTest(webhookId: number, now: number): WebhookMessage {
-  return compose({ id: `test-${webhookId}-${now}`, webhookId, event: 'TEST', change: null });
+export function createTestMessage(webhookId: number, now: number): WebhookMessage {
+  return createMessage({ id: `test-${webhookId}-${now}`, webhookId, event: 'TEST', change: null });
 }
 
-interface Parts {
+interface MessageParts {
   readonly id: string;
   readonly webhookId: number;
   readonly event: string;
@@ -70,6 +70,6 @@ interface Parts {
   readonly happened?: object;
 }
 
-function compose({ id, webhookId: webhook, event, change, happened }: Parts): WebhookMessage {
+function createMessage({ id, webhookId: webhook, event, change, happened }: MessageParts): WebhookMessage {
   return { id, event, body: JSON.stringify({ delivery: id, webhook, event, change, happened }) };
 }

@@ -1,25 +1,24 @@
 import fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import {
-  anyoneHere,
+  localAdmin,
   bootstrapAdmin,
-  findSight,
+  getAccessScope,
   hasRole,
   isHubAdmin,
-  nameAuthor,
+  getActorName,
   roles,
-  writeSight,
+  accessScopeKey,
 } from '../../src/access/caller.ts';
-import { judgeToken, type KnownToken } from '../../src/access/judge-token.ts';
-import { hashSecret, makeRandomSecret, parseToken, writeToken } from '../../src/access/token-text.ts';
-import { cutTable } from '../../src/store/sql/sight.ts';
+import { formatToken, generateTokenSecret, hashSecret, parseToken, validateToken, type StoredToken } from '../../src/access/token.ts';
+import { getTableScope } from '../../src/store/sql/access-scope.ts';
 
 describe('the text of a token', () => {
   it('is read as it was written', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 999_999_999 }), (id) => {
-        const secret = makeRandomSecret();
-        expect(parseToken(writeToken({ id, secret }))).toEqual({ id, secret });
+        const secret = generateTokenSecret();
+        expect(parseToken(formatToken({ id, secret }))).toEqual({ id, secret });
       }),
     );
   });
@@ -35,13 +34,13 @@ describe('the text of a token', () => {
   ])('is not %j', (text) => expect(parseToken(text)).toBeUndefined());
 
   it('has another secret each time', () => {
-    expect(makeRandomSecret()).not.toBe(makeRandomSecret());
+    expect(generateTokenSecret()).not.toBe(generateTokenSecret());
   });
 });
 
 describe('a token', () => {
   const secret = 'b'.repeat(64);
-  const token: KnownToken = {
+  const token: StoredToken = {
     id: 7,
     name: 'ci',
     role: 'OPERATOR',
@@ -52,18 +51,18 @@ describe('a token', () => {
   };
   const caller = { name: 'ci', role: 'OPERATOR', clusters: ['lab'], tokenId: 7 };
 
-  test.each<[string, Partial<KnownToken>, [string, number], object]>([
+  test.each<[string, Partial<StoredToken>, [string, number], object]>([
     ['is good before its expiry', {}, [secret, 999], { caller }],
     ['is no longer good at the moment of its expiry', {}, [secret, 1000], { refused: 'EXPIRED' }],
     ['is not good once it was revoked', { revokedAt: new Date(5) }, [secret, 10], { refused: 'REVOKED' }],
     ['is not good with another secret', {}, ['c'.repeat(64), 10], { refused: 'UNKNOWN' }],
     ['tells its state to nobody else', { revokedAt: new Date(5) }, ['c', 10], { refused: 'UNKNOWN' }],
   ])('%s', (_name, changes, [given, now], expected) => {
-    expect(judgeToken({ ...token, ...changes }, hashSecret(given), now)).toEqual(expected);
+    expect(validateToken({ ...token, ...changes }, hashSecret(given), now)).toEqual(expected);
   });
 
   it('that is not known lets nobody in', () => {
-    expect(judgeToken(undefined, hashSecret(secret), 0)).toEqual({ refused: 'UNKNOWN' });
+    expect(validateToken(undefined, hashSecret(secret), 0)).toEqual({ refused: 'UNKNOWN' });
   });
 });
 
@@ -93,7 +92,7 @@ describe('roles', () => {
         const isSame =
           one.role === other.role &&
           JSON.stringify(one.clusters?.toSorted()) === JSON.stringify(other.clusters?.toSorted());
-        expect(writeSight(one) === writeSight(other)).toBe(isSame);
+        expect(accessScopeKey(one) === accessScopeKey(other)).toBe(isSame);
       }),
     );
   });
@@ -107,10 +106,10 @@ test.each([
 ])('of %s there is for a caller of one cluster what has it', (model, names, expected) => {
   const column = { name: '', type: 'String', isEnum: false, nullable: false };
   const table = { model, columns: new Map(names.map((name) => [name, column])) };
-  expect(cutTable(table, findSight({ role: 'ADMIN', clusters: ['lab'] }))).toEqual(expected);
-  expect(cutTable(table, findSight({ role: 'ADMIN', clusters: null }))).toBe('all');
+  expect(getTableScope(table, getAccessScope({ role: 'ADMIN', clusters: ['lab'] }))).toEqual(expected);
+  expect(getTableScope(table, getAccessScope({ role: 'ADMIN', clusters: null }))).toBe('all');
 });
 
 it('what was done without a token has no author', () => {
-  expect([anyoneHere, bootstrapAdmin].map(nameAuthor)).toEqual([undefined, 'API_TOKEN']);
+  expect([localAdmin, bootstrapAdmin].map(getActorName)).toEqual([undefined, 'API_TOKEN']);
 });

@@ -3,18 +3,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createTokenService, type TokenService } from '../../src/access/token-service.ts';
-import { parseToken } from '../../src/access/token-text.ts';
+import { parseToken } from '../../src/access/token.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
-import { DrivenClock } from '../../src/lib/driven-clock.ts';
-import { placeStore } from '../support/place-store.ts';
+import { ManualClock } from '../../src/lib/manual-clock.ts';
+import { createTestDatabase } from '../support/database.ts';
 
-const clock = new DrivenClock();
+const clock = new ManualClock();
 let folder: string;
 let store: Store;
 let tokens: TokenService;
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'hub-tokens-'));
-  store = await openStore({ url: await placeStore(join(folder, 'hub.db')) });
+  store = await openStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
   await store.prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: '10.0.0.1' } });
   tokens = createTokenService({ store, clock });
 });

@@ -1,20 +1,20 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { ReplicationEvents } from '../../src/features/replication/events.ts';
-import type { RunRow } from '../../src/features/replication/rows.ts';
-import { TroubleTeller } from '../../src/app/health-log.ts';
-import { DrivenClock } from '../../src/lib/driven-clock.ts';
+import { JobEvents } from '../../src/jobs/events.ts';
+import type { RunRow } from '../../src/jobs/rows.ts';
+import { HealthLog } from '../../src/app/health-log.ts';
+import { ManualClock } from '../../src/lib/manual-clock.ts';
 
 let told: string[];
-let events: ReplicationEvents;
-let clock: DrivenClock;
+let events: JobEvents;
+let clock: ManualClock;
 
 beforeEach(() => {
   told = [];
-  clock = new DrivenClock(0);
-  events = new ReplicationEvents();
+  clock = new ManualClock(0);
+  events = new JobEvents();
   const write = (level: string) => (fields: object, message: string) =>
     void told.push(`${level} ${JSON.stringify(fields)} ${message}`);
-  new TroubleTeller({ info: write('info'), warn: write('warn') }, clock).listen(events);
+  new HealthLog({ info: write('info'), warn: write('warn') }, clock).listen(events);
 });
 
 function scan(errorCode?: string, reached = errorCode === undefined) {

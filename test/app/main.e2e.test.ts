@@ -7,10 +7,10 @@ import type { ClusterConfig } from '../../src/config/config.ts';
 import { Secret } from '../../src/config/secret.ts';
 import { createSilentLogger } from '../../src/telemetry/logger.ts';
 import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
-import { findWorld, readWorld } from '../../src/simulator/read-world.ts';
-import { startSimulator, type StartedSimulator } from '../../src/simulator/start.ts';
+import { findWorld, readWorld } from '../../src/simulator/world/schema.ts';
+import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
 import { createScaledClock } from '../support/scaled-clock.ts';
-import { makeConfig } from '../support/make-config.ts';
+import { createTestConfig } from '../support/config.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
 import { reservePort } from '../support/reserve-port.ts';
 
@@ -86,7 +86,7 @@ it('a stream that was opened before the clusters file changed tells what holds n
   await hub.replicator?.scan();
   await expect.poll(stream.read).toContain('"bandwidthLimit":null');
   const limited = clusters.map((cluster) => ({ ...cluster, replication: { bandwidthLimit: 77_777 } }));
-  await hub.reload(makeConfig({ databaseUrl, clusters: limited }));
+  await hub.reload(createTestConfig({ databaseUrl, clusters: limited }));
   await hub.replicator?.scan();
   await expect.poll(stream.read).toContain('"bandwidthLimit":77777');
   await stream.end();
@@ -177,7 +177,7 @@ async function boot(options: {
   databaseUrl: string;
   clusters: ClusterConfig[];
 }): Promise<{ hub: TemplateHub; url: string }> {
-  const config = makeConfig({ ...options, replicateAtStart: true });
+  const config = createTestConfig({ ...options, replicateAtStart: true });
   const hub = await createTemplateHub({ config, logger: createSilentLogger(), clock, leaseMs: 240_000 });
   hubs.push(hub);
   const { url } = await hub.start();

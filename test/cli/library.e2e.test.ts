@@ -4,10 +4,10 @@ import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { findSample, legacyClusters, makeFolder, runHub } from './support.ts';
+import { findSample, legacyClusters, createTempFolder, runHub } from './support.ts';
 
 const root = join(import.meta.dirname, '..', '..');
-const place = makeFolder();
+const place = createTempFolder();
 const examples = [
   ...readFileSync(join(root, 'docs', 'library.md'), 'utf8').matchAll(/```ts\n([\s\S]*?)```/g),
 ].map(([, code = '']) => code);

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
-import { runCli } from '../../src/cli/run-cli.ts';
+import { runCli } from '../../src/cli/program.ts';
 import { systemClock, type Clock } from '../../src/lib/clock.ts';
 import { bareEnvironment } from './bare-environment.ts';
 
@@ -78,12 +78,12 @@ export function runHub(words: readonly string[], options: RunOptions): Promise<O
   return startHub(words, options).ended;
 }
 
-export interface HereOptions extends RunOptions {
+export interface InProcessOptions extends RunOptions {
   readonly clock?: Clock;
 }
 
 /** Runs one command line in this process, which is faster; time passes for it by `clock`. */
-export async function runHubHere(words: readonly string[], options: HereOptions): Promise<Outcome> {
+export async function runHubInProcess(words: readonly string[], options: InProcessOptions): Promise<Outcome> {
   const { folder, environment = {}, clock = systemClock } = options;
   const [stdout, stderr] = [collect(), collect()];
   const signal = new AbortController().signal;
@@ -104,7 +104,7 @@ function collect(): Writable & { text(): string } {
 }
 
 /** A folder for one test. */
-export function makeFolder(): { folder: string; remove(): void } {
+export function createTempFolder(): { folder: string; remove(): void } {
   const folder = mkdtempSync(join(tmpdir(), 'hub-cli-'));
   return { folder, remove: () => rmSync(folder, { recursive: true, force: true }) };
 }

@@ -3,10 +3,10 @@ import { createServer, type Server } from 'node:http';
 import { stripVTControlCharacters } from 'node:util';
 import stringWidth from 'string-width';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { runOnTerminal } from './on-terminal.ts';
-import { findSample, makeFolder, runHub, runHubHere } from './support.ts';
+import { runOnTerminal } from './terminal.ts';
+import { findSample, createTempFolder, runHub, runHubInProcess } from './support.ts';
 
-const place = makeFolder();
+const place = createTempFolder();
 
 beforeAll(async () => {
   await runHub(['import', findSample('s3_december')], place);
@@ -38,16 +38,16 @@ describe('tables', { timeout: 120_000 }, () => {
   });
 
   it('are as wide as they must be elsewhere, without colours', async () => {
-    const { stdout } = await runHubHere(['template', 'list'], place);
+    const { stdout } = await runHubInProcess(['template', 'list'], place);
     expect(stdout).not.toContain('\u001B');
-    const narrow = await runHubHere(['stats'], { ...place, environment: { COLUMNS: '40' } });
+    const narrow = await runHubInProcess(['stats'], { ...place, environment: { COLUMNS: '40' } });
     for (const line of narrow.stdout.split('\n').slice(0, -2)) expect(line.length).toBeLessThanOrEqual(40);
   });
 
   it('show times from now, and exact ones with --json', async () => {
-    const { stdout } = await runHubHere(['template', 'list', '--json'], place);
+    const { stdout } = await runHubInProcess(['template', 'list', '--json'], place);
     expect(stdout).toMatch(/"lastVerifiedAt":"\d{4}-\d\d-\d\dT[\d:.]+Z"/);
-    const shown = await runHubHere(['template', 'list'], place);
+    const shown = await runHubInProcess(['template', 'list'], place);
     expect(shown.stdout).not.toMatch(/T\d\d:\d\d/);
     expect(shown.stdout).toMatch(/SEEN\n.* (\d+[smhd] ago|\d{4}-\d\d-\d\d)\n/);
   });
@@ -68,7 +68,7 @@ function answerWith(data: unknown): Promise<Server> {
 async function ask(server: Server, ...words: string[]) {
   const address = server.address();
   if (address === null || typeof address === 'string') throw new Error('no port');
-  return runHubHere([...words, '--server', `http://127.0.0.1:${address.port}`], place);
+  return runHubInProcess([...words, '--server', `http://127.0.0.1:${address.port}`], place);
 }
 
 const planLine = {

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { createHubServer, type HubServer } from '../../src/server/server.ts';
-import { writeGraphiqlTabs } from '../../src/server/graphql/graphiql-tabs.ts';
+import { createGraphiqlTabs } from '../../src/server/graphql/graphiql-examples.ts';
 import { systemClock } from '../../src/lib/clock.ts';
 import { createChoice } from '../campaigns/fuzz/generate/choice.ts';
 import { writeOperation } from '../campaigns/fuzz/generate/document.ts';
@@ -21,7 +21,7 @@ const schema = buildSchema(readFileSync(join(root, 'schema.graphql'), 'utf8'));
 const generated = Array.from({ length: 150 }, (_, seed) =>
   writeOperation({ schema, kind: 'query', depth: 3, wrongness: 0.01 }, createChoice(seed)),
 );
-const written = writeGraphiqlTabs({ vmid: 9000, node: 'pve1' })
+const written = createGraphiqlTabs({ vmid: 9000, node: 'pve1' })
   .filter((tab) => /^query /m.test(tab))
   .map((query) => ({ query, variables: {} }));
 
@@ -49,16 +49,16 @@ afterAll(async () => {
 /** Asks both servers, the one with the cache twice; answers whether the answer is one that is kept. */
 async function compare(path: string, init?: RequestInit): Promise<boolean> {
   const [first, again, plain] = await Promise.all([
-    ask(cached.url + path, init),
-    ask(cached.url + path, init).then(() => ask(cached.url + path, init)),
-    ask(uncached.url + path, init),
+    sendRequest(cached.url + path, init),
+    sendRequest(cached.url + path, init).then(() => sendRequest(cached.url + path, init)),
+    sendRequest(uncached.url + path, init),
   ]);
   expect(first).toEqual(plain);
   expect(again).toEqual(plain);
   return plain.etag !== null;
 }
 
-async function ask(url: string, init?: RequestInit) {
+async function sendRequest(url: string, init?: RequestInit) {
   const response = await fetch(url, init);
   const { status, headers } = response;
   const [type, warning, etag] = ['content-type', 'warning', 'etag'].map((name) => headers.get(name));

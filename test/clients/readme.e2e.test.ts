@@ -4,11 +4,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { makeFolder, startHub, type RunningHub } from '../cli/support.ts';
+import { createTempFolder, startHub, type RunningHub } from '../cli/support.ts';
 
 const execute = promisify(execFile);
 const readme = readFileSync(join(import.meta.dirname, '..', '..', 'README.md'), 'utf8');
-const place = makeFolder();
+const place = createTempFolder();
 let demo: RunningHub;
 let url = '';
 

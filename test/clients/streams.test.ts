@@ -4,11 +4,11 @@ import { connect, type Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { createClient } from 'graphql-sse';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { DrivenClock } from '../../src/lib/driven-clock.ts';
+import { ManualClock } from '../../src/lib/manual-clock.ts';
 import { progressDocument, type ProgressData } from './front-end-documents.ts';
 import { startHubWithRuns, type HubWithRuns } from './start-hub-with-runs.ts';
 
-const clock = new DrivenClock();
+const clock = new ManualClock();
 let hub: HubWithRuns;
 beforeAll(async () => {
   hub = await startHubWithRuns({ clock });

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { ConfigError } from '../../src/config/config-error.ts';
-import { loadConfig } from '../../src/config/load-config.ts';
-import { familySchema } from '../../src/features/families/rules/family-spec.ts';
+import { ConfigError } from '../../src/config/errors.ts';
+import { loadConfig } from '../../src/config/loader.ts';
+import { familySchema } from '../../src/features/families/spec.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'hub-families-'));
 afterAll(() => rmSync(folder, { recursive: true }));

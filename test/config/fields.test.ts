@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseDuration } from '../../src/config/fields.ts';
-import { hideUrlPassword } from '../../src/lib/hide-url-password.ts';
+import { redactUrl } from '../../src/lib/url-redaction.ts';
 
 it.each([
   ['90', 90_000],
@@ -44,5 +44,5 @@ it.each([
   ['postgresql://hub:1?pw@db/hub', 'postgresql://***'],
   ['postgresql://hub:1#pw@db/hub', 'postgresql://***'],
 ])('hides the password of %s', (url, shown) => {
-  expect(hideUrlPassword(url)).toBe(shown);
+  expect(redactUrl(url)).toBe(shown);
 });

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { ConfigError } from '../../src/config/config-error.ts';
-import { loadConfig } from '../../src/config/load-config.ts';
-import { linkRulesSchema } from '../../src/features/links/link-rules.ts';
+import { ConfigError } from '../../src/config/errors.ts';
+import { loadConfig } from '../../src/config/loader.ts';
+import { linkRulesSchema } from '../../src/features/links/link.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'hub-links-'));
 afterAll(() => rmSync(folder, { recursive: true }));

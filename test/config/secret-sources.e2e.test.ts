@@ -2,8 +2,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { loadConfig } from '../../src/config/load-config.ts';
-import { loadStoreConfig } from '../../src/config/named-clusters.ts';
+import { loadConfig, loadStoreConfig } from '../../src/config/loader.ts';
 import { requireSecrets } from '../../src/config/secret-sources.ts';
 import { runHub } from '../cli/support.ts';
 

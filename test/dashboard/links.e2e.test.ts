@@ -1,7 +1,7 @@
 /** What the page of a cluster tells of the links to others. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Secret } from '../../src/config/secret.ts';
-import { worldSchema } from '../../src/simulator/world.ts';
+import { worldSchema } from '../../src/simulator/world/schema.ts';
 import { northToSouth, readSites } from '../features/links/support/two-sites.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 

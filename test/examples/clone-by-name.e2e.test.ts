@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { z } from 'zod';
-import { findWorld, readWorld } from '../../src/simulator/read-world.ts';
-import { startSimulator, type StartedSimulator } from '../../src/simulator/start.ts';
-import { makeFolder, startHub, type RunningHub } from '../cli/support.ts';
+import { findWorld, readWorld } from '../../src/simulator/world/schema.ts';
+import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
+import { createTempFolder, startHub, type RunningHub } from '../cli/support.ts';
 
 const run = promisify(execFile);
 const examples = join(import.meta.dirname, '..', '..', 'examples', 'clone-by-name');
-const place = makeFolder();
+const place = createTempFolder();
 const token = 'root@pam!small=00000000-0000-4000-8000-000000000001';
 const families = [
   { name: 'debian', originals: { names: ['debian-??'] }, version: { pattern: 'debian-(?<version>.+)' } },

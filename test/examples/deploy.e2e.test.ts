@@ -10,9 +10,9 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import manifest from '../../package.json' with { type: 'json' };
 import { createProgram } from '../../src/cli/program.ts';
-import { takeSurroundings } from '../../src/cli/surroundings.ts';
+import { createProcessContext } from '../../src/cli/context.ts';
 import { settingNames } from '../../src/config/environment.ts';
-import { loadConfig } from '../../src/config/load-config.ts';
+import { loadConfig } from '../../src/config/loader.ts';
 import { withSecrets } from '../../src/config/secret-sources.ts';
 
 const examples = join(import.meta.dirname, '..', '..', 'examples', 'deploy');
@@ -23,7 +23,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const clustersFile = join(folder, 'clusters.json');
 writeFileSync(clustersFile, '[]', { mode: 0o600 });
 const strong = '0123456789abcdef0123456789abcdef';
-const commands = createProgram(takeSurroundings()).commands.map((command) => command.name());
+const commands = createProgram(createProcessContext()).commands.map((command) => command.name());
 
 /** Whether the program takes these settings as they are; the clusters file is one of the test's. */
 function expectSettings(environment: Record<string, string>): void {

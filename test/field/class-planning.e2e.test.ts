@@ -1,6 +1,6 @@
 /** What a class's plan knows before anything is copied: bridges and files that nodes lack, and guests without a disk. */
 import { afterEach, describe, expect, it } from 'vitest';
-import type { WorldCluster } from '../../src/simulator/world.ts';
+import type { WorldCluster } from '../../src/simulator/world/schema.ts';
 import { openField, type Field } from './support/open-field.ts';
 
 let field: Field;

@@ -1,13 +1,13 @@
 /** The cases of `class-removals.e2e.test.ts` where the machines are containers, and where one machine alone may not be touched. */
 import { afterEach, describe, expect, it } from 'vitest';
-import { guestSchema, type WorldCluster } from '../../src/simulator/world.ts';
+import { guestSchema, type WorldCluster } from '../../src/simulator/world/schema.ts';
 import { openField, type Field } from './support/open-field.ts';
 
 let field: Field;
 afterEach(() => field.close());
 
 /** The original is a container. */
-function makeContainer(cluster: WorldCluster): WorldCluster {
+function toContainer(cluster: WorldCluster): WorldCluster {
   const container = guestSchema.parse({
     vmid: 9000,
     type: 'lxc',
@@ -22,7 +22,7 @@ function makeContainer(cluster: WorldCluster): WorldCluster {
 
 const kinds = [
   { kind: 'machine', change: (cluster: WorldCluster) => cluster, sid: 'vm' },
-  { kind: 'container', change: makeContainer, sid: 'ct' },
+  { kind: 'container', change: toContainer, sid: 'ct' },
 ] as const;
 
 /** A class of one student, deployed: the VMID of the student's machine. */

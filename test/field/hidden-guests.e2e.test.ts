@@ -1,6 +1,6 @@
 /** Guests that are there and may not be read: whose they are is not known, and nothing is made in their place. */
 import { afterEach, describe, expect, it } from 'vitest';
-import type { WorldCluster } from '../../src/simulator/world.ts';
+import type { WorldCluster } from '../../src/simulator/world/schema.ts';
 import { openField, type Field } from './support/open-field.ts';
 
 let field: Field;

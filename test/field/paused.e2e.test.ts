@@ -1,6 +1,6 @@
 /** What a person sees of a cluster whose replication is paused, of a run without work, and of replicas that are to go. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { nodeSchema } from '../../src/simulator/world.ts';
+import { nodeSchema } from '../../src/simulator/world/schema.ts';
 import { openField, type Field } from './support/open-field.ts';
 
 let field: Field;

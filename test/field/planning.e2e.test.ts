@@ -67,7 +67,7 @@ const stepsSchema = z.object({
   ),
 });
 
-async function stepsOf({ ask }: Field, run: number) {
+async function listSteps({ ask }: Field, run: number) {
   return stepsSchema.parse(await ask('replicate', 'status', String(run))).steps;
 }
 
@@ -179,7 +179,7 @@ describe('room and names', () => {
     });
     expect(await runThrice(lab)).toEqual([0, 0, 0]);
     expect(countCopies(lab)).toEqual({ clones: 2, migrations: 2 });
-    const steps = await stepsOf(lab, 1);
+    const steps = await listSteps(lab, 1);
     expect(new Set(steps.map(({ vmid }) => vmid))).toEqual(new Set([101, 102]));
     const advice = steps.filter(({ errorMessage }) =>
       errorMessage?.includes('pvesm free local-lvm:vm-100-cloudinit'),

@@ -1,6 +1,6 @@
 /** An account that may make guests in a pool only, and templates whose devices want rights of their own. */
 import { afterEach, describe, expect, it } from 'vitest';
-import type { WorldCluster } from '../../src/simulator/world.ts';
+import type { WorldCluster } from '../../src/simulator/world/schema.ts';
 import { openField, type Field } from './support/open-field.ts';
 
 let field: Field | undefined;

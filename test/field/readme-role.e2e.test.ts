@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { listRolePrivileges } from '../../src/features/doctor/requirements.ts';
-import type { WorldCluster } from '../../src/simulator/world.ts';
+import { listRolePrivileges } from '../../src/features/doctor/checks/privilege-requirements.ts';
+import type { WorldCluster } from '../../src/simulator/world/schema.ts';
 import { runShell, type SendAsRoot } from '../support/pveum.ts';
 import { openField, type Field } from './support/open-field.ts';
 

@@ -1,15 +1,15 @@
 import { encodeGlobalID } from '@pothos/plugin-relay';
 import { assertInterfaceType, execute, getNamedType, parse } from 'graphql';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findSight, roles, type Caller } from '../../src/access/caller.ts';
+import { getAccessScope, roles, type Caller } from '../../src/access/caller.ts';
 import { createTokenService } from '../../src/access/token-service.ts';
 import { createContext } from '../../src/graphql/context.ts';
-import { createPlanner } from '../../src/graphql/planner/create-planner.ts';
-import { createSchema } from '../../src/graphql/schema.ts';
+import { createPlanner } from '../../src/graphql/sql/planner/planner.ts';
+import { createSchema } from '../../src/graphql/schema/index.ts';
 import { createServerState } from '../../src/graphql/server-state.ts';
-import { cutStore } from '../../src/store/cut-store.ts';
+import { createScopedStore } from '../../src/store/scoped-store.ts';
 import { systemClock as clock } from '../../src/lib/clock.ts';
-import { addThings } from '../server/access/things.ts';
+import { addAccessFixtures } from '../server/access/fixtures.ts';
 import { startHub, type StartedHub } from '../server/start-hub.ts';
 
 /** The access needed to read each Node type: any role in the object's cluster, or an unrestricted administrator. */
@@ -55,7 +55,7 @@ beforeAll(async () => {
   const { store } = hub;
   const { prisma } = store;
   planner = createPlanner(schema, store);
-  const { clusterId, classId, runId, templateId } = await addThings(store, 'cluster1');
+  const { clusterId, classId, runId, templateId } = await addAccessFixtures(store, 'cluster1');
   const inCluster = { where: { clusterId } };
   const webhook = await prisma.webhook.create({ data: { url: 'http://127.0.0.1/', secret: 'x', clusterId } });
   const expiresAt = new Date(clock.now() + 3_600_000);
@@ -83,7 +83,7 @@ function createCaller(role: Caller['role'], clusters: Caller['clusters']): Calle
 }
 
 const isUnrestrictedAdmin = ({ role, clusters }: Caller) => role === 'ADMIN' && clusters === null;
-const storeFor = (caller: Caller) => cutStore(hub.store, findSight(caller));
+const storeFor = (caller: Caller) => createScopedStore(hub.store, getAccessScope(caller));
 const globalId = (type: string) => encodeGlobalID(type, rows[type]?.id ?? expect.fail(`Add a ${type} row`));
 const nodeQuery = (type: string, fields: string) =>
   `{ node(id: "${globalId(type)}") { ... on ${type} { ${fields} } } }`;

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LoneAnonymousOperationRule, parse, specifiedRules, validate } from 'graphql';
 import { expect, test } from 'vitest';
-import { createSchema } from '../../src/graphql/schema.ts';
-import { writeGraphiqlTabs } from '../../src/server/graphql/graphiql-tabs.ts';
+import { createSchema } from '../../src/graphql/schema/index.ts';
+import { createGraphiqlTabs } from '../../src/server/graphql/graphiql-examples.ts';
 
 const schema = createSchema();
 /** A page may show several operations in one block. */
@@ -22,7 +22,7 @@ const examples = [
   'docs/webhooks.md',
   'README.md',
 ].flatMap((file) => readExamples(file).map((document, index) => [`${file} ${index + 1}`, document] as const));
-const tabs = writeGraphiqlTabs({ vmid: 9000, node: 'pve1' }).map(
+const tabs = createGraphiqlTabs({ vmid: 9000, node: 'pve1' }).map(
   (document, index) => [`GraphiQL tab ${index + 1}`, document] as const,
 );
 

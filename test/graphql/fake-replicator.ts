@@ -1,11 +1,11 @@
 import type { ReplicationService } from '../../src/graphql/services.ts';
-import { ReplicationError } from '../../src/features/replication/replication-error.ts';
-import { ReplicationEvents } from '../../src/features/replication/events.ts';
+import { JobError } from '../../src/jobs/errors.ts';
+import { JobEvents } from '../../src/jobs/events.ts';
 import type { Store } from '../../src/store/store.ts';
 
 /** A replicator that stores runs and does nothing else. The store is given once it is open. */
 export class FakeReplicator implements ReplicationService {
-  readonly events = new ReplicationEvents();
+  readonly events = new JobEvents();
   store: Store | undefined;
 
   get #prisma(): Store['prisma'] {
@@ -48,12 +48,12 @@ export class FakeReplicator implements ReplicationService {
 
   async cancel(runId: number) {
     const run = await this.#prisma.replicationRun.findUnique({ where: { id: runId } });
-    if (!run) throw new ReplicationError('RUN_NOT_FOUND', `there is no run ${runId}`);
+    if (!run) throw new JobError('RUN_NOT_FOUND', `there is no run ${runId}`);
     return this.finish(runId, 'CANCELLED');
   }
 
   async retry(): Promise<never> {
-    throw new ReplicationError('NOTHING_TO_RETRY', 'no step failed');
+    throw new JobError('NOTHING_TO_RETRY', 'no step failed');
   }
 
   async removeReplicas(): Promise<never> {
@@ -61,7 +61,7 @@ export class FakeReplicator implements ReplicationService {
   }
 
   async progress(): Promise<never> {
-    throw new ReplicationError('RUN_NOT_FOUND', 'there is no run');
+    throw new JobError('RUN_NOT_FOUND', 'there is no run');
   }
 
   async scan() {
@@ -112,6 +112,6 @@ export class FakeReplicator implements ReplicationService {
 
   async #requireCluster(clusterId: string): Promise<void> {
     const cluster = await this.#prisma.cluster.findUnique({ where: { id: clusterId } });
-    if (!cluster) throw new ReplicationError('CLUSTER_NOT_FOUND', `there is no cluster ${clusterId}`);
+    if (!cluster) throw new JobError('CLUSTER_NOT_FOUND', `there is no cluster ${clusterId}`);
   }
 }

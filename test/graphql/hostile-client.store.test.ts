@@ -1,7 +1,7 @@
 /** What a hostile client sends is its own fault, and told as such. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createPreparer } from '../../src/graphql/execution/prepare.ts';
-import { createSchema } from '../../src/graphql/schema.ts';
+import { createPreparer } from '../../src/graphql/execution/documents.ts';
+import { createSchema } from '../../src/graphql/schema/index.ts';
 import { startHub, type StartedHub } from '../server/start-hub.ts';
 
 let hub: StartedHub;

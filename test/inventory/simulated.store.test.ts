@@ -1,15 +1,15 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { confirmObservation } from '../../src/inventory/record/confirm.ts';
-import { readKnownTemplates } from '../../src/inventory/observe/known-templates.ts';
+import { confirmObservation } from '../../src/inventory/scan/confirmation.ts';
+import { readTrackedTemplates } from '../../src/inventory/template-rows.ts';
 import { markDescription } from '../../src/inventory/lineage/marker.ts';
-import { observeCluster } from '../../src/inventory/observe/observe.ts';
-import { recordObservation } from '../../src/inventory/record/record.ts';
+import { observeCluster } from '../../src/inventory/scan/scanner.ts';
+import { recordObservation } from '../../src/inventory/record/recorder.ts';
 import { scanCluster, type ScannedCluster } from './support/scan.ts';
-import { createTemplateCache } from '../../src/inventory/observe/template-cache.ts';
+import { createTemplateCache } from '../../src/inventory/scan/cache.ts';
 import { cloneGuest, convertToTemplate } from '../../src/proxmox/endpoints/guest-tasks.ts';
 import type { Transport } from '../../src/proxmox/http/transport.ts';
-import { waitForTask } from '../../src/proxmox/tasks/wait-for-task.ts';
+import { waitForTask } from '../../src/proxmox/tasks/polling.ts';
 import type { Store } from '../../src/store/store.ts';
 import { simulateCluster, type SimulatedCluster } from './support/simulated-cluster.ts';
 import { openTemporaryStore } from './support/temporary-store.ts';
@@ -35,7 +35,7 @@ function scan(cluster = scanned) {
 
 /** The same with a client that has to pause and try again. */
 async function scanPatiently({ id, name, host, client, cache }: ScannedCluster): Promise<void> {
-  const known = await readKnownTemplates(store.prisma, { id, host });
+  const known = await readTrackedTemplates(store.prisma, { id, host });
   const work = observeCluster({ client, clusterId: id, known, cache, clock: lab.clock });
   const observation = await lab.run(work);
   await recordObservation(store, observation, { name, host, now: lab.clock.now() });
@@ -112,8 +112,8 @@ describe('scans of a simulated cluster', () => {
   it('lose nothing to an account that may see nothing', async () => {
     await scan();
     const before = await rows();
-    const blind = { ...scanned, client: lab.connect({ user: 'nobody@pve' }), cache: createTemplateCache() };
-    const { observation } = await scan(blind);
+    const guestsHidden = { ...scanned, client: lab.connect({ user: 'nobody@pve' }), cache: createTemplateCache() };
+    const { observation } = await scan(guestsHidden);
     expect(observation).toMatchObject({ reachable: true, templates: [], gone: [], complete: false });
     expect(await rows()).toEqual(before);
   });

@@ -9,7 +9,7 @@ import { openStore } from '../../src/store/store.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
 
 const run = promisify(execFile);
-const script = join(import.meta.dirname, 'support', 'scan-again-and-again.ts');
+const script = join(import.meta.dirname, 'support', 'scan-loop.ts');
 
 let folder: string;
 let postgres: PostgresServer;

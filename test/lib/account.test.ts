@@ -3,11 +3,11 @@ import { describe, expect, it } from 'vitest';
 import {
   formatToken,
   formatTokenId,
-  isUser,
-  ownerOf,
+  isProxmoxUser,
+  getAccountUser,
   parseToken,
   parseTokenId,
-  realmOf,
+  getRealm,
 } from '../../src/lib/account.ts';
 
 const name = fc.stringMatching(/^[^\s:/]{1,20}$/);
@@ -16,18 +16,18 @@ const user = fc.tuple(name, word).map(([name, realm]) => `${name}@${realm}`);
 
 describe('a user', () => {
   it.each(['root@pam', 'jane.doe@example.com@entra', 'a=b!c@pve'])('is %s', (text) => {
-    expect(isUser(text)).toBe(true);
+    expect(isProxmoxUser(text)).toBe(true);
   });
 
   it.each(['root', '@pam', 'root@', 'root@p', 'a b@pam', 'a/b@pam', 'a:b@pam', 'root@1pam'])(
     'is not %j',
     (text) => {
-      expect(isUser(text)).toBe(false);
+      expect(isProxmoxUser(text)).toBe(false);
     },
   );
 
   it('has its realm behind the last @', () => {
-    expect(realmOf('jane.doe@example.com@entra')).toBe('entra');
+    expect(getRealm('jane.doe@example.com@entra')).toBe('entra');
   });
 });
 
@@ -61,12 +61,12 @@ describe('a token', () => {
         const token = { user, id, secret };
         expect(parseToken(formatToken(token))).toEqual(token);
         expect(parseTokenId(formatTokenId(token))).toEqual({ user, id });
-        expect(ownerOf(formatTokenId(token))).toBe(user);
+        expect(getAccountUser(formatTokenId(token))).toBe(user);
       }),
     );
   });
 
   it('is nobody’s name: a user owns itself', () => {
-    expect(ownerOf('root@pam')).toBe('root@pam');
+    expect(getAccountUser('root@pam')).toBe('root@pam');
   });
 });

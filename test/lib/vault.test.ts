@@ -3,8 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { openKeyFile } from '../../src/lib/key-file.ts';
-import { createVault } from '../../src/lib/vault.ts';
+import { createVault, openKeyFile } from '../../src/lib/vault.ts';
 
 const first = { read: () => ['the first key'] };
 const second = { read: () => ['the second key', 'the first key'] };

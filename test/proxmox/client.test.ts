@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { createProxmoxClient, type ProxmoxClient, type ProxmoxClientOptions } from '../../src/proxmox/client.ts';
-import type { ObservedCall } from '../../src/proxmox/client-options.ts';
+import type { ObservedCall } from '../../src/proxmox/http/requester.ts';
 import { convertToTemplate } from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { listGuests } from '../../src/proxmox/endpoints/guests.ts';
-import { getVersion } from '../../src/proxmox/endpoints/version.ts';
-import { createLimiter } from '../../src/proxmox/http/limiter.ts';
-import { ProxmoxError } from '../../src/proxmox/failures/proxmox-error.ts';
+import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
+import { createLimiter } from '../../src/lib/concurrency.ts';
+import { ProxmoxError } from '../../src/proxmox/errors.ts';
 import { TransportError, type TransportRequest, type TransportResponse } from '../../src/proxmox/http/transport.ts';
-import { DrivenClock } from '../../src/lib/driven-clock.ts';
+import { ManualClock } from '../../src/lib/manual-clock.ts';
 import type { Tracing } from '../../src/telemetry/tracing.ts';
 
 const minute = 60_000;
@@ -49,7 +49,7 @@ describe('tickets', () => {
 
   test('whose renewal is refused are replaced by a login', async () => {
     const { client, clock, logins } = withPassword({
-      onLogin: (word) => (word === 'PVE:t1' ? refused : undefined),
+      onLogin: (word) => (word === 'PVE:t1' ? unauthorized : undefined),
     });
     await getVersion(client);
     await clock.advance(100 * minute);
@@ -59,7 +59,7 @@ describe('tickets', () => {
 
   test('refused once: one new login, and the write is sent again, for a 401 has done nothing', async () => {
     const { client, requests, logins } = withPassword({
-      onRequest: (count) => (count === 1 ? refused : undefined),
+      onRequest: (count) => (count === 1 ? unauthorized : undefined),
     });
     expect(await convertToTemplate(client, guest)).toBe(template);
     expect(logins()).toEqual(['password', 'password']);
@@ -67,19 +67,19 @@ describe('tickets', () => {
   });
 
   test('refused twice: it fails', async () => {
-    const { client, logins } = withPassword({ onRequest: () => refused });
+    const { client, logins } = withPassword({ onRequest: () => unauthorized });
     expect(await failure(getVersion(client))).toMatchObject({ code: 'UNAUTHENTICATED', status: 401 });
     expect(logins()).toHaveLength(2);
   });
 
   test('refused for many requests at once: one new login serves them all', async () => {
-    const { client, logins } = withPassword({ onRequest: (count) => (count <= 5 ? refused : undefined) });
+    const { client, logins } = withPassword({ onRequest: (count) => (count <= 5 ? unauthorized : undefined) });
     await Promise.all(Array.from({ length: 5 }, () => getVersion(client)));
     expect(logins()).toEqual(['password', 'password']);
   });
 
   test('half of one, for a user with a second factor, says what to do', async () => {
-    const half = answer({ ticket: 'PVE:!tfa!x', NeedTFA: 1 });
+    const half = okResponse({ ticket: 'PVE:!tfa!x', NeedTFA: 1 });
     const { client } = withPassword({ onLogin: () => half });
     const error = await failure(getVersion(client));
     expect(error.code).toBe('UNAUTHENTICATED');
@@ -104,7 +104,7 @@ describe('a refused credential', () => {
     '%s: is left alone, with a reason, then tried again',
     async (kind) => {
       const { client, clock, requests } =
-        kind === 'token' ? withToken(async () => refused) : withPassword({ onLogin: () => refused });
+        kind === 'token' ? withToken(async () => unauthorized) : withPassword({ onLogin: () => unauthorized });
       const errors = [await failure(getVersion(client)), await failure(getVersion(client))];
       expect(errors.map(({ code }) => code)).toEqual(['UNAUTHENTICATED', 'UNAUTHENTICATED']);
       expect(errors[1]?.message).toContain('is not sent again before');
@@ -122,7 +122,7 @@ describe('a refused credential', () => {
 
   test('nobody opens a client without one', () => {
     const connection = { clusterId: 'lab', host: 'pve', user: 'root@pam', tls: { mode: 'system' } } as const;
-    expect(() => createProxmoxClient({ connection, clock: new DrivenClock(), random: () => 0 })).toThrow(
+    expect(() => createProxmoxClient({ connection, clock: new ManualClock(), random: () => 0 })).toThrow(
       /neither a token nor user and password/,
     );
   });
@@ -201,16 +201,16 @@ describe('repeats', () => {
 
   test('are not for what a repeat at once would not mend', async () => {
     for (const reason of ['something broke', 'VM 100 is locked (backup)']) {
-      const { client, requests } = withToken(async () => refusal(500, reason), { attempts: 3 });
+      const { client, requests } = withToken(async () => errorResponse(500, reason), { attempts: 3 });
       expect(await failure(getVersion(client))).toMatchObject({ retryable: 'safe' });
       expect(requests).toHaveLength(1);
     }
   });
 
   test('of a list that a vanishing guest has spoilt', async () => {
-    const gone = refusal(500, "Configuration file 'nodes/pve1/qemu-server/100.conf' does not exist");
+    const gone = errorResponse(500, "Configuration file 'nodes/pve1/qemu-server/100.conf' does not exist");
     let count = 0;
-    const { client, clock } = withToken(async () => ((count += 1) === 1 ? gone : answer([])), {
+    const { client, clock } = withToken(async () => ((count += 1) === 1 ? gone : okResponse([])), {
       attempts: 2,
     });
     const rows = listGuests(client, { kind: 'qemu', node: 'pve1' });
@@ -239,7 +239,7 @@ test.each([
 test('each request is told of when it is over, one that was given up is not', async () => {
   const told: ObservedCall[] = [];
   const observe = (call: ObservedCall) => told.push(call);
-  const answers = [answer(version), refusal(403, 'no'), answer('odd')];
+  const answers = [okResponse(version), errorResponse(403, 'no'), okResponse('odd')];
   const { client } = withToken(async () => answers.shift() ?? new Promise(() => {}), { observe });
   await getVersion(client);
   await failure(getVersion(client));
@@ -257,7 +257,7 @@ test('of a call that begins a task, and of no other, its UPID is told to who fol
     follow: (_span, work) => work((more) => told.push(more)),
     close: () => Promise.resolve(),
   };
-  const { client } = withToken(async ({ method }) => answer(method === 'GET' ? version : template), {
+  const { client } = withToken(async ({ method }) => okResponse(method === 'GET' ? version : template), {
     tracing,
   });
   await getVersion(client);
@@ -285,12 +285,12 @@ test('a silent server is given up after the time limit of the driven clock', asy
 });
 
 test('nothing sleeps on when the answer is there', async () => {
-  const { client, clock } = withToken(async () => answer(version));
+  const { client, clock } = withToken(async () => okResponse(version));
   await getVersion(client);
   expect(clock.sleeping).toBe(0);
 });
 
-const refused = refusal(401, 'authentication failure');
+const unauthorized = errorResponse(401, 'authentication failure');
 
 interface PasswordOptions {
   /** What the server says to a login with this word; undefined is a ticket. */
@@ -305,12 +305,12 @@ function withPassword({ onLogin, onRequest, slowLogin }: PasswordOptions = {}) {
   let count = 0;
   const transport = async ({ path, method, body }: TransportRequest) => {
     if (!path.endsWith('/access/ticket'))
-      return onRequest?.((count += 1)) ?? answer(method === 'GET' ? version : template);
+      return onRequest?.((count += 1)) ?? okResponse(method === 'GET' ? version : template);
     const word = new URLSearchParams(body).get('password') ?? '';
     words.push(word);
     if (slowLogin) await connected.clock.sleep(1_000);
     const ticket = { ticket: `PVE:t${words.length}`, CSRFPreventionToken: `csrf${words.length}` };
-    return onLogin?.(word) ?? answer(ticket);
+    return onLogin?.(word) ?? okResponse(ticket);
   };
   const connected = connect({ user: 'root@pam', password: 'password' }, transport);
   return { ...connected, logins: () => words };
@@ -327,8 +327,8 @@ function connect(
   who: { user?: string; password?: string; token?: string },
   transport: ProxmoxClientOptions['transport'],
   options: Partial<ProxmoxClientOptions> = {},
-): { client: ProxmoxClient; clock: DrivenClock; requests: TransportRequest[] } {
-  const clock = new DrivenClock();
+): { client: ProxmoxClient; clock: ManualClock; requests: TransportRequest[] } {
+  const clock = new ManualClock();
   const requests: TransportRequest[] = [];
   const client = createProxmoxClient({
     connection: { clusterId: 'lab', host: 'pve', tls: { mode: 'system' }, ...who },
@@ -337,7 +337,7 @@ function connect(
     attempts: 1,
     transport: async (request) => {
       requests.push(request);
-      return (await transport?.(request)) ?? answer(null);
+      return (await transport?.(request)) ?? okResponse(null);
     },
     ...options,
   });
@@ -354,7 +354,7 @@ class Gate {
 
   readonly pass = async (): Promise<TransportResponse> => {
     await new Promise<void>((resolve) => this.#held.push(resolve));
-    return answer(version);
+    return okResponse(version);
   };
 
   open(): void {
@@ -363,16 +363,16 @@ class Gate {
 }
 
 /** Lets what has begun go to sleep first, then moves the clock. */
-async function letPass(clock: DrivenClock, ms: number): Promise<void> {
+async function letPass(clock: ManualClock, ms: number): Promise<void> {
   await clock.advance(0);
   await clock.advance(ms);
 }
 
-function answer(data: unknown): TransportResponse {
+function okResponse(data: unknown): TransportResponse {
   return { status: 200, reason: 'OK', body: JSON.stringify({ data }) };
 }
 
-function refusal(status: number, reason: string): TransportResponse {
+function errorResponse(status: number, reason: string): TransportResponse {
   return { status, reason, body: '' };
 }
 

@@ -2,16 +2,15 @@ import { describe, expect, test } from 'vitest';
 import type { ProxmoxClient } from '../../src/proxmox/client.ts';
 import { getPermissions, listPools } from '../../src/proxmox/endpoints/access.ts';
 import { listClusterResources } from '../../src/proxmox/endpoints/cluster-resources.ts';
-import { getClusterStatus } from '../../src/proxmox/endpoints/cluster-status.ts';
+import { getClusterStatus, getNextId } from '../../src/proxmox/endpoints/cluster.ts';
 import { getFeature, getGuestConfig, updateGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
 import * as guestTasks from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { getGuestStatus, listGuests } from '../../src/proxmox/endpoints/guests.ts';
-import { getNextId } from '../../src/proxmox/endpoints/next-id.ts';
 import { listStorageContent, listStorageDefinitions } from '../../src/proxmox/endpoints/storages.ts';
 import * as tasks from '../../src/proxmox/endpoints/tasks.ts';
-import { getNodeVersion, getVersion } from '../../src/proxmox/endpoints/version.ts';
-import { findFaults } from './api-schema.ts';
-import { clientOn } from './recorded.ts';
+import { getNodeVersion, getVersion } from '../../src/proxmox/endpoints/nodes.ts';
+import { findSchemaViolations } from './support/api-schema.ts';
+import { createTestClient } from './support/recorded.ts';
 
 const vm = { kind: 'qemu', node: 'pve1', vmid: 100 } as const;
 const ct = { kind: 'lxc', node: 'pve1', vmid: 200 } as const;
@@ -91,10 +90,10 @@ const calls: Readonly<Record<string, (client: ProxmoxClient) => Promise<unknown>
 };
 
 test.each(Object.entries(calls))('%s asks for nothing that Proxmox does not know', async (_name, call) => {
-  const { client, requests } = clientOn(async () => answer(null));
+  const { client, requests } = createTestClient(async () => answer(null));
   // Whether an answer of null suits is another matter; here the request counts.
   await Promise.allSettled([call(client)]);
-  expect(requests.flatMap(findFaults)).toEqual([]);
+  expect(requests.flatMap(findSchemaViolations)).toEqual([]);
   expect(requests).toHaveLength(1);
 });
 
@@ -105,20 +104,20 @@ test('the schema does find what is wrong', () => {
     headers: {},
     body: 'name=x',
   } as const;
-  expect(findFaults(request)).toEqual(['name is not a parameter', 'newid is missing']);
-  expect(findFaults({ ...request, method: 'PUT' })).toHaveLength(1);
+  expect(findSchemaViolations(request)).toEqual(['name is not a parameter', 'newid is missing']);
+  expect(findSchemaViolations({ ...request, method: 'PUT' })).toHaveLength(1);
 });
 
 describe('containers', () => {
   test('are called by their host name and migrate with a hyphen', async () => {
-    const { client, requests } = clientOn(async () => answer(upid));
+    const { client, requests } = createTestClient(async () => answer(upid));
     await guestTasks.cloneGuest(client, ct, { newid: 300, name: 'web' });
     await guestTasks.migrateGuest(client, ct, { target: 'b', targetStorage: 's' });
     expect(requests.map(({ body }) => body)).toEqual(['newid=300&hostname=web', 'target=b&target-storage=s']);
   });
 
   test('become templates without a word about the task', async () => {
-    const { client } = clientOn(async () => answer(null));
+    const { client } = createTestClient(async () => answer(null));
     expect(await guestTasks.convertToTemplate(client, ct)).toBeNull();
   });
 
@@ -132,7 +131,7 @@ describe('containers', () => {
       mp0: 'zfs:subvol-200-disk-1,mp=/srv,size=1G',
       lxc: [['lxc.apparmor.profile', 'unconfined']],
     };
-    const { client } = clientOn(async () => answer(config));
+    const { client } = createTestClient(async () => answer(config));
     const found = await getGuestConfig(client, ct);
     expect(found).toMatchObject({ name: 'web', template: true, memory: 512, tags: [], protection: false });
     expect(found.disks.map(({ drive, base }) => [drive, base])).toEqual([
@@ -142,7 +141,7 @@ describe('containers', () => {
   });
 
   test('have string ids in old versions', async () => {
-    const { client } = clientOn(async () =>
+    const { client } = createTestClient(async () =>
       answer([{ vmid: '200', name: 'web', status: 'stopped', template: '' }]),
     );
     expect(await listGuests(client, ct)).toMatchObject([{ vmid: 200, template: false, tags: [] }]);
@@ -152,7 +151,7 @@ describe('containers', () => {
 describe('answers', () => {
   test('of a stand-alone node: it may always write', async () => {
     const row = { type: 'node', id: 'node/pve3', name: 'pve3', nodeid: 0, local: 1, online: '1', level: '' };
-    const { client } = clientOn(async () => answer([row]));
+    const { client } = createTestClient(async () => answer([row]));
     expect(await getClusterStatus(client)).toEqual({
       name: undefined,
       quorate: true,
@@ -187,7 +186,7 @@ describe('answers', () => {
       { id: 'sdn/pve1/localnetwork', type: 'sdn', node: 'pve1', sdn: 'localnetwork', status: 'ok' },
       { id: 'network/pve1/zone/x', type: 'network', network: 'x', node: 'pve1', status: 'ok' },
     ];
-    const { client } = clientOn(async () => answer(rows));
+    const { client } = createTestClient(async () => answer(rows));
     const { guests, nodes, storages } = await listClusterResources(client);
     expect(guests).toMatchObject([
       { kind: 'qemu', vmid: 9000, node: 'pve1', template: true, tags: ['gold', 'linux'] },
@@ -200,12 +199,12 @@ describe('answers', () => {
   });
 
   test('about features, volumes and a node', async () => {
-    const feature = clientOn(async () => answer({ hasFeature: '1', nodes: ['a', 'b'] }));
+    const feature = createTestClient(async () => answer({ hasFeature: '1', nodes: ['a', 'b'] }));
     expect(await getFeature(feature.client, vm, { feature: 'clone' })).toEqual({
       has: true,
       nodes: ['a', 'b'],
     });
-    const content = clientOn(async () =>
+    const content = createTestClient(async () =>
       answer([{ volid: 'l:base-1-disk-0', vmid: '100', size: '1024', format: 'raw', parent: null }]),
     );
     expect(await listStorageContent(content.client, { node: 'a', storage: 'l' })).toEqual([
@@ -221,7 +220,7 @@ describe('answers', () => {
   });
 
   test('about storages that only some nodes may use', async () => {
-    const { client } = clientOn(async () =>
+    const { client } = createTestClient(async () =>
       answer([
         { storage: 'l', type: 'lvmthin', content: 'images', nodes: 'a,b', disable: 1 },
         { storage: 'n', type: 'nfs', content: 'images', shared: 1 },
@@ -235,7 +234,7 @@ describe('answers', () => {
 
   test('about tasks: running ones have no end, whatever list they are in', async () => {
     const row = { upid, node: 'pve1', type: 'vzclone', id: '200', user: 'hub@pve', starttime: 1 };
-    const { client } = clientOn(async () =>
+    const { client } = createTestClient(async () =>
       answer([{ ...row, status: 'RUNNING' }, row, { ...row, id: '', endtime: 2, status: 'OK' }]),
     );
     const rows = await tasks.listNodeTasks(client, 'pve1');
@@ -247,9 +246,9 @@ describe('answers', () => {
   });
 
   test('about a log that is empty or cannot be opened', async () => {
-    const empty = clientOn(async () => answer([{ n: 1, t: 'no content' }]));
+    const empty = createTestClient(async () => answer([{ n: 1, t: 'no content' }]));
     expect(await tasks.getTaskLog(empty.client, upid)).toEqual({ lines: [] });
-    const gone = clientOn(async () => answer({ n: 1, t: 'unable to open file' }));
+    const gone = createTestClient(async () => answer({ n: 1, t: 'unable to open file' }));
     expect(await tasks.getTaskLog(gone.client, upid)).toEqual({ lines: ['unable to open file'] });
   });
 });

@@ -3,11 +3,10 @@ import { afterEach, describe, expect, test } from 'vitest';
 import type { ServerResponse } from 'node:http';
 import { cloneGuest } from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { listClusterResources } from '../../src/proxmox/endpoints/cluster-resources.ts';
-import { getVersion } from '../../src/proxmox/endpoints/version.ts';
-import { ProxmoxError } from '../../src/proxmox/failures/proxmox-error.ts';
+import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
+import { ProxmoxError } from '../../src/proxmox/errors.ts';
 import { watchMemory } from '../support/watch-memory.ts';
-import type { Answerer } from './raw-server.ts';
-import { connectTo, sendData, sendRefusal, startRawServer } from './raw-server.ts';
+import { connectTo, sendData, sendError, startRawServer, type Responder } from './support/raw-server.ts';
 
 const mebibyte = 1024 ** 2;
 const closers: (() => unknown)[] = [];
@@ -28,7 +27,7 @@ function sendForEver(response: ServerResponse): void {
   more();
 }
 
-const floods: readonly (readonly [string, Answerer])[] = [
+const floods: readonly (readonly [string, Responder])[] = [
   [
     'a gzip bomb of 0.5 MB',
     (_request, response) => response.writeHead(200, { 'content-encoding': 'gzip' }).end(bomb),
@@ -98,7 +97,7 @@ describe('a hostile Proxmox', () => {
     expect(await failure(getVersion(client))).toMatchObject({ code: 'MALFORMED_ANSWER' });
   });
 
-  test.each<[string, (text: string) => Answerer]>([
+  test.each<[string, (text: string) => Responder]>([
     [
       'message',
       (message) => (_request, response) => void response.writeHead(400).end(JSON.stringify({ message })),
@@ -109,7 +108,7 @@ describe('a hostile Proxmox', () => {
         void response.writeHead(400).end(JSON.stringify({ errors: { vmid } })),
     ],
     ['plain text', (text) => (_request, response) => void response.writeHead(500).end(text)],
-    ['reason phrase', (text) => (_request, response) => sendRefusal(response, 500, text.slice(0, 12_000))],
+    ['reason phrase', (text) => (_request, response) => sendError(response, 500, text.slice(0, 12_000))],
   ])('the text of an error is cut: %s', async (_where, answer) => {
     const { client } = await open(answer('word '.repeat(10_000)));
     const error = await failure(getVersion(client));
@@ -147,7 +146,7 @@ describe('a hostile Proxmox', () => {
   });
 });
 
-async function open(answer: Answerer) {
+async function open(answer: Responder) {
   const server = await startRawServer(answer);
   const client = connectTo(server);
   closers.push(server.close, () => client.close());

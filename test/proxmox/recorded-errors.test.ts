@@ -1,12 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { pathOf } from '../../src/proxmox/http/call.ts';
-import { classifyExitStatus, judgeExitStatus } from '../../src/proxmox/failures/classify.ts';
-import type { ProxmoxErrorCode, Retryable } from '../../src/proxmox/failures/failure-codes.ts';
-import { ProxmoxError } from '../../src/proxmox/failures/proxmox-error.ts';
+import { buildPath } from '../../src/proxmox/http/call.ts';
+import { classifyExitStatus, getTaskOutcome } from '../../src/proxmox/error-classification.ts';
+import { ProxmoxError, type ProxmoxErrorCode, type Retryable } from '../../src/proxmox/errors.ts';
 import type { TransportResponse } from '../../src/proxmox/http/transport.ts';
-import type { Exchange } from './recorded.ts';
-import { clientOn, readRequest, recorded, toOldResponse, toResponse } from './recorded.ts';
+import { createTestClient, readRequest, recorded, toOldResponse, toResponse, type Exchange } from './support/recorded.ts';
 
 /** What the recorded refusals mean, by the note of whoever reads them: status, words, class. */
 const expectations: readonly (readonly [number, RegExp, ProxmoxErrorCode, Retryable])[] = [
@@ -49,12 +47,12 @@ describe.each([
     '%s',
     async (_name, found) => {
       const error = await refusal(found, respond(found));
-      const [, , code, retryable] = expectationOf(found);
+      const [, , code, retryable] = getExpectation(found);
       expect(error).toMatchObject({ code, retryable, status: found.response.status, clusterId: 'lab' });
       expect(error.serverMessage).toContain(found.response.reason.trim());
       expect(error.message).toContain(error.serverMessage);
       expect(error.message).not.toContain('s3cret');
-      for (const why of Object.values(errorsOf(found))) {
+      for (const why of Object.values(getErrors(found))) {
         expect(Object.values(error.parameterErrors)).toContain(why.trim());
       }
     },
@@ -91,25 +89,25 @@ const aborted = /^migration aborted$/;
 test.each(taskEnds.filter(([exitStatus]) => !aborted.test(exitStatus)))(
   'the recorded exit status %s',
   (exitStatus, found) => {
-    if (exitStatus === 'OK') return expect(judgeExitStatus(exitStatus)).toBe('ok');
-    expect(judgeExitStatus(exitStatus)).toBe(exitStatus === 'unexpected status' ? 'unknown' : 'failed');
+    if (exitStatus === 'OK') return expect(getTaskOutcome(exitStatus)).toBe('ok');
+    expect(getTaskOutcome(exitStatus)).toBe(exitStatus === 'unexpected status' ? 'unknown' : 'failed');
     const expected = exits.find(([pattern]) => pattern.test(exitStatus))?.[1];
-    expect(classifyExitStatus(exitStatus, logOf(found)).code).toBe(expected);
+    expect(classifyExitStatus(exitStatus, getLog(found)).code).toBe(expected);
   },
 );
 
 test('the recorded migrations that were aborted: the log says why', () => {
   const codes = taskEnds
     .filter(([exitStatus]) => aborted.test(exitStatus))
-    .map(([exitStatus, found]) => classifyExitStatus(exitStatus, logOf(found)).code);
+    .map(([exitStatus, found]) => classifyExitStatus(exitStatus, getLog(found)).code);
   expect(codes).toEqual(['BASE_IN_USE', 'TRANSFER_UNSUPPORTED']);
   expect(classifyExitStatus('migration aborted')).toEqual({ code: 'MIGRATION_ABORTED', retryable: 'safe' });
 });
 
 async function refusal(found: Exchange, response: TransportResponse): Promise<ProxmoxError> {
-  const { client } = clientOn(async () => response);
-  const path = pathOf(...readRequest(found.request).parts.filter((part) => part !== ''));
-  const call = client.call({ method: found.request.method, path, answer: z.unknown() });
+  const { client } = createTestClient(async () => response);
+  const path = buildPath(...readRequest(found.request).parts.filter((part) => part !== ''));
+  const call = client.call({ method: found.request.method, path, schema: z.unknown() });
   const error: unknown = await call.then(
     () => new Error('the call succeeded'),
     (thrown: unknown) => thrown,
@@ -118,21 +116,21 @@ async function refusal(found: Exchange, response: TransportResponse): Promise<Pr
   throw error;
 }
 
-function expectationOf(found: Exchange) {
+function getExpectation(found: Exchange) {
   const { status, reason } = found.response;
-  const words = [reason, ...Object.entries(errorsOf(found)).map((pair) => pair.join(': '))].join('\n');
+  const words = [reason, ...Object.entries(getErrors(found)).map((pair) => pair.join(': '))].join('\n');
   const expectation = expectations.find(([expected, pattern]) => expected === status && pattern.test(words));
   if (expectation) return expectation;
   throw new Error(`nobody has said what this means: ${status} ${words}`);
 }
 
-function errorsOf({ response }: Exchange): Record<string, string> {
+function getErrors({ response }: Exchange): Record<string, string> {
   const body = z.object({ errors: z.record(z.string(), z.string()) }).safeParse(response.body);
   return body.success ? body.data.errors : {};
 }
 
 /** The log of the same task, recorded beside its status. */
-function logOf({ request }: Exchange): string[] {
+function getLog({ request }: Exchange): string[] {
   const path = request.path.replace(/status$/, 'log');
   const log = recorded.find((other) => other.request.path.split('?')[0] === path);
   const lines = z.object({ data: z.array(z.object({ t: z.string() })) }).safeParse(log?.response.body);

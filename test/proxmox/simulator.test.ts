@@ -9,19 +9,18 @@ import {
   migrateGuest,
 } from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { listGuests } from '../../src/proxmox/endpoints/guests.ts';
-import { getNextId } from '../../src/proxmox/endpoints/next-id.ts';
-import { getClusterStatus } from '../../src/proxmox/endpoints/cluster-status.ts';
+import { getClusterStatus, getNextId } from '../../src/proxmox/endpoints/cluster.ts';
 import { listStorageDefinitions } from '../../src/proxmox/endpoints/storages.ts';
-import { getVersion } from '../../src/proxmox/endpoints/version.ts';
-import { ProxmoxError } from '../../src/proxmox/failures/proxmox-error.ts';
-import { waitForTask, type TaskProgress } from '../../src/proxmox/tasks/wait-for-task.ts';
-import type { FaultInput } from '../../src/simulator/control/fault.ts';
+import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
+import { ProxmoxError } from '../../src/proxmox/errors.ts';
+import { waitForTask, type TaskProgress } from '../../src/proxmox/tasks/polling.ts';
+import type { FaultInput } from '../../src/simulator/faults.ts';
 import { drive } from '../../src/simulator/drive.ts';
 import { createSimulator } from '../../src/simulator/simulator.ts';
-import type { WorldInput } from '../../src/simulator/world.ts';
+import type { WorldInput } from '../../src/simulator/world/schema.ts';
 import { systemClock } from '../../src/lib/clock.ts';
-import { DrivenClock } from '../../src/lib/driven-clock.ts';
-import { createSimulatorTransport } from './simulator-transport.ts';
+import { ManualClock } from '../../src/lib/manual-clock.ts';
+import { createSimulatorTransport } from './support/simulator-transport.ts';
 
 const GiB = 1024 ** 3;
 const base = { kind: 'qemu', node: 'pve1', vmid: 9000 } as const;
@@ -208,7 +207,7 @@ interface OpenOptions {
 }
 
 function open({ version = '9.2.11', password = 'right', contact }: OpenOptions = {}) {
-  const clock = new DrivenClock();
+  const clock = new ManualClock();
   const simulator = createSimulator({ world: world(version), clock, random: () => 0.5 });
   const transport = createSimulatorTransport(simulator, { cluster: 'lab', node: contact });
   const client: ProxmoxClient = createProxmoxClient({

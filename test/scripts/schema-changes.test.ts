@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findBreaks } from '../../scripts/schema-changes.ts';
+import { listBreakingChanges } from '../../scripts/schema-changes.ts';
 
 const before = `
 type Query { templates(first: Int, old: Int @deprecated(reason: "use first")): [Template!]!, older: Older @deprecated(reason: "use templates") }
@@ -12,11 +12,11 @@ type Mutation { remove(where: Where): Boolean }
 `;
 
 test('the same schema, and one with more, break nothing', () => {
-  expect(findBreaks(before, before)).toEqual([]);
+  expect(listBreakingChanges(before, before)).toEqual([]);
   const more = before
     .replace('name: String,', 'name: String!, bytes: Int,')
     .replace('vmid: Int', 'vmid: Int, node: String');
-  expect(findBreaks(before, more)).toEqual([]);
+  expect(listBreakingChanges(before, more)).toEqual([]);
 });
 
 test.each([
@@ -34,7 +34,7 @@ test.each([
     /Mutation was removed/,
   ],
 ])('%s breaks clients', (_name, old, now, message) => {
-  const breaks = findBreaks(before, before.replace(old, now));
+  const breaks = listBreakingChanges(before, before.replace(old, now));
   expect(breaks.join('\n')).toMatch(message);
 });
 
@@ -47,11 +47,11 @@ enum State { PRESENT }
 input Where { vmid: Int }
 type Mutation { remove(where: Where): Boolean }
 `;
-  expect(findBreaks(before, after)).toEqual([]);
+  expect(listBreakingChanges(before, after)).toEqual([]);
 });
 
 test('deprecating breaks nothing, and lets the field go with the next change', () => {
   const marked = before.replace('name: String,', 'name: String @deprecated(reason: "x"),');
-  expect(findBreaks(before, marked)).toEqual([]);
-  expect(findBreaks(marked, before.replace('name: String,', ''))).toEqual([]);
+  expect(listBreakingChanges(before, marked)).toEqual([]);
+  expect(listBreakingChanges(marked, before.replace('name: String,', ''))).toEqual([]);
 });

@@ -4,13 +4,12 @@ import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, it } from 'vitest';
-import type { OwnCertificate } from '../../src/config/config.ts';
+import type { ServerTlsConfig } from '../../src/config/config.ts';
 import { Secret } from '../../src/config/secret.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { createTemplateHub } from '../../src/app/main.ts';
-import { makeConfig } from '../support/make-config.ts';
-import { makePair } from '../support/make-pem.ts';
-import { readShown } from '../support/read-shown.ts';
+import { createTestConfig } from '../support/config.ts';
+import { createKeyPair, fetchFingerprint } from '../support/certificates.ts';
 import { startHub, type StartedHub } from './start-hub.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'template-hub-'));
@@ -23,12 +22,12 @@ afterEach(async () => {
   hub = undefined;
 });
 
-async function makeCertificate(): Promise<OwnCertificate> {
-  const { cert, key } = await makePair();
+async function makeCertificate(): Promise<ServerTlsConfig> {
+  const { cert, key } = await createKeyPair();
   return { cert, key: new Secret(key), files: [] };
 }
 
-function fingerprintOf({ cert }: OwnCertificate): string {
+function fingerprintOf({ cert }: ServerTlsConfig): string {
   return new X509Certificate(cert).fingerprint256;
 }
 
@@ -49,13 +48,13 @@ describe('with a certificate', () => {
     hub = await startHub({ settings: { certificate }, empty: true });
     expect(hub.url).toMatch(/^https:/);
     expect(await getStatus(`${hub.url}/livez`)).toBe(200);
-    expect(await readShown(hub.url)).toBe(fingerprintOf(certificate));
+    expect(await fetchFingerprint(hub.url)).toBe(fingerprintOf(certificate));
     await expect(fetch(`${hub.url.replace('https', 'http')}/livez`)).rejects.toThrow('fetch failed');
   });
 
   it('shows a renewed one when the configuration is read again, and goes on listening', async () => {
     const [first, renewed] = [await makeCertificate(), await makeCertificate()];
-    const config = makeConfig({
+    const config = createTestConfig({
       databaseUrl: `file:${join(folder, 'hub.db')}`,
       clusters: [],
       offline: true,
@@ -65,9 +64,9 @@ describe('with a certificate', () => {
     const whole = await createTemplateHub({ config, logger });
     try {
       const { url } = await whole.start();
-      expect(await readShown(url)).toBe(fingerprintOf(first));
+      expect(await fetchFingerprint(url)).toBe(fingerprintOf(first));
       expect(await whole.reload({ ...config, certificate: renewed })).toEqual(['certificate of this server']);
-      expect(await readShown(url)).toBe(fingerprintOf(renewed));
+      expect(await fetchFingerprint(url)).toBe(fingerprintOf(renewed));
       expect(await whole.reload({ ...config, certificate: renewed })).toEqual([]);
     } finally {
       await whole.stop();

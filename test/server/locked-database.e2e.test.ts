@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { systemClock } from '../../src/lib/clock.ts';
-import { createWebhookService } from '../../src/webhooks/webhook-service.ts';
+import { createWebhookService } from '../../src/webhooks/service.ts';
 import { sendToLoopback } from '../webhooks/support/send-to-loopback.ts';
 import { startHub, type StartedHub } from './start-hub.ts';
 

@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { createTokenService } from '../../src/access/token-service.ts';
 import { graphql } from '../../src/cli/api/graphql.ts';
-import { connectRemoteApi } from '../../src/cli/api/remote-api.ts';
+import { connectRemoteApi } from '../../src/cli/api/remote.ts';
 import { Secret } from '../../src/config/secret.ts';
-import { createAllowance } from '../../src/server/allowance.ts';
+import { createRateLimiter } from '../../src/server/limits.ts';
 import type { Store } from '../../src/store/store.ts';
 import { systemClock } from '../../src/lib/clock.ts';
-import { createWebhookService } from '../../src/webhooks/webhook-service.ts';
+import { createWebhookService } from '../../src/webhooks/service.ts';
 import { sendToLoopback } from '../webhooks/support/send-to-loopback.ts';
 import { apiToken } from './access/callers.ts';
 import { startHub, type StartedHub } from './start-hub.ts';
@@ -14,7 +14,7 @@ import { startHub, type StartedHub } from './start-hub.ts';
 describe('what callers may ask for in a minute', () => {
   it('is counted for each, and begins anew a minute later, or when the clock was set back', () => {
     const clock = { time: 1_000_000, now: () => clock.time };
-    const allowance = createAllowance(2, clock);
+    const allowance = createRateLimiter(2, clock);
     const takeThree = () => [1, 1, 1].map((count) => allowance.take('a', count));
     expect(takeThree()).toEqual([undefined, undefined, 60]);
     clock.time += 40_500;
@@ -28,7 +28,7 @@ describe('what callers may ask for in a minute', () => {
   });
 
   it('has no end where it is 0', () => {
-    const allowance = createAllowance(0, systemClock);
+    const allowance = createRateLimiter(0, systemClock);
     expect(allowance.take('a', 1_000_000)).toBeUndefined();
     expect(allowance.take('a', 1)).toBeUndefined();
   });

@@ -3,8 +3,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { z } from 'zod';
-import { cutStore } from '../../src/store/cut-store.ts';
-import { readElsewhere } from '../../src/store/read-elsewhere.ts';
+import { createScopedStore } from '../../src/store/scoped-store.ts';
+import { preferStandby } from '../../src/store/backend.ts';
 import { openStore } from '../../src/store/store.ts';
 import { startPostgres, type PostgresServer, type PostgresStandby } from '../support/postgres.ts';
 import { watchStatements } from '../support/watch-statements.ts';
@@ -165,9 +165,9 @@ describe('a standby', () => {
   });
 
   it('shows nobody more than the first server does', async () => {
-    const { prisma } = readElsewhere(cutStore(hub.store, { clusters: ['lab'], hub: false }));
+    const { prisma } = preferStandby(createScopedStore(hub.store, { clusters: ['lab'], hub: false }));
     expect(await prisma.template.findMany()).toEqual([]);
-    expect(await readElsewhere(hub.store).prisma.template.count()).toBe(1);
+    expect(await preferStandby(hub.store).prisma.template.count()).toBe(1);
   });
 
   it.each([
@@ -183,7 +183,7 @@ describe('a standby', () => {
       standby: { standbyUrl, tell: (fault) => heard.push(fault) },
     });
     await expect.poll(() => heard).toEqual([expect.stringMatching(words)]);
-    expect(await readElsewhere(store).prisma.template.count()).toBe(1);
+    expect(await preferStandby(store).prisma.template.count()).toBe(1);
     await store.close();
   });
 });

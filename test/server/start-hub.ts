@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import type { Registry } from 'prom-client';
 import { z } from 'zod';
 import type { Services } from '../../src/graphql/services.ts';
-import { importLegacy } from '../../src/features/legacy-import/import-legacy.ts';
+import { importLegacy } from '../../src/features/legacy-import/service.ts';
 import { createLogger, type Logger } from '../../src/telemetry/logger.ts';
 import type { ServerSettings } from '../../src/server/options.ts';
 import { createHubServer } from '../../src/server/server.ts';
-import type { StandbyAddress } from '../../src/store/read-elsewhere.ts';
+import type { StandbyOptions } from '../../src/store/backend.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { systemClock, type Clock } from '../../src/lib/clock.ts';
-import { placeStore, secretKeys } from '../support/place-store.ts';
+import { createTestDatabase, secretKeys } from '../support/database.ts';
 import { sqlPlanner } from '../support/sql-planner.ts';
 
 /** A server on a store of its own. */
@@ -23,11 +23,11 @@ export interface StartedHub {
     document: string,
     variables?: Record<string, unknown>,
     headers?: Record<string, string>,
-  ): Promise<GraphqlAnswer>;
+  ): Promise<GraphqlResponse>;
   close(): Promise<void>;
 }
 
-const answerSchema = z.strictObject({
+const responseSchema = z.strictObject({
   data: z.record(z.string(), z.unknown()).nullish(),
   errors: z
     .array(
@@ -41,7 +41,7 @@ const answerSchema = z.strictObject({
 });
 
 /** What a GraphQL request is answered. */
-export type GraphqlAnswer = z.output<typeof answerSchema>;
+export type GraphqlResponse = z.output<typeof responseSchema>;
 
 export interface StartOptions {
   readonly settings?: Partial<ServerSettings>;
@@ -51,7 +51,7 @@ export interface StartOptions {
   readonly clock?: Clock;
   /** Another store than a SQLite file of its own. */
   readonly databaseUrl?: string;
-  readonly standby?: StandbyAddress;
+  readonly standby?: StandbyOptions;
   /** The sample database is imported unless told otherwise. */
   readonly empty?: boolean;
   readonly registry?: Registry;
@@ -67,7 +67,7 @@ const clusters = [
 /** Starts a server; the store holds the sample database's rows. */
 export async function startHub(options: StartOptions = {}): Promise<StartedHub> {
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-'));
-  const url = options.databaseUrl ?? (await placeStore(join(folder, 'hub.db')));
+  const url = options.databaseUrl ?? (await createTestDatabase(join(folder, 'hub.db')));
   // Who brings a database of their own has it as it is.
   const keys = options.databaseUrl === undefined ? secretKeys : undefined;
   const store = await openStore({ url, standby: options.standby, secretKeys: keys });
@@ -102,11 +102,11 @@ async function post(
   query: string,
   variables: Record<string, unknown> | undefined,
   headers: Record<string, string> | undefined,
-): Promise<GraphqlAnswer> {
+): Promise<GraphqlResponse> {
   const response = await fetch(`${url}/graphql`, {
     method: 'POST',
     headers: { 'content-type': 'application/json', ...headers },
     body: JSON.stringify({ query, variables }),
   });
-  return answerSchema.parse(await response.json());
+  return responseSchema.parse(await response.json());
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, it } from 'vitest';
 import { systemClock } from '../../src/lib/clock.ts';
-import { createWebhookService } from '../../src/webhooks/webhook-service.ts';
+import { createWebhookService } from '../../src/webhooks/service.ts';
 import { sendToLoopback } from '../webhooks/support/send-to-loopback.ts';
 import { startHub, type StartedHub } from './start-hub.ts';
 

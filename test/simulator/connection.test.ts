@@ -3,7 +3,7 @@ import { connect as connectPlain, type Socket } from 'node:net';
 import { connect } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ServedLab } from './https-client.ts';
-import { makeCluster } from './support.ts';
+import { createCluster } from './support.ts';
 
 const token = 'Authorization: PVEAPIToken=root@pam!full=full-secret';
 
@@ -11,7 +11,7 @@ describe.each(['8.4.21', '9.2.11'])('a connection to %s', (version) => {
   let lab: ServedLab;
 
   beforeEach(async () => {
-    lab = await ServedLab.start(makeCluster({ version }));
+    lab = await ServedLab.start(createCluster({ version }));
   });
 
   afterEach(() => lab.simulator.close());
@@ -21,7 +21,7 @@ describe.each(['8.4.21', '9.2.11'])('a connection to %s', (version) => {
     const { host, port, ca } = lab.address;
     const socket = connect({ host, port, ca, servername: 'localhost' });
     const answers: string[] = [];
-    for (const text of texts) answers.push(await answerTo(socket, text));
+    for (const text of texts) answers.push(await sendRaw(socket, text));
     socket.destroy();
     return answers;
   }
@@ -31,9 +31,9 @@ describe.each(['8.4.21', '9.2.11'])('a connection to %s', (version) => {
     const socket = connect({ host, port, ca, servername: 'localhost' });
     const request = `GET /api2/json/version HTTP/1.1\r\n${token}\r\n\r\n`;
     for (let count = 1; count < 100; count += 1) {
-      expect(await answerTo(socket, request)).toContain('\r\nConnection: Keep-Alive\r\n');
+      expect(await sendRaw(socket, request)).toContain('\r\nConnection: Keep-Alive\r\n');
     }
-    expect(await answerTo(socket, request)).toContain('\r\nConnection: close\r\n');
+    expect(await sendRaw(socket, request)).toContain('\r\nConnection: close\r\n');
     expect(await isEnded(socket)).toBe(true);
   });
 
@@ -85,7 +85,7 @@ describe.each(['8.4.21', '9.2.11'])('a connection to %s', (version) => {
 
   test('who may not come in is told so before the body comes', async () => {
     const socket = connect({ ...lab.address, servername: 'localhost' });
-    const answering = answerTo(socket, 'POST /api2/json/pools HTTP/1.1\r\nContent-Length: 20\r\n\r\n');
+    const answering = sendRaw(socket, 'POST /api2/json/pools HTTP/1.1\r\nContent-Length: 20\r\n\r\n');
     await lab.control({ do: 'pause', ms: 0 });
     await new Promise((resolve) => setTimeout(resolve, 200));
     await lab.control({ do: 'pause', ms: 3000 });
@@ -112,9 +112,9 @@ describe.each(['8.4.21', '9.2.11'])('a connection to %s', (version) => {
     const socket = connect({ ...lab.address, servername: 'localhost' });
     socket.write(`${head(body.length)}poo`);
     await new Promise((resolve) => setTimeout(resolve, 20));
-    expect(await answerTo(socket, 'lid=one')).toMatch(/^HTTP\/1\.1 200 OK/);
+    expect(await sendRaw(socket, 'lid=one')).toMatch(/^HTTP\/1\.1 200 OK/);
     const both = `${head(10)}poolid=two${head(12)}poolid=three`;
-    expect((await answerTo(socket, both, 2)).match(/HTTP\/1\.1 200 OK/g)).toHaveLength(2);
+    expect((await sendRaw(socket, both, 2)).match(/HTTP\/1\.1 200 OK/g)).toHaveLength(2);
     socket.destroy();
     expect((await lab.call('GET', '/pools')).data).toMatchObject([
       { poolid: 'one' },
@@ -129,7 +129,7 @@ describe.each(['8.4.21', '9.2.11'])('a connection to %s', (version) => {
   ])('plain HTTP: %s is sent to https', async (method, status, text) => {
     const { host, port } = lab.address;
     const socket = connectPlain({ host, port });
-    const answer = await answerTo(
+    const answer = await sendRaw(
       socket,
       `${method} /api2/json/version?a=1 HTTP/1.1\r\nHost: pve1:${port}\r\n\r\n`,
     );
@@ -153,7 +153,7 @@ describe.each(['8.4.21', '9.2.11'])('a connection to %s', (version) => {
 
   test('an idle connection closes after 5.0 s', async () => {
     const socket = connect({ ...lab.address, servername: 'localhost' });
-    await answerTo(socket, `GET /api2/json/version HTTP/1.1\r\n${token}\r\n\r\n`);
+    await sendRaw(socket, `GET /api2/json/version HTTP/1.1\r\n${token}\r\n\r\n`);
     const begun = performance.now();
     expect(await isEnded(socket)).toBe(true);
     const passed = performance.now() - begun;
@@ -163,7 +163,7 @@ describe.each(['8.4.21', '9.2.11'])('a connection to %s', (version) => {
 });
 
 /** Writes a text and gives what comes back: so many whole answers, or all until the end. */
-function answerTo(socket: Socket, text: string, wanted = 1): Promise<string> {
+function sendRaw(socket: Socket, text: string, wanted = 1): Promise<string> {
   return new Promise((resolve, reject) => {
     let seen = '';
     const finish = (): void => {
@@ -172,14 +172,14 @@ function answerTo(socket: Socket, text: string, wanted = 1): Promise<string> {
     };
     const take = (part: Buffer): void => {
       seen += part.toString('latin1');
-      if (countAnswers(seen) >= wanted) finish();
+      if (countResponses(seen) >= wanted) finish();
     };
     socket.on('data', take).on('end', finish).on('error', reject);
     socket.write(text);
   });
 }
 
-function countAnswers(text: string): number {
+function countResponses(text: string): number {
   let count = 0;
   for (let rest = text; rest !== '';) {
     const head = rest.indexOf('\r\n\r\n');

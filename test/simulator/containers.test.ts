@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { Lab, makeCluster } from './support.ts';
+import { Lab, createCluster } from './support.ts';
 
 const gibi = 1024 ** 3;
 
-function makeLab(type: 'dir' | 'lvmthin' = 'lvmthin', version = '8.4.21'): Lab {
+function createLab(type: 'dir' | 'lvmthin' = 'lvmthin', version = '8.4.21'): Lab {
   return new Lab(
-    makeCluster({
+    createCluster({
       version,
       storages: [
         { id: 'local', type, content: ['rootdir'] },
@@ -38,20 +38,20 @@ const path = '/nodes/pve1/lxc/9100/clone';
 
 describe('containers', () => {
   test('a linked clone keeps the host name of its template', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     expect((await lab.run('POST', path, { body: { newid: '201' } })).exit).toBe('OK');
     expect(lab.guest(201)).toMatchObject({ name: 'base', config: { rootfs: 'local:vm-201-disk-0,size=2G' } });
   });
 
   test('on directories there are no linked clones', async () => {
-    const refused = await makeLab('dir').call('POST', path, { body: { newid: '201' } });
+    const refused = await createLab('dir').call('POST', path, { body: { newid: '201' } });
     expect(refused.reason).toBe(
       "Linked clone feature for 'local:9100/base-9100-disk-0.raw' is not available",
     );
   });
 
   test('the source is locked while it is cloned', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     const first = await lab.call('POST', path, { body: { newid: '201', full: '1' } });
     expect(lab.guest(9100)?.lock).toBe('disk');
     expect((await lab.call('POST', path, { body: { newid: '202', full: '1' } })).reason).toBe(
@@ -62,7 +62,7 @@ describe('containers', () => {
   });
 
   test('with a target the storage that is asked for counts', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     const local = await lab.call('POST', path, { body: { newid: '201', full: '1', target: 'pve2' } });
     expect(local.reason).toBe("can't clone CT to node 'pve2' (CT uses local storage)");
     const shared = await lab.run('POST', path, {
@@ -72,12 +72,12 @@ describe('containers', () => {
   });
 
   test('an id is checked on the whole cluster', async () => {
-    const { reason } = await makeLab().call('POST', path, { body: { newid: '200' } });
+    const { reason } = await createLab().call('POST', path, { body: { newid: '200' } });
     expect(reason).toBe("CT 200 already exists on node 'pve1'");
   });
 
   test('converting answers null while a task runs', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     expect((await lab.call('POST', '/nodes/pve1/lxc/200/template')).data).toBeNull();
     await lab.control({ do: 'wait-all-tasks' });
     expect(lab.guest(200)).toMatchObject({
@@ -87,7 +87,7 @@ describe('containers', () => {
   });
 
   test('migrate and destroy', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     const moved = await lab.run('POST', '/nodes/pve1/lxc/200/migrate', { body: { target: 'pve2' } });
     expect([moved.exit, lab.guest(200)?.node]).toEqual(['OK', 'pve2']);
     await lab.fault({ kind: 'guest-locked', vmid: 200 });
@@ -97,7 +97,7 @@ describe('containers', () => {
   });
 
   test('whether one runs is asked in the request', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     const change = async (how: string) =>
       (await lab.call('POST', `/nodes/pve1/lxc/200/status/${how}`)).reason;
     expect(await change('stop')).toBe('CT 200 not running');
@@ -107,13 +107,13 @@ describe('containers', () => {
 
   test('lists: the id is a text in 7.4; GET migrate exists from 9.0 on', async () => {
     const list = async (version: string) =>
-      (await makeLab('lvmthin', version).call('GET', '/nodes/pve1/lxc')).data;
+      (await createLab('lvmthin', version).call('GET', '/nodes/pve1/lxc')).data;
     expect(await list('7.4-17')).toContainEqual(
       expect.objectContaining({ vmid: '9100', type: 'lxc', template: 1 }),
     );
     expect(await list('8.4.21')).toContainEqual(expect.objectContaining({ vmid: 9100 }));
     const precheck = async (version: string) =>
-      (await makeLab('lvmthin', version).call('GET', '/nodes/pve1/lxc/200/migrate')).status;
+      (await createLab('lvmthin', version).call('GET', '/nodes/pve1/lxc/200/migrate')).status;
     expect([await precheck('8.4.21'), await precheck('9.2.11')]).toEqual([501, 200]);
   });
 });

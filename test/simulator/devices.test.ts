@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Lab, makeCluster } from './support.ts';
+import { Lab, createCluster } from './support.ts';
 
 const readmeRole = [
   'VM.Audit',
@@ -18,13 +18,13 @@ const readmeRole = [
 const hub = { authorization: 'PVEAPIToken=hub@pve!hub=hub-secret' };
 const rootToken = { authorization: 'PVEAPIToken=root@pam!full=full-secret' };
 
-type Cluster = Parameters<typeof makeCluster>[0];
+type Cluster = Parameters<typeof createCluster>[0];
 
 /** A cluster whose template has these further lines, with a token of the README's role. */
-function makeLab(config: Record<string, string>, more: Cluster = {}): Lab {
-  const plain = makeCluster();
+function createLab(config: Record<string, string>, more: Cluster = {}): Lab {
+  const plain = createCluster();
   return new Lab(
-    makeCluster({
+    createCluster({
       users: [...(plain.users ?? []), { id: 'hub@pve' }],
       tokens: [...(plain.tokens ?? []), { user: 'hub@pve', id: 'hub', secret: 'hub-secret', privsep: false }],
       roles: [{ id: 'TemplateHub', privileges: readmeRole }],
@@ -42,7 +42,7 @@ const clone = (lab: Lab, headers: Record<string, string>) =>
 
 describe("root's own login alone", () => {
   test('hook scripts: copied by anyone, set and deleted by nobody else, set or not', async () => {
-    const lab = makeLab({ hookscript: 'local:snippets/hook.pl' });
+    const lab = createLab({ hookscript: 'local:snippets/hook.pl' });
     const { data } = await clone(lab, hub);
     expect((await lab.finish(String(data))).exit).toBe('OK');
     expect(lab.guest(850)?.config['hookscript']).toBe('local:snippets/hook.pl');
@@ -61,7 +61,7 @@ describe("root's own login alone", () => {
     ['usb0', 'host=046d:c52b', "only root can set 'usb0' config for real devices"],
     ['hostpci0', '0000:01:00,pcie=1', "only root can set 'hostpci0' config for non-mapped devices"],
   ])('a clone of %s: %s', async (key, value, reason) => {
-    const lab = makeLab({ [key]: value });
+    const lab = createLab({ [key]: value });
     expect(await clone(lab, hub)).toMatchObject({ status: 500, reason });
     expect(await clone(lab, rootToken)).toMatchObject({ status: 500, reason });
     const { data } = await clone(lab, await lab.login('root@pam', 'secret'));
@@ -74,7 +74,7 @@ describe("root's own login alone", () => {
     ['serial0', 'socket'],
     ['usb0', 'spice'],
   ])('a clone of %s: %s is accepted', async (key, value) => {
-    const lab = makeLab({ [key]: value });
+    const lab = createLab({ [key]: value });
     const { data } = await clone(lab, hub);
     expect((await lab.finish(String(data))).exit).toBe('OK');
     expect(lab.guest(850)?.config[key]).toBe(value);
@@ -89,7 +89,7 @@ describe("root's own login alone", () => {
     ['serial1', '/dev/ttyS1', "only root can modify 'serial1' config for real devices"],
     ['lock', 'backup', "only root can set 'lock' config"],
   ])('%s %s', async (key, value, reason) => {
-    const lab = makeLab({ serial0: '/dev/ttyS0', args: '-cpu host', parallel0: '/dev/parport0' });
+    const lab = createLab({ serial0: '/dev/ttyS0', args: '-cpu host', parallel0: '/dev/parport0' });
     const reply = await lab.call('PUT', '/nodes/pve1/qemu/9000/config', { body: { [key]: value } });
     expect(reply).toMatchObject({ status: 500, reason });
     const headers = await lab.login('root@pam', 'secret');
@@ -98,7 +98,7 @@ describe("root's own login alone", () => {
   });
 
   test('a VM with such devices is not made for anyone else', async () => {
-    const lab = makeLab({});
+    const lab = createLab({});
     const create = (body: Record<string, string>) =>
       lab.call('POST', '/nodes/pve1/qemu', { body: { vmid: '700', ...body } });
     expect((await create({ serial0: '/dev/ttyS0' })).reason).toBe(
@@ -117,7 +117,7 @@ describe('mapped devices', () => {
   const mappings = [{ type: 'pci' as const, id: 'gpu', nodes: ['pve1'] }];
 
   test('want a right on their mapping', async () => {
-    const lab = makeLab({ hostpci0: 'mapping=gpu,pcie=1' }, { mappings });
+    const lab = createLab({ hostpci0: 'mapping=gpu,pcie=1' }, { mappings });
     expect(await clone(lab, hub)).toMatchObject({
       status: 403,
       reason: 'Permission check failed (/mapping/pci/gpu, Mapping.Use)',
@@ -131,7 +131,7 @@ describe('mapped devices', () => {
 
   test('go where the mapping has a device, and nowhere else', async () => {
     const move = async (nodes: string[]) => {
-      const lab = makeLab({ hostpci0: 'mapping=gpu' }, { mappings: [{ type: 'pci', id: 'gpu', nodes }] });
+      const lab = createLab({ hostpci0: 'mapping=gpu' }, { mappings: [{ type: 'pci', id: 'gpu', nodes }] });
       const checked = await lab.call('GET', '/nodes/pve1/qemu/9000/migrate');
       const moved = await lab.run('POST', '/nodes/pve1/qemu/9000/migrate', { body: { target: 'pve2' } });
       return { checked: checked.data, log: moved.log.join('\n'), exit: moved.exit };
@@ -158,7 +158,7 @@ describe('devices of the node stop a migration', () => {
     [{ usb0: 'host=1-2', hostpci0: '01:00' }, 'hostpci0, usb0'],
     [{ parallel0: '/dev/parport0' }, 'parallel0'],
   ])('%o', async (config, named) => {
-    const lab = makeLab(config);
+    const lab = createLab(config);
     const checked = await lab.call('GET', '/nodes/pve1/qemu/9000/migrate');
     expect(checked.data).toMatchObject({ local_resources: named.split(', ') });
     const moved = await lab.run('POST', '/nodes/pve1/qemu/9000/migrate', { body: { target: 'pve2' } });
@@ -172,7 +172,7 @@ describe('devices of the node stop a migration', () => {
   });
 
   test('a socket for a serial console does not', async () => {
-    const lab = makeLab({ serial0: 'socket', usb0: 'spice' });
+    const lab = createLab({ serial0: 'socket', usb0: 'spice' });
     expect((await lab.run('POST', '/nodes/pve1/qemu/9000/migrate', { body: { target: 'pve2' } })).exit).toBe(
       'OK',
     );

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { Lab, makeCluster, type Reply } from './support.ts';
+import { Lab, createCluster, type Reply } from './support.ts';
 
 /**
  * 27 requests that a real 8.4.21 and an earlier simulator answered differently, of a run of 99. The requests between
@@ -42,7 +42,7 @@ const rows = RECORDED.trim()
   .map((line) => rowSchema.parse(JSON.parse(line)));
 
 const usual = { memory: '64', cores: '1', kvm: '0', ostype: 'l26', scsihw: 'virtio-scsi-single' };
-const made = (vmid: string, name: string, options: Record<string, string>): Request => ({
+const createRequest = (vmid: string, name: string, options: Record<string, string>): Request => ({
   method: 'POST',
   path: '/nodes/pve1/qemu',
   body: Object.entries({ vmid, name, net0: 'virtio,bridge=vmbr0,firewall=1', ...usual, ...options }),
@@ -60,9 +60,9 @@ const cloned = (source: number, newid: string): Request =>
 /** What root did between the requests, before the one of this note. */
 const BEFORE: Readonly<Record<string, readonly Request[]>> = {
   'config 7003': [
-    made('7000', 'hook', { ...disk, hookscript: 'local:snippets/h.sh' }),
-    made('7001', 'usb', { ...disk, usb0: 'host=1234:5678' }),
-    made('7005', 'iso', { ...disk, ide2: 'local:iso/x.iso,media=cdrom' }),
+    createRequest('7000', 'hook', { ...disk, hookscript: 'local:snippets/h.sh' }),
+    createRequest('7001', 'usb', { ...disk, usb0: 'host=1234:5678' }),
+    createRequest('7005', 'iso', { ...disk, ide2: 'local:iso/x.iso,media=cdrom' }),
     ...[7000, 7001, 7003, 7004, 7005].map((vmid) => post(`/nodes/pve1/qemu/${vmid}/template`)),
   ],
   'config of clone 7101': [cloned(7000, '7100'), cloned(7004, '7104'), cloned(7005, '7105')],
@@ -85,14 +85,14 @@ const privileges = ['VM.Audit', 'VM.Clone', 'VM.Allocate', 'VM.Migrate', 'VM.Con
   'Pool.Audit',
 ]);
 
-function makeLab(): Lab {
+function createLab(): Lab {
   const own = { shared: false, content: ['images', 'iso', 'snippets'] };
   const files = [
     { name: 'iso/x.iso', format: 'iso', content: 'iso', size: 400 * 1024 },
     { name: 'snippets/h.sh', format: 'snippet', content: 'snippets', size: 10 },
   ];
   return new Lab(
-    makeCluster({
+    createCluster({
       name: 'realpve',
       qemu: '7.2.22',
       nodes: [
@@ -123,7 +123,7 @@ function makeLab(): Lab {
 }
 
 /** What the simulator did with one request, masked as the recording is. */
-async function ask(lab: Lab, who: Row['who'], { method, path, body }: Request): Promise<Row['real']> {
+async function sendRequest(lab: Lab, who: Row['who'], { method, path, body }: Request): Promise<Row['real']> {
   const headers: Record<string, string> =
     who === 'root'
       ? await lab.login('root@pam', 'secret')
@@ -204,13 +204,13 @@ describe('what the real 8.4.21 answered', () => {
   const answers = new Map<Row, Row['real']>();
 
   beforeAll(async () => {
-    const lab = makeLab();
+    const lab = createLab();
     for (const row of rows) {
       for (const request of BEFORE[row.note] ?? []) {
-        const done = await ask(lab, 'root', request);
+        const done = await sendRequest(lab, 'root', request);
         expect([done.status, done.exit ?? 'OK'], request.path).toEqual([200, 'OK']);
       }
-      answers.set(row, await ask(lab, row.who, row.request));
+      answers.set(row, await sendRequest(lab, row.who, row.request));
     }
   });
 

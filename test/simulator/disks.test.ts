@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { Lab, makeCluster } from './support.ts';
+import { Lab, createCluster } from './support.ts';
 
 const gibi = 1024 ** 3;
 
 type Type = 'dir' | 'nfs' | 'btrfs' | 'lvmthin' | 'lvm' | 'zfspool' | 'rbd';
 
 /** One node with a storage of the type. */
-function makeLab(type: Type = 'dir'): Lab {
+function createLab(type: Type = 'dir'): Lab {
   const iso = { name: 'iso/x.iso', format: 'iso', content: 'iso', size: 400 * 1024 };
   return new Lab(
-    makeCluster({
+    createCluster({
       storages: [{ id: 'local', type, path: '/var/lib/vz', content: ['images', 'iso'] }],
       volumes: [{ storage: 'local', ...(type === 'nfs' ? {} : { node: 'pve1' }), ...iso }],
       guests: [
@@ -35,7 +35,7 @@ describe('disks of the firmware', () => {
   };
 
   test('have their own sizes whatever is asked, and are copied with these', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     const { log } = await create(lab, drives);
     expect(log.filter((line) => line.includes('successfully created'))).toEqual([
       "efidisk0: successfully created disk 'local:150/vm-150-disk-0.qcow2,efitype=4m,pre-enrolled-keys=0,size=528K'",
@@ -54,7 +54,7 @@ describe('disks of the firmware', () => {
   });
 
   test('are small when the firmware is', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     await create(lab, { efidisk0: 'local:1' });
     expect(lab.guest(150)?.config['efidisk0']).toBe('local:150/vm-150-disk-0.raw,size=128K');
   });
@@ -64,7 +64,7 @@ describe('disks of the firmware', () => {
     ['zfspool', '1M'],
     ['rbd', '1M'],
   ] as const)('are rounded up by %s', async (type, size) => {
-    const lab = makeLab(type);
+    const lab = createLab(type);
     await create(lab, { efidisk0: 'local:1,efitype=4m' });
     expect(lab.guest(150)?.config['efidisk0']).toBe(`local:vm-150-disk-0,efitype=4m,size=${size}`);
   });
@@ -72,7 +72,7 @@ describe('disks of the firmware', () => {
 
 describe('a new disk', () => {
   test('has its size in whole KiB, and its options by name', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     await create(lab, { scsi0: 'local:0.0156,ssd=1,format=qcow2,discard=on' });
     expect(lab.guest(150)?.config['scsi0']).toBe(
       'local:150/vm-150-disk-0.qcow2,discard=on,size=16358K,ssd=1',
@@ -80,7 +80,7 @@ describe('a new disk', () => {
   });
 
   test('for cloud-init is empty at first, and filled at a start', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     const made = await create(lab, { ide2: 'local:cloudinit', ciuser: 'x' });
     expect(made.log).toContain(
       "ide2: successfully created disk 'local:150/vm-150-cloudinit.qcow2,media=cdrom'",
@@ -91,13 +91,13 @@ describe('a new disk', () => {
   });
 
   test('for cloud-init is the only one of its guest', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     const { exit } = await create(lab, { ide0: 'local:cloudinit', ide2: 'local:cloudinit' });
     expect(exit).toBe("unable to create VM 150 - ide2 - cloud-init drive is already attached at 'ide0'");
   });
 
   test('an ISO gets its size told, and must be there', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     await create(lab, { ide2: 'local:iso/x.iso,media=cdrom' });
     expect(lab.guest(150)?.config['ide2']).toBe('local:iso/x.iso,media=cdrom,size=400K');
     const missing = await lab.run('POST', '/nodes/pve1/qemu', {
@@ -113,7 +113,7 @@ describe('the boot order of a new VM', () => {
     ['a cloud-init drive as a CD', { ide2: 'local:cloudinit', virtio0: 'local:1' }, 'virtio0;ide2'],
     ['an empty CD drive', { sata1: 'none,media=cdrom', ide0: 'none,media=cdrom' }, 'ide0'],
   ])('names %s', async (_, drives: Record<string, string>, order) => {
-    const lab = makeLab();
+    const lab = createLab();
     await create(lab, drives);
     expect(lab.guest(150)?.config['boot']).toBe(`order=${order}`);
   });
@@ -127,19 +127,19 @@ describe("a template's disk", () => {
     ['dir', 'Operation not permitted'],
     ['btrfs', 'Read-only file system'],
   ] as const)('on %s cannot grow', async (type, reason) => {
-    const { exit, log } = await resize(makeLab(type));
+    const { exit, log } = await resize(createLab(type));
     expect(exit).toMatch(/^command '\/usr\/bin\/qemu-img resize -f \w+ \S+ 2147483648' failed: exit code 1$/);
     expect(log[0]).toMatch(new RegExp(`^qemu-img: Could not open .*: ${reason}$`));
   });
 
   test.each(['nfs', 'zfspool', 'rbd'] as const)('on %s grows', async (type) => {
-    const lab = makeLab(type);
+    const lab = createLab(type);
     expect((await resize(lab)).exit).toBe('OK');
     expect(lab.guest(9000)?.config['scsi0']).toContain('size=2G');
   });
 
   test('that is added becomes a base volume at once', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     const { log } = await lab.run('POST', '/nodes/pve1/qemu/9000/config', { body: { scsi1: 'local:1' } });
     expect(log).toContain("scsi1: successfully created disk 'local:9000/base-9000-disk-1.raw,size=1G'");
     expect(lab.guest(9000)?.config['scsi1']).toBe('local:9000/base-9000-disk-1.raw,size=1G');
@@ -149,7 +149,7 @@ describe("a template's disk", () => {
 
 describe('growing', () => {
   test('says what the tools of the storage say', async () => {
-    const lab = makeLab('lvmthin');
+    const lab = createLab('lvmthin');
     await create(lab, { scsi0: 'local:1', ide2: 'none,media=cdrom' });
     const resize = (disk: string) =>
       lab.run('PUT', '/nodes/pve1/qemu/150/resize', { body: { disk, size: '+1G' } });

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { ServedLab } from './https-client.ts';
-import { makeCluster } from './support.ts';
+import { createCluster } from './support.ts';
 
 const clonePath = '/api2/json/nodes/pve1/qemu/9000/clone';
 const full = { newid: '101', full: '1', name: 'copy' };
@@ -14,7 +14,7 @@ beforeEach(async () => {
     { name: 'pve2', ip: '10.0.0.2', host: '127.0.0.2' },
     { name: 'pve3', ip: '10.0.0.3' },
   ];
-  lab = await ServedLab.start(makeCluster({ nodes }));
+  lab = await ServedLab.start(createCluster({ nodes }));
 });
 
 afterEach(() => lab.simulator.close());
@@ -24,7 +24,7 @@ async function cloneOverHttps(body: Record<string, string> = full): Promise<stri
   return z.object({ data: z.string() }).parse(JSON.parse(answer.body)).data;
 }
 
-async function statusOf(row: string): Promise<unknown> {
+async function getStatus(row: string): Promise<unknown> {
   const { body } = await lab.send('GET', '/api2/json/cluster/resources');
   const rows = z.object({ data: z.array(z.looseObject({ id: z.string() })) }).parse(JSON.parse(body)).data;
   return rows.find(({ id }) => id === row)?.['status'];
@@ -37,12 +37,12 @@ describe('nodes', () => {
     expect((await lab.send('GET', '/api2/json/version', { node: 'pve2' })).failure).toBe('ECONNRESET');
     const seen = await lab.send('GET', '/api2/json/nodes/pve2/qemu');
     expect([seen.status, seen.reason, seen.body]).toEqual([595, 'No route to host', '']);
-    expect([await statusOf('node/pve2'), await statusOf('qemu/100')]).toEqual(['offline', 'stopped']);
+    expect([await getStatus('node/pve2'), await getStatus('qemu/100')]).toEqual(['offline', 'stopped']);
     await lab.clock.advance(320_000);
-    expect(await statusOf('qemu/100')).toBe('unknown');
+    expect(await getStatus('qemu/100')).toBe('unknown');
     await lab.control({ do: 'fault-off', kind: 'node-off' });
     await lab.clock.advance(10_000);
-    expect([await statusOf('node/pve2'), await statusOf('qemu/100')]).toEqual(['online', 'stopped']);
+    expect([await getStatus('node/pve2'), await getStatus('qemu/100')]).toEqual(['online', 'stopped']);
   });
 
   test('a node that goes off in the middle of a clone leaves the lock, and an unexpected status after its boot', async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { Lab, makeCluster } from './support.ts';
+import { Lab, createCluster } from './support.ts';
 
 const clonePath = '/nodes/pve1/qemu/9000/clone';
 
@@ -137,7 +137,7 @@ describe('template, migrate, destroy', () => {
   test('a guest disappears with its rights and its place in a pool', async () => {
     const pools = [{ id: 'p1', guests: [100] }];
     const acl = [{ path: '/vms/100', id: 'low@pve', role: 'PVEVMUser' }];
-    const lab = new Lab(makeCluster({ pools, acl }));
+    const lab = new Lab(createCluster({ pools, acl }));
     expect((await lab.run('DELETE', '/nodes/pve1/qemu/100?purge=1')).log[0]).toBe(
       'purging VM 100 from related configurations..',
     );
@@ -297,7 +297,7 @@ describe('a change of the configuration by task', () => {
     lab.call('POST', '/nodes/pve1/qemu/100/config', { body });
 
   test.each(['8.4.21', '9.2.11'])('%s refuses what is locked, or out of date, at once', async (version) => {
-    const lab = new Lab(makeCluster({ version }));
+    const lab = new Lab(createCluster({ version }));
     expect((await post(lab, { cores: '2', digest: '0'.repeat(40) })).reason).toBe(
       'checksum mismatch (file change by other user?)',
     );

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { Lab, makeCluster } from './support.ts';
+import { Lab, createCluster } from './support.ts';
 
 /** A cluster whose guest 100 runs under high availability. */
-function makeLab(version = '8.4.21', ha: 'started' | 'ignored' = 'started'): Lab {
-  const plain = makeCluster({ version });
+function createLab(version = '8.4.21', ha: 'started' | 'ignored' = 'started'): Lab {
+  const plain = createCluster({ version });
   const guests = (plain.guests ?? []).map((guest) =>
     guest.vmid === 100 ? { ...guest, running: true, ha } : guest,
   );
   return new Lab({ ...plain, guests });
 }
 
-async function rowOf(lab: Lab, id: string): Promise<unknown> {
+async function getRow(lab: Lab, id: string): Promise<unknown> {
   const { data } = await lab.call('GET', '/cluster/resources');
   return z
     .array(z.looseObject({ id: z.string() }))
@@ -21,20 +21,20 @@ async function rowOf(lab: Lab, id: string): Promise<unknown> {
 
 describe('a guest under high availability', () => {
   test('says so in its status and in the list of resources', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     expect((await lab.call('GET', '/nodes/pve1/qemu/100/status/current')).data).toMatchObject({
       ha: { managed: 1, state: 'started' },
     });
     expect((await lab.call('GET', '/nodes/pve1/qemu/9000/status/current')).data).toMatchObject({
       ha: { managed: 0 },
     });
-    expect(await rowOf(lab, 'qemu/100')).toMatchObject({ hastate: 'started' });
-    expect(await rowOf(lab, 'qemu/9000')).not.toHaveProperty('hastate');
-    expect(await rowOf(lab, 'node/pve1')).toMatchObject({ hastate: 'online' });
+    expect(await getRow(lab, 'qemu/100')).toMatchObject({ hastate: 'started' });
+    expect(await getRow(lab, 'qemu/9000')).not.toHaveProperty('hastate');
+    expect(await getRow(lab, 'node/pve1')).toMatchObject({ hastate: 'online' });
   });
 
   test('is deleted with purge only', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     await lab.control({ do: 'set-guest', vmid: 100, running: false });
     expect(await lab.call('DELETE', '/nodes/pve1/qemu/100')).toMatchObject({
       status: 500,
@@ -46,7 +46,7 @@ describe('a guest under high availability', () => {
   });
 
   test('an ignored one behaves like any other, but is a resource all the same', async () => {
-    const lab = makeLab('8.4.21', 'ignored');
+    const lab = createLab('8.4.21', 'ignored');
     expect((await lab.call('GET', '/nodes/pve1/qemu/100/status/current')).data).toMatchObject({
       ha: { managed: 0 },
     });
@@ -54,7 +54,7 @@ describe('a guest under high availability', () => {
   });
 
   test('stop, start and migration are only asked for; the manager does them later, as root', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     const { data: upid } = await lab.call('POST', '/nodes/pve1/qemu/100/status/stop');
     expect(upid).toContain(':hastop:100:');
     expect((await lab.finish(String(upid))).log).toEqual(['Requesting HA stop for VM 100', 'TASK OK']);
@@ -104,7 +104,7 @@ describe('a guest under high availability', () => {
   });
 
   test('comes back with a snapshot of the world', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     await lab.control({ do: 'set-guest', vmid: 9000, ha: 'disabled' });
     await lab.control({ do: 'set-guest', vmid: 100, ha: null });
     await lab.control({ do: 'set-node', node: 'pve2', maintenance: true });
@@ -128,14 +128,14 @@ describe('the manager', () => {
     expect(await status(new Lab())).toEqual([
       { id: 'quorum', type: 'quorum', node: 'pve1', status: 'OK', quorate: 1 },
     ]);
-    expect(await status(new Lab(makeCluster({ version: '9.2.11' })))).toMatchObject([
+    expect(await status(new Lab(createCluster({ version: '9.2.11' })))).toMatchObject([
       { id: 'quorum' },
       { id: 'fencing', 'armed-state': 'standby', status: 'standby (CRM watchdog standby)' },
     ]);
   });
 
   test('tells of a node in maintenance', async () => {
-    const lab = makeLab();
+    const lab = createLab();
     const texts = async () => Object.fromEntries((await status(lab)).map((row) => [row.id, row.status]));
     expect(await texts()).toMatchObject({
       master: expect.stringMatching(/^pve1 \(active, \w{3} \w{3} [ \d]\d \d\d:\d\d:\d\d \d{4}\)$/),
@@ -153,7 +153,7 @@ describe('the manager', () => {
       lrm_status: { pve2: { mode: 'maintenance' } },
       quorum: { quorate: 1 },
     });
-    expect(await rowOf(lab, 'node/pve2')).toMatchObject({ status: 'online', hastate: 'maintenance' });
+    expect(await getRow(lab, 'node/pve2')).toMatchObject({ status: 'online', hastate: 'maintenance' });
     await lab.control({ do: 'set-node', node: 'pve2', maintenance: false });
     expect((await texts())['lrm:pve2']).toMatch(/^pve2 \(idle, /);
   });

@@ -1,10 +1,10 @@
 import { request } from 'node:https';
 import { drive } from '../../src/simulator/drive.ts';
 import type { SimulatorAddress } from '../../src/simulator/simulator.ts';
-import { Lab, makeCluster, type CallOptions } from './support.ts';
+import { Lab, createCluster, type CallOptions } from './support.ts';
 
 /** What a client sees on the wire: an answer, or how the connection failed. */
-export interface Seen {
+export interface WireResult {
   readonly status: number | undefined;
   readonly reason: string | undefined;
   readonly body: string;
@@ -18,7 +18,7 @@ const authorization = 'PVEAPIToken=root@pam!full=full-secret';
 export class ServedLab extends Lab {
   #addresses: readonly SimulatorAddress[] = [];
 
-  static async start(cluster = makeCluster()): Promise<ServedLab> {
+  static async start(cluster = createCluster()): Promise<ServedLab> {
     const lab = new ServedLab(cluster);
     lab.#addresses = await lab.simulator.listen();
     return lab;
@@ -35,7 +35,7 @@ export class ServedLab extends Lab {
   }
 
   /** Sends a request over a socket while the clock is driven. */
-  send(method: string, path: string, options: CallOptions = {}): Promise<Seen> {
+  send(method: string, path: string, options: CallOptions = {}): Promise<WireResult> {
     const { url, ca } = options.node ? this.addressOf(options.node) : this.address;
     const body = options.body ? new URLSearchParams(options.body).toString() : undefined;
     const headers = {
@@ -57,7 +57,7 @@ interface Exchange {
   readonly body: string | undefined;
 }
 
-function exchange({ url, ca, method, headers, body }: Exchange): Promise<Seen> {
+function exchange({ url, ca, method, headers, body }: Exchange): Promise<WireResult> {
   return new Promise((resolve) => {
     const fail = (error: NodeJS.ErrnoException): void =>
       resolve({ status: undefined, reason: undefined, body: '', failure: error.code ?? error.message });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Lab, makeCluster } from './support.ts';
+import { Lab, createCluster } from './support.ts';
 
 describe('login', () => {
   test('a ticket with its CSRF token works on every node, for two hours', async () => {
@@ -57,7 +57,7 @@ describe('login', () => {
 
   test('a token works with = and blank, and is refused when wrong or expired', async () => {
     const lab = new Lab(
-      makeCluster({
+      createCluster({
         tokens: [
           { user: 'root@pam', id: 'good', secret: 's1', privsep: false },
           { user: 'root@pam', id: 'old', secret: 's2', privsep: false, expire: 1 },

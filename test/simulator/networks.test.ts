@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { Lab, makeCluster } from './support.ts';
+import { Lab, createCluster } from './support.ts';
 
 const nodes = [
   { name: 'pve1', ip: '10.0.0.1', bridges: ['vmbr0', 'vmbr1'] },
@@ -8,7 +8,7 @@ const nodes = [
 ];
 const vnets = [{ id: 'students', zone: 'campus', nodes: ['pve2'] }];
 
-async function namesOf(lab: Lab, path: string, options = {}): Promise<string[]> {
+async function listNames(lab: Lab, path: string, options = {}): Promise<string[]> {
   const { data } = await lab.call('GET', path, options);
   return z
     .array(z.object({ iface: z.string() }))
@@ -18,26 +18,26 @@ async function namesOf(lab: Lab, path: string, options = {}): Promise<string[]> 
 
 describe('the network of a node', () => {
   test('bridges differ from node to node; virtual networks are listed where they reach', async () => {
-    const lab = new Lab(makeCluster({ nodes, vnets }));
-    expect(await namesOf(lab, '/nodes/pve1/network?type=any_bridge')).toEqual(['vmbr0', 'vmbr1']);
-    expect(await namesOf(lab, '/nodes/pve2/network?type=any_bridge')).toEqual(['vmbr0', 'students']);
-    expect(await namesOf(lab, '/nodes/pve2/network?type=any_local_bridge')).toEqual(['vmbr0']);
-    expect(await namesOf(lab, '/nodes/pve1/network')).toEqual(['enp1s0', 'enp2s0', 'vmbr0', 'vmbr1']);
+    const lab = new Lab(createCluster({ nodes, vnets }));
+    expect(await listNames(lab, '/nodes/pve1/network?type=any_bridge')).toEqual(['vmbr0', 'vmbr1']);
+    expect(await listNames(lab, '/nodes/pve2/network?type=any_bridge')).toEqual(['vmbr0', 'students']);
+    expect(await listNames(lab, '/nodes/pve2/network?type=any_local_bridge')).toEqual(['vmbr0']);
+    expect(await listNames(lab, '/nodes/pve1/network')).toEqual(['enp1s0', 'enp2s0', 'vmbr0', 'vmbr1']);
     await lab.control({ do: 'set-node', node: 'pve2', bridges: ['vmbr9'] });
-    expect(await namesOf(lab, '/nodes/pve2/network?type=bridge')).toEqual(['vmbr9']);
+    expect(await listNames(lab, '/nodes/pve2/network?type=bridge')).toEqual(['vmbr9']);
   });
 
   test('only bridges that the caller may use or see', async () => {
     const acl = [{ path: '/sdn/zones/localnetwork/vmbr1', id: 'low@pve', role: 'PVESDNUser' }];
-    const lab = new Lab(makeCluster({ nodes, vnets, acl }));
+    const lab = new Lab(createCluster({ nodes, vnets, acl }));
     const headers = await lab.login('low@pve', 'low-secret');
-    expect(await namesOf(lab, '/nodes/pve1/network?type=any_bridge', { headers })).toEqual(['vmbr1']);
+    expect(await listNames(lab, '/nodes/pve1/network?type=any_bridge', { headers })).toEqual(['vmbr1']);
   });
 
   test('a right on a virtual network is one in its own zone', async () => {
     const grant = (path: string, role: string) => ({ path, id: 'low@pve', role });
     const acl = [grant('/vms', 'PVEVMAdmin'), grant('/storage', 'PVEDatastoreUser')];
-    const lab = new Lab(makeCluster({ nodes, vnets, acl }));
+    const lab = new Lab(createCluster({ nodes, vnets, acl }));
     await lab.control({
       do: 'set-guest',
       vmid: 9000,
@@ -58,7 +58,7 @@ describe('users with an @ in their name', () => {
   const user = 'jane.doe@example.com@entra';
   const makeLab = () =>
     new Lab(
-      makeCluster({
+      createCluster({
         users: [
           { id: 'root@pam', password: 'secret' },
           { id: user, password: 'long-secret' },

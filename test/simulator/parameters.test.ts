@@ -5,7 +5,7 @@ const unknown = 'property is not defined in schema and the schema does not allow
 const duplicate = 'invalid format - duplicate key in comma-separated list property';
 const lab = new Lab();
 
-async function refusal(method: string, path: string, body?: Record<string, string>) {
+async function getRejection(method: string, path: string, body?: Record<string, string>) {
   const { status, reason, errors } = await lab.call(method, path, body ? { body } : {});
   expect([status, reason]).toEqual([400, 'Parameter verification failed.']);
   return errors;
@@ -13,7 +13,7 @@ async function refusal(method: string, path: string, body?: Record<string, strin
 
 describe('parameter checks', () => {
   test('missing, unknown and mistyped parameters are all told at once', async () => {
-    const errors = await refusal('POST', '/nodes/pve1/qemu/9000/clone', { bogus: '1', full: 'yes' });
+    const errors = await getRejection('POST', '/nodes/pve1/qemu/9000/clone', { bogus: '1', full: 'yes' });
     expect(errors).toEqual({
       bogus: unknown,
       full: "type check ('boolean') failed - got 'yes'",
@@ -39,7 +39,7 @@ describe('parameter checks', () => {
     ['GET', '/nodes/pve1/tasks?limit=1&limit=2', { limit: "type check ('integer') failed - got ARRAY" }],
     ['GET', '/nodes/pve1/tasks/garbage/status', { upid: 'unable to parse worker upid' }],
   ])('%s %s', async (method, path, errors) => {
-    expect(await refusal(method, path)).toEqual(errors);
+    expect(await getRejection(method, path)).toEqual(errors);
   });
 
   test.each([
@@ -80,7 +80,7 @@ describe('parameter checks', () => {
     ],
     [{ force: '1' }, { delete: "missing property - 'force' requires this property" }],
   ])('PUT config %o', async (body, errors) => {
-    expect(await refusal('PUT', '/nodes/pve1/qemu/100/config', body)).toEqual(errors);
+    expect(await getRejection('PUT', '/nodes/pve1/qemu/100/config', body)).toEqual(errors);
   });
 
   test('JSON bodies may carry numbers, booleans and lists', async () => {

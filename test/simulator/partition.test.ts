@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { Lab, makeCluster } from './support.ts';
+import { Lab, createCluster } from './support.ts';
 
 const nodes = ['pve1', 'pve2', 'pve3'].map((name) => ({ name }));
 const open = z.array(z.looseObject({ name: z.string().optional(), online: z.number().optional() }));
@@ -12,7 +12,7 @@ async function onlineFrom(lab: Lab, node: string): Promise<string[]> {
 
 describe('a network in two parts', () => {
   test('each side sees itself, and only the larger one may write', async () => {
-    const lab = new Lab(makeCluster({ nodes }));
+    const lab = new Lab(createCluster({ nodes }));
     await lab.fault({ kind: 'partition', nodes: ['pve1'] });
     expect(await onlineFrom(lab, 'pve1')).toEqual(['pve1']);
     expect(await onlineFrom(lab, 'pve2')).toEqual(['pve2', 'pve3']);
@@ -35,7 +35,7 @@ describe('a network in two parts', () => {
   });
 
   test('requests across it fail with 595 and nothing else; its end heals everything', async () => {
-    const lab = new Lab(makeCluster({ nodes }));
+    const lab = new Lab(createCluster({ nodes }));
     await lab.fault({ kind: 'partition', nodes: ['pve1'], reason: 'Connection timed out', afterMs: 30_000 });
     const before = lab.clock.now();
     const across = await lab.call('GET', '/nodes/pve1/qemu', { node: 'pve3' });
@@ -49,7 +49,7 @@ describe('a network in two parts', () => {
   });
 
   test('guests of the other side keep their figures for five minutes, then they are unknown', async () => {
-    const lab = new Lab(makeCluster({ nodes }));
+    const lab = new Lab(createCluster({ nodes }));
     const seen = async (node: string) => {
       const { data } = await lab.call('GET', '/cluster/resources?type=vm', { node });
       return z
@@ -71,7 +71,7 @@ describe('a network in two parts', () => {
   });
 
   test('a migration does not get across', async () => {
-    const lab = new Lab(makeCluster({ nodes }));
+    const lab = new Lab(createCluster({ nodes }));
     await lab.fault({ kind: 'partition', nodes: ['pve3'] });
     const moved = await lab.run('POST', '/nodes/pve1/qemu/100/migrate', { body: { target: 'pve3' } });
     expect(moved.exit).toBe('migration aborted');
@@ -79,7 +79,7 @@ describe('a network in two parts', () => {
   });
 
   test('a node that is not there is no side of it', async () => {
-    const lab = new Lab(makeCluster({ nodes }));
+    const lab = new Lab(createCluster({ nodes }));
     await expect(lab.fault({ kind: 'partition', nodes: ['pve9'] })).rejects.toThrow("has no node 'pve9'");
   });
 });

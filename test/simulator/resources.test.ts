@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Lab, makeCluster } from './support.ts';
+import { Lab, createCluster } from './support.ts';
 
 describe('resources', () => {
   test('a conversion shows after the next broadcast', async () => {
@@ -13,7 +13,7 @@ describe('resources', () => {
 
   test('rows are sorted as text and filtered by rights', async () => {
     const acl = [{ path: '/vms/100', id: 'low@pve', role: 'PVEAuditor' }];
-    const lab = new Lab(makeCluster({ acl }));
+    const lab = new Lab(createCluster({ acl }));
     const ids = async (headers?: Record<string, string>) => {
       const { data } = await lab.call('GET', '/cluster/resources?type=vm', headers ? { headers } : {});
       return Array.isArray(data) ? data.map((row) => row.id) : [];
@@ -46,7 +46,7 @@ describe('resources', () => {
     };
     const guests = [vm(100, '1', true), vm(101, '3', true), vm(102, '8', false)];
     const pools = [{ id: 'p1', guests: [100, 101, 102] }, { id: 'p2' }];
-    const lab = new Lab(makeCluster({ guests, pools }));
+    const lab = new Lab(createCluster({ guests, pools }));
     const { data } = await lab.call('GET', '/cluster/resources');
     const rows = Array.isArray(data) ? data.filter((row) => row.type === 'pool') : [];
     expect(rows).toEqual([
@@ -77,7 +77,7 @@ describe('resources', () => {
   });
 
   test('a stand-alone node has no cluster row', async () => {
-    const lab = new Lab(makeCluster({ name: null, nodes: [{ name: 'pve1', ip: '10.0.0.1' }] }));
+    const lab = new Lab(createCluster({ name: null, nodes: [{ name: 'pve1', ip: '10.0.0.1' }] }));
     expect((await lab.call('GET', '/cluster/status')).data).toEqual([
       {
         type: 'node',
@@ -117,7 +117,7 @@ describe('resources', () => {
     ['8.4.21', undefined],
     ['9.2.11', 0],
   ])('%s tells what a guest costs its host: %s', async (version, memhost) => {
-    const lab = new Lab(makeCluster({ version }));
+    const lab = new Lab(createCluster({ version }));
     const { data } = await lab.call('GET', '/cluster/resources?type=vm');
     const row = Array.isArray(data) ? data.find((one) => one.vmid === 100) : {};
     expect(row).toMatchObject({ status: 'stopped', mem: 0 });
@@ -125,7 +125,7 @@ describe('resources', () => {
   });
 
   test('what a guest costs its host is missing until a guest was ever told about on the node', async () => {
-    const lab = new Lab(makeCluster({ version: '9.2.11', guests: [] }));
+    const lab = new Lab(createCluster({ version: '9.2.11', guests: [] }));
     await lab.run('POST', '/nodes/pve1/qemu', { body: { vmid: '150', scsi0: 'local:1' } });
     const row = async () => {
       const { data } = await lab.call('GET', '/cluster/resources?type=vm');

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { Lab, makeCluster } from './support.ts';
+import { Lab, createCluster } from './support.ts';
 
 const gibi = 1024 ** 3;
 const path = '/nodes/pve1/qemu/100/clone';
 
-type Disks = NonNullable<NonNullable<Parameters<typeof makeCluster>[0]>['guests']>[number]['disks'];
+type Disks = NonNullable<NonNullable<Parameters<typeof createCluster>[0]>['guests']>[number]['disks'];
 
 /** A running VM on a storage that moves 100 MiB a second. */
-function makeLab(disks: Disks, version = '8.4.21'): Lab {
+function createLab(disks: Disks, version = '8.4.21'): Lab {
   const guests = [{ vmid: 100, node: 'pve1', name: 'live', running: true, disks }];
-  return new Lab(makeCluster({ guests, version }));
+  return new Lab(createCluster({ guests, version }));
 }
 
 const disk = (key: string, data: number, size = gibi) => ({ key, storage: 'local', size, data });
@@ -18,7 +18,7 @@ const mirrorLines = (log: readonly string[]) => log.filter((line) => !/^(?:creat
 
 describe('a full clone of a running VM', () => {
   test('goes by drive mirror, with a line a second, and stops the VM for a moment at its end', async () => {
-    const { exit, log } = await makeLab([disk('scsi0', 200 * 1024 ** 2)]).run('POST', path, {
+    const { exit, log } = await createLab([disk('scsi0', 200 * 1024 ** 2)]).run('POST', path, {
       body: { newid: '101' },
     });
     expect(exit).toBe('OK');
@@ -39,7 +39,7 @@ describe('a full clone of a running VM', () => {
   });
 
   test('with a limit takes the time of the whole virtual size, zeroes too', async () => {
-    const lab = makeLab([disk('scsi0', 0)]);
+    const lab = createLab([disk('scsi0', 0)]);
     const began = lab.clock.now();
     const { log } = await lab.run('POST', path, { body: { newid: '101', bwlimit: String(10 * 1024) } });
     expect(Math.round((lab.clock.now() - began) / 1000)).toBe(103);
@@ -48,7 +48,7 @@ describe('a full clone of a running VM', () => {
   });
 
   test('keeps the jobs of all drives open until the last is there', async () => {
-    const lab = makeLab([disk('scsi0', 0), disk('scsi1', 0), { ...disk('ide2', 0), cloudinit: true }]);
+    const lab = createLab([disk('scsi0', 0), disk('scsi1', 0), { ...disk('ide2', 0), cloudinit: true }]);
     const { log } = await lab.run('POST', path, { body: { newid: '101' } });
     // The cloud-init drive comes first, and is not copied.
     expect(mirrorLines(log).filter((line) => !line.includes('transferred'))).toEqual([
@@ -67,7 +67,7 @@ describe('a full clone of a running VM', () => {
   });
 
   test('ends its jobs when the last drive is one that is not copied', async () => {
-    const lab = makeLab([disk('ide0', 0), { ...disk('scsi1', 0), cloudinit: true }]);
+    const lab = createLab([disk('ide0', 0), { ...disk('scsi1', 0), cloudinit: true }]);
     const { log } = await lab.run('POST', path, { body: { newid: '101' } });
     expect(mirrorLines(log).slice(-6)).toEqual([
       "all 'mirror' jobs are ready",
@@ -80,7 +80,7 @@ describe('a full clone of a running VM', () => {
   });
 
   test('that breaks cancels its jobs and leaves nothing', async () => {
-    const lab = makeLab([disk('scsi0', gibi)]);
+    const lab = createLab([disk('scsi0', gibi)]);
     await lab.fault({ kind: 'copy-fails' });
     const { exit, log } = await lab.run('POST', path, { body: { newid: '101' } });
     expect(exit).toBe("clone failed: block job (mirror) error: drive-scsi0: 'mirror' has been cancelled");
@@ -89,7 +89,7 @@ describe('a full clone of a running VM', () => {
   });
 
   test('that is stopped says so', async () => {
-    const lab = makeLab([disk('scsi0', gibi)]);
+    const lab = createLab([disk('scsi0', gibi)]);
     const upid = z.string().parse((await lab.call('POST', path, { body: { newid: '101' } })).data);
     await lab.control({ do: 'pause', ms: 2000 });
     await lab.call('DELETE', `/nodes/pve1/tasks/${upid}`);
@@ -99,14 +99,14 @@ describe('a full clone of a running VM', () => {
   });
 
   test('is not possible with the state of a TPM', async () => {
-    const lab = makeLab([disk('scsi0', 0), { ...disk('tpmstate0', 0, 4 * 1024 ** 2), format: 'raw' }]);
+    const lab = createLab([disk('scsi0', 0), { ...disk('tpmstate0', 0, 4 * 1024 ** 2), format: 'raw' }]);
     expect((await lab.call('POST', path, { body: { newid: '101' } })).reason).toBe(
       'cannot clone TPM state while VM is running',
     );
   });
 
   test('from a snapshot reads the image at rest', async () => {
-    const lab = makeLab([disk('scsi0', 0)]);
+    const lab = createLab([disk('scsi0', 0)]);
     await lab.control({ do: 'snapshot-guest', vmid: 100, name: 's1' });
     const { log } = await lab.run('POST', path, { body: { newid: '101', snapname: 's1' } });
     expect(log).toContain('transferred 1.0 GiB of 1.0 GiB (100.00%)');
@@ -116,7 +116,7 @@ describe('a full clone of a running VM', () => {
 describe('a clone', () => {
   test('makes all storages of the source ready before it copies the first drive', async () => {
     const disks = [disk('scsi0', 0), { ...disk('scsi1', 0), storage: 'tank' }];
-    const lab = new Lab(makeCluster({ guests: [{ vmid: 100, node: 'pve1', disks }] }));
+    const lab = new Lab(createCluster({ guests: [{ vmid: 100, node: 'pve1', disks }] }));
     await lab.fault({ kind: 'storage-offline', storage: 'tank' });
     expect(await lab.run('POST', path, { body: { newid: '101' } })).toEqual({
       exit: "clone failed: storage 'tank' is not online",

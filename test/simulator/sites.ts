@@ -1,11 +1,10 @@
 import { z } from 'zod';
 import { drive } from '../../src/simulator/drive.ts';
-import type { ControlStepInput } from '../../src/simulator/control.ts';
-import type { FaultInput } from '../../src/simulator/control/fault.ts';
-import { findWorld, readWorld } from '../../src/simulator/read-world.ts';
+import type { ControlStepInput } from '../../src/simulator/control/schema.ts';
+import type { FaultInput } from '../../src/simulator/faults.ts';
+import { findWorld, readWorld, type World } from '../../src/simulator/world/schema.ts';
 import { createSimulator, type Simulator } from '../../src/simulator/simulator.ts';
-import type { World } from '../../src/simulator/world.ts';
-import { DrivenClock } from '../../src/lib/driven-clock.ts';
+import { ManualClock } from '../../src/lib/manual-clock.ts';
 import { readReply, type Reply, seededRandom } from './support.ts';
 
 export type Site = 'north' | 'south';
@@ -28,7 +27,7 @@ const fingerprint = Array.from({ length: 32 }, () => 'AB').join(':');
 
 /** The world `two-sites` on a driven clock: templates go from the north to the south. */
 export class Sites {
-  readonly clock = new DrivenClock();
+  readonly clock = new ManualClock();
   readonly simulator: Simulator;
 
   private constructor(world: World) {

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createSimulator } from '../../src/simulator/simulator.ts';
-import type { WorldInput } from '../../src/simulator/world.ts';
-import { DrivenClock } from '../../src/lib/driven-clock.ts';
+import type { WorldInput } from '../../src/simulator/world/schema.ts';
+import { ManualClock } from '../../src/lib/manual-clock.ts';
 import { Lab, seededRandom } from './support.ts';
 import { propertyRuns } from '../support/property-runs.ts';
 
 function start(world: WorldInput) {
-  return createSimulator({ world, clock: new DrivenClock(), random: seededRandom() });
+  return createSimulator({ world, clock: new ManualClock(), random: seededRandom() });
 }
 
 const disk = fc.record({

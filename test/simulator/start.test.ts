@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { Lab, makeCluster } from './support.ts';
+import { Lab, createCluster } from './support.ts';
 
-type Cluster = NonNullable<Parameters<typeof makeCluster>[0]>;
+type Cluster = NonNullable<Parameters<typeof createCluster>[0]>;
 
 /** Starts guest 100 with these further lines. */
 async function start(
   config: Record<string, string>,
   more: Cluster = {},
 ): Promise<{ exit: string; log: string[] }> {
-  const lab = new Lab(makeCluster(more));
+  const lab = new Lab(createCluster(more));
   await lab.control({ do: 'set-guest', vmid: 100, config });
   const result = await lab.run('POST', '/nodes/pve1/qemu/100/status/start');
   expect(lab.guest(100)?.running).toBe(result.exit === 'OK');
@@ -136,7 +136,7 @@ describe('a volume that is in the way of a new one', () => {
     ['rbd', 'vm-101-cloudinit', "rbd create 'vm-101-cloudinit' error: rbd: create error: (17) File exists"],
   ] as const)('%s', async (type, name, refusal) => {
     const lab = new Lab(
-      makeCluster({
+      createCluster({
         storages: [{ id: 'store', type, content: ['images'], options: { vgname: 'pve', pool: 'tank' } }],
         guests: [template('store')],
         volumes: [
@@ -164,7 +164,7 @@ describe('a volume that is in the way of a new one', () => {
 
   test('a disk takes the next free number', async () => {
     const lab = new Lab(
-      makeCluster({
+      createCluster({
         volumes: [
           {
             storage: 'local',

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { Lab, makeCluster } from './support.ts';
+import { Lab, createCluster } from './support.ts';
 
 const gibi = 1024 ** 3;
 type Type = 'dir' | 'nfs' | 'lvmthin' | 'lvm' | 'zfspool' | 'rbd' | 'btrfs';
 
 /** A lab with one storage of the type, a second one to migrate to, and a stopped VM with a disk on the first. */
-function makeLab(type: Type, second: Type = type, version = '8.4.21'): Lab {
+function createLab(type: Type, second: Type = type, version = '8.4.21'): Lab {
   return new Lab(
-    makeCluster({
+    createCluster({
       version,
       storages: [
         { id: 'first', type, content: ['images', 'rootdir'] },
@@ -36,7 +36,7 @@ describe.each([
   ['btrfs', 'first:100/base-100-disk-0.raw', 'first:101/vm-101-disk-0.raw'],
 ] as const)('%s', (type, base, linked) => {
   test('templates and linked clones are named after the type', async () => {
-    const lab = makeLab(type);
+    const lab = createLab(type);
     expect((await lab.run('POST', '/nodes/pve1/qemu/100/template')).exit).toBe('OK');
     expect(lab.guest(100)?.config['scsi0']).toBe(`${base},size=1G`);
     expect((await lab.run('POST', '/nodes/pve1/qemu/100/clone', clone('101'))).exit).toBe('OK');
@@ -47,7 +47,7 @@ describe.each([
   });
 
   test('a template with linked clones can be removed only where nobody can tell', async () => {
-    const lab = makeLab(type);
+    const lab = createLab(type);
     await lab.run('POST', '/nodes/pve1/qemu/100/template');
     await lab.run('POST', '/nodes/pve1/qemu/100/clone', clone('101'));
     const { exit } = await lab.run('DELETE', '/nodes/pve1/qemu/100');
@@ -58,7 +58,7 @@ describe.each([
 
 describe('thick LVM', () => {
   test('a template keeps plain volumes, and only full clones are possible', async () => {
-    const lab = makeLab('lvm');
+    const lab = createLab('lvm');
     expect((await lab.run('POST', '/nodes/pve1/qemu/100/template')).exit).toBe('OK');
     expect(lab.guest(100)).toMatchObject({
       template: true,
@@ -74,7 +74,7 @@ describe('thick LVM', () => {
   test('space is taken at creation', async () => {
     const storages = [{ id: 'first', type: 'lvm' as const, total: 3 * gibi }];
     const guests = [{ vmid: 100, node: 'pve1', disks: [{ key: 'scsi0', storage: 'first', size: 2 * gibi }] }];
-    const lab = new Lab(makeCluster({ storages, guests }));
+    const lab = new Lab(createCluster({ storages, guests }));
     const { exit } = await lab.run('POST', '/nodes/pve1/qemu/100/clone', clone('101'));
     expect(exit).toBe('clone failed: not enough free space (1.00g < 2.00g)');
   });
@@ -91,7 +91,7 @@ describe('offline migration to another type', () => {
     ['zfspool', 'dir', false],
     ['lvm', 'rbd', true],
   ] as const)('%s to %s: %s', async (from, to, isPossible) => {
-    const lab = makeLab(from, to);
+    const lab = createLab(from, to);
     const body = { target: 'pve2', targetstorage: 'second' };
     const { exit, log } = await lab.run('POST', '/nodes/pve1/qemu/100/migrate', { body });
     expect(exit).toBe(isPossible ? 'OK' : 'migration aborted');
@@ -105,7 +105,7 @@ describe('offline migration to another type', () => {
 describe('definitions', () => {
   test('node restrictions, disabled storages and missing content types', async () => {
     const lab = new Lab(
-      makeCluster({
+      createCluster({
         storages: [
           { id: 'local', type: 'dir', content: ['images'] },
           { id: 'tank', type: 'nfs', nodes: ['pve1'], content: ['images'] },
@@ -146,7 +146,7 @@ describe('definitions', () => {
   });
 
   test('a format that the target cannot hold falls back, and the copied data takes space', async () => {
-    const lab = makeLab('dir', 'lvmthin');
+    const lab = createLab('dir', 'lvmthin');
     const before = await lab.call('GET', '/nodes/pve1/storage/second/status');
     expect(before.data).toMatchObject({ used: 0 });
     const { log } = await lab.run(
@@ -160,7 +160,7 @@ describe('definitions', () => {
 });
 
 test('a format that is not kept is told from 9.2 on', async () => {
-  const lab = makeLab('dir', 'lvmthin', '9.2.11');
+  const lab = createLab('dir', 'lvmthin', '9.2.11');
   const wanted = clone('101', { full: '1', storage: 'second', format: 'qcow2' });
   const { log } = await lab.run('POST', '/nodes/pve1/qemu/100/clone', wanted);
   expect(log).toContain(
@@ -170,7 +170,7 @@ test('a format that is not kept is told from 9.2 on', async () => {
 
 describe('the status of a storage', () => {
   const lab = new Lab(
-    makeCluster({
+    createCluster({
       storages: [
         { id: 'off', type: 'dir', content: ['images'], disabled: true },
         { id: 'elsewhere', type: 'dir', content: ['images'], nodes: ['pve2'] },

@@ -1,9 +1,9 @@
 import { drive } from '../../src/simulator/drive.ts';
 import { createSimulator, type Simulator, type SimulatorResponse } from '../../src/simulator/simulator.ts';
-import type { ControlStepInput } from '../../src/simulator/control.ts';
-import type { FaultInput } from '../../src/simulator/control/fault.ts';
-import type { WorldInput } from '../../src/simulator/world.ts';
-import { DrivenClock } from '../../src/lib/driven-clock.ts';
+import type { ControlStepInput } from '../../src/simulator/control/schema.ts';
+import type { FaultInput } from '../../src/simulator/faults.ts';
+import type { WorldInput } from '../../src/simulator/world/schema.ts';
+import { ManualClock } from '../../src/lib/manual-clock.ts';
 import { z } from 'zod';
 
 type ClusterInput = WorldInput['clusters'][number];
@@ -11,7 +11,7 @@ type ClusterInput = WorldInput['clusters'][number];
 const gibi = 1024 ** 3;
 
 /** Two nodes, a local and a shared storage, a local template, a shared one and an ordinary VM. */
-export function makeCluster(changes: Partial<ClusterInput> = {}): ClusterInput {
+export function createCluster(changes: Partial<ClusterInput> = {}): ClusterInput {
   return {
     id: 'lab',
     name: 'lab',
@@ -75,10 +75,10 @@ const envelope = z.object({
 
 /** A simulator on a driven clock, with a client that may do everything unless told otherwise. */
 export class Lab {
-  readonly clock = new DrivenClock();
+  readonly clock = new ManualClock();
   readonly simulator: Simulator;
 
-  constructor(cluster: ClusterInput = makeCluster()) {
+  constructor(cluster: ClusterInput = createCluster()) {
     this.simulator = createSimulator({
       world: { clusters: [cluster] },
       clock: this.clock,

@@ -2,9 +2,9 @@ import { gunzipSync } from 'node:zlib';
 
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { Lab, makeCluster } from './support.ts';
+import { Lab, createCluster } from './support.ts';
 
-const headersOf = (headers: readonly (readonly [string, string])[]) =>
+const toHeaders = (headers: readonly (readonly [string, string])[]) =>
   Object.fromEntries(headers.filter(([name]) => name.startsWith('Content-')));
 
 async function fork(lab: Lab, body: Record<string, string>): Promise<string> {
@@ -27,7 +27,7 @@ describe('the log of a task as a file', () => {
     const { raw } = await lab.call('GET', `/nodes/pve1/tasks/${task?.upid}/log?download=1`);
     expect(raw.body).toBe(`${short.log.join('\n')}\n`);
     const started = new Date((task?.starttime ?? 0) * 1000).toISOString().slice(0, 19);
-    expect(headersOf(raw.headers)).toEqual({
+    expect(toHeaders(raw.headers)).toEqual({
       'Content-Type': 'text/plain',
       'Content-Disposition': `attachment; filename="task-pve1-qmtemplate-${started}Z.log"`,
       'Content-Length': String(raw.body.length),
@@ -38,7 +38,7 @@ describe('the log of a task as a file', () => {
     const lab = new Lab();
     const upid = await fork(lab, { newid: '101', full: '1' });
     const { raw } = await lab.call('GET', `/nodes/pve1/tasks/${upid}/log?download=1`);
-    expect(headersOf(raw.headers)).toMatchObject({ 'Content-Encoding': 'gzip' });
+    expect(toHeaders(raw.headers)).toMatchObject({ 'Content-Encoding': 'gzip' });
     expect(gunzipSync(raw.encoded ?? '').toString()).toBe(raw.body);
     expect(raw.body).toMatch(/^create full clone[^]*TASK OK\n$/);
   });
@@ -63,7 +63,7 @@ describe('the log of a task that never was', () => {
     ['9.2.11', [line]],
   ])('%s', async (version, expected) => {
     const never = 'UPID:pve1:00000001:00000001:6B03594A:qmclone:9000:root@pam:';
-    const lab = new Lab(makeCluster({ version }));
+    const lab = new Lab(createCluster({ version }));
     const { raw } = await lab.call('GET', `/nodes/pve1/tasks/${never}/log`);
     expect(JSON.parse(raw.body)).toEqual({ data: expected, total: 1 });
   });

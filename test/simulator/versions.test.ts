@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Lab, makeCluster } from './support.ts';
+import { Lab, createCluster } from './support.ts';
 
 const missing = '/nodes/pve1/qemu/999/config';
 
@@ -10,7 +10,7 @@ describe('versions', () => {
     ['8.4.21', "Configuration file 'nodes/pve1/qemu-server/999.conf' does not exist\n"],
     ['9.2.11', "Configuration file 'nodes/pve1/qemu-server/999.conf' does not exist\n"],
   ])('%s tells errors in the body only when it is new enough', async (version, message) => {
-    const lab = new Lab(makeCluster({ version }));
+    const lab = new Lab(createCluster({ version }));
     const { status, reason, raw } = await lab.call('GET', missing);
     expect(status).toBe(500);
     expect(reason).toBe("Configuration file 'nodes/pve1/qemu-server/999.conf' does not exist");
@@ -24,7 +24,7 @@ describe('versions', () => {
     ['9.1.4', 'invalid token value!'],
     ['9.1.5', 'Authentication failed!'],
   ])('%s refuses a wrong token with "%s"', async (version, reason) => {
-    const lab = new Lab(makeCluster({ version }));
+    const lab = new Lab(createCluster({ version }));
     const headers = { authorization: 'PVEAPIToken=root@pam!full=wrong' };
     expect((await lab.call('GET', '/version', { headers })).reason).toBe(reason);
   });
@@ -32,7 +32,7 @@ describe('versions', () => {
   test('memory is a number in 7.4 and a text later', async () => {
     const config = async (version: string) => {
       const guests = [{ vmid: 100, node: 'pve1', config: { memory: '64', cores: '2' } }];
-      return (await new Lab(makeCluster({ version, guests })).call('GET', '/nodes/pve1/qemu/100/config'))
+      return (await new Lab(createCluster({ version, guests })).call('GET', '/nodes/pve1/qemu/100/config'))
         .data;
     };
     expect(await config('7.4-17')).toMatchObject({ memory: 64, cores: 2 });
@@ -40,7 +40,7 @@ describe('versions', () => {
   });
 
   test('a version lacks the paths and parameters of later ones', async () => {
-    const old = new Lab(makeCluster({ version: '7.4-17' }));
+    const old = new Lab(createCluster({ version: '7.4-17' }));
     expect((await old.call('PUT', '/pools', { body: { poolid: 'p' } })).reason).toBe(
       "Method 'PUT /pools' not implemented",
     );
@@ -48,14 +48,14 @@ describe('versions', () => {
     expect(errors).toEqual({
       poolid: 'property is not defined in schema and the schema does not allow additional properties',
     });
-    const { data } = await new Lab(makeCluster({ version: '9.2.11' })).call('GET', '/pools');
+    const { data } = await new Lab(createCluster({ version: '9.2.11' })).call('GET', '/pools');
     expect(data).toEqual([]);
   });
 
   test('clone logs and wording follow the version', async () => {
     const log = async (version: string) =>
       (
-        await new Lab(makeCluster({ version })).run('POST', '/nodes/pve1/qemu/9000/clone', {
+        await new Lab(createCluster({ version })).run('POST', '/nodes/pve1/qemu/9000/clone', {
           body: { newid: '101' },
         })
       ).log;
@@ -63,7 +63,7 @@ describe('versions', () => {
     expect((await log('9.2.11'))[0]).toBe('creating a clone of VM 9000 with ID 101');
     const refusal = async (version: string) =>
       (
-        await new Lab(makeCluster({ version })).call('POST', '/nodes/pve1/qemu/100/clone', {
+        await new Lab(createCluster({ version })).call('POST', '/nodes/pve1/qemu/100/clone', {
           body: { newid: '101', full: '0' },
         })
       ).reason;
@@ -77,7 +77,7 @@ describe('versions', () => {
     ['8.4.21', "can't lock file '/var/lock/qemu-server/lock-101.conf' - got timeout", 10],
     ['9.2.11', 'VM is locked (clone)', 0],
   ])('%s refuses a change of a guest in the making: %s', async (version, reason, seconds) => {
-    const lab = new Lab(makeCluster({ version }));
+    const lab = new Lab(createCluster({ version }));
     await lab.call('POST', '/nodes/pve1/qemu/9000/clone', {
       body: { newid: '101', full: '1', bwlimit: '1024' },
     });
@@ -91,7 +91,7 @@ describe('versions', () => {
   test('bridges need SDN.Use from 8.0 on', async () => {
     const clone = async (version: string) => {
       const lab = new Lab(
-        makeCluster({
+        createCluster({
           version,
           acl: [
             { path: '/vms', id: 'low@pve', role: 'PVEVMAdmin' },

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { readOwnMigrations } from '../../src/store/migrations.ts';
-import { migrateSqlite } from '../../src/store/sqlite/migrate.ts';
+import { readBundledMigrations } from '../../src/store/migrations.ts';
+import { migrateSqlite } from '../../src/store/sqlite/migrations.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
 
@@ -117,7 +117,7 @@ describe.each(Object.entries(places))('the change feed of %s', (_name, createUrl
 
 test('a migration, which may change everything, begins a new feed', async () => {
   const file = join(folder, 'migrated.db');
-  const migrations = readOwnMigrations('sqlite');
+  const migrations = readBundledMigrations('sqlite');
   migrateSqlite(file, migrations.slice(0, -1));
   const database = new Database(file);
   const readName = () =>

@@ -3,17 +3,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as nextTick } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { keepStatement } from '../../src/store/sql/kept.ts';
-import { sql } from '../../src/store/sql/sql.ts';
+import { prepareStatement, sql } from '../../src/store/sql/sql.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
-import { placeStore } from '../support/place-store.ts';
+import { createTestDatabase } from '../support/database.ts';
 
 let folder: string;
 let store: Store;
 
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'hub-isolation-'));
-  store = await openStore({ url: await placeStore(join(folder, 'hub.db')) });
+  store = await openStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
 });
 
 afterEach(async () => {
@@ -50,7 +49,7 @@ it('hides uncommitted rows from Prisma queries', async () => {
 });
 
 it('shows planner statements committed rows only', async () => {
-  const statement = keepStatement(sql`SELECT id FROM clusters LIMIT ${5}`, store.provider);
+  const statement = prepareStatement(sql`SELECT id FROM clusters LIMIT ${5}`, store.provider);
   const read = () => store.prisma.$queryRawUnsafe(statement.text, ...statement.bind([]));
   expect(await duringRollback(read)).toEqual([]);
   await store.prisma.cluster.create(cluster('committed'));

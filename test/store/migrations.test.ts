@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readMigrations, selectPending, type Migration } from '../../src/store/migrations.ts';
+import { readMigrations, selectPendingMigrations, type Migration } from '../../src/store/migrations.ts';
 
 const prisma = join(import.meta.dirname, '..', '..', 'prisma');
 const migration = (name: string): Migration => ({ name, sql: '', checksum: `sum-${name}` });
@@ -9,15 +9,15 @@ const migration = (name: string): Migration => ({ name, sql: '', checksum: `sum-
 describe('selectPending', () => {
   it('leaves out what was applied', () => {
     const all = [migration('1'), migration('2')];
-    expect(selectPending(all, [{ name: '1', checksum: 'sum-1' }])).toEqual([migration('2')]);
+    expect(selectPendingMigrations(all, [{ name: '1', checksum: 'sum-1' }])).toEqual([migration('2')]);
   });
 
   it('refuses a database of a newer version', () => {
-    expect(() => selectPending([], [{ name: '9', checksum: 'x' }])).toThrow(/does not know/);
+    expect(() => selectPendingMigrations([], [{ name: '9', checksum: 'x' }])).toThrow(/does not know/);
   });
 
   it('refuses a migration that was applied in another form', () => {
-    expect(() => selectPending([migration('1')], [{ name: '1', checksum: 'other' }])).toThrow(/another form/);
+    expect(() => selectPendingMigrations([migration('1')], [{ name: '1', checksum: 'other' }])).toThrow(/another form/);
   });
 });
 

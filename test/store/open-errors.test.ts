@@ -13,8 +13,7 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { explainPostgresqlError } from '../../src/store/postgresql/explain.ts';
-import { explainSqliteError } from '../../src/store/sqlite/explain.ts';
+import { explainPostgresqlError, explainSqliteError } from '../../src/store/errors.ts';
 import { openStore } from '../../src/store/store.ts';
 
 let folder: string;

@@ -1,7 +1,7 @@
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { Database } from '../../src/store/database.ts';
-import { describeConnection, describePool } from '../../src/store/postgresql/connection.ts';
+import { createClientConfig, createPoolConfig } from '../../src/store/postgresql/connection.ts';
 import { isUnchanged, type TableVersions } from '../../src/store/revision.ts';
 import { openStore } from '../../src/store/store.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
@@ -172,14 +172,14 @@ describe('a store on PostgreSQL', () => {
     ['?statement_timeout=1000&idle_in_transaction_session_timeout=20000', 35_000],
     ['?statement_timeout=0', 0],
   ])('waits for an answer longer than PostgreSQL lets anything take: %s', (words, timeout) => {
-    const { stream } = describeConnection(`postgresql://hub@127.0.0.1/hub${words}`);
+    const { stream } = createClientConfig(`postgresql://hub@127.0.0.1/hub${words}`);
     const socket = stream?.();
     expect(socket).toHaveProperty('timeout', timeout);
     socket?.destroy();
   });
 
   it('outlives connections that break while nobody listens to them', async () => {
-    const pool = new pg.Pool(describePool(await server.createDatabase('unheard')));
+    const pool = new pg.Pool(createPoolConfig(await server.createDatabase('unheard')));
     const taken = await pool.connect();
     const broken = new Promise((resolve) => taken.once('end', resolve));
     const { rows } = await taken.query<{ pid: number }>('SELECT pg_backend_pid() AS pid');

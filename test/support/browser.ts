@@ -1,5 +1,5 @@
 /** What a browser ended at. */
-export interface Visited {
+export interface VisitedPage {
   readonly url: string;
   readonly status: number;
   readonly headers: Headers;
@@ -15,7 +15,7 @@ export class Browser {
   readonly set: string[] = [];
 
   /** Opens a page as somebody does who types its address. */
-  async open(url: string): Promise<Visited> {
+  async open(url: string): Promise<VisitedPage> {
     const way: string[] = [];
     let here = url;
     for (let step = 0; step < 20; step += 1) {

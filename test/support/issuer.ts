@@ -46,7 +46,7 @@ export async function startIssuer({ accounts = {}, port = 0 }: IssuerInput = {})
   if (address === null || typeof address === 'string') throw new TypeError('no port');
   const url = `http://127.0.0.1:${address.port}`;
   const asked: { user: string; claims: JWTPayload } = { user: 'ada', claims: {} };
-  let keys = await makeKeys('first');
+  let keys = await createKeys('first');
   const serve = () => {
     const provider = createProvider({ url, keys, accounts, readClaims: () => asked.claims });
     const callback = provider.callback();
@@ -85,7 +85,7 @@ export async function startIssuer({ accounts = {}, port = 0 }: IssuerInput = {})
     },
     publicKey: async () => keys.open,
     rotate: async () => {
-      keys = await makeKeys('second');
+      keys = await createKeys('second');
       serve();
     },
     close: async () => {
@@ -96,7 +96,7 @@ export async function startIssuer({ accounts = {}, port = 0 }: IssuerInput = {})
   };
 }
 
-async function makeKeys(kid: string): Promise<Keys> {
+async function createKeys(kid: string): Promise<Keys> {
   const { privateKey, publicKey } = await generateKeyPair('RS256', { extractable: true });
   const named = { kid, alg: 'RS256', use: 'sig' };
   const [open, whole] = [await exportJWK(publicKey), await exportJWK(privateKey)];

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findProgram } from './find-program.ts';
-import { asNobody, giveToNobody, waitUntilReady } from './postgres.ts';
+import { asNobody, chownToNobody, waitUntilReady } from './postgres.ts';
 import { reservePort } from './reserve-port.ts';
 
 /** A pgbouncer of a test's own, on loopback, in transaction mode: each transaction may get another connection. */
@@ -42,7 +42,7 @@ export async function startPgbouncer(url: string, settings: readonly string[] = 
     ...settings,
   ];
   writeFileSync(configuration, lines.join('\n'));
-  giveToNobody(folder, configuration, users);
+  chownToNobody(folder, configuration, users);
   const started = spawn(pgbouncerPath, [configuration], { ...asNobody, cwd: folder, stdio: 'ignore' });
   const place = (original: string) => original.replace(`:${behind}/`, `:${port}/`);
   await waitUntilReady(place(url), started);

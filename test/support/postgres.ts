@@ -38,7 +38,7 @@ const nobody = 65_534;
 export const asNobody = process.getuid?.() === 0 ? { uid: nobody, gid: nobody } : {};
 
 /** Lets programs that run as that user read and write what this one made. */
-export function giveToNobody(...files: readonly string[]): void {
+export function chownToNobody(...files: readonly string[]): void {
   if (asNobody.uid !== undefined) for (const file of files) chownSync(file, nobody, nobody);
 }
 
@@ -66,7 +66,7 @@ export async function startPostgres(): Promise<PostgresServer> {
     );
   const binaries = dirname(postgresPath);
   const folder = mkdtempSync(join(tmpdir(), 'hub-postgres-'));
-  giveToNobody(folder);
+  chownToNobody(folder);
   const data = join(folder, 'data');
   initialise(join(binaries, 'initdb'), data, folder);
   const first = await runServer({ binaries, folder, data });
@@ -83,9 +83,9 @@ export async function startPostgres(): Promise<PostgresServer> {
       // PostgreSQL requires this mode, and cpSync does not preserve it on every Node version.
       chmodSync(copy, 0o700);
       const files = readdirSync(copy, { recursive: true, encoding: 'utf8' });
-      giveToNobody(copy, ...files.map((file) => join(copy, file)));
+      chownToNobody(copy, ...files.map((file) => join(copy, file)));
       await resume();
-      return followServer(first, { binaries, folder, data: copy });
+      return startStandby(first, { binaries, folder, data: copy });
     },
     stop: async () => {
       await first.pause();
@@ -94,7 +94,7 @@ export async function startPostgres(): Promise<PostgresServer> {
   };
 }
 
-async function followServer(first: RunningServer, place: ServerPlace): Promise<PostgresStandby> {
+async function startStandby(first: RunningServer, place: ServerLocation): Promise<PostgresStandby> {
   writeFileSync(join(place.data, 'standby.signal'), '');
   const source = `primary_conninfo=host=127.0.0.1 port=${first.port} user=hub`;
   const standby = await runServer(place, ['-c', source]);
@@ -107,7 +107,7 @@ async function followServer(first: RunningServer, place: ServerPlace): Promise<P
   };
 }
 
-interface ServerPlace {
+interface ServerLocation {
   /** Folders of the binaries, of the socket, and of the data. */
   readonly binaries: string;
   readonly folder: string;
@@ -124,7 +124,7 @@ interface RunningServer extends Pick<PostgresServer, 'pause'> {
 const fastSettings = ['--fsync=off', '--full_page_writes=off', '--autovacuum=off'];
 
 async function runServer(
-  { binaries, folder, data }: ServerPlace,
+  { binaries, folder, data }: ServerLocation,
   more: readonly string[] = [],
 ): Promise<RunningServer> {
   const port = await reservePort();

@@ -99,8 +99,8 @@ async function substitute(line: string, send: SendAsRoot): Promise<string> {
 
 async function runPipe(text: string, send: SendAsRoot): Promise<ShellOutcome> {
   const [first = '', ...filters] = splitOutside(text, '|');
-  let outcome = await runCommand(readWords(first), send);
-  for (const filter of filters) outcome = runFilter(readWords(filter), outcome.output);
+  let outcome = await runCommand(splitArguments(first), send);
+  for (const filter of filters) outcome = runFilter(splitArguments(filter), outcome.output);
   return outcome;
 }
 
@@ -157,7 +157,7 @@ function splitOutside(line: string, separator: '|' | '||'): string[] {
 }
 
 /** Words as a shell parts them, quotes taken off, comments left out. */
-function readWords(text: string): string[] {
+function splitArguments(text: string): string[] {
   const words: string[] = [];
   for (const [word] of text.trim().matchAll(/#.*$|(?:'[^']*'|"[^"]*"|[^\s'"#]+)+/g)) {
     if (!word.startsWith('#')) words.push(word.replaceAll(/'([^']*)'|"([^"]*)"/g, '$1$2'));

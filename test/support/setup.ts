@@ -1,10 +1,10 @@
 /** Runs before each test file. */
 import fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
-import { readCount } from './read-count.ts';
+import { parseCount } from './parse-count.ts';
 
 // A fixed seed makes property tests reproducible. Set TEST_SEED to explore other inputs.
-fc.configureGlobal({ seed: readCount(process.env['TEST_SEED'] ?? '1') });
+fc.configureGlobal({ seed: parseCount(process.env['TEST_SEED'] ?? '1') });
 
 // Test files share a process, so each file's changes to global state must be undone.
 const environment = { ...process.env };

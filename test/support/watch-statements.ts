@@ -1,6 +1,6 @@
 import Database from 'better-sqlite3';
 import pg from 'pg';
-import { question } from '../../src/store/postgresql/hearing.ts';
+import { heartbeatQuery } from '../../src/store/postgresql/listener.ts';
 
 /**
  * Tells of each statement that this process gives to SQLite or PostgreSQL, whoever prepared it and when; of PostgreSQL
@@ -14,7 +14,7 @@ export function watchStatements(tell: (text: string, port?: unknown) => void): (
     throw new TypeError('statements have no prototype');
   const tellText = (text: unknown, port?: unknown) => {
     // By this one a store on PostgreSQL looks all the time whether its connection is still there.
-    if (typeof text === 'string' && text !== question) tell(text, port);
+    if (typeof text === 'string' && text !== heartbeatQuery) tell(text, port);
   };
   const ends = ['run', 'all', 'get', 'iterate'].map((method) =>
     precede(statement, method, (self) => tellText(readProperty(self, 'source'))),

@@ -1,9 +1,9 @@
 /** Traces of a hub, as a receiver of OpenTelemetry gets them from the real program. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { findSample, makeFolder, runHub, startHub } from '../cli/support.ts';
+import { findSample, createTempFolder, runHub, startHub } from '../cli/support.ts';
 import { startOtlpReceiver, type OtlpReceiver, type ReceivedSpan } from './support/otlp-receiver.ts';
 
-const place = makeFolder();
+const place = createTempFolder();
 let receiver: OtlpReceiver;
 
 beforeAll(async () => {

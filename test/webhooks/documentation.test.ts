@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
-import { composeEvent, composeMessage } from '../../src/webhooks/message.ts';
+import { createEventMessage, createChangeMessage } from '../../src/webhooks/message.ts';
 import { captureHeaders } from './support/capture-headers.ts';
 
 const page = readFileSync(join(import.meta.dirname, '..', '..', 'docs', 'webhooks.md'), 'utf8');
@@ -22,7 +22,7 @@ test('the example is what is sent', async () => {
   const at = new Date('2026-01-01T00:00:00.000Z');
   const nowhere = { templateId: null, runId: null, detail: null };
   const place = { clusterId: 'lab', vmid: 900, name: 'debian-12', node: 'pve2', fromNode: 'pve1' };
-  const message = composeMessage(
+  const message = createChangeMessage(
     { id: 4711, webhookId: 1 },
     { id: 90210, at, kind: 'MOVED', ...place, ...nowhere },
   );
@@ -36,7 +36,7 @@ test('the example of an event is what is sent', () => {
   const event = { id: 7, at, kind, clusterId: 'lab', runId: null, outcome: null };
   const ofNoFamily = { family: null, version: null, channel: null };
   const why = { code: 'UNREACHABLE', message: 'pve1 does not answer' };
-  const message = composeEvent({ id: 4712, webhookId: 1 }, { ...event, ...why, ...ofNoFamily });
+  const message = createEventMessage({ id: 4712, webhookId: 1 }, { ...event, ...why, ...ofNoFamily });
   expect(message.body).toBe(find(/^(\{"delivery":"4712".*\})$/m));
   for (const word of Object.keys(HubEventKind)) expect(page).toContain(`\`${word}\``);
 });

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { createWebhookSender } from '../../src/webhooks/webhook-sender.ts';
-import { createWebhookService } from '../../src/webhooks/webhook-service.ts';
+import { createWebhookSender } from '../../src/webhooks/sender.ts';
+import { createWebhookService } from '../../src/webhooks/service.ts';
 import { createLaboratory, silentLogger } from '../features/replication/support/laboratory.ts';
 import { buildWorld } from '../features/replication/support/small-world.ts';
 import { isSigned, startReceiver, type Receiver } from './support/receiver.ts';

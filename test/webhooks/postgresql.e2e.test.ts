@@ -1,8 +1,8 @@
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { systemClock } from '../../src/lib/clock.ts';
-import { queueChanges } from '../../src/webhooks/queue-changes.ts';
-import { createWebhookService } from '../../src/webhooks/webhook-service.ts';
+import { enqueueDeliveries } from '../../src/webhooks/fan-out.ts';
+import { createWebhookService } from '../../src/webhooks/service.ts';
 import { startHub } from '../server/start-hub.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
 import { openOutbox } from './support/outbox.ts';
@@ -48,7 +48,7 @@ test('a change that is committed after one with a higher id is not passed over',
   );
   const [early] = await outbox.addChanges({});
   expect(early).toBeGreaterThan(late.rows[0]?.id ?? 0);
-  const queueing = queueChanges({ store: outbox.store, clock: outbox.clock });
+  const queueing = enqueueDeliveries({ store: outbox.store, clock: outbox.clock });
   await expect.poll(() => isWaitingForLock(url)).toBe(true);
   await writer.query('COMMIT');
   await queueing;

@@ -1,19 +1,19 @@
 import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
 import { formatEndpoint } from '../../lib/endpoint.ts';
-import { hideUrlPassword } from '../../lib/hide-url-password.ts';
-import { addStoreOptions, loadSettings, type SettingOptions } from '../load-settings.ts';
-import { refuseNoClusters } from '../no-clusters.ts';
-import { writeJson, writeLine } from '../output.ts';
-import type { Surroundings } from '../surroundings.ts';
-import { count } from '../words.ts';
+import { redactUrl } from '../../lib/url-redaction.ts';
+import { addStoreOptions, loadSettings, type SettingOptions } from '../settings.ts';
+import { noClustersError } from '../errors.ts';
+import { writeJson, writeLine } from '../output/writer.ts';
+import type { CliContext } from '../context.ts';
+import { pluralize } from '../output/format.ts';
 
 interface ConfigOptions extends SettingOptions {
   readonly json?: boolean;
 }
 
 /** `hub config …`: what the configuration says. */
-export function registerConfig(program: Command, surroundings: Surroundings): void {
+export function registerConfig(program: Command, surroundings: CliContext): void {
   const group = program.command('config').description('what the configuration says');
   const check = group.command('check').description('check environment and clusters file, all faults at once');
   addStoreOptions(check)
@@ -25,21 +25,21 @@ export function registerConfig(program: Command, surroundings: Surroundings): vo
     .action((options: ConfigOptions) => printConfig(options, surroundings));
 }
 
-function checkConfig(options: ConfigOptions, surroundings: Surroundings): void {
+function checkConfig(options: ConfigOptions, surroundings: CliContext): void {
   const { clusters, warnings } = loadSettings(surroundings, options);
   if (options.json) return writeJson(surroundings.stdout, { clusters: clusters.length, warnings });
   for (const warning of warnings) writeLine(surroundings.stdout, `warning: ${warning}`);
-  if (clusters.length === 0) writeLine(surroundings.stdout, `warning: ${refuseNoClusters().message}`);
-  writeLine(surroundings.stdout, `The configuration holds: ${count(clusters.length, 'cluster')}.`);
+  if (clusters.length === 0) writeLine(surroundings.stdout, `warning: ${noClustersError().message}`);
+  writeLine(surroundings.stdout, `The configuration holds: ${pluralize(clusters.length, 'cluster')}.`);
 }
 
-function printConfig(options: ConfigOptions, surroundings: Surroundings): void {
+function printConfig(options: ConfigOptions, surroundings: CliContext): void {
   const config = loadSettings(surroundings, options);
   const { databaseUrl, databaseReadUrl } = config;
   const shown = {
     ...config,
-    databaseUrl: hideUrlPassword(databaseUrl),
-    databaseReadUrl: databaseReadUrl && hideUrlPassword(databaseReadUrl),
+    databaseUrl: redactUrl(databaseUrl),
+    databaseReadUrl: databaseReadUrl && redactUrl(databaseReadUrl),
   };
   if (options.json) return writeJson(surroundings.stdout, shown);
   for (const line of describeConfig(shown)) writeLine(surroundings.stdout, line);
@@ -51,7 +51,7 @@ function describeConfig(config: Config): string[] {
   return [
     ...settings
       .filter(([, value]) => value !== undefined)
-      .map(([name, value]) => `${name.padEnd(20)} ${showValue(value)}`),
+      .map(([name, value]) => `${name.padEnd(20)} ${formatValue(value)}`),
     ...clusters.map(({ id, host, port, alternatives = [], user, token, tls }) => {
       const places = [{ host, port }, ...alternatives].map(formatEndpoint).join(', ');
       const login = token ? 'token ***' : `user ${user ?? ''}`;
@@ -62,6 +62,6 @@ function describeConfig(config: Config): string[] {
 }
 
 /** A setting as one word where it is one; secrets show themselves as `***`. */
-function showValue(value: unknown): string {
+function formatValue(value: unknown): string {
   return typeof value === 'string' ? value : JSON.stringify(value).replace(/^"(\*\*\*)"$/, '$1');
 }

@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
-import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
-import { writeBlocks, writeJson } from '../output.ts';
-import { addWatchOptions, followRuns, judgeRuns, requestRuns } from '../follow-runs.ts';
-import type { Surroundings } from '../surroundings.ts';
-import { printScan, scanClusters } from './scan.ts';
+import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
+import { writeBlocks, writeJson } from '../output/writer.ts';
+import { addWatchOptions, followRuns, assertRunsSucceeded, requestRuns } from './replication/run-watcher.ts';
+import type { CliContext } from '../context.ts';
+import { printScan, scanClusters } from './clusters/scan.ts';
 import { describeStats, readStats } from './stats.ts';
 
 interface MigrateOptions extends ApiOptions {
@@ -12,7 +12,7 @@ interface MigrateOptions extends ApiOptions {
 }
 
 /** `hub migrate`: what the Python system's migration script did. */
-export function registerMigrate(program: Command, surroundings: Surroundings): void {
+export function registerMigrate(program: Command, surroundings: CliContext): void {
   const command = program
     .command('migrate')
     .description('bring the store up to date: schema, scan, replicate, statistics')
@@ -21,8 +21,8 @@ export function registerMigrate(program: Command, surroundings: Surroundings): v
   addApiOptions(addWatchOptions(command)).action((options: MigrateOptions) => migrate(options, surroundings));
 }
 
-async function migrate(options: MigrateOptions, surroundings: Surroundings): Promise<void> {
-  await withApi(options, { ...surroundings, working: true }, async (api) => {
+async function migrate(options: MigrateOptions, surroundings: CliContext): Promise<void> {
+  await withApi(options, { ...surroundings, runsJobs: true }, async (api) => {
     const scans = await scanClusters(api);
     if (!options.json)
       printScan(
@@ -36,7 +36,7 @@ async function migrate(options: MigrateOptions, surroundings: Surroundings): Pro
     const stats = await readStats(api);
     if (options.json) writeJson(surroundings.stdout, { scans, runs, stats });
     else writeBlocks(surroundings, describeStats(stats));
-    judgeRuns(runs);
+    assertRunsSucceeded(runs);
     printScan(
       scans.filter((scan) => scan.error !== undefined),
       { ...options, json: false },

@@ -1,14 +1,14 @@
 import type { Command } from 'commander';
 import { graphql } from '../api/graphql.ts';
-import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
-import type { HubApi } from '../api/hub-api.ts';
-import { writeBlocks, writeJson } from '../output.ts';
-import { makeTable, toMoment } from '../output/table.ts';
-import type { Surroundings } from '../surroundings.ts';
-import { count } from '../words.ts';
+import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
+import type { ApiClient } from '../api/client.ts';
+import { writeBlocks, writeJson } from '../output/writer.ts';
+import { createTable, toDateCell } from '../output/table.ts';
+import type { CliContext } from '../context.ts';
+import { pluralize } from '../output/format.ts';
 
 /** `hub servers`: who shares the clusters of the database. */
-export function registerServers(program: Command, surroundings: Surroundings): void {
+export function registerServers(program: Command, surroundings: CliContext): void {
   const command = program
     .command('servers')
     .description('which servers share the clusters of the database, and who works on which');
@@ -18,17 +18,17 @@ export function registerServers(program: Command, surroundings: Surroundings): v
     const rows = servers.map(({ host, process, startedAt, clusters }) => [
       host,
       process,
-      toMoment(startedAt),
+      toDateCell(startedAt),
       clusters.join(', '),
     ]);
     writeBlocks(surroundings, [
-      ...(rows.length > 0 ? [makeTable(['server', 'process', 'since', 'works on'], rows)] : []),
-      count(servers.length, 'server'),
+      ...(rows.length > 0 ? [createTable(['server', 'process', 'since', 'works on'], rows)] : []),
+      pluralize(servers.length, 'server'),
     ]);
   });
 }
 
-async function listServers(api: HubApi) {
+async function listServers(api: ApiClient) {
   const document = graphql(`
     {
       servers {

@@ -1,15 +1,13 @@
 import type { Command } from 'commander';
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
-import type { HubApi } from '../api/hub-api.ts';
-import { addApiOptions, withApi, type ApiOptions } from '../api/open-api.ts';
-import { writeBlocks, writeJson, type Block } from '../output.ts';
-import { paint } from '../output/line.ts';
-import { makeNote } from '../output/note.ts';
-import { makeTable } from '../output/table.ts';
-import { formatBytes } from '../progress/format.ts';
-import type { Surroundings } from '../surroundings.ts';
-import { count } from '../words.ts';
+import type { ApiClient } from '../api/client.ts';
+import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
+import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
+import { createNote, styled } from '../output/text.ts';
+import { createTable } from '../output/table.ts';
+import { formatBytes, pluralize } from '../output/format.ts';
+import type { CliContext } from '../context.ts';
 
 interface StatsOptions extends ApiOptions {
   readonly cluster?: string;
@@ -38,15 +36,15 @@ const statsDocument = graphql(`
   }
 `);
 
-type Answer = ResultOf<typeof statsDocument>;
+type StatsResult = ResultOf<typeof statsDocument>;
 
 /** The figures, and how the clusters are that they are of. */
-export interface StatsShown extends Readonly<Answer['stats']> {
-  readonly clusters: Answer['clusters'];
+export interface StatsView extends Readonly<StatsResult['stats']> {
+  readonly clusters: StatsResult['clusters'];
 }
 
 /** `hub stats`: how many templates of which kind, and where. */
-export function registerStats(program: Command, surroundings: Surroundings): void {
+export function registerStats(program: Command, surroundings: CliContext): void {
   const command = program
     .command('stats')
     .description('how many templates of which kind, and where')
@@ -59,36 +57,36 @@ export function registerStats(program: Command, surroundings: Surroundings): voi
 }
 
 /** The figures of one cluster or all. */
-export async function readStats(api: HubApi, clusterId?: string): Promise<StatsShown> {
+export async function readStats(api: ApiClient, clusterId?: string): Promise<StatsView> {
   const { stats, clusters } = await api.ask(statsDocument, { clusterId });
   const counted = clusters.filter((cluster) => clusterId === undefined || cluster.clusterId === clusterId);
   return { ...stats, clusters: counted };
 }
 
 /** The figures for people. */
-export function describeStats(stats: StatsShown): Block[] {
+export function describeStats(stats: StatsView): Block[] {
   const { originalTemplates, replicaTemplates, classTemplates, missingTemplates } = stats;
   const parts = [
-    count(originalTemplates, 'original'),
-    count(replicaTemplates, 'replica'),
-    count(classTemplates, 'class template'),
+    pluralize(originalTemplates, 'original'),
+    pluralize(replicaTemplates, 'replica'),
+    pluralize(classTemplates, 'class template'),
   ];
   const missing = missingTemplates > 0 ? `, ${missingTemplates} of them missing` : '';
-  const rows = stats.templatesByNode.map((one) => [one.node ?? 'unknown', one.count, showSize(one.bytes)]);
-  const size = showSize(stats.totalBytes);
+  const rows = stats.templatesByNode.map((one) => [one.node ?? 'unknown', one.count, formatSize(one.bytes)]);
+  const size = formatSize(stats.totalBytes);
   return [
-    makeTable(['node', 'templates', 'size'], rows),
-    `${count(stats.totalTemplates, 'template')} (${parts.join(', ')})${missing}${size === null ? '' : `, ${size}`}`,
-    ...stats.clusters.flatMap(describeDoubt),
+    createTable(['node', 'templates', 'size'], rows),
+    `${pluralize(stats.totalTemplates, 'template')} (${parts.join(', ')})${missing}${size === null ? '' : `, ${size}`}`,
+    ...stats.clusters.flatMap(describeStatusWarning),
   ];
 }
 
 /** Sizes are known once a scan has seen the disks: imported templates have none yet. */
-function showSize(bytes: bigint): string | null {
+function formatSize(bytes: bigint): string | null {
   return bytes === 0n ? null : formatBytes(bytes);
 }
 
-const doubts: Readonly<Record<ClusterStatus, string | undefined>> = {
+const statusWarnings: Readonly<Record<ClusterStatus, string | undefined>> = {
   ONLINE: undefined,
   DEGRADED: 'is degraded: of what its last scan did not see, the figures are old.',
   UNREACHABLE: 'is unreachable: its figures are those of before.',
@@ -96,7 +94,7 @@ const doubts: Readonly<Record<ClusterStatus, string | undefined>> = {
 };
 
 /** Why the figures may be others. */
-function describeDoubt({ clusterId, status }: Answer['clusters'][number]): Block[] {
-  const doubt = doubts[status];
-  return doubt === undefined ? [] : [makeNote(paint('yellow', '!'), `${clusterId} ${doubt}`)];
+function describeStatusWarning({ clusterId, status }: StatsResult['clusters'][number]): Block[] {
+  const doubt = statusWarnings[status];
+  return doubt === undefined ? [] : [createNote(styled('yellow', '!'), `${clusterId} ${doubt}`)];
 }

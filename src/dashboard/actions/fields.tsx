@@ -1,12 +1,12 @@
 import { createContext, type ComponentChildren } from 'preact';
 import { useContext, useId } from 'preact/hooks';
-import type { Complaint } from './user-errors.tsx';
+import type { FieldError } from './action.tsx';
 
 /** What is wrong with the form around: each field tells its own. */
-export const Complaints = createContext<readonly Complaint[]>([]);
+export const FieldErrorsContext = createContext<readonly FieldError[]>([]);
 
 /** A value of a form, and how it is changed. */
-export interface Bound<Value> {
+export interface FieldBinding<Value> {
   /** Its place in the input of the mutation, such as `limits.perCluster`: what is wrong with it is told by that. */
   readonly name: string;
   readonly label: string;
@@ -24,22 +24,22 @@ export function bindForm<Form extends object>(
   change: (form: Form) => void,
   texts: FieldTexts<Form>,
 ) {
-  return <Name extends keyof Form & string>(name: Name): Bound<Form[Name]> => {
+  return <Name extends keyof Form & string>(name: Name): FieldBinding<Form[Name]> => {
     const [label, hint] = texts[name];
     return { name, label, hint, value: form[name], change: (value) => change({ ...form, [name]: value }) };
   };
 }
 
 /** What is wrong with a field or a part of it. */
-export function findComplaints(complaints: readonly Complaint[], name: string): Complaint[] {
+export function findFieldErrors(complaints: readonly FieldError[], name: string): FieldError[] {
   return complaints.filter(({ field }) => field && `.${field.join('.')}.`.includes(`.${name}.`));
 }
 
-type FrameProps = Pick<Bound<unknown>, 'name' | 'hint'> & { children: ComponentChildren };
+type FieldWrapperProps = Pick<FieldBinding<unknown>, 'name' | 'hint'> & { children: ComponentChildren };
 
 /** Hint of a field, and what is wrong with it. */
-function More({ id, name, hint }: Omit<FrameProps, 'children'> & { id?: string }) {
-  const complaints = findComplaints(useContext(Complaints), name);
+function FieldMessages({ id, name, hint }: Omit<FieldWrapperProps, 'children'> & { id?: string }) {
+  const complaints = findFieldErrors(useContext(FieldErrorsContext), name);
   return (
     <small id={id}>
       {hint}
@@ -53,17 +53,17 @@ function More({ id, name, hint }: Omit<FrameProps, 'children'> & { id?: string }
 }
 
 /** Several inputs under one name. */
-export function FieldGroup({ name, label, hint, children }: FrameProps & { label: string }) {
+export function FieldGroup({ name, label, hint, children }: FieldWrapperProps & { label: string }) {
   return (
     <fieldset class="field">
       <legend>{label}</legend>
       {children}
-      <More name={name} hint={hint} />
+      <FieldMessages name={name} hint={hint} />
     </fieldset>
   );
 }
 
-interface TextFieldProps extends Bound<string> {
+interface TextFieldProps extends FieldBinding<string> {
   readonly type?: 'text' | 'time' | 'url' | 'date';
   readonly inputMode?: 'numeric' | 'decimal';
   readonly isRequired?: boolean;
@@ -96,16 +96,16 @@ export function TextField(props: TextFieldProps) {
           ))}
         </datalist>
       )}
-      <More id={`${id}-more`} name={name} hint={hint} />
+      <FieldMessages id={`${id}-more`} name={name} hint={hint} />
     </div>
   );
 }
 
 /** Values with what they are called. */
-export type Words<Value extends string> = Readonly<Record<Value, string>>;
+export type OptionLabels<Value extends string> = Readonly<Record<Value, string>>;
 
 /** One of several values. */
-export function SelectField<Value extends string>(props: Bound<Value> & { words: Words<Value> }) {
+export function SelectField<Value extends string>(props: FieldBinding<Value> & { words: OptionLabels<Value> }) {
   const { name, label, hint, value, change, words } = props;
   const id = useId();
   return (
@@ -116,7 +116,7 @@ export function SelectField<Value extends string>(props: Bound<Value> & { words:
         aria-describedby={`${id}-more`}
         value={value}
         onChange={({ currentTarget }) => {
-          if (isWord(words, currentTarget.value)) change(currentTarget.value);
+          if (isOption(words, currentTarget.value)) change(currentTarget.value);
         }}
       >
         {Object.entries(words).map(([word, text]) => (
@@ -125,13 +125,13 @@ export function SelectField<Value extends string>(props: Bound<Value> & { words:
           </option>
         ))}
       </select>
-      <More id={`${id}-more`} name={name} hint={hint} />
+      <FieldMessages id={`${id}-more`} name={name} hint={hint} />
     </div>
   );
 }
 
 /** Yes or no. */
-export function CheckField({ name, label, hint, value, change }: Bound<boolean>) {
+export function CheckField({ name, label, hint, value, change }: FieldBinding<boolean>) {
   return (
     <div class="field">
       <label class="check">
@@ -142,16 +142,16 @@ export function CheckField({ name, label, hint, value, change }: Bound<boolean>)
         />
         {label}
       </label>
-      <More name={name} hint={hint} />
+      <FieldMessages name={name} hint={hint} />
     </div>
   );
 }
 
 /** Any of several values. */
-export function ChecksField<Value extends string>(props: Bound<readonly Value[]> & { words: Words<Value> }) {
+export function ChecksField<Value extends string>(props: FieldBinding<readonly Value[]> & { words: OptionLabels<Value> }) {
   const { value, change, words, ...frame } = props;
   const toggle = (word: string) => {
-    if (!isWord(words, word)) return;
+    if (!isOption(words, word)) return;
     change(value.includes(word) ? value.filter((other) => other !== word) : [...value, word]);
   };
   return (
@@ -172,6 +172,6 @@ export function ChecksField<Value extends string>(props: Bound<readonly Value[]>
   );
 }
 
-function isWord<Value extends string>(words: Words<Value>, text: string): text is Value {
+function isOption<Value extends string>(words: OptionLabels<Value>, text: string): text is Value {
   return Object.hasOwn(words, text);
 }

@@ -1,21 +1,20 @@
 import { useEffect, useState } from 'preact/hooks';
-import { readComplaint } from './use-act.ts';
-import type { Complaint } from './user-errors.tsx';
+import { toFieldErrors, type FieldError } from './action.tsx';
 
 /** What a plan is, or what is wrong with the input that it was asked for. */
-export interface Foreseen<Plan> {
+export interface PreviewResult<Plan> {
   readonly plan: Plan | null;
-  readonly errors: readonly Complaint[];
+  readonly errors: readonly FieldError[];
 }
 
 /** What an input would lead to. While it is asked what was known before stays. */
-export interface Preview<Plan> extends Foreseen<Plan> {
-  readonly isAsking: boolean;
+export interface Preview<Plan> extends PreviewResult<Plan> {
+  readonly isLoading: boolean;
 }
 
 /** How a preview is asked for. */
 interface PreviewOptions<Input, Plan> {
-  ask(input: Input): Promise<Foreseen<Plan>>;
+  ask(input: Input): Promise<PreviewResult<Plan>>;
   /** Milliseconds that the input has to stay the same before. */
   readonly delay: number;
 }
@@ -25,21 +24,21 @@ export function usePreview<Input, Plan>(
   input: Input | undefined,
   { ask, delay }: PreviewOptions<Input, Plan>,
 ): Preview<Plan> {
-  const [preview, setPreview] = useState<Preview<Plan>>({ plan: null, errors: [], isAsking: false });
+  const [preview, setPreview] = useState<Preview<Plan>>({ plan: null, errors: [], isLoading: false });
   useEffect(() => {
     if (!input) {
-      setPreview({ plan: null, errors: [], isAsking: false });
+      setPreview({ plan: null, errors: [], isLoading: false });
       return undefined;
     }
     let isWanted = true;
-    setPreview((before) => ({ ...before, isAsking: true }));
+    setPreview((before) => ({ ...before, isLoading: true }));
     const foresee = async () => {
       const next = await ask(input).catch((error: unknown) => ({
         plan: null,
-        errors: readComplaint(error),
+        errors: toFieldErrors(error),
       }));
       // Something else may have been typed meanwhile.
-      if (isWanted) setPreview({ ...next, isAsking: false });
+      if (isWanted) setPreview({ ...next, isLoading: false });
     };
     const timer = setTimeout(() => void foresee(), delay);
     return () => {

@@ -1,8 +1,8 @@
 import { send } from './client.ts';
 import { graphql } from './graphql.ts';
 import { patchActiveRuns } from './patch-runs.ts';
-import { openQuestion } from './questions.ts';
-import { runFields, type RunRow } from './rows.ts';
+import { createLiveQuery } from './queries.ts';
+import { runFields, type RunRow } from './fragments.ts';
 
 const activeRunsDocument = graphql(
   `
@@ -23,7 +23,7 @@ const activeRunsDocument = graphql(
 );
 
 /** The runs that are under way or wait, kept up to date for every page: the frame shows them, too. */
-export const activeRuns = openQuestion<readonly RunRow[]>({
+export const activeRuns = createLiveQuery<readonly RunRow[]>({
   kinds: ['runs', 'clusters'],
   ask: async () => {
     const { running, queued } = await send(activeRunsDocument, {});

@@ -1,5 +1,5 @@
 import { graphql, type ResultOf } from './graphql.ts';
-import { templateFields, clusterFields, runFields, stepFields } from './rows.ts';
+import { templateFields, clusterFields, runFields, stepFields } from './fragments.ts';
 
 /** What every page is told of, of each thing its newest state. */
 export const activityDocument = graphql(
@@ -39,10 +39,10 @@ export const activityDocument = graphql(
 export type Activity = ResultOf<typeof activityDocument>['activity'];
 
 /** What a question can be about. */
-export type Kind = 'clusters' | 'templates' | 'runs' | 'changes' | 'classes' | 'families';
+export type ActivityKind = 'clusters' | 'templates' | 'runs' | 'changes' | 'classes' | 'families';
 
 /** What kinds of things an activity tells of. A class changes with its runs. */
-export function listKinds({
+export function listActivityKinds({
   clusters,
   templates,
   removedTemplateIds,
@@ -50,8 +50,8 @@ export function listKinds({
   runs,
   steps,
   changes,
-}: Activity): Set<Kind> {
-  const kinds = new Set<Kind>();
+}: Activity): Set<ActivityKind> {
+  const kinds = new Set<ActivityKind>();
   if (clusters.length > 0) kinds.add('clusters');
   if (templates.length + removedTemplateIds.length > 0) kinds.add('templates');
   if (families.length > 0) kinds.add('families');

@@ -1,5 +1,5 @@
 import type { Activity } from './activity.ts';
-import type { RunRow } from './rows.ts';
+import type { RunRow } from './fragments.ts';
 
 /**
  * The runs that are not over, after what the stream told. Undefined where they have to be asked again: what holds a run

@@ -1,8 +1,8 @@
 import { graphql, type ResultOf } from './graphql.ts';
-import { clusterFields } from './rows.ts';
-import { useAnswer } from './use-answer.ts';
+import { clusterFields } from './fragments.ts';
+import { useQuery } from './queries.ts';
 
-const knownClustersDocument = graphql(
+const allClustersDocument = graphql(
   `
     query KnownClusters {
       clusters(includeRemoved: true) {
@@ -17,8 +17,8 @@ const knownClustersDocument = graphql(
 );
 
 /** Every cluster, and how often they are scanned; undefined until that is known. */
-export function useClusters(): ResultOf<typeof knownClustersDocument> | undefined {
-  return useAnswer(knownClustersDocument, {}, { kinds: ['clusters'] }).data;
+export function useClusters(): ResultOf<typeof allClustersDocument> | undefined {
+  return useQuery(allClustersDocument, {}, { kinds: ['clusters'] }).data;
 }
 
 /** What each cluster is called, by its id; empty until that is known. */

@@ -1,9 +1,9 @@
-import type { ChangeRow } from '../live/change-row.ts';
-import { count } from './count.ts';
+import type { ChangeRow } from '../live/fragments.ts';
+import { pluralize } from './common.ts';
 
-type Place = Pick<ChangeRow, 'node' | 'fromNode'>;
+type ChangeLocation = Pick<ChangeRow, 'node' | 'fromNode'>;
 
-const on = ({ node }: Place): string => (node === null ? '' : ` on ${node}`);
+const on = ({ node }: ChangeLocation): string => (node === null ? '' : ` on ${node}`);
 
 export const changeTexts = {
   run: (run: number) => `run ${run}`,
@@ -21,7 +21,7 @@ export const changeTexts = {
     REPLICATED: ({ node }) => `was copied to ${node ?? 'another node'}`,
     RETURNED: (place) => `is there again${on(place)}`,
     VANISHED: (place) => `is gone${on(place)}`,
-  } satisfies Record<ChangeRow['kind'], (place: Place) => string>,
+  } satisfies Record<ChangeRow['kind'], (place: ChangeLocation) => string>,
 };
 
 export const changesTexts = {
@@ -34,5 +34,5 @@ export const changesTexts = {
   nothing: 'No change fits.',
   export: 'Save what is shown',
   save: (form: string) => `Save as ${form}`,
-  cut: (many: number) => `The file has the newest ${count(many, 'change')}; there are more.`,
+  cut: (many: number) => `The file has the newest ${pluralize(many, 'change')}; there are more.`,
 };

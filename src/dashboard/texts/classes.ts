@@ -1,13 +1,13 @@
-import type { PlaceLook } from '../parts/state-icon.tsx';
+import type { DisplayState } from '../components/state-icon.tsx';
 import type { ClassForm } from '../pages/classes/class-form.ts';
-import type { ClassPlan, ClassShown } from '../pages/classes/class-documents.ts';
-import { count } from './count.ts';
+import type { ClassPlan, ClassView } from '../pages/classes/documents.ts';
+import { pluralize } from './common.ts';
 
-type ClassState = ClassShown['state'];
-type MachineState = ClassShown['students'][number]['state'];
+type ClassState = ClassView['state'];
+type MachineState = ClassView['students'][number]['state'];
 type Role = ClassPlan['make'][number]['role'];
 
-export const classStateWords: Readonly<Record<ClassState, readonly [word: string, look: string]>> = {
+export const classStateLabels: Readonly<Record<ClassState, readonly [word: string, look: string]>> = {
   DRAFT: ['no machines yet', ''],
   DEPLOYING: ['machines are being made', 'busy'],
   READY: ['ready', 'good'],
@@ -16,14 +16,14 @@ export const classStateWords: Readonly<Record<ClassState, readonly [word: string
   DELETED: ['deleted', ''],
 };
 
-export const machineStateWords: Readonly<Record<MachineState, readonly [word: string, look: PlaceLook]>> = {
+export const machineStateLabels: Readonly<Record<MachineState, readonly [word: string, look: DisplayState]>> = {
   PRESENT: ['there', 'PRESENT'],
   PLANNED: ['to be made', 'WAITING'],
   MISSING: ['gone', 'MISSING'],
   IMPORTED: ['not seen yet', 'UNKNOWN'],
 };
 
-const roleWords: Readonly<Record<Role, string>> = {
+const roleLabels: Readonly<Record<Role, string>> = {
   BASE: 'base',
   TEACHER: 'teacher’s machine',
   STUDENT: 'student’s machine',
@@ -42,7 +42,7 @@ export const classesTexts = {
     created: 'Made',
   },
   there: (present: number, all: number) => `${present} of ${all}`,
-  deleted: (many: number) => `${count(many, 'class', 'classes')} deleted`,
+  deleted: (many: number) => `${pluralize(many, 'class', 'classes')} deleted`,
 };
 
 export const classFieldTexts: Readonly<Record<keyof ClassForm, readonly [string, string?]>> = {
@@ -92,7 +92,7 @@ export const classTexts = {
   fullClones: 'Allow full copies where the storage can make no linked clones',
   add: 'Add students',
   many: 'How many',
-  reset: (many: number) => `Make ${count(many, 'machine')} anew`,
+  reset: (many: number) => `Make ${pluralize(many, 'machine')} anew`,
   resetTitle: 'Make machines anew',
   refresh: 'from the template as it is now',
   all: 'Select all',
@@ -114,10 +114,10 @@ export const classTexts = {
 
 export const classPlanTexts = {
   nothing: 'Nothing has to be done.',
-  make: (many: number, bytes: string) => `${count(many, 'machine')} would be made, ${bytes} copied:`,
-  made: (role: Role, name: string, node: string) => `${name} on ${node}, ${roleWords[role]}`,
-  remove: (many: number) => `${count(many, 'machine')} would go:`,
-  keep: (many: number) => `${count(many, 'machine')} would stay:`,
-  takeBack: (many: number) => `${count(many, 'machine')} left half made would be taken back:`,
+  make: (many: number, bytes: string) => `${pluralize(many, 'machine')} would be made, ${bytes} copied:`,
+  made: (role: Role, name: string, node: string) => `${name} on ${node}, ${roleLabels[role]}`,
+  remove: (many: number) => `${pluralize(many, 'machine')} would go:`,
+  keep: (many: number) => `${pluralize(many, 'machine')} would stay:`,
+  takeBack: (many: number) => `${pluralize(many, 'machine')} left half made would be taken back:`,
   kept: (name: string, message: string) => `${name}: ${message}`,
 };

@@ -1,8 +1,8 @@
-import type { ClusterRow } from '../live/rows.ts';
-import { formatNumber } from '../parts/format.ts';
-import { count } from './count.ts';
+import type { ClusterRow } from '../live/fragments.ts';
+import { formatNumber } from '../components/format.ts';
+import { pluralize } from './common.ts';
 
-export const clusterStatusWords: Readonly<Record<ClusterRow['status'], string>> = {
+export const clusterStatusLabels: Readonly<Record<ClusterRow['status'], string>> = {
   ONLINE: 'answers',
   DEGRADED: 'answers in part',
   UNREACHABLE: 'does not answer',
@@ -82,7 +82,7 @@ export const clusterTexts = {
     since: 'Since',
     reason: 'Why it is there',
   },
-  looseRoles: {
+  leftoverRoles: {
     BASE: 'base of a class',
     REPLICA: 'replica',
     STUDENT: 'student’s machine',
@@ -111,5 +111,5 @@ export const findingsTexts = {
   hint: 'Asks the cluster whether all that is needed is there: rights, storages, clocks, certificate.',
   start: 'Examine',
   levels: { OK: 'good', WARNING: 'look at it', FAILURE: 'to mend' },
-  good: (many: number) => `${count(many, 'check')} without a finding`,
+  good: (many: number) => `${pluralize(many, 'check')} without a finding`,
 };

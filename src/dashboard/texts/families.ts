@@ -1,7 +1,6 @@
-import type { FamilyForm } from '../pages/families/family-form.ts';
-import type { Version } from '../pages/families/family-documents.ts';
+import type { FamilyForm, Version } from '../pages/families/documents.ts';
 
-export const versionStateWords: Readonly<Record<Version['state'], readonly [word: string, look: string]>> = {
+export const versionStateLabels: Readonly<Record<Version['state'], readonly [word: string, look: string]>> = {
   REPLICATING: ['being replicated', 'busy'],
   READY: ['ready', 'good'],
   RETIRED: ['retired', ''],
@@ -39,7 +38,7 @@ export const familyTexts = {
   moves: 'Moves of its channels',
   moveColumns: { channel: 'Channel', what: 'From, to', at: 'When', who: 'Who', reason: 'Why' },
   moved: (from: string | null, to: string | null) => `${from ?? 'none'} → ${to ?? 'none'}`,
-  byItself: 'by itself',
+  automatic: 'by itself',
   promote: 'Promote',
   rollback: 'Roll back',
   revoke: 'Revoke',

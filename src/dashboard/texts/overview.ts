@@ -1,18 +1,18 @@
-import { formatNumber } from '../parts/format.ts';
-import { count } from './count.ts';
+import { formatNumber } from '../components/format.ts';
+import { pluralize } from './common.ts';
 
 /** "2 are not possible", "1 is not possible". */
 const are = (what: string) => (many: number) => `${formatNumber(many)} ${many === 1 ? 'is' : 'are'} ${what}`;
 
 /** Above this, things are counted instead of named. */
-const mostNamed = 3;
+const maxNamed = 3;
 
 /** "beta2 and beta3 are offline"; empty where there are none. */
-function tellAll(names: readonly string[], { things, one, more }: Record<'things' | 'one' | 'more', string>) {
+function formatSubjects(names: readonly string[], { things, one, more }: Record<'things' | 'one' | 'more', string>) {
   const [first] = names;
   if (first === undefined) return '';
   if (names.length === 1) return `${first} ${one}`;
-  if (names.length > mostNamed) return `${formatNumber(names.length)} ${things} ${more}`;
+  if (names.length > maxNamed) return `${formatNumber(names.length)} ${things} ${more}`;
   return `${names.slice(0, -1).join(', ')} and ${names.at(-1)} ${more}`;
 }
 
@@ -23,7 +23,7 @@ export const coverageTexts = {
   allKnown: (many: number) =>
     `${many === 1 ? 'The one known place is' : `All ${formatNumber(many)} known places are`} covered`,
   share: (covered: number, wanted: number) =>
-    `${formatNumber(covered)} of ${count(wanted, 'place')} ${covered === 1 ? 'is' : 'are'} covered`,
+    `${formatNumber(covered)} of ${pluralize(wanted, 'place')} ${covered === 1 ? 'is' : 'are'} covered`,
   lacking: {
     FAILED: (many: number) => `${formatNumber(many)} failed`,
     NOT_POSSIBLE: are('not possible'),
@@ -34,9 +34,9 @@ export const coverageTexts = {
     OUTDATED: are('outdated'),
   },
   silent: (names: readonly string[]) =>
-    tellAll(names, { things: 'clusters', one: 'does not answer', more: 'do not answer' }),
+    formatSubjects(names, { things: 'clusters', one: 'does not answer', more: 'do not answer' }),
   offline: (names: readonly string[]) =>
-    tellAll(names, { things: 'nodes', one: 'is offline', more: 'are offline' }),
+    formatSubjects(names, { things: 'nodes', one: 'is offline', more: 'are offline' }),
   neverScanned: (name: string) => `${name} was not scanned yet`,
   noQuorum: (name: string) => `${name} has no quorum`,
   partlySeen: (name: string) => `not all of ${name} was seen`,
@@ -58,12 +58,12 @@ export const overviewTexts = {
 
 export const clusterCardTexts = {
   covered: (covered: number, wanted: number) =>
-    `${formatNumber(covered)} of ${count(wanted, 'place')} covered`,
+    `${formatNumber(covered)} of ${pluralize(wanted, 'place')} covered`,
   coverage: (name: string) => `Covered places of ${name}`,
   noPlaces: 'No template is known yet.',
-  nodes: (online: number, all: number) => `${formatNumber(online)} of ${count(all, 'node')} online`,
-  unseenNodes: (all: number) => `${count(all, 'node')}, not seen now`,
-  unknown: (many: number) => `${count(many, 'place')}: nobody knows what is there now`,
+  nodes: (online: number, all: number) => `${formatNumber(online)} of ${pluralize(all, 'node')} online`,
+  unseenNodes: (all: number) => `${pluralize(all, 'node')}, not seen now`,
+  unknown: (many: number) => `${pluralize(many, 'place')}: nobody knows what is there now`,
   version: (version: string) => `Proxmox VE ${version}`,
   scanned: 'Last scan',
   never: 'never',
@@ -74,8 +74,8 @@ export const clusterCardTexts = {
   offline: (names: readonly string[]) => `${names.join(', ')}: offline`,
 };
 
-export const attentionTexts = {
-  places: (many: number, state: string) => `${count(many, 'place')} ${state}`,
+export const problemTexts = {
+  places: (many: number, state: string) => `${pluralize(many, 'place')} ${state}`,
   more: (many: number) => `and ${formatNumber(many)} more`,
   place: (name: string, node: string) => `${name} on ${node}`,
   cut: (known: number) => `Only the first ${formatNumber(known)} templates are looked at.`,

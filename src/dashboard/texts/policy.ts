@@ -1,7 +1,6 @@
-import type { PolicyForm, Reach, TagRule } from '../pages/clusters/policy-form.ts';
-import type { PlanWord } from '../pages/clusters/plan-difference.ts';
-import type { Policy } from '../pages/clusters/policy.ts';
-import { count } from './count.ts';
+import type { IncludeMode, Policy, PolicyForm, TagRule } from '../pages/clusters/policy-form.ts';
+import type { PlanState } from '../pages/clusters/plan-difference.ts';
+import { pluralize } from './common.ts';
 
 const patterns = 'Separated by commas; * stands for any characters.';
 
@@ -77,8 +76,8 @@ export const policyChoices = {
     FOLLOW: 'follow those of the original',
     OWN: 'are not those of the original',
   } satisfies Record<TagRule, string>,
-  templates: { ALL: 'all', LISTED: 'those that fit any of these lists' } satisfies Record<Reach, string>,
-  nodes: { ALL: 'all', LISTED: 'those that are listed' } satisfies Record<Reach, string>,
+  templates: { ALL: 'all', LISTED: 'those that fit any of these lists' } satisfies Record<IncludeMode, string>,
+  nodes: { ALL: 'all', LISTED: 'those that are listed' } satisfies Record<IncludeMode, string>,
 };
 
 export const policyTexts = {
@@ -116,9 +115,9 @@ export const policyTexts = {
   asking: 'Asking the cluster…',
   same: 'Nothing: the plan stays as it is.',
   unchanged: 'Change a field, and what would follow is shown here before anything is saved.',
-  places: (many: number) => `${count(many, 'place')} would change:`,
-  removed: (many: number) => `${count(many, 'replica')} more would be removed:`,
-  spared: (many: number) => `${count(many, 'replica')} would no longer be removed:`,
+  places: (many: number) => `${pluralize(many, 'place')} would change:`,
+  removed: (many: number) => `${pluralize(many, 'replica')} more would be removed:`,
+  spared: (many: number) => `${pluralize(many, 'replica')} would no longer be removed:`,
   place: (name: string, node: string, [before, after]: readonly [string, string]) =>
     `${name} on ${node}: ${before} → ${after}`,
   words: {
@@ -130,6 +129,6 @@ export const policyTexts = {
     FAILED: 'failed',
     NOT_POSSIBLE: 'not possible',
     NOT_WANTED: 'not wanted',
-  } satisfies Record<PlanWord, string>,
+  } satisfies Record<PlanState, string>,
   unknown: 'not in question',
 };

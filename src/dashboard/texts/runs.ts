@@ -1,5 +1,5 @@
-import { formatNumber } from '../parts/format.ts';
-import { count } from './count.ts';
+import { formatNumber } from '../components/format.ts';
+import { pluralize } from './common.ts';
 
 interface Steps {
   readonly stepsTotal: number;
@@ -8,18 +8,18 @@ interface Steps {
 }
 
 /** 3 of 8 steps done, 1 failed. */
-function tellSteps({ stepsTotal, stepsDone, stepsFailed }: Steps): string {
+function formatSteps({ stepsTotal, stepsDone, stepsFailed }: Steps): string {
   if (stepsTotal === 0) return 'No steps';
-  const done = `${formatNumber(stepsDone)} of ${count(stepsTotal, 'step')} done`;
+  const done = `${formatNumber(stepsDone)} of ${pluralize(stepsTotal, 'step')} done`;
   return stepsFailed === 0 ? done : `${done}, ${formatNumber(stepsFailed)} failed`;
 }
 
 export const runProgressTexts = {
   label: (kind: string, clusterId: string) => `${kind}, ${clusterId}`,
   where: (clusterId: string, run: number) => `${clusterId}, run ${run}`,
-  steps: tellSteps,
+  steps: formatSteps,
   cancelling: 'It is being cancelled: what is half made is taken back.',
-  goesOn: 'That is over',
+  resumes: 'That is over',
 };
 
 export const runStateTexts = { QUEUED: 'waiting', RUNNING: 'under way', FINISHED: 'over' };
@@ -42,7 +42,7 @@ export const runsTexts = {
     outcome: 'Outcome',
   },
   number: (run: number) => `run ${run}`,
-  neverBegun: 'never',
+  neverStarted: 'never',
 };
 
 export const runTexts = {
@@ -85,7 +85,7 @@ export const runTexts = {
   task: 'Task of Proxmox',
 };
 
-export const stripTexts = {
+export const timelineTexts = {
   title: 'In time',
   hint: (duration: string) => `From the beginning to ${duration} later.`,
   step: (name: string, phase: string, after: string, took: string) =>
@@ -96,10 +96,10 @@ export const cancelTexts = {
   title: 'Cancel this run',
   start: 'Cancel the run',
   why: (left: number) =>
-    `${left > 0 ? `${count(left, 'step')} left. ` : ''}Tasks under way are stopped and what is half made is taken back; what is done stays.`,
+    `${left > 0 ? `${pluralize(left, 'step')} left. ` : ''}Tasks under way are stopped and what is half made is taken back; what is done stays.`,
 };
 
 export const retryTexts = {
   title: 'Try again',
-  why: (many: number) => `A new run does what this one did not: ${count(many, 'step')}.`,
+  why: (many: number) => `A new run does what this one did not: ${pluralize(many, 'step')}.`,
 };

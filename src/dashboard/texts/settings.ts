@@ -1,8 +1,7 @@
-import type { ApiToken, AuditEvent, Delivery, Webhook } from '../pages/settings/settings-documents.ts';
-import type { TokenForm, WebhookForm } from '../pages/settings/settings-forms.ts';
-import { count } from './count.ts';
+import type { ApiToken, AuditEvent, Delivery, TokenForm, Webhook, WebhookForm } from '../pages/settings/documents.ts';
+import { pluralize } from './common.ts';
 
-export const roleWords: Readonly<Record<ApiToken['role'], string>> = {
+export const roleLabels: Readonly<Record<ApiToken['role'], string>> = {
   VIEWER: 'Viewer: reads',
   OPERATOR: 'Operator: also scans, replicates and deploys',
   ADMIN: 'Administrator: also decides on policies and removals',
@@ -46,7 +45,7 @@ export const webhooksTexts = {
   inactive: 'off',
   test: 'Test',
   tested: (status: number | null) => `Taken${status === null ? '' : `, status ${status}`}.`,
-  notTaken: 'It was not taken.',
+  notDelivered: 'It was not taken.',
   switchOff: 'Switch off',
   switchOn: 'Switch on',
   deliveries: 'Deliveries',
@@ -147,7 +146,7 @@ export const auditTexts = {
     BEGUN: ['begun', 'busy'],
   } satisfies Record<AuditEvent['outcome'], readonly [string, string]>,
   from: (who: string, origin: string | null) => (origin === null ? who : `${who}, ${origin}`),
-  onlyAsked: 'only asked for the plan',
-  times: (many: number) => count(many, 'time'),
+  dryRunOnly: 'only asked for the plan',
+  times: (many: number) => pluralize(many, 'time'),
   show: 'Show',
 };

@@ -1,7 +1,7 @@
-import type { ChangeKind, PlacementStatus, RunRow, StepRow } from '../live/rows.ts';
+import type { ChangeKind, PlacementStatus, RunRow, StepRow } from '../live/fragments.ts';
 
 /** What is the case at a place, in a word, as the legend has it. */
-export const placeWords: Readonly<Record<PlacementStatus | 'ORIGINAL', string>> = {
+export const placementLabels: Readonly<Record<PlacementStatus | 'ORIGINAL', string>> = {
   ORIGINAL: 'original',
   PRESENT: 'replica',
   SHARED: 'on shared storage',
@@ -16,7 +16,7 @@ export const placeWords: Readonly<Record<PlacementStatus | 'ORIGINAL', string>> 
   ORPHANED: 'original is gone',
 };
 
-export const phaseWords: Readonly<Record<StepRow['phase'], string>> = {
+export const phaseLabels: Readonly<Record<StepRow['phase'], string>> = {
   PLANNED: 'waiting',
   CLONING: 'cloning',
   PREPARING: 'preparing',
@@ -32,7 +32,7 @@ export const phaseWords: Readonly<Record<StepRow['phase'], string>> = {
 };
 
 /** How a copy is made; ways that are not here are shown as they are. */
-export const wayWords: Readonly<Record<string, string>> = {
+export const copyMethodLabels: Readonly<Record<string, string>> = {
   SHARED_TARGET: 'a clone over shared storage',
   LOCAL_MIGRATE: 'a clone that is moved',
   LOCAL_MIGRATE_STORAGE: 'a clone that is moved to another storage',
@@ -44,7 +44,7 @@ export const wayWords: Readonly<Record<string, string>> = {
 };
 
 /** Systems of virtual machines as Proxmox's own page names them; those of containers are words already. */
-export const systemWords: Readonly<Record<string, string>> = {
+export const osLabels: Readonly<Record<string, string>> = {
   l26: 'Linux',
   l24: 'Linux 2.4',
   win11: 'Windows 11, 2022 or 2025',
@@ -53,7 +53,7 @@ export const systemWords: Readonly<Record<string, string>> = {
   win7: 'Windows 7 or 2008 R2',
 };
 
-export const runKindWords: Readonly<Record<RunRow['kind'], string>> = {
+export const runKindLabels: Readonly<Record<RunRow['kind'], string>> = {
   REPLICATION: 'Replication',
   REMOVAL: 'Removal',
   CLASS_DEPLOY: 'Class: machines made',
@@ -62,21 +62,21 @@ export const runKindWords: Readonly<Record<RunRow['kind'], string>> = {
   CLASS_DELETE: 'Class: deleted',
 };
 
-export const outcomeWords: Readonly<Record<NonNullable<RunRow['outcome']>, string>> = {
+export const outcomeLabels: Readonly<Record<NonNullable<RunRow['outcome']>, string>> = {
   SUCCEEDED: 'done',
   PARTIAL: 'partly done',
   FAILED: 'failed',
   CANCELLED: 'cancelled',
 };
 
-export const triggerWords: Readonly<Record<RunRow['trigger'], string>> = {
+export const triggerLabels: Readonly<Record<RunRow['trigger'], string>> = {
   BOOT: 'start of the server',
   TIMER: 'timer',
   MUTATION: 'a request',
   COMMAND: 'a command',
 };
 
-export const changeWords: Readonly<Record<ChangeKind, string>> = {
+export const changeLabels: Readonly<Record<ChangeKind, string>> = {
   APPEARED: 'appeared',
   FOUND: 'found again',
   MOVED: 'moved',

@@ -1,5 +1,5 @@
 import type { FilterName } from '../pages/templates/filter.ts';
-import { count } from './count.ts';
+import { pluralize } from './common.ts';
 
 export const templatesTexts = {
   title: 'Templates',
@@ -19,11 +19,11 @@ export const templatesTexts = {
   clear: 'Show all',
   template: 'Template',
   covered: 'Covered',
-  onNodes: (many: number) => `On ${count(many, 'node')}`,
-  inFigures: (name: string, states: string) => `${name}: ${states}`,
+  onNodes: (many: number) => `On ${pluralize(many, 'node')}`,
+  summarized: (name: string, states: string) => `${name}: ${states}`,
   coveredHint: 'Nodes that have it, of those that should',
   select: (name: string) => `Select ${name}`,
-  selected: (many: number) => `${count(many, 'template')} selected`,
+  selected: (many: number) => `${pluralize(many, 'template')} selected`,
   replicate: 'Replicate',
   remove: 'Remove replicas',
   nothing: 'No template fits.',
@@ -35,7 +35,7 @@ export const templatesTexts = {
   figures: (covered: number, wanted: number) => `${covered} of ${wanted}`,
 };
 
-export const placeTexts = {
+export const placementTexts = {
   title: (name: string, node: string) => `${name} on ${node}`,
   vmid: 'VMID',
   state: 'State',
@@ -69,4 +69,47 @@ export const listTexts = {
   replicaOf: (vmid: number | null) => (vmid === null ? 'replica' : `replica of ${vmid}`),
   never: 'never',
   states: { PRESENT: 'there', MISSING: 'gone', OUTDATED: 'outdated', ORPHANED: 'original is gone' },
+};
+
+export const templateTexts = {
+  title: (vmid: number) => `Template ${vmid}`,
+  none: (vmid: number, cluster: string) => `There is no template ${vmid} in ${cluster}.`,
+  inProxmox: 'Open in Proxmox',
+  replicate: 'Replicate',
+  facts: 'What it is',
+  where: 'Where',
+  copyOf: 'Copy of',
+  inCluster: (clusterId: string) => `in ${clusterId}`,
+  kind: 'Kind',
+  kinds: { QEMU: 'virtual machine', LXC: 'container' },
+  system: 'System',
+  cores: 'Cores',
+  memory: 'Memory',
+  disks: 'Disks',
+  tags: 'Tags',
+  pool: 'Pool',
+  linkedClones: 'Linked clones',
+  yesNo: (is: boolean) => (is ? 'possible' : 'not possible: full clones only'),
+  lastSeen: 'Last seen',
+  never: 'never',
+  places: 'On each node',
+  classes: 'Classes made of it',
+  history: 'What happened',
+  noHistory: 'Nothing yet.',
+  on: (node: string) => `on ${node}`,
+  run: (number: number) => `run ${number}`,
+};
+
+export const cloneTexts = {
+  title: 'Clone it',
+  node: 'On which node',
+  nearest: (vmid: number, node: string | null) =>
+    `The nearest copy is ${vmid} on ${node ?? 'an unknown node'}.`,
+  none: 'There is no copy that a clone could be made of.',
+  tools: {
+    shell: 'On the node',
+    terraform: 'Terraform (bpg/proxmox)',
+    ansible: 'Ansible',
+    curl: 'Ask here each time',
+  },
 };

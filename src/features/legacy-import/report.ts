@@ -49,7 +49,3 @@ export interface ImportNotes {
   readonly mended: ImportNote[];
   readonly left: ImportNote[];
 }
-
-export function emptyCounts(): ImportCounts {
-  return { clusters: 0, templates: 0, classes: 0, machines: 0 };
-}

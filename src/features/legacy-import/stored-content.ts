@@ -17,11 +17,11 @@ const templateFields = {
 } as const;
 
 /** What of the store an import is compared with. */
-export type StoredContent = Awaited<ReturnType<typeof readStored>>;
+export type StoredContent = Awaited<ReturnType<typeof readStoredContent>>;
 export type StoredTemplate = StoredContent['templates'][number];
 
 /** Reads what the store holds already. */
-export async function readStored(database: Database) {
+export async function readStoredContent(database: Database) {
   return {
     clusters: await database.cluster.findMany({ select: { id: true, name: true, host: true, port: true } }),
     templates: await database.template.findMany({ select: templateFields, orderBy: { id: 'asc' } }),

@@ -7,16 +7,15 @@ import {
   type GraphQLError,
   type GraphQLSchema,
 } from 'graphql';
-import type { Logger } from '../../telemetry/logger.ts';
 import type { Clock } from '../../lib/clock.ts';
-import { askTime, toQuery, type GraphqlContext } from '../context.ts';
-import type { Planner } from '../planner/create-planner.ts';
+import type { Logger } from '../../telemetry/logger.ts';
+import { readTimeUncached, toQueryContext, type GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
-import { createDeadlines, type Deadlines } from './deadlines.ts';
-import { createScales, type Weigh, type Weight } from './limits.ts';
-import { maskError } from './mask.ts';
-import { createEventExecutor, type ExecuteEvent } from './share-events.ts';
-import { createPreparer, selectOperation, type PreparedDocument, type PreparedOperation } from './prepare.ts';
+import type { Planner } from '../sql/planner/planner.ts';
+import { createCostEstimator, type CostEstimator, type CostResult } from './limits.ts';
+import { maskError } from './error-masking.ts';
+import { createPreparer, selectOperation, type PreparedDocument, type PreparedOperation } from './documents.ts';
+import { createEventExecutor, type ExecuteEvent } from './event-executor.ts';
 
 /** Longest time that an operation may take, milliseconds. Mutations may have to wait for Proxmox, queries never do. */
 export const timeLimits = { query: 10_000, mutation: 60_000 } as const;
@@ -30,7 +29,7 @@ export interface ExecuteOptions {
 }
 
 /** What came of a query or mutation: the whole result as JSON where the planner wrote it, else the result. */
-export type Answer = ({ readonly json: string } | { readonly result: ExecutionResult }) & {
+export type OperationResult = ({ readonly json: string } | { readonly result: ExecutionResult }) & {
   /** What the operation was weighed with; undefined where it was not. */
   readonly cost?: number;
 };
@@ -51,7 +50,7 @@ export interface Executor {
    * Answers a query or mutation. The planner is asked first; what it leaves alone is resolved field by field. Errors are
    * in the result, masked.
    */
-  execute(operation: PreparedOperation, options: ExecuteOptions): Promise<Answer>;
+  execute(operation: PreparedOperation, options: ExecuteOptions): Promise<OperationResult>;
   /** Starts a subscription: its results, or one result with the errors that forbid it. */
   subscribe(
     operation: PreparedOperation,
@@ -70,19 +69,19 @@ export interface ExecutorOptions {
 }
 
 /** What the work on an operation needs. */
-interface Workshop extends ExecutorOptions {
+interface ExecutorState extends ExecutorOptions {
   readonly deadlines: Deadlines;
-  readonly weigh: Weigh;
+  readonly estimateCost: CostEstimator;
   readonly executeEvent: ExecuteEvent;
 }
 
 /** Makes the executor of a server. */
 export function createExecutor(given: ExecutorOptions): Executor {
   const { schema, introspection } = given;
-  const options: Workshop = {
+  const options: ExecutorState = {
     ...given,
     deadlines: createDeadlines(given.clock),
-    weigh: createScales(schema, { names: introspection }),
+    estimateCost: createCostEstimator(schema, { names: introspection }),
     executeEvent: createEventExecutor(),
   };
   const prepare = createPreparer({ schema, introspection });
@@ -99,38 +98,38 @@ export function createExecutor(given: ExecutorOptions): Executor {
         throw error;
       }
     },
-    execute: (operation, request) => answerOperation(operation, request, options),
+    execute: (operation, request) => executeOperation(operation, request, options),
     subscribe: (operation, request) => startSubscription(operation, request, options),
   };
 }
 
-async function answerOperation(
+async function executeOperation(
   operation: PreparedOperation,
   given: ExecuteOptions,
-  options: Workshop,
-): Promise<Answer> {
-  const request = operation.kind === 'query' ? { ...given, context: toQuery(given.context) } : given;
-  const { cost, error } = weighOperation(operation, request, options);
+  options: ExecutorState,
+): Promise<OperationResult> {
+  const request = operation.kind === 'query' ? { ...given, context: toQueryContext(given.context) } : given;
+  const { cost, error } = checkOperationCost(operation, request, options);
   if (error) return { result: { errors: [error] }, cost };
   const { planner } = options;
   if (planner && operation.kind === 'query') {
-    const planned = await askPlanner(planner, { operation, request, options });
+    const planned = await tryPlanner(planner, { operation, request, options });
     if (planned) return { ...planned, cost };
   }
   return { result: await resolveOperation(operation, request, options), cost };
 }
 
 /** undefined where the resolvers are to answer. */
-async function askPlanner(
+async function tryPlanner(
   planner: Planner,
   {
     operation: { document },
     request: { variables, context },
     options: { deadlines, logger },
-  }: { operation: PreparedOperation; request: ExecuteOptions; options: Workshop },
-): Promise<Answer | undefined> {
+  }: { operation: PreparedOperation; request: ExecuteOptions; options: ExecutorState },
+): Promise<OperationResult | undefined> {
   const late = Promise.withResolvers<never>();
-  const release = deadlines.watch(timeLimits.query, () => late.reject(tookTooLong(timeLimits.query)));
+  const release = deadlines.watch(timeLimits.query, () => late.reject(timeoutError(timeLimits.query)));
   try {
     const { unlimited } = context;
     const work = planner.answer({
@@ -138,7 +137,7 @@ async function askPlanner(
       variables,
       store: context.store,
       unlimited,
-      now: () => askTime(context),
+      now: () => readTimeUncached(context),
     });
     const json = await Promise.race([work, late.promise]);
     return json === undefined ? undefined : { json };
@@ -155,7 +154,7 @@ async function askPlanner(
 async function resolveOperation(
   operation: PreparedOperation,
   request: ExecuteOptions,
-  options: Workshop,
+  options: ExecutorState,
 ): Promise<ExecutionResult> {
   const stop = new AbortController();
   const limit = timeLimits[operation.kind === 'mutation' ? 'mutation' : 'query'];
@@ -166,11 +165,11 @@ async function resolveOperation(
   let release: (() => void) | undefined;
   try {
     const work = execute({
-      ...describeArguments(operation, request, options.schema),
+      ...toExecutionArgs(operation, request, options.schema),
       abortSignal: stop.signal,
     });
     if (work instanceof Promise)
-      release = options.deadlines.watch(limit, () => stop.abort(tookTooLong(limit)));
+      release = options.deadlines.watch(limit, () => stop.abort(timeoutError(limit)));
     return maskResult(await work, request, options);
   } catch (error) {
     if (stop.signal.reason instanceof RequestError) return { errors: [stop.signal.reason] };
@@ -184,12 +183,12 @@ async function resolveOperation(
 async function startSubscription(
   operation: PreparedOperation,
   request: ExecuteOptions,
-  options: Workshop,
+  options: ExecutorState,
 ): Promise<AsyncGenerator<ExecutionResult, void, void> | ExecutionResult> {
-  const { error } = weighOperation(operation, request, options);
+  const { error } = checkOperationCost(operation, request, options);
   if (error) return { errors: [error] };
   const args = validateSubscriptionArgs({
-    ...describeArguments(operation, request, options.schema),
+    ...toExecutionArgs(operation, request, options.schema),
     abortSignal: request.signal,
   });
   if (!('schema' in args)) return maskResult({ errors: args }, request, options);
@@ -209,7 +208,7 @@ async function* maskResults(
   for await (const result of results) yield maskResult(result, request, options);
 }
 
-function describeArguments(operation: PreparedOperation, request: ExecuteOptions, schema: GraphQLSchema) {
+function toExecutionArgs(operation: PreparedOperation, request: ExecuteOptions, schema: GraphQLSchema) {
   return {
     schema,
     document: operation.document,
@@ -219,12 +218,12 @@ function describeArguments(operation: PreparedOperation, request: ExecuteOptions
 }
 
 /** This server's own documents are not weighed. */
-function weighOperation(
+function checkOperationCost(
   { document }: PreparedOperation,
   { variables, context }: ExecuteOptions,
-  { weigh }: Workshop,
-): Weight {
-  return context.unlimited ? {} : weigh({ document, variables });
+  { estimateCost }: ExecutorState,
+): CostResult {
+  return context.unlimited ? {} : estimateCost({ document, variables });
 }
 
 function maskResult(
@@ -235,17 +234,61 @@ function maskResult(
   // What was broken off because the client has gone is nobody's fault, and nobody's to read.
   if (!result.errors || request.signal?.aborted) return result;
   const { requestId } = request.context;
-  const telling = { names: introspection };
+  const redaction = { names: introspection };
   return {
     ...result,
-    errors: result.errors.map((error) => maskError(error, { logger, requestId, telling })),
+    errors: result.errors.map((error) => maskError(error, { logger, requestId, redaction })),
   };
 }
 
-function tookTooLong(limit: number): RequestError {
+function timeoutError(limit: number): RequestError {
   const seconds = limit / 1000;
   return new RequestError(
     'REQUEST_TIMEOUT',
     `The operation took longer than ${seconds} s and was stopped: ask for less.`,
   );
+}
+
+/** Watches over work that must not take longer than a limit. */
+export interface Deadlines {
+  /** Calls `stop` once `limit` milliseconds have passed. Returns what ends the watch. */
+  watch(limit: number, stop: () => void): () => void;
+}
+
+/** How exact the limit is kept, milliseconds. */
+const deadlineCheckIntervalMs = 500;
+
+interface Deadline {
+  readonly until: number;
+  readonly stop: () => void;
+}
+
+/**
+ * Makes the watch over all work of a server. It looks at everything every half second, as a timer for each request
+ * would cost more than most requests do; while there is nothing to watch it sleeps for good.
+ */
+export function createDeadlines(clock: Clock): Deadlines {
+  const watched = new Set<Deadline>();
+  let looking = false;
+  async function look(): Promise<void> {
+    looking = true;
+    while (watched.size > 0) {
+      await clock.sleep(deadlineCheckIntervalMs);
+      const now = clock.now();
+      for (const one of watched) {
+        if (one.until > now) continue;
+        watched.delete(one);
+        one.stop();
+      }
+    }
+    looking = false;
+  }
+  return {
+    watch: (limit, stop) => {
+      const one = { until: clock.now() + limit, stop };
+      watched.add(one);
+      if (!looking) void look();
+      return () => watched.delete(one);
+    },
+  };
 }

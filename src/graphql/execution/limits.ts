@@ -1,7 +1,10 @@
+import { maxAliasesRule } from '@escape.tech/graphql-armor-max-aliases';
+import { maxDepthRule } from '@escape.tech/graphql-armor-max-depth';
+import { maxDirectivesRule } from '@escape.tech/graphql-armor-max-directives';
 import { complexityFromQuery } from '@pothos/plugin-complexity';
-import { GraphQLError, Kind, visit, type DocumentNode, type GraphQLSchema } from 'graphql';
+import { GraphQLError, introspectionFromSchema, Kind, validate, visit, type DocumentNode, type FieldNode, type GraphQLSchema, type SelectionNode, type ValidationContext, type ValidationRule } from 'graphql';
 import { RequestError } from '../errors.ts';
-import { tellFault, type FaultTelling } from './tell-fault.ts';
+import { redactErrorMessage, type RedactionOptions } from './error-masking.ts';
 
 /** What one request may ask for. */
 export const limits = {
@@ -23,13 +26,13 @@ export const limits = {
 } as const;
 
 /** What is weighed: a document of one operation (and its fragments) with its variables. */
-export interface WeighedOperation {
+export interface CostRequest {
   readonly document: DocumentNode;
   readonly variables: Record<string, unknown>;
 }
 
 /** What an operation costs with its variables. */
-export interface Weight {
+export interface CostResult {
   /** Undefined where its variables do not fit. */
   readonly cost?: number;
   /** Set if the cost exceeds the limit or the variables are invalid. */
@@ -37,41 +40,41 @@ export interface Weight {
 }
 
 /** Weighs an operation. */
-export type Weigh = (weighed: WeighedOperation) => Weight;
+export type CostEstimator = (weighed: CostRequest) => CostResult;
 
 /**
  * Makes what weighs operations. Of the variables only those that say how long a page is matter, so an operation is weighed
  * once for each of their values.
  */
-export function createScales(schema: GraphQLSchema, telling: FaultTelling): Weigh {
-  const known = new WeakMap<DocumentNode, KnownCosts>();
+export function createCostEstimator(schema: GraphQLSchema, redaction: RedactionOptions): CostEstimator {
+  const known = new WeakMap<DocumentNode, CachedCosts>();
   return ({ document, variables }) => {
     let costs = known.get(document);
     if (!costs)
-      known.set(document, (costs = { pageVariables: listPageVariables(document), weights: new Map() }));
-    const key = writeLengths(costs.pageVariables.map((name) => variables[name]));
-    const found = key === undefined ? undefined : costs.weights.get(key);
+      known.set(document, (costs = { pageVariables: listPageVariables(document), results: new Map() }));
+    const key = toPageSizeKey(costs.pageVariables.map((name) => variables[name]));
+    const found = key === undefined ? undefined : costs.results.get(key);
     if (found) return found;
     try {
       const weight = checkCost(complexityFromQuery(document, { schema, variables }).complexity);
-      if (key !== undefined && costs.weights.size < maxKnownCosts) costs.weights.set(key, weight);
+      if (key !== undefined && costs.results.size < maxCachedCosts) costs.results.set(key, weight);
       return weight;
     } catch (error) {
       // Variables that do not fit their types: execution says so, too, but must not be reached with a cost unknown.
-      if (error instanceof GraphQLError) return { error: badInput(error, telling) };
+      if (error instanceof GraphQLError) return { error: badInput(error, redaction) };
       throw error;
     }
   };
 }
 
-interface KnownCosts {
+interface CachedCosts {
   readonly pageVariables: readonly string[];
   /** By the values of those variables. */
-  readonly weights: Map<string, Weight>;
+  readonly results: Map<string, CostResult>;
 }
 
 /** Lengths of pages as a text; undefined when one of them is no length, but whatever else a client may send. */
-function writeLengths(values: readonly unknown[]): string | undefined {
+function toPageSizeKey(values: readonly unknown[]): string | undefined {
   const areLengths = values.every(
     (value) => typeof value === 'number' || value === null || value === undefined,
   );
@@ -79,7 +82,7 @@ function writeLengths(values: readonly unknown[]): string | undefined {
 }
 
 /** Lengths of pages that are remembered of one document. */
-const maxKnownCosts = 200;
+const maxCachedCosts = 200;
 
 function listPageVariables(document: DocumentNode): string[] {
   const names = new Set<string>();
@@ -92,7 +95,7 @@ function listPageVariables(document: DocumentNode): string[] {
   return [...names];
 }
 
-function checkCost(cost: number): Weight {
+function checkCost(cost: number): CostResult {
   if (cost <= limits.cost) return { cost };
   const reason = `it costs ${cost}, and ${limits.cost} is the limit: ask for smaller pages or fewer fields.`;
   return { cost, error: tooComplex(reason) };
@@ -103,7 +106,127 @@ export function tooComplex(reason: string): RequestError {
   return new RequestError('OPERATION_TOO_COMPLEX', `The operation is too complex: ${reason}`);
 }
 
-function badInput(error: GraphQLError, telling: FaultTelling): GraphQLError {
-  const message = tellFault(error.message, telling);
+function badInput(error: GraphQLError, redaction: RedactionOptions): GraphQLError {
+  const message = redactErrorMessage(error.message, redaction);
   return new GraphQLError(message, { nodes: error.nodes, extensions: { code: 'BAD_USER_INPUT' } });
+}
+
+/** Makes GraphQL Armor report errors like other validation rules. By default it throws them. */
+const reportErrors = {
+  propagateOnRejection: false,
+  onReject: [(context: ValidationContext | null, error: GraphQLError) => context?.reportError(error)],
+};
+
+/**
+ * Creates a function that returns an `OPERATION_TOO_COMPLEX` error if a document exceeds a limit. The document may be
+ * invalid, but must not contain fragment cycles.
+ */
+export function createLimitCheck(
+  schema: GraphQLSchema,
+): (document: DocumentNode) => GraphQLError | undefined {
+  const sizeRules = [
+    // The default allow list would exempt any field that is aliased as "__typename".
+    maxAliasesRule({ ...reportErrors, n: limits.aliases, allowList: [] }),
+    maxDirectivesRule({ ...reportErrors, n: limits.directives }),
+    maxAliasLengthRule,
+    maxSelectionsRule,
+    maxIntrospectionSizeRule(schema),
+  ];
+  const depthRules = [maxDepthRule({ ...reportErrors, n: limits.depth, flattenFragments: true })];
+  return (document) => {
+    // Armor exempts only __schema from the depth limit, but __type needs the same deep `ofType` chains.
+    const dataOnly = visit(document, { Field: (field) => (isIntrospection(field) ? null : undefined) });
+    const error =
+      validate(schema, document, sizeRules, { maxErrors: 1 })[0] ?? validate(schema, dataOnly, depthRules)[0];
+    return error && tooComplex(error.message.replace(/^Syntax Error: /, ''));
+  };
+}
+
+/** An alias is repeated for every row, so a long alias would inflate the response at no cost. */
+const maxAliasLengthRule: ValidationRule = (context) => ({
+  Field({ alias }) {
+    if (alias && alias.value.length > limits.aliasLength)
+      context.reportError(new GraphQLError(`Alias length limit of ${limits.aliasLength} exceeded.`));
+  },
+});
+
+/** Fragments that spread each other repeatedly expand exponentially. This rule protects all code that expands them. */
+const maxSelectionsRule: ValidationRule = (context) => {
+  let remaining = limits.selections;
+  const fits = (selection: SelectionNode): boolean =>
+    (remaining -= 1) >= 0 && listChildren(selection, context).every(fits);
+  return {
+    OperationDefinition({ selectionSet }) {
+      if (selectionSet.selections.every(fits)) return;
+      const message = `Limit of ${limits.selections} selections exceeded after expanding fragments.`;
+      context.reportError(new GraphQLError(message));
+    },
+  };
+};
+
+/** Approximate characters of punctuation and of a non-string value, per field of a JSON response. */
+const fieldOverhead = 8;
+
+/**
+ * Limits the size of introspection results, which neither Armor nor the cost limit covers. The rule applies the
+ * selections to the schema's own description and stops as soon as the limit is reached.
+ */
+function maxIntrospectionSizeRule(schema: GraphQLSchema): ValidationRule {
+  let description: ReturnType<typeof describeSchema> | undefined;
+  return (context) => {
+    let size = 0;
+
+    function fits(selection: SelectionNode, parent: object): boolean {
+      const { root, types, maxSize } = (description ??= describeSchema(schema));
+      let value: unknown = parent;
+      size += fieldOverhead;
+      if (selection.kind === Kind.FIELD) {
+        const name = selection.name.value;
+        if (name === '__schema') value = root;
+        else if (name === '__type') {
+          // A variable can name any type.
+          const argument = selection.arguments?.[0]?.value;
+          value = argument?.kind === Kind.STRING ? types.get(argument.value) : root.types;
+        } else {
+          // A type reference contains only the name of its type.
+          const type = 'kind' in parent && 'name' in parent ? types.get(parent.name) : undefined;
+          value = Reflect.get(type ?? parent, name);
+        }
+        size += (selection.alias?.value ?? name).length + (typeof value === 'string' ? value.length : 0);
+      }
+      const children = listChildren(selection, context);
+      const items: unknown[] = Array.isArray(value) ? value : [value];
+      return (
+        size <= maxSize &&
+        items.every(
+          (item) => typeof item !== 'object' || item === null || children.every((child) => fits(child, item)),
+        )
+      );
+    }
+
+    return {
+      Field(field) {
+        if (isIntrospection(field) && !fits(field, {}))
+          context.reportError(
+            new GraphQLError('Introspection size limit exceeded. Use the standard introspection query.'),
+          );
+      },
+    };
+  };
+}
+
+function describeSchema(schema: GraphQLSchema) {
+  const root = introspectionFromSchema(schema).__schema;
+  const types = new Map<unknown, object>(root.types.map((type) => [type.name, type]));
+  return { root, types, maxSize: JSON.stringify(root).length * limits.introspectionFactor };
+}
+
+function isIntrospection({ name }: FieldNode): boolean {
+  return name.value === '__schema' || name.value === '__type';
+}
+
+function listChildren(selection: SelectionNode, context: ValidationContext): readonly SelectionNode[] {
+  const node =
+    selection.kind === Kind.FRAGMENT_SPREAD ? context.getFragment(selection.name.value) : selection;
+  return node?.selectionSet?.selections ?? [];
 }

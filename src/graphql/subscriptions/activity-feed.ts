@@ -1,14 +1,14 @@
 import { LRUCache } from 'lru-cache';
-import { writeSight, type Caller } from '../../access/caller.ts';
+import { accessScopeKey, type Caller } from '../../access/caller.ts';
 import type { Store } from '../../store/store.ts';
 import type { Clock } from '../../lib/clock.ts';
-import { findActivity, type Activity } from './find-activity.ts';
-import { StepMemory } from './step-memory.ts';
+import { findActivity, type Activity } from './activity-query.ts';
+import { StepChangeTracker } from './step-change-tracker.ts';
 
 /** Between two looks at the store, and so between two messages of a stream, milliseconds. */
-const lookInterval = 250;
+const pollIntervalMs = 250;
 /** Characters of the questions whose answers are kept until the next change. */
-const mostKept = 1_000_000;
+const maxCacheSize = 1_000_000;
 
 /** What happens, for all streams of a server: found once for all who see the same and were told the same. */
 export interface ActivityFeed {
@@ -26,10 +26,10 @@ export interface ActivityFeed {
 
 /** Makes the feed of a server. While nobody listens it looks at nothing. */
 export function createActivityFeed({ store, clock }: { store: Store; clock: Clock }): ActivityFeed {
-  const memory = new StepMemory();
+  const memory = new StepChangeTracker();
   const listeners = new Set<() => void>();
   const answers = new LRUCache<string, Promise<Activity>>({
-    maxSize: mostKept,
+    maxSize: maxCacheSize,
     sizeCalculation: (_answer, key) => key.length,
   });
   /** How far it is told; between two looks that is the same for all. */
@@ -58,9 +58,9 @@ export function createActivityFeed({ store, clock }: { store: Store; clock: Cloc
   async function keepLooking(): Promise<void> {
     looking = true;
     for (;;) {
-      await clock.sleep(lookInterval);
+      await clock.sleep(pollIntervalMs);
       if (listeners.size === 0) break;
-      await look().catch(lookAgain);
+      await look().catch(ignorePollError);
     }
     end = undefined;
     revision = undefined;
@@ -76,11 +76,11 @@ export function createActivityFeed({ store, clock }: { store: Store; clock: Cloc
     },
     read: async (after, caller) => {
       const until = (end ??= await store.changes.findEnd());
-      const key = [writeSight(caller), until, after].join('\n');
+      const key = [accessScopeKey(caller), until, after].join('\n');
       const known = answers.get(key);
       if (known) return known;
-      const hasTurned = memory.compare(after, until);
-      const found = findActivity({ store, caller, after, until, now: clock.now(), hasTurned });
+      const affectsPlacements = memory.compare(after, until);
+      const found = findActivity({ store, caller, after, until, now: clock.now(), affectsPlacements });
       answers.set(key, found);
       // What failed is asked anew.
       found.catch(() => answers.delete(key));
@@ -90,6 +90,6 @@ export function createActivityFeed({ store, clock }: { store: Store; clock: Cloc
 }
 
 /** A store that does not answer is looked at again: nothing is left out by that. */
-function lookAgain(error: unknown): void {
+function ignorePollError(error: unknown): void {
   if (!(error instanceof Error)) throw error;
 }

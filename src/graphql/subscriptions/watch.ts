@@ -35,8 +35,8 @@ export async function* watch({
     for (;;) {
       if (signal?.aborted) return;
       yield;
-      if (rest > 0) await sleepUnlessEnded(clock, rest, signal);
-      if (!pending) await waitForNotice({ clock, interval, signal }, (notify) => (wake = notify));
+      if (rest > 0) await sleepUnlessAborted(clock, rest, signal);
+      if (!pending) await waitForNotification({ clock, interval, signal }, (notify) => (wake = notify));
       pending = false;
     }
   } finally {
@@ -45,18 +45,18 @@ export async function* watch({
 }
 
 /** Resolves when notified, after the interval, or when the watch is ended. */
-async function waitForNotice(
+async function waitForNotification(
   { clock, interval, signal }: Pick<WatchOptions, 'clock' | 'interval' | 'signal'>,
   register: (notify: () => void) => void,
 ): Promise<void> {
   const noticed = new AbortController();
   const ended = signal ? AbortSignal.any([signal, noticed.signal]) : noticed.signal;
   const notice = new Promise<void>((resolve) => register(resolve));
-  await Promise.race([notice, sleepUnlessEnded(clock, interval, ended)]);
+  await Promise.race([notice, sleepUnlessAborted(clock, interval, ended)]);
   noticed.abort();
 }
 
-async function sleepUnlessEnded(clock: Clock, milliseconds: number, signal?: AbortSignal): Promise<void> {
+async function sleepUnlessAborted(clock: Clock, milliseconds: number, signal?: AbortSignal): Promise<void> {
   try {
     await clock.sleep(milliseconds, signal);
   } catch (error) {

@@ -1,7 +1,6 @@
-import { findLegacyReplicas } from './legacy-names.ts';
-import { registeredToken, unknownGeneration, type Marker, type Passage } from './marker.ts';
-import { isSuccessor, type FamilyLookup, type TemplateIdentity } from './successor.ts';
-import type { ObservedTemplate } from '../observe/observation.ts';
+import type { ObservedTemplate } from '../observation.ts';
+import { findLegacyReplicas } from './legacy.ts';
+import { registeredToken, unknownGeneration, type Marker, type MarkerTransfer } from './marker.ts';
 
 /** Lineage as the store has it. A row of the `Template` model fits. */
 export interface LineageRow {
@@ -36,7 +35,7 @@ export interface Lineage {
   /** Its marker was only written to it: somebody else made it. */
   registered?: boolean;
   /** It came from another cluster, where its source is. In this one it is an original: replicas are made from it. */
-  origin?: Origin;
+  origin?: RemoteOrigin;
   /** Such a copy, of which a later one has come: a replica of that one now. */
   renewed?: boolean;
   /** `sourceVmid` now belongs to an unrelated template, so this copy is an orphan. */
@@ -44,7 +43,7 @@ export interface Lineage {
 }
 
 /** What a copy that came from another cluster was made from. */
-export interface Origin {
+export interface RemoteOrigin {
   clusterId: string;
   vmid: number;
   generation?: string;
@@ -79,9 +78,9 @@ interface LineageIndex {
 export function resolveLineage({ templates, rows, nodes, findFamily }: LineageInput): Map<number, Lineage> {
   const lineages = new Map<number, Lineage>();
   const legacy = findLegacyReplicas(templates, nodes);
-  for (const row of rows) lineages.set(row.vmid, ofRow(row));
+  for (const row of rows) lineages.set(row.vmid, lineageFromRow(row));
   for (const template of templates) {
-    const lineage = ofMarker(template) ?? lineages.get(template.vmid);
+    const lineage = lineageFromMarker(template) ?? lineages.get(template.vmid);
     lineages.set(template.vmid, lineage ?? { role: 'original', marked: false });
   }
   for (const [vmid, original] of legacy) {
@@ -98,7 +97,7 @@ export function resolveLineage({ templates, rows, nodes, findFamily }: LineageIn
   for (const [vmid, lineage] of lineages) {
     if (isSourceReused(vmid, lineage, index)) lineages.set(vmid, { ...lineage, sourceReused: true });
   }
-  return shortenChains(renewArrivals(index));
+  return flattenChains(supersedeTransferredCopies(index));
 }
 
 /** Checks whether the template at a copy's source VMID is neither the copy's source nor a successor of that source. */
@@ -158,9 +157,9 @@ function identifyRow({
   return { vmid, name, tags: tags ? tags.split(';') : [], pool: pool ?? undefined };
 }
 
-function ofMarker({ details }: LineageTemplate): Lineage | undefined {
+function lineageFromMarker({ details }: LineageTemplate): Lineage | undefined {
   const marker = details?.marker;
-  if (marker?.kind === 'arrival' && marker.passage) return ofArrival(marker, marker.passage);
+  if (marker?.kind === 'arrival' && marker.passage) return lineageFromTransfer(marker, marker.passage);
   if (!marker || (marker.kind !== 'replica' && marker.kind !== 'class-base')) return undefined;
   return {
     role: marker.kind,
@@ -172,12 +171,12 @@ function ofMarker({ details }: LineageTemplate): Lineage | undefined {
   };
 }
 
-function ofArrival({ source: vmid, generation }: Marker, { from: clusterId, at }: Passage): Lineage {
+function lineageFromTransfer({ source: vmid, generation }: Marker, { from: clusterId, at }: MarkerTransfer): Lineage {
   const known = generation === unknownGeneration ? {} : { generation };
   return { role: 'original', marked: true, origin: { clusterId, vmid, at, ...known } };
 }
 
-function ofRow({
+function lineageFromRow({
   vmid,
   isReplica,
   isClassTemplate,
@@ -212,7 +211,7 @@ function ofRow({
  * replicas of it, and so are theirs: they are replaced node by node, new before old. Copies of unrelated templates that
  * shared a VMID do not replace each other.
  */
-function renewArrivals(index: LineageIndex): Map<number, Lineage> {
+function supersedeTransferredCopies(index: LineageIndex): Map<number, Lineage> {
   const { lineages, findFamily } = index;
   const arrivals = [...lineages].flatMap(([vmid, { origin, marked }]) =>
     origin
@@ -245,13 +244,13 @@ function renewArrivals(index: LineageIndex): Map<number, Lineage> {
 }
 
 /** The predecessor copied its replicas again: such a chain is one source with many replicas. */
-function shortenChains(lineages: Map<number, Lineage>): Map<number, Lineage> {
+function flattenChains(lineages: Map<number, Lineage>): Map<number, Lineage> {
   const shortened = new Map<number, Lineage>();
-  for (const [vmid, lineage] of lineages) shortened.set(vmid, shorten(lineage, lineages));
+  for (const [vmid, lineage] of lineages) shortened.set(vmid, flattenChain(lineage, lineages));
   return shortened;
 }
 
-function shorten(lineage: Lineage, lineages: ReadonlyMap<number, Lineage>): Lineage {
+function flattenChain(lineage: Lineage, lineages: ReadonlyMap<number, Lineage>): Lineage {
   const visited = new Set<number>();
   let source = lineage.sourceVmid;
   let renewed = false;
@@ -273,4 +272,28 @@ function shorten(lineage: Lineage, lineages: ReadonlyMap<number, Lineage>): Line
     };
   // The generation was that of the replica in between, which says nothing about the original.
   return { ...lineage, sourceVmid: source, sourceGeneration: undefined, sourceReused };
+}
+
+/** The properties that decide whether one template succeeds another. */
+export interface TemplateIdentity {
+  readonly vmid: number;
+  readonly name: string;
+  readonly tags: readonly string[];
+  readonly pool?: string | undefined;
+  /** The cluster whose families apply. Defaults to the cluster that the `FamilyLookup` was created for. */
+  readonly clusterId?: string;
+}
+
+/** Returns the name of the family in which a template has a valid version, if any. */
+export type FamilyLookup = (template: TemplateIdentity) => string | undefined;
+
+/** Checks whether `next` may replace the copies of `previous`. Sharing a VMID is not enough, because VMIDs are reused. */
+export function isSuccessor(
+  previous: TemplateIdentity,
+  next: TemplateIdentity,
+  findFamily?: FamilyLookup,
+): boolean {
+  if (previous.name === next.name) return true;
+  const family = findFamily?.(previous);
+  return family !== undefined && family === findFamily?.(next);
 }

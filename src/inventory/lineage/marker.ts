@@ -9,7 +9,7 @@ const markerKinds = ['replica', 'class-base', 'teacher', 'student', 'arrival'] a
 export type MarkerKind = (typeof markerKinds)[number] | 'transit';
 
 /** How an arrival came. */
-export interface Passage {
+export interface MarkerTransfer {
   /** Id of the cluster that its source is in. */
   from: string;
   /** Id of the cluster that it was sent to. */
@@ -32,7 +32,7 @@ export interface Marker {
   /** Id of the class it belongs to. */
   classId?: number;
   /** Of an arrival: without it `source` is of the guest's own cluster. */
-  passage?: Passage;
+  passage?: MarkerTransfer;
   /** Token of the step that made it: letters, digits, `-` and `_`, at most 64. */
   token: string;
 }
@@ -54,12 +54,12 @@ const anyMarkerLine = /^\s*template-hub: v\d/;
 /** The marker as one readable line; its check sum tells a damaged one. */
 export function formatMarker({ kind, vmid, source, generation, classId, passage, token }: Marker): string {
   const classPart = classId === undefined ? '' : ` class=${classId}`;
-  const way = passage === undefined ? '' : ` ${formatPassage(passage)}`;
+  const way = passage === undefined ? '' : ` ${formatTransfer(passage)}`;
   const text = `template-hub: v1 kind=${kind} vmid=${vmid} source=${source} generation=${generation}${classPart}${way} token=${token}`;
   return `${text} check=${checksum(text)}`;
 }
 
-function formatPassage({ from, to, via, at }: Passage): string {
+function formatTransfer({ from, to, via, at }: MarkerTransfer): string {
   return `from=${from} to=${to} via=${via} at=${at}`;
 }
 
@@ -72,7 +72,7 @@ export function parseMarker(description: string | undefined, vmid: number): Mark
  * The marker of an arrival in the notes of the clone that it is sent as, which is there for nothing else: `vmid` in the
  * cluster that it comes from. Anywhere else the same words say nothing.
  */
-export function parseTransit(
+export function parseTransitMarker(
   description: string | undefined,
   { vmid, clusterId }: { vmid: number; clusterId: string },
 ): Marker | undefined {

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import type { CallOptions } from '../http/call.ts';
 import type { ProxmoxClient } from '../client.ts';
-import { flag, listOf, maybe, text } from '../lenient.ts';
+import { flag, listOf, maybe, text } from '../lenient-schemas.ts';
 
 /** Path → privilege → whether it also holds below that path. A privilege that is not held is missing. */
 export type Permissions = Readonly<Record<string, Readonly<Record<string, boolean>>>>;
 
-const answer = z
+const permissionsResponse = z
   .record(z.string(), z.record(z.string(), flag))
   .nullable()
   .transform((paths) => paths ?? {});
@@ -23,7 +23,7 @@ export function getPermissions(
     method: 'GET',
     path: '/access/permissions',
     parameters: { path, userid: user },
-    answer,
+    schema: permissionsResponse,
     ...options,
   });
 }
@@ -39,5 +39,5 @@ const pool = z
 
 /** The pools the caller may see. */
 export function listPools(client: ProxmoxClient, options?: CallOptions): Promise<Pool[]> {
-  return client.call({ method: 'GET', path: '/pools', answer: listOf(pool), ...options });
+  return client.call({ method: 'GET', path: '/pools', schema: listOf(pool), ...options });
 }

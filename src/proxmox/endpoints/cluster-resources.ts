@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { CallOptions } from '../http/call.ts';
 import type { ProxmoxClient } from '../client.ts';
-import type { GuestKind } from '../guests/guest.ts';
-import { flag, integer, listOf, maybe, maybeFlag, maybeWord, names, number } from '../lenient.ts';
+import type { GuestKind } from '../guests/address.ts';
+import { flag, integer, listOf, maybe, maybeFlag, maybeNonEmpty, names, number } from '../lenient-schemas.ts';
 
 /**
  * A guest as the cluster's statistics know it. Node, lock, tags and pool are live; the rest is up to about 14 s old, and
@@ -64,15 +64,15 @@ export interface ClusterResources {
 
 const row = z.object({
   type: z.string(),
-  node: maybeWord,
+  node: maybeNonEmpty,
   vmid: maybe(integer),
-  storage: maybeWord,
-  status: maybeWord,
-  name: maybeWord,
+  storage: maybeNonEmpty,
+  status: maybeNonEmpty,
+  name: maybeNonEmpty,
   template: maybe(flag),
   tags: names,
-  lock: maybeWord,
-  pool: maybeWord,
+  lock: maybeNonEmpty,
+  pool: maybeNonEmpty,
   cpu: maybe(number),
   maxcpu: maybe(number),
   mem: maybe(number),
@@ -81,13 +81,13 @@ const row = z.object({
   maxdisk: maybe(number),
   uptime: maybe(number),
   shared: maybeFlag,
-  plugintype: maybeWord,
+  plugintype: maybeNonEmpty,
   content: names,
 });
 
 type Row = z.output<typeof row>;
 
-const answer = listOf(row).transform((rows): ClusterResources => ({
+const resourcesResponse = listOf(row).transform((rows): ClusterResources => ({
   guests: rows.flatMap(toGuest),
   nodes: rows.flatMap(toNode),
   storages: rows.flatMap(toStorage),
@@ -101,7 +101,7 @@ export function listClusterResources(
   client: ProxmoxClient,
   { type, ...options }: CallOptions & { type?: 'vm' | 'node' | 'storage' } = {},
 ): Promise<ClusterResources> {
-  return client.call({ method: 'GET', path: '/cluster/resources', parameters: { type }, answer, ...options });
+  return client.call({ method: 'GET', path: '/cluster/resources', parameters: { type }, schema: resourcesResponse, ...options });
 }
 
 function toGuest(found: Row): GuestResource[] {

@@ -1,11 +1,9 @@
 import { z } from 'zod';
 import type { CallOptions, ParameterValue } from '../http/call.ts';
 import type { ProxmoxClient } from '../client.ts';
-import type { Disk } from '../guests/disks.ts';
-import { parseDisks } from '../guests/disks.ts';
-import type { GuestAddress } from '../guests/guest.ts';
-import { guestPath } from '../guests/guest.ts';
-import { flag, integer, maybe, maybeFlag, maybeWord, names, nothing, text } from '../lenient.ts';
+import { parseDisks, type Disk } from '../guests/disks.ts';
+import { guestPath, type GuestAddress } from '../guests/address.ts';
+import { flag, integer, maybe, maybeFlag, maybeNonEmpty, names, nothing, text } from '../lenient-schemas.ts';
 
 /** A guest's configuration: what the system reasons about by name, and everything as text in `options`. */
 export interface GuestConfig {
@@ -35,29 +33,29 @@ export interface GuestConfig {
   options: Readonly<Record<string, string>>;
 }
 
-const named = z.object({
-  name: maybeWord,
-  hostname: maybeWord,
+const configFields = z.object({
+  name: maybeNonEmpty,
+  hostname: maybeNonEmpty,
   description: maybe(text),
   template: maybeFlag,
   tags: names,
   digest: text,
-  lock: maybeWord,
+  lock: maybeNonEmpty,
   protection: maybeFlag,
   ostype: maybe(text),
   cores: maybe(integer),
   sockets: maybe(integer),
   memory: maybe(text),
-  parent: maybeWord,
+  parent: maybeNonEmpty,
   meta: maybe(text),
   smbios1: maybe(text),
 });
 
-const answer = z
+const configResponse = z
   .record(z.string(), z.unknown())
   .transform(toOptions)
   .transform((options, context): GuestConfig => {
-    const parsed = named.safeParse(options);
+    const parsed = configFields.safeParse(options);
     if (parsed.success) return toConfig(parsed.data, options);
     for (const { message, path } of parsed.error.issues) context.addIssue({ code: 'custom', message, path });
     return z.NEVER;
@@ -69,7 +67,7 @@ export function getGuestConfig(
   guest: GuestAddress,
   options?: CallOptions,
 ): Promise<GuestConfig> {
-  return client.call({ method: 'GET', path: guestPath(guest, 'config'), answer, ...options });
+  return client.call({ method: 'GET', path: guestPath(guest, 'config'), schema: configResponse, ...options });
 }
 
 /** Changes of a configuration. */
@@ -94,7 +92,7 @@ export function updateGuestConfig(
     method: 'PUT',
     path: guestPath(guest, 'config'),
     parameters,
-    answer: nothing,
+    schema: nothing,
     ...options,
   });
 }
@@ -102,28 +100,28 @@ export function updateGuestConfig(
 export const features = ['clone', 'copy', 'snapshot'] as const;
 
 /** What the storages of a guest can do. */
-export interface FeatureAnswer {
+export interface FeatureSupport {
   has: boolean;
   /** Nodes on which all its storages are shared; empty for local disks and containers. */
   nodes: string[];
 }
 
-const featureAnswer = z
+const featureResponse = z
   .object({ hasFeature: flag, nodes: maybe(z.array(text)) })
-  .transform(({ hasFeature, nodes = [] }): FeatureAnswer => ({ has: hasFeature, nodes }));
+  .transform(({ hasFeature, nodes = [] }): FeatureSupport => ({ has: hasFeature, nodes }));
 
 /** Whether all disks of a guest have a feature; `clone` means linked clones. Needs VM.Audit. */
 export function getFeature(
   client: ProxmoxClient,
   guest: GuestAddress,
   { feature, snapname, ...options }: CallOptions & { feature: (typeof features)[number]; snapname?: string },
-): Promise<FeatureAnswer> {
+): Promise<FeatureSupport> {
   const path = guestPath(guest, 'feature');
   return client.call({
     method: 'GET',
     path,
     parameters: { feature, snapname },
-    answer: featureAnswer,
+    schema: featureResponse,
     ...options,
   });
 }
@@ -134,22 +132,22 @@ function toOptions(raw: Record<string, unknown>): Record<string, string> {
   return Object.fromEntries(plain.map(([key, value]) => [key, String(value)]));
 }
 
-function toConfig(found: z.output<typeof named>, options: Record<string, string>): GuestConfig {
+function toConfig(found: z.output<typeof configFields>, options: Record<string, string>): GuestConfig {
   const { name, hostname, memory, meta, smbios1, ...rest } = found;
-  const createdAt = optionOf(meta, 'ctime');
+  const createdAt = getProperty(meta, 'ctime');
   return {
     ...rest,
     name: name ?? hostname,
     // From 8.0 on `memory` may be a property string: `current=2048`.
-    memory: memory === undefined ? undefined : Number(optionOf(memory, 'current') ?? memory),
+    memory: memory === undefined ? undefined : Number(getProperty(memory, 'current') ?? memory),
     createdAt: createdAt === undefined ? undefined : Number(createdAt),
-    uuid: optionOf(smbios1, 'uuid'),
+    uuid: getProperty(smbios1, 'uuid'),
     disks: parseDisks(options),
     options,
   };
 }
 
-function optionOf(properties: string | undefined, key: string): string | undefined {
+function getProperty(properties: string | undefined, key: string): string | undefined {
   const found = properties?.split(',').find((property) => property.startsWith(`${key}=`));
   return found?.slice(key.length + 1);
 }

@@ -1,10 +1,8 @@
 import { z } from 'zod';
-import type { CallOptions } from '../http/call.ts';
-import { pathOf } from '../http/call.ts';
+import { buildPath, type CallOptions } from '../http/call.ts';
 import type { ProxmoxClient } from '../client.ts';
-import type { GuestAddress, GuestKind } from '../guests/guest.ts';
-import { guestPath } from '../guests/guest.ts';
-import { integer, listOf, maybe, maybeFlag, maybeWord, names, number } from '../lenient.ts';
+import { guestPath, type GuestAddress, type GuestKind } from '../guests/address.ts';
+import { integer, listOf, maybe, maybeFlag, maybeNonEmpty, names, number } from '../lenient-schemas.ts';
 
 /** A guest as its node knows it at this moment. */
 export interface GuestRow {
@@ -30,11 +28,11 @@ export interface GuestStatus extends GuestRow {
 }
 
 const state = z.object({
-  name: maybeWord,
-  status: maybeWord,
+  name: maybeNonEmpty,
+  status: maybeNonEmpty,
   template: maybeFlag,
   tags: names,
-  lock: maybeWord,
+  lock: maybeNonEmpty,
   cpus: maybe(number),
   maxmem: maybe(number),
   maxdisk: maybe(number),
@@ -70,8 +68,8 @@ export function listGuests(
 ): Promise<GuestRow[]> {
   return client.call({
     method: 'GET',
-    path: pathOf('nodes', node, kind),
-    answer: listOf(row),
+    path: buildPath('nodes', node, kind),
+    schema: listOf(row),
     retryOn: ['GUEST_NOT_FOUND'],
     ...options,
   });
@@ -85,6 +83,6 @@ export async function getGuestStatus(
 ): Promise<GuestStatus> {
   const path = guestPath(guest, 'status', 'current');
   // The container's answer has no vmid in old versions.
-  const found = await client.call({ method: 'GET', path, answer: managedState, ...options });
+  const found = await client.call({ method: 'GET', path, schema: managedState, ...options });
   return { vmid: guest.vmid, ...found };
 }

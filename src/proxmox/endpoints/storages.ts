@@ -1,8 +1,7 @@
 import { z } from 'zod';
-import type { CallOptions } from '../http/call.ts';
-import { pathOf } from '../http/call.ts';
+import { buildPath, type CallOptions } from '../http/call.ts';
 import type { ProxmoxClient } from '../client.ts';
-import { integer, listOf, maybe, maybeFlag, names, number, text } from '../lenient.ts';
+import { integer, listOf, maybe, maybeFlag, names, number, text } from '../lenient-schemas.ts';
 
 /** A storage as the cluster defines it. */
 export interface StorageDefinition {
@@ -59,12 +58,12 @@ export function listStorageContent(
   { node, storage }: { node: string; storage: string },
   { content, vmid, ...options }: CallOptions & { content?: string; vmid?: number } = {},
 ): Promise<StorageVolume[]> {
-  const path = pathOf('nodes', node, 'storage', storage, 'content');
+  const path = buildPath('nodes', node, 'storage', storage, 'content');
   return client.call({
     method: 'GET',
     path,
     parameters: { content, vmid },
-    answer: listOf(volume),
+    schema: listOf(volume),
     ...options,
   });
 }
@@ -74,5 +73,5 @@ export function listStorageDefinitions(
   client: ProxmoxClient,
   options?: CallOptions,
 ): Promise<StorageDefinition[]> {
-  return client.call({ method: 'GET', path: '/storage', answer: listOf(definition), ...options });
+  return client.call({ method: 'GET', path: '/storage', schema: listOf(definition), ...options });
 }

@@ -1,9 +1,8 @@
 import { z } from 'zod';
-import type { CallOptions } from '../http/call.ts';
-import { pathOf } from '../http/call.ts';
+import { buildPath, type CallOptions } from '../http/call.ts';
 import type { ProxmoxClient } from '../client.ts';
-import { integer, listOf, maybe, maybeWord, nothing, text } from '../lenient.ts';
-import { parseUpid, upidAnswer } from '../upid.ts';
+import { integer, listOf, maybe, maybeNonEmpty, nothing, text } from '../lenient-schemas.ts';
+import { parseUpid, upidSchema } from '../tasks/upid.ts';
 
 /** What a task is, and who began it. Times are seconds since the epoch. */
 interface TaskOrigin {
@@ -49,15 +48,15 @@ export interface TaskFilter {
 
 /** What both the lists and the status say; servers that only resemble Proxmox leave some of it out. */
 const common = {
-  node: maybeWord,
-  type: maybeWord,
+  node: maybeNonEmpty,
+  type: maybeNonEmpty,
   id: maybe(text),
-  user: maybeWord,
+  user: maybeNonEmpty,
   starttime: maybe(integer),
 };
 
 /** What is told of a task, and from its UPID what is left out. */
-function describeTask(upid: string, { node, type, id, user, starttime }: TaskWords): TaskOrigin {
+function describeTask(upid: string, { node, type, id, user, starttime }: TaskFields): TaskOrigin {
   const said = parseUpid(upid);
   return {
     upid,
@@ -69,10 +68,10 @@ function describeTask(upid: string, { node, type, id, user, starttime }: TaskWor
   };
 }
 
-type TaskWords = z.output<z.ZodObject<typeof common>>;
+type TaskFields = z.output<z.ZodObject<typeof common>>;
 
 const row = z
-  .object({ upid: upidAnswer, ...common, endtime: maybe(integer), status: maybe(text) })
+  .object({ upid: upidSchema, ...common, endtime: maybe(integer), status: maybe(text) })
   .transform(({ upid, endtime, status, ...words }): TaskRow => {
     // The node's list says RUNNING, the cluster's leaves the status out.
     const running = endtime === undefined && (status === undefined || status === 'RUNNING');
@@ -85,7 +84,7 @@ const status = z.object({ ...common, status: z.enum(['running', 'stopped']), exi
 const line = z.object({ n: integer, t: maybe(text) });
 
 /** A log that cannot be opened is one line outside of any list. */
-const logAnswer = z
+const logResponse = z
   .union([z.array(line), line.transform((only) => [only])])
   .nullable()
   .transform((lines) => (lines ?? []).toSorted((a, b) => a.n - b.n).map(({ t }) => t ?? ''));
@@ -97,8 +96,8 @@ export function listNodeTasks(
   { source, vmid, typefilter, since, limit, ...options }: CallOptions & TaskFilter = {},
 ): Promise<TaskRow[]> {
   const parameters = { source, vmid, typefilter, since, limit };
-  const path = pathOf('nodes', node, 'tasks');
-  return client.call({ method: 'GET', path, parameters, answer: listOf(row), ...options });
+  const path = buildPath('nodes', node, 'tasks');
+  return client.call({ method: 'GET', path, parameters, schema: listOf(row), ...options });
 }
 
 /** One task's state. Fails with TASK_NOT_FOUND when its log is gone, or not there yet. */
@@ -108,7 +107,7 @@ export async function getTaskStatus(
   options?: CallOptions,
 ): Promise<TaskStatus> {
   const path = taskPath(upid, 'status');
-  const told = await client.call({ method: 'GET', path, answer: status, ...options });
+  const told = await client.call({ method: 'GET', path, schema: status, ...options });
   const { status: state, exitstatus: exitStatus, ...words } = told;
   return { ...describeTask(upid, words), running: state === 'running', exitStatus };
 }
@@ -121,15 +120,15 @@ export async function getTaskLog(
 ): Promise<TaskLog> {
   const path = taskPath(upid, 'log');
   const parameters = { start, limit };
-  const lines = await client.call({ method: 'GET', path, parameters, answer: logAnswer, ...options });
+  const lines = await client.call({ method: 'GET', path, parameters, schema: logResponse, ...options });
   return { lines: lines.length === 1 && lines[0] === 'no content' ? [] : lines };
 }
 
 /** Stops a task; it gets 5 s to clean up. Its own user may, others need Sys.Modify on the node. */
 export function stopTask(client: ProxmoxClient, upid: string, options?: CallOptions): Promise<void> {
-  return client.call({ method: 'DELETE', path: taskPath(upid), answer: nothing, ...options });
+  return client.call({ method: 'DELETE', path: taskPath(upid), schema: nothing, ...options });
 }
 
 function taskPath(upid: string, ...rest: readonly string[]): string {
-  return pathOf('nodes', parseUpid(upid).node, 'tasks', upid, ...rest);
+  return buildPath('nodes', parseUpid(upid).node, 'tasks', upid, ...rest);
 }

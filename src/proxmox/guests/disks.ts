@@ -1,4 +1,4 @@
-import { compareTexts } from '../../lib/compare-texts.ts';
+import { compareStrings } from '../../lib/compare.ts';
 
 /** A drive or mount point of a guest's configuration. */
 export interface Disk {
@@ -37,7 +37,7 @@ export function isDriveKey(key: string): boolean {
 export function parseDisks(config: Readonly<Record<string, string>>): Disk[] {
   return Object.entries(config)
     .filter(([key]) => isDriveKey(key))
-    .sort(([a], [b]) => compareTexts(a, b))
+    .sort(([a], [b]) => compareStrings(a, b))
     .map(([drive, value]) => parseDisk(drive, value));
 }
 

@@ -1,26 +1,18 @@
 import type { Clock } from '../../lib/clock.ts';
-import { noTracing, type Tracing } from '../../telemetry/tracing.ts';
-import { isUpid } from '../upid.ts';
-import { cut, findExcess, findExcessRows } from './answer-limits.ts';
-import { readData, readServerWords } from './answer.ts';
-import { adviceFor, adviseCredentials } from '../failures/advice.ts';
-import type { Call } from './call.ts';
+import type { Limiter } from '../../lib/concurrency.ts';
+import { noTracing, type SpanOptions, type Tracing } from '../../telemetry/tracing.ts';
 import {
   classifyFailure,
-  classifyMalformedAnswer,
-  classifyMissingAnswer,
-  classifyOversizedAnswer,
-} from '../failures/classify.ts';
-import type { FailureClass } from '../failures/failure-codes.ts';
-import { describeCall } from './describe-call.ts';
-import { encodeForm } from './form.ts';
-import type { Limiter } from './limiter.ts';
-import type { ClientLogger, ClientTimeouts, ObservedCall } from '../client-options.ts';
-import { isProxmoxError, ProxmoxError } from '../failures/proxmox-error.ts';
-import { redact } from './redact.ts';
-import type { Authorization } from '../session/session.ts';
-import { withTimeLimit } from './time-limit.ts';
-import { TransportError, type Transport, type TransportRequest, type TransportResponse } from './transport.ts';
+  classifyMalformedResponse,
+  classifyTransportError,
+  classifyOversizedResponse,
+} from '../error-classification.ts';
+import { getConnectionHint, getCredentialsHint, isProxmoxError, ProxmoxError, type FailureClass, type ProxmoxErrorCode } from '../errors.ts';
+import type { Authorization } from '../session.ts';
+import { isUpid } from '../tasks/upid.ts';
+import { encodeForm, type Call } from './call.ts';
+import { checkRowLimit, checkValueLimit, parseEnvelope, parseErrorBody, truncate } from './response.ts';
+import { TransportError, withTimeout, type Transport, type TransportRequest, type TransportResponse } from './transport.ts';
 
 export interface RequesterOptions {
   clusterId: string;
@@ -47,7 +39,7 @@ export class Requester {
   send<Result>(call: Call<Result>, authorization: Authorization): Promise<Result> {
     const { clusterId, tracing = noTracing } = this.#options;
     if (!tracing.isOn) return this.#observe(call, authorization);
-    return tracing.follow(describeCall(clusterId, call.method, call.path), async (tell) => {
+    return tracing.follow(describeCallSpan(clusterId, call.method, call.path), async (tell) => {
       const result = await this.#observe(call, authorization);
       if (typeof result === 'string' && isUpid(result)) tell({ about: { upid: result } });
       return result;
@@ -82,7 +74,7 @@ export class Requester {
     const { method, path, signal, timeoutMs: ms = timeouts.responseMs } = call;
     const request = buildRequest(call, headers);
     const exchange = () =>
-      withTimeLimit({ clock, ms, signal }, async (limit) => {
+      withTimeout({ clock, ms, signal }, async (limit) => {
         call.beforeSending?.();
         return transport({ ...request, signal: limit, beforeSending: call.beforeSending });
       });
@@ -96,25 +88,25 @@ export class Requester {
       return response;
     } catch (error) {
       if (!(error instanceof TransportError)) throw error;
-      const failure = classifyMissingAnswer(method, error);
+      const failure = classifyTransportError(method, error);
       logger?.debug(
         { clusterId, method, path, code: error.code, ms: clock.now() - started },
         'Proxmox request failed',
       );
       throw this.#error(call, failure, {
         serverMessage: redact(error.message, secrets),
-        advice: adviceFor(error.code, clusterId),
+        advice: getConnectionHint(error.code, clusterId),
       });
     }
   }
 
   #toError(call: Call<unknown>, { status, reason, body }: TransportResponse, secrets: readonly string[]) {
-    const { message, parameterErrors } = readServerWords({ reason, body });
+    const { message, parameterErrors } = parseErrorBody({ reason, body });
     const failure = classifyFailure({ method: call.method, status, message, parameterErrors });
     const clean = Object.entries(parameterErrors).map(([key, why]) => [key, redact(why, secrets)]);
     return this.#error(call, failure, {
       status,
-      advice: failure.code === 'UNAUTHENTICATED' ? adviseCredentials(this.#options.clusterId) : undefined,
+      advice: failure.code === 'UNAUTHENTICATED' ? getCredentialsHint(this.#options.clusterId) : undefined,
       serverMessage: redact(message, secrets),
       parameterErrors: Object.fromEntries(clean),
     });
@@ -122,23 +114,23 @@ export class Requester {
 
   #read<Result>(call: Call<Result>, { status, body }: TransportResponse): Result {
     const tooMuch = (serverMessage: string) =>
-      this.#error(call, classifyOversizedAnswer(call.method), { status, serverMessage });
-    const excess = findExcess(body);
+      this.#error(call, classifyOversizedResponse(call.method), { status, serverMessage });
+    const excess = checkValueLimit(body);
     if (excess !== undefined) throw tooMuch(excess);
-    const envelope = readData(body);
+    const envelope = parseEnvelope(body);
     const malformed = (serverMessage: string) =>
-      this.#error(call, classifyMalformedAnswer(call.method), { status, serverMessage });
+      this.#error(call, classifyMalformedResponse(call.method), { status, serverMessage });
     if (envelope === undefined || status >= 300) {
       throw malformed('the answer is not the JSON of Proxmox; is host and port that of a Proxmox VE node?');
     }
-    const rows = findExcessRows(envelope.data);
+    const rows = checkRowLimit(envelope.data);
     if (rows !== undefined) throw tooMuch(rows);
-    const parsed = call.answer.safeParse(envelope.data);
+    const parsed = call.schema.safeParse(envelope.data);
     if (parsed.success) return parsed.data;
     const issues = parsed.error.issues
       .slice(0, 3)
       .map(({ path, message }) => `${path.join('.') || 'data'}: ${message}`);
-    throw malformed(cut(`the answer has an unexpected shape (${issues.join('; ')})`));
+    throw malformed(truncate(`the answer has an unexpected shape (${issues.join('; ')})`));
   }
 
   #error(
@@ -178,4 +170,61 @@ function throughLimiters<Result>(
 ): Promise<Result> {
   const [outer, ...inner] = limiters;
   return outer ? outer.run(() => throughLimiters(inner, task, signal), signal) : task();
+}
+
+/** What the client tells; a pino logger fits. */
+export interface ClientLogger {
+  debug(fields: object, message: string): void;
+  warn(fields: object, message: string): void;
+}
+
+/** How one request ended, for who counts them. */
+export interface ObservedCall {
+  readonly clusterId: string;
+  readonly method: string;
+  /** Without the query. */
+  readonly path: string;
+  /** `OK`, or what it failed with. */
+  readonly code: 'OK' | ProxmoxErrorCode;
+  readonly seconds: number;
+}
+
+/** Time limits in milliseconds. */
+export interface ClientTimeouts {
+  /** From the first packet to a trusted TLS connection. Default 10 000. */
+  connectMs: number;
+  /** From sending to the end of the answer. Default 60 000: the server itself gives up after 30 s a hop. */
+  responseMs: number;
+}
+
+/** What a request to Proxmox is called in a trace: its path with the kinds of things in place of their names. Pure. */
+export function describeCallSpan(clusterId: string, method: string, path: string): SpanOptions {
+  const parts = path.split('/').map((part) => decodeURIComponent(part));
+  const upid = parts.find(isUpid);
+  const vmid = /\/(?:qemu|lxc)\/(\d+)/.exec(path)?.[1];
+  const route = parts.map((part, index) => routePlaceholders[String(parts[index - 1])] ?? part).join('/');
+  return {
+    name: `${method} ${route}`,
+    kind: 'CLIENT',
+    about: { cluster: clusterId, ...(vmid && { vmid: Number(vmid) }), ...(upid && { upid }) },
+    details: { 'http.request.method': method },
+  };
+}
+
+/** What stands behind a part of a path. */
+const routePlaceholders: Readonly<Record<string, string>> = {
+  nodes: '{node}',
+  qemu: '{vmid}',
+  lxc: '{vmid}',
+  tasks: '{upid}',
+  storage: '{storage}',
+  content: '{volume}',
+};
+
+/** Replaces each secret in `text`, plain or percent-encoded, by `[secret]`. */
+export function redact(text: string, secrets: readonly string[]): string {
+  return secrets
+    .filter((secret) => secret !== '')
+    .flatMap((secret) => [secret, encodeURIComponent(secret)])
+    .reduce((clean, secret) => clean.replaceAll(secret, '[secret]'), text);
 }

@@ -1,6 +1,7 @@
+import { computeBackoff, type Backoff } from '../../lib/backoff.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
 
-export interface BackOff {
+export interface RetryOptions {
   clock: Clock;
   random: Random;
   signal?: AbortSignal;
@@ -10,26 +11,24 @@ export interface BackOff {
   repeatable: (error: unknown) => boolean;
 }
 
-const firstPauseMs = 500;
-const longestPauseMs = 10_000;
+const requestBackoff: Backoff = { firstMs: 500, maxMs: 10_000, jitter: [0.5, 1.5] };
 
 /** Tries until it works, the failure is not repeatable or the attempts are used up; pauses grow and are jittered. */
-export async function withAttempts<Result>(
-  backOff: BackOff,
+export async function withRetries<Result>(
+  options: RetryOptions,
   attempt: () => Promise<Result>,
 ): Promise<Result> {
   for (let tried = 1; ; tried += 1) {
     try {
       return await attempt();
     } catch (error) {
-      if (tried >= backOff.attempts || backOff.signal?.aborted || !backOff.repeatable(error)) throw error;
+      if (tried >= options.attempts || options.signal?.aborted || !options.repeatable(error)) throw error;
     }
-    await backOff.clock.sleep(pauseAfter(tried, backOff.random), backOff.signal);
+    await options.clock.sleep(computeRetryDelay(tried, options.random), options.signal);
   }
 }
 
 /** Milliseconds to pause after the given number of tries: 0.5 s doubling up to 10 s, give or take a half. */
-export function pauseAfter(tried: number, random: Random): number {
-  const pause = Math.min(longestPauseMs, firstPauseMs * 2 ** (tried - 1));
-  return Math.round(pause * (0.5 + random()));
+export function computeRetryDelay(tried: number, random: Random): number {
+  return computeBackoff(tried, requestBackoff, random);
 }

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import helmet from '@fastify/helmet';
 import serveFiles from '@fastify/static';
 import type { FastifyInstance } from 'fastify';
-import { assetsPath, pagePaths } from '../dashboard-paths.ts';
-import { readRoute } from './read-route.ts';
+import { assetsPath, dashboardPages } from '../paths.ts';
+import { addReadOnlyRoute } from './methods.ts';
 
 /** What a browser may do for the dashboard: use this server's files, ask this server, and nothing else. */
-const policy = {
+const contentSecurityPolicy = {
   defaultSrc: ["'none'"],
   scriptSrc: ["'self'"],
   styleSrc: ["'self'"],
@@ -22,18 +22,18 @@ const policy = {
 };
 
 /** Where the built dashboard is: beside the built server, or in a checkout. */
-const folders = ['dashboard', join('dist', 'dashboard')];
+const buildFolders = ['dashboard', join('dist', 'dashboard')];
 
 /** The folder of the built dashboard; undefined where nobody has built it. */
 export function findDashboard(): string | undefined {
   const root = join(import.meta.dirname, '..', '..', '..');
-  return folders.map((name) => join(root, name)).find((folder) => existsSync(join(folder, 'index.html')));
+  return buildFolders.map((name) => join(root, name)).find((folder) => existsSync(join(folder, 'index.html')));
 }
 
 /** / and the dashboard's pages: one file for all, asked for anew each time, and what it loads, kept by browsers for good. */
 export async function dashboardRoute(app: FastifyInstance, { folder }: { folder: string }): Promise<void> {
   await app.register(helmet, {
-    contentSecurityPolicy: { useDefaults: false, directives: policy },
+    contentSecurityPolicy: { useDefaults: false, directives: contentSecurityPolicy },
     frameguard: { action: 'deny' },
     strictTransportSecurity: false,
   });
@@ -44,8 +44,8 @@ export async function dashboardRoute(app: FastifyInstance, { folder }: { folder:
     immutable: true,
     maxAge: '1y',
   });
-  for (const path of ['/', ...pagePaths.flatMap((name) => [`/${name}`, `/${name}/*`])]) {
-    readRoute(app, path, (_request, reply) =>
+  for (const path of ['/', ...dashboardPages.flatMap((name) => [`/${name}`, `/${name}/*`])]) {
+    addReadOnlyRoute(app, path, (_request, reply) =>
       reply.header('cache-control', 'no-cache').sendFile('index.html', folder, { cacheControl: false }),
     );
   }

@@ -1,34 +1,32 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { GraphqlContext } from '../../graphql/context.ts';
 import type { Clock } from '../../lib/clock.ts';
-import { keyOfRequest, type AnswerCache, type CacheableReply } from '../answers/answer-cache.ts';
-import { replyError, type Reply } from '../answers/reply.ts';
-import { sendReply } from '../answers/send-reply.ts';
-import { streamBody, type StreamedAnswer } from '../answers/stream-body.ts';
-import type { HubYoga } from '../graphql/hub-yoga.ts';
-import type { YogaContext } from '../graphql/yoga-context.ts';
-import type { StreamPlaces } from '../stream-places.ts';
-import type { StreamWatch } from '../stream-watch.ts';
-import { watchClient } from '../watch-client.ts';
-import { refuseOtherMethods } from './read-route.ts';
+import { responseCacheKey, type ResponseCache, type CacheableReply } from '../cache/response-cache.ts';
+import { replyError, type Reply } from '../response/reply.ts';
+import { createDisconnectSignal, sendReply, streamBody, type StreamedReply } from '../response/writer.ts';
+import type { HubYoga } from '../graphql/yoga.ts';
+import type { YogaContext } from '../graphql/executor-plugin.ts';
+import type { StreamLimiter } from '../limits.ts';
+import type { StreamGuard } from '../auth/stream-guard.ts';
+import { rejectOtherMethods } from './methods.ts';
 
 /** What the GraphQL route is made of. */
 export interface GraphqlRouteOptions {
   readonly yoga: HubYoga;
-  readonly cache: AnswerCache;
+  readonly cache: ResponseCache;
   readonly clock: Clock;
   /** Aborted when the server closes: streams end. */
   readonly closing: AbortSignal;
   createContext(request: FastifyRequest, signal: AbortSignal): GraphqlContext;
   /** Ends streams whose caller may no longer see them. */
-  readonly streamWatch: StreamWatch;
-  readonly streamPlaces: StreamPlaces;
+  readonly streamGuard: StreamGuard;
+  readonly streamLimiter: StreamLimiter;
   /** Whether browsers are sent to GraphiQL. */
   readonly graphiql: boolean;
 }
 
 /** A stream of server-sent events instead of a whole answer. */
-interface EventStream extends StreamedAnswer {
+interface EventStream extends StreamedReply {
   /** Ends what is watched, so that the client hears `complete`. */
   end(): void;
 }
@@ -36,16 +34,16 @@ interface EventStream extends StreamedAnswer {
 /** /graphql: what yoga answers, kept where it may be. */
 export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOptions): Promise<void> {
   const answer = async (request: FastifyRequest, reply: FastifyReply) => {
-    if (options.graphiql && wantsPage(request)) return sendReply(reply, toGraphiql);
-    const signal = watchClient(reply);
-    const given = await options.cache.answer<EventStream>(keyOfRequest(request), () =>
-      askYoga(request, signal, options),
+    if (options.graphiql && isBrowserNavigation(request)) return sendReply(reply, graphiqlRedirect);
+    const signal = createDisconnectSignal(reply);
+    const given = await options.cache.answer<EventStream>(responseCacheKey(request), () =>
+      fetchFromYoga(request, signal, options),
     );
     if (!('end' in given)) return sendReply(reply, given);
-    const leave = options.streamPlaces.take(request.caller, request.ip);
-    if (!leave || request.method === 'HEAD') await dismiss(given);
+    const leave = options.streamLimiter.take(request.caller, request.ip);
+    if (!leave || request.method === 'HEAD') await discardStream(given);
     if (!leave) return sendReply(reply, tooManyStreams);
-    const release = options.streamWatch.watch({ request, sight: request.sight, end: given.end });
+    const release = options.streamGuard.watch({ request, scopeKey: request.scopeKey, end: given.end });
     try {
       await streamBody(reply, given, options.clock);
     } finally {
@@ -57,13 +55,13 @@ export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOp
   app.get('/graphql', answer);
   app.post('/graphql', answer);
   const methods = ['PUT', 'PATCH', 'DELETE'];
-  refuseOtherMethods(app, { url: '/graphql', methods, allowed: 'GET, HEAD, POST, OPTIONS' });
+  rejectOtherMethods(app, { url: '/graphql', methods, allowed: 'GET, HEAD, POST, OPTIONS' });
 }
 
-const toGraphiql: Reply = { status: 302, headers: { location: '/graphiql', vary: 'Accept' }, body: '' };
+const graphiqlRedirect: Reply = { status: 302, headers: { location: '/graphiql', vary: 'Accept' }, body: '' };
 
 /** Ends a stream that nobody is sent. It has to begin before yoga can end it. */
-async function dismiss({ body, end }: EventStream): Promise<void> {
+async function discardStream({ body, end }: EventStream): Promise<void> {
   end();
   const pieces = body[Symbol.asyncIterator]();
   await pieces.next();
@@ -75,11 +73,11 @@ const tooManyStreams = replyError(429, 'too many streams are open: end one, or a
 });
 
 /** Browsers name text/html when somebody types an address; clients of GraphQL do not. */
-function wantsPage({ method, headers, url }: FastifyRequest): boolean {
+function isBrowserNavigation({ method, headers, url }: FastifyRequest): boolean {
   return method !== 'POST' && url === '/graphql' && (headers.accept ?? '').includes('text/html');
 }
 
-async function askYoga(
+async function fetchFromYoga(
   request: FastifyRequest,
   signal: AbortSignal,
   { yoga, createContext, closing }: GraphqlRouteOptions,

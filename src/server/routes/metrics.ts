@@ -1,11 +1,11 @@
 import type { FastifyInstance } from 'fastify';
-import type { Metrics } from '../metrics.ts';
-import { replyError } from '../answers/reply.ts';
-import { readRoute } from './read-route.ts';
+import type { ServerMetrics } from '../metrics/server-metrics.ts';
+import { replyError } from '../response/reply.ts';
+import { addReadOnlyRoute } from './methods.ts';
 
 /** /metrics, for Prometheus. */
-export async function metricsRoute(app: FastifyInstance, { metrics }: { metrics: Metrics }): Promise<void> {
-  readRoute(app, '/metrics', async ({ caller }) => {
+export async function metricsRoute(app: FastifyInstance, { metrics }: { metrics: ServerMetrics }): Promise<void> {
+  addReadOnlyRoute(app, '/metrics', async ({ caller }) => {
     if (caller.clusters !== null)
       return replyError(403, 'metrics are of all clusters, and your token is not');
     const { type, text } = await metrics.write();

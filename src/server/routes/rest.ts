@@ -1,40 +1,39 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { GraphqlContext } from '../../graphql/context.ts';
 import type { Executor } from '../../graphql/execution/executor.ts';
-import { createRestRoutes, type RestRoute } from '../../rest/routes.ts';
 import type { Clock } from '../../lib/clock.ts';
-import { keyOfRequest, type AnswerCache, type CacheableReply } from '../answers/answer-cache.ts';
-import { jsonType, replyJsonText, replyText } from '../answers/reply.ts';
-import { sendReply } from '../answers/send-reply.ts';
-import { streamBody } from '../answers/stream-body.ts';
-import { splitUrl } from '../split-url.ts';
-import { watchClient } from '../watch-client.ts';
-import { readRoute } from './read-route.ts';
+import { describeRestApi } from '../../rest/openapi.ts';
+import { createRestRoutes, type RestRoute } from '../../rest/routes.ts';
+import { responseCacheKey, type ResponseCache, type CacheableReply } from '../cache/response-cache.ts';
+import { splitUrl } from '../paths.ts';
+import { computeEtag, jsonContentType, replyJson, replyJsonText, replyText, type Reply } from '../response/reply.ts';
+import { createDisconnectSignal, sendReply, streamBody } from '../response/writer.ts';
+import { addReadOnlyRoute } from './methods.ts';
 
 /** What the REST routes are made of. */
-export interface RestOptions {
+export interface RestRouteOptions {
   readonly executor: Executor;
-  readonly cache: AnswerCache;
+  readonly cache: ResponseCache;
   readonly clock: Clock;
   createContext(request: FastifyRequest, signal: AbortSignal): GraphqlContext;
 }
 
 /** An answer that is sent in pieces, and not kept. */
-interface LargeAnswer {
+interface ChunkedResponse {
   readonly pieces: AsyncIterable<string>;
 }
 
 /** The routes below /api. Answers without a fault are kept until something is written. */
-export async function restRoutes(app: FastifyInstance, options: RestOptions): Promise<void> {
+export async function restRoutes(app: FastifyInstance, options: RestRouteOptions): Promise<void> {
   const { list, nodes, stats, byName, channel } = createRestRoutes(options.executor);
   const serve = (url: string, route: RestRoute) =>
-    readRoute(app, url, async (request, reply) => {
-      const given = await options.cache.answer<LargeAnswer>(keyOfRequest(request), () =>
-        ask(route, { request, reply, options }),
+    addReadOnlyRoute(app, url, async (request, reply) => {
+      const given = await options.cache.answer<ChunkedResponse>(responseCacheKey(request), () =>
+        executeRoute(route, { request, reply, options }),
       );
       if (!('pieces' in given)) return sendReply(reply, given);
       const body = endWithNewline(given.pieces);
-      await streamBody(reply, { headers: { 'content-type': jsonType }, body }, options.clock);
+      await streamBody(reply, { headers: { 'content-type': jsonContentType }, body }, options.clock);
       return reply;
     });
   serve('/api/templates', list);
@@ -44,11 +43,11 @@ export async function restRoutes(app: FastifyInstance, options: RestOptions): Pr
   serve('/api/families/:family/channels/:channel', channel);
 }
 
-async function ask(
+async function executeRoute(
   route: RestRoute,
-  { request, reply, options }: { request: FastifyRequest; reply: FastifyReply; options: RestOptions },
-): Promise<CacheableReply | LargeAnswer> {
-  const signal = watchClient(reply);
+  { request, reply, options }: { request: FastifyRequest; reply: FastifyReply; options: RestRouteOptions },
+): Promise<CacheableReply | ChunkedResponse> {
+  const signal = createDisconnectSignal(reply);
   const context = options.createContext(request, signal);
   const { accept } = request.headers;
   const answer = await route.answer({ ...splitUrl(request.url), accept, context, signal });
@@ -62,4 +61,16 @@ async function ask(
 async function* endWithNewline(pieces: AsyncIterable<string>): AsyncGenerator<string> {
   yield* pieces;
   yield '\n';
+}
+
+/** /openapi.json. The document is always the same, so it is written once. */
+export async function openapiRoute(app: FastifyInstance): Promise<void> {
+  let reply: Reply | undefined;
+  addReadOnlyRoute(app, '/openapi.json', () => (reply ??= createOpenapiReply()));
+}
+
+function createOpenapiReply(): Reply {
+  const document = describeRestApi();
+  const etag = computeEtag(JSON.stringify(document));
+  return replyJson(200, document, { 'cache-control': 'private, no-cache', etag });
 }

@@ -1,5 +1,5 @@
-import type { WorldAcl } from '../world.ts';
-import type { AccessBook } from './access-book.ts';
+import type { WorldAcl } from '../world/schema.ts';
+import type { AccessRegistry } from './registry.ts';
 
 /** Who asks: a user, perhaps by a token. */
 export interface Identity {
@@ -13,16 +13,16 @@ export type Privileges = ReadonlyMap<string, boolean>;
 /** Whether the pool of a guest or a storage gives rights too: from an ACL path to the pool's name. */
 export type FindPool = (path: string) => string | undefined;
 
-const nothing: Privileges = new Map();
+const noPrivileges: Privileges = new Map();
 
 /** Answers what an identity may do where; results are kept until users, roles or ACLs change. */
 export class Permissions {
-  readonly #access: AccessBook;
+  readonly #access: AccessRegistry;
   readonly #findPool: FindPool;
   readonly #cache = new Map<string, Privileges>();
   #cached = -1;
 
-  constructor(access: AccessBook, findPool: FindPool) {
+  constructor(access: AccessRegistry, findPool: FindPool) {
     this.#access = access;
     this.#findPool = findPool;
   }
@@ -48,7 +48,7 @@ export class Permissions {
     if (identity.token === undefined) return this.#computeOne(identity.user, 'user', { path, pool });
     const ofUser = this.#computeOne(identity.user, 'user', { path, pool });
     const token = this.#access.findToken(identity.user, identity.token);
-    if (!token) return nothing;
+    if (!token) return noPrivileges;
     if (!token.privsep) return ofUser;
     const ofToken = this.#computeOne(`${identity.user}!${identity.token}`, 'token', { path, pool });
     return new Map([...ofToken].filter(([privilege]) => ofUser.has(privilege)));
@@ -61,7 +61,7 @@ export class Permissions {
   ): Privileges {
     if (id === 'root@pam') return this.#expand(new Map([['Administrator', true]]));
     const roles = this.#findRoles(id, type, path);
-    if (roles.has('NoAccess')) return nothing;
+    if (roles.has('NoAccess')) return noPrivileges;
     const privileges = new Map(this.#expand(roles));
     if (pool === undefined) return privileges;
     const poolRoles = this.#findRoles(id, type, `/pool/${pool}`);

@@ -1,10 +1,10 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 
-const lifeSeconds = 7200;
+const lifetimeSeconds = 7200;
 const graceSeconds = 300;
 
 /** Gives and checks tickets and CSRF tokens of a cluster; every node accepts them. */
-export class TicketOffice {
+export class TicketIssuer {
   readonly #secret: string;
   #generation = 0;
 
@@ -60,7 +60,7 @@ function formatTime(seconds: number): string {
 }
 
 function isFresh(time: number, now: number): boolean {
-  return now - time <= lifeSeconds && now - time >= -graceSeconds;
+  return now - time <= lifetimeSeconds && now - time >= -graceSeconds;
 }
 
 function isSame(left: string, right: string): boolean {

@@ -1,10 +1,10 @@
-import { ownerOf } from '../../lib/account.ts';
-import { refuse, refuseParameters } from '../errors.ts';
-import { Answer } from '../http/envelope.ts';
-import type { ApiCall, Handlers } from './call.ts';
+import { getAccountUser } from '../../lib/account.ts';
+import { serverError, parameterError } from '../errors.ts';
+import { ApiResult } from '../http/envelope.ts';
+import type { ApiCall, Handler, Handlers } from './call.ts';
 import { haHandlers } from './ha.ts';
 import { listNodeRows, listResources } from './resources.ts';
-import { describeTask } from './task-rows.ts';
+import { describeTask } from './tasks.ts';
 
 /** Version, status, resources, next id and tasks of the cluster. */
 export const clusterHandlers: Handlers = {
@@ -67,24 +67,24 @@ function getStatus({ cluster, contacted }: ApiCall): object[] {
 function getNextId({ cluster, parameters }: ApiCall): string {
   const wanted = parameters.integer('vmid');
   if (wanted !== undefined) {
-    if (cluster.guests.get(wanted)) throw refuseParameters({ vmid: `VM ${wanted} already exists` });
+    if (cluster.guests.get(wanted)) throw parameterError({ vmid: `VM ${wanted} already exists` });
     return String(wanted);
   }
   const range = cluster.options.get('next-id') ?? '';
   const lower = Number(/lower=(\d+)/.exec(range)?.[1] ?? 100);
   const upper = Number(/upper=(\d+)/.exec(range)?.[1] ?? 1_000_000);
   for (let vmid = lower; vmid < upper; vmid += 1) if (!cluster.guests.get(vmid)) return String(vmid);
-  throw refuse(`unable to get any free VMID in range [${lower}, ${upper}]`);
+  throw serverError(`unable to get any free VMID in range [${lower}, ${upper}]`);
 }
 
 /** Running tasks, and of each node's finished ones the latest. */
-function listClusterTasks({ cluster, identity, contacted }: ApiCall): Answer {
+function listClusterTasks({ cluster, identity, contacted }: ApiCall): ApiResult {
   const seesAll = cluster.permissions.has(identity, '/', 'Sys.Audit');
   const rows = [...cluster.nodes.keys()]
     .filter((node) => cluster.canReach(contacted, node))
     .flatMap((node) => [...cluster.tasks.running(node), ...cluster.tasks.finished(node)].slice(0, 25))
     // The owner is compared with the token's id too: a token without the right sees nothing, not even its own tasks.
-    .filter((task) => seesAll || (identity.token === undefined && ownerOf(task.parts.user) === identity.user))
+    .filter((task) => seesAll || (identity.token === undefined && getAccountUser(task.parts.user) === identity.user))
     .map((task) => {
       const { pstart: _pstart, ...row } = describeTask(task);
       if (task.endedAt === undefined) return { ...row, saved: '0' };
@@ -96,5 +96,37 @@ function listClusterTasks({ cluster, identity, contacted }: ApiCall): Answer {
         status: task.exitStatus ?? 'unexpected status',
       };
     });
-  return new Answer(rows);
+  return new ApiResult(rows);
+}
+
+const privileges = ['Mapping.Modify', 'Mapping.Use', 'Mapping.Audit'];
+
+/** Devices of the hosts that have a name for the whole cluster. */
+export const mappingHandlers: Handlers = {
+  'GET /cluster/mapping/pci': listMappings('pci'),
+  'GET /cluster/mapping/usb': listMappings('usb'),
+  'GET /cluster/mapping/dir': listMappings('dir'),
+};
+
+function listMappings(type: 'pci' | 'usb' | 'dir'): Handler {
+  return ({ cluster, identity, parameters }) => {
+    const node = parameters.text('check-node');
+    return cluster.world.mappings
+      .filter((mapping) => mapping.type === type)
+      .filter(({ id }) =>
+        privileges.some((one) => cluster.permissions.has(identity, `/mapping/${type}/${id}`, one)),
+      )
+      .map(({ id, nodes }) => ({
+        id,
+        type,
+        map: nodes.map((one) => `node=${one}`),
+        ...(node === undefined
+          ? {}
+          : {
+              checks: nodes.includes(node)
+                ? []
+                : [{ severity: 'warning', message: `No mapping for node ${node}.` }],
+            }),
+      }));
+  };
 }

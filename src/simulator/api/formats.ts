@@ -1,6 +1,6 @@
 import { isIPv4, isIPv6 } from 'node:net';
-import { isUser, parseTokenId } from '../../lib/account.ts';
-import { splitList } from '../engine/text-list.ts';
+import { isProxmoxUser, parseTokenId } from '../../lib/account.ts';
+import { splitList } from '../engine/property-string.ts';
 
 /** Checks of named formats: undefined when the value is fine, else the complaint as Proxmox words it. */
 
@@ -69,7 +69,7 @@ const checks: Readonly<Record<string, FormatCheck>> = {
   'pve-hotplug-features': (value) =>
     value === '0' || value === '1'
       ? undefined
-      : findComplaint(
+      : findListError(
           value,
           matching(
             /^(?:network|disk|cpu|memory|usb|cloudinit)$/,
@@ -109,10 +109,10 @@ export function checkFormat(format: string, value: string): string | undefined {
   const direct = checks[format];
   if (direct) return direct(value);
   const ofItems = format.endsWith('-list') ? checks[format.slice(0, -'-list'.length)] : undefined;
-  return ofItems && findComplaint(value, ofItems);
+  return ofItems && findListError(value, ofItems);
 }
 
-function findComplaint(list: string, check: FormatCheck): string | undefined {
+function findListError(list: string, check: FormatCheck): string | undefined {
   return splitList(list)
     .map((item) => check(item))
     .find((complaint) => complaint !== undefined);
@@ -127,7 +127,7 @@ function checkPoolName(value: string): string | undefined {
 function checkUserName(value: string): string | undefined {
   if (value.length < 3) return `user name '${value}' is too short\n`;
   if (value.length > 64) return `user name '${value}' is too long (${value.length} > 64)\n`;
-  return isUser(value) ? undefined : `value '${value}' does not look like a valid user name\n`;
+  return isProxmoxUser(value) ? undefined : `value '${value}' does not look like a valid user name\n`;
 }
 
 function checkVolumeId(value: string): string | undefined {

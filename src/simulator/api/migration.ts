@@ -1,15 +1,14 @@
 import type { Cluster } from '../engine/cluster.ts';
-import { isCdrom, listVolumesOf, parseVolumeId } from '../engine/drives.ts';
+import { isCdrom, listConfigVolumes, parseVolumeId } from '../engine/drives.ts';
 import type { Guest } from '../engine/guests.ts';
 import { isHaManaged } from '../engine/high-availability.ts';
-import { refuse, refuseParameters } from '../errors.ts';
+import { serverError, parameterError } from '../errors.ts';
 import { requireGuest, requireUnlocked } from '../guests/guest-lock.ts';
 import { listLocalResources, listMissingMappings, type LocalResources } from '../guests/host-devices.ts';
 import { requestLater } from '../guests/ha-requests.ts';
-import { migrateGuest } from '../guests/migrate-guest.ts';
-import { checkTargetStorages, parseStorageMap, type StorageMap } from '../guests/migration-plan.ts';
-import type { Migration } from '../guests/prepare-migration.ts';
-import { requireOwnOption, requireRight } from '../guests/rights.ts';
+import { migrateGuest, type Migration } from '../guests/migration.ts';
+import { checkTargetStorages, parseStorageMap, type StorageMap } from '../guests/migration-volumes.ts';
+import { requireRootForOption, requirePrivilege } from '../guests/privileges.ts';
 import { isUsable } from '../storage/access.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { type ApiCall, forkWorker } from './call.ts';
@@ -18,15 +17,15 @@ import { type ApiCall, forkWorker } from './call.ts';
 export async function migrateVm(call: ApiCall): Promise<string> {
   const { cluster, identity, node, parameters } = call;
   const target = parameters.require('target');
-  if (target === node) throw refuseParameters({ target: 'target is local node.' });
+  if (target === node) throw parameterError({ target: 'target is local node.' });
   cluster.requireQuorum(node);
   cluster.requireNode(target);
   for (const option of ['force', 'migration_type', 'migration_network']) {
-    if ((parameters.text(option) ?? '0') !== '0') requireOwnOption(identity, option);
+    if ((parameters.text(option) ?? '0') !== '0') requireRootForOption(identity, option);
   }
   const guest = requireGuest(cluster, 'qemu', { node, vmid: parameters.requireInteger('vmid') });
   requireUnlocked(guest);
-  if (guest.running && !parameters.flag('online')) throw refuse(`can't migrate running VM without --online`);
+  if (guest.running && !parameters.flag('online')) throw serverError(`can't migrate running VM without --online`);
   const map = readStorageMap(call, guest);
   checkTargetStorages(cluster, guest, { target, map });
   const withLocalDisks = parameters.flag('with-local-disks');
@@ -51,13 +50,13 @@ export function readStorageMap({ cluster, identity, parameters }: ApiCall, guest
   const text = parameters.text('targetstorage') ?? parameters.text('target-storage');
   const map = parseStorageMap(text);
   if (text === undefined) return map;
-  if (map.fallback !== '1') requireRight(cluster, identity, `/vms/${guest.vmid}`, 'VM.Config.Disk');
+  if (map.fallback !== '1') requirePrivilege(cluster, identity, `/vms/${guest.vmid}`, 'VM.Config.Disk');
   const targets = [
     ...map.pairs.values(),
     ...(map.fallback === undefined || map.fallback === '1' ? [] : [map.fallback]),
   ];
   for (const storage of targets)
-    requireRight(cluster, identity, `/storage/${storage}`, 'Datastore.AllocateSpace');
+    requirePrivilege(cluster, identity, `/storage/${storage}`, 'Datastore.AllocateSpace');
   return map;
 }
 
@@ -68,7 +67,7 @@ export function precheckMigration({ cluster, node, parameters }: ApiCall): objec
   requireUnlocked(guest);
   // Whatever target is asked for, all are told.
   const others = [...cluster.nodes.keys()].filter((name) => name !== node);
-  const checked = new Map(others.map((name) => [name, describeObstacles(cluster, guest, name)]));
+  const checked = new Map(others.map((name) => [name, describeBlockers(cluster, guest, name)]));
   const { local, mapped } = listLocalResources(guest.config, guest.running);
   const isOld = cluster.behaviour.major < 8;
   return {
@@ -97,7 +96,7 @@ function describeNodes(checked: ReadonlyMap<string, object>): object {
 }
 
 /** What a node lacks, by definitions only; empty when nothing is in the way. */
-function describeObstacles(cluster: Cluster, guest: Guest, node: string): object {
+function describeBlockers(cluster: Cluster, guest: Guest, node: string): object {
   const storages = listUnavailable(cluster, guest, node);
   const devices = listMissingMappings(cluster, guest.config, node);
   return {
@@ -108,7 +107,7 @@ function describeObstacles(cluster: Cluster, guest: Guest, node: string): object
 
 function listUnavailable(cluster: Cluster, guest: Guest, node: string): string[] {
   const used = new Set(
-    listVolumesOf(guest.config).flatMap((drive) => parseVolumeId(drive.volume)?.storage ?? []),
+    listConfigVolumes(guest.config).flatMap((drive) => parseVolumeId(drive.volume)?.storage ?? []),
   );
   return [...used].filter((id) => {
     const storage = cluster.storages.get(id);
@@ -117,7 +116,7 @@ function listUnavailable(cluster: Cluster, guest: Guest, node: string): string[]
 }
 
 function listLocalDisks(cluster: Cluster, guest: Guest): object[] {
-  return listVolumesOf(guest.config).flatMap((drive) => {
+  return listConfigVolumes(guest.config).flatMap((drive) => {
     const id = parseVolumeId(drive.volume);
     if (!id || cluster.storages.get(id.storage)?.shared) return [];
     const isUnused = drive.key.startsWith('unused');

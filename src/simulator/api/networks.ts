@@ -10,7 +10,7 @@ export const networkHandlers: Handlers = {
   'GET /cluster/sdn/zones': (call) => listVisibleZones(call).map((zone) => ({ zone, type: 'simple' })),
   'GET /cluster/sdn/vnets': (call) =>
     call.cluster.world.vnets
-      .filter(({ id }) => maySee(call, id))
+      .filter(({ id }) => isVisible(call, id))
       .map(({ id, zone }) => ({ vnet: id, zone, type: 'vnet' })),
 };
 
@@ -21,7 +21,7 @@ function listVisibleZones({ cluster, identity }: ApiCall): string[] {
   return listZones(cluster).slice(1).filter(isVisible);
 }
 
-function maySee({ cluster, identity }: ApiCall, bridge: string): boolean {
+function isVisible({ cluster, identity }: ApiCall, bridge: string): boolean {
   const path = `/sdn/zones/${findZone(cluster, bridge)}/${bridge}`;
   return ['SDN.Audit', 'SDN.Use'].some((privilege) => cluster.permissions.has(identity, path, privilege));
 }
@@ -33,11 +33,11 @@ function listInterfaces(call: ApiCall): object[] {
   const isAll = wanted === undefined || wanted === 'include_sdn';
   const wantsBridges = isAll || ['bridge', 'any_bridge', 'any_local_bridge'].includes(wanted);
   const bridges = node.bridges.flatMap((bridge, index) =>
-    wantsBridges && maySee(call, bridge) ? [describeBridge(node, bridge, index)] : [],
+    wantsBridges && isVisible(call, bridge) ? [describeBridge(node, bridge, index)] : [],
   );
   const cards = isAll || wanted === 'eth' ? node.bridges.map((_, index) => describeCard(index)) : [];
   const withVnets = wanted === 'any_bridge' || wanted === 'include_sdn' || wanted === 'vnet';
-  const vnets = listVnets(cluster, name).filter(({ id }) => withVnets && maySee(call, id));
+  const vnets = listVnets(cluster, name).filter(({ id }) => withVnets && isVisible(call, id));
   return [...cards, ...bridges, ...vnets.map(({ id }) => ({ iface: id, type: 'vnet', active: '1' }))];
 }
 

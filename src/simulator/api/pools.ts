@@ -1,8 +1,7 @@
 import type { Pool } from '../engine/cluster.ts';
-import { ApiError, refuse } from '../errors.ts';
+import { ApiError, serverError } from '../errors.ts';
 import type { ApiCall, Handler, Handlers } from './call.ts';
-import { describeMember } from './guest-resources.ts';
-import { describeStorage } from './resources.ts';
+import { describeMember, describeStorage } from './resources.ts';
 
 /** Pools, in the old form with the name in the path and in the new one with it as a parameter. */
 export const poolHandlers: Handlers = {
@@ -43,7 +42,7 @@ function describePool(call: ApiCall, pool: Pool): object {
 function listMembers(call: ApiCall, pool: Pool): object[] {
   const { cluster, contacted, parameters } = call;
   const type = parameters.text('type');
-  const guests = listGuestsOf(pool)
+  const guests = listPoolGuests(pool)
     .map((vmid) => cluster.guests.get(vmid))
     .filter((guest) => guest !== undefined && (type === undefined || guest.type === type))
     .map((guest) => (guest ? describeMember(call, guest) : {}));
@@ -58,7 +57,7 @@ function listMembers(call: ApiCall, pool: Pool): object[] {
 }
 
 /** By their numbers as text. */
-function listGuestsOf({ guests }: Pool): number[] {
+function listPoolGuests({ guests }: Pool): number[] {
   return [...guests].toSorted((left, right) => (String(left) < String(right) ? -1 : 1));
 }
 
@@ -68,7 +67,7 @@ function createPool(call: ApiCall): null {
   if (cluster.pools.has(id)) throw new ApiError(500, `create pool failed: pool '${id}' already exists`);
   const parent = /^(.*)\/[^/]+$/.exec(id)?.[1];
   if (parent !== undefined && !cluster.pools.has(parent))
-    throw refuse(`create pool failed: parent '${parent}' of pool '${id}' does not exist`);
+    throw serverError(`create pool failed: parent '${parent}' of pool '${id}' does not exist`);
   requireWritable(call);
   cluster.pools.set(id, { id, comment: parameters.text('comment'), guests: new Set(), storages: new Set() });
   return null;
@@ -81,12 +80,12 @@ function updatePool(call: ApiCall): void {
   const isRemoval = parameters.flag('delete') ?? false;
   if (parameters.has('comment')) pool.comment = parameters.text('comment');
   for (const vmid of parameters.list('vms').map(Number)) {
-    const other = cluster.findPoolOf(`/vms/${vmid}`);
-    if (isRemoval && other !== pool.id) throw refuse(`update pools failed: VM ${vmid} is not a pool member`);
+    const other = cluster.findPool(`/vms/${vmid}`);
+    if (isRemoval && other !== pool.id) throw serverError(`update pools failed: VM ${vmid} is not a pool member`);
     if (isRemoval) pool.guests.delete(vmid);
-    else if (other === pool.id) throw refuse(`update pools failed: VM ${vmid} is already a pool member`);
+    else if (other === pool.id) throw serverError(`update pools failed: VM ${vmid} is already a pool member`);
     else if (other !== undefined && !parameters.flag('allow-move')) {
-      throw refuse(
+      throw serverError(
         `update pools failed: VM ${vmid} belongs already to pool '${other}' and 'allow-move' is not set`,
       );
     } else {
@@ -98,7 +97,7 @@ function updatePool(call: ApiCall): void {
     const isMember = pool.storages.has(storage);
     if (isMember !== isRemoval) {
       const what = isMember ? 'is already a pool member' : 'is not a pool member';
-      throw refuse(`update pools failed: Storage '${storage}' ${what}`);
+      throw serverError(`update pools failed: Storage '${storage}' ${what}`);
     }
     if (isRemoval) pool.storages.delete(storage);
     else pool.storages.add(storage);
@@ -111,14 +110,14 @@ function deletePool(call: ApiCall): void {
   const { cluster } = call;
   const child = [...cluster.pools.keys()].find((id) => id.startsWith(`${pool.id}/`));
   // Guests that are no more do not count.
-  const guest = listGuestsOf(pool).find((vmid) => cluster.guests.get(vmid));
+  const guest = listPoolGuests(pool).find((vmid) => cluster.guests.get(vmid));
   const [storage] = pool.storages;
   if (child !== undefined)
-    throw refuse(`delete pool failed: pool '${pool.id}' is not empty (contains pool '${child}')`);
+    throw serverError(`delete pool failed: pool '${pool.id}' is not empty (contains pool '${child}')`);
   if (guest !== undefined)
-    throw refuse(`delete pool failed: pool '${pool.id}' is not empty (contains VM ${guest})`);
+    throw serverError(`delete pool failed: pool '${pool.id}' is not empty (contains VM ${guest})`);
   if (storage !== undefined) {
-    throw refuse(`delete pool failed: pool '${pool.id}' is not empty (contains storage '${storage}')`);
+    throw serverError(`delete pool failed: pool '${pool.id}' is not empty (contains storage '${storage}')`);
   }
   cluster.pools.delete(pool.id);
 }
@@ -127,10 +126,10 @@ function deletePool(call: ApiCall): void {
 function requirePool({ cluster, parameters }: ApiCall, what = ''): Pool {
   const id = parameters.require('poolid');
   const pool = cluster.pools.get(id);
-  if (!pool) throw refuse(`${what}pool '${id}' does not exist`);
+  if (!pool) throw serverError(`${what}pool '${id}' does not exist`);
   return pool;
 }
 
 function requireWritable({ cluster, node }: ApiCall): void {
-  if (!cluster.isQuorate(node)) throw refuse(`cfs-lock 'file-user_cfg' error: no quorum!`);
+  if (!cluster.isQuorate(node)) throw serverError(`cfs-lock 'file-user_cfg' error: no quorum!`);
 }

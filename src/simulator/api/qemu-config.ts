@@ -1,15 +1,15 @@
 import { requireGuest, withGuestLock } from '../guests/guest-lock.ts';
-import { isRootUser } from '../guests/rights.ts';
+import { isRootUser } from '../guests/privileges.ts';
 import { type ConfigChange, describeChange, readChange } from '../guests/config-change.ts';
-import { applyChange, checkChangeRights, checkUnchanged } from '../guests/update-config.ts';
+import { applyChange, checkChangePrivileges, checkUnchanged } from '../guests/config-update.ts';
 import type { Guest } from '../engine/guests.ts';
 import { isSuccess } from '../engine/tasks.ts';
-import { refuse, refuseParameters } from '../errors.ts';
-import { checkDriveAccess } from '../guests/drive-access.ts';
+import { serverError, parameterError } from '../errors.ts';
+import { checkDriveAccess } from '../guests/drives.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { checkSshKeys } from '../guests/ssh-keys.ts';
-import { type ApiCall, forkWorker, workInRequest } from './call.ts';
-import { findRule } from './check-parameters.ts';
+import { type ApiCall, forkWorker, createRequestContext } from './call.ts';
+import { findRule } from './validation.ts';
 import type { Endpoint } from './schema.ts';
 
 type Options = Endpoint['parameters'];
@@ -27,7 +27,7 @@ const rootOnly: ReadonlySet<string> = new Set([
 /** `PUT …/config`: at once, within the request. */
 export async function updateNow(call: ApiCall, options: Options): Promise<null> {
   const { guest, change } = prepare(call, options);
-  const work = workInRequest(call);
+  const work = createRequestContext(call);
   await withLock(work, guest, async () => {
     checkUnchanged(guest, change);
     await applyChange(work, guest, change);
@@ -46,7 +46,7 @@ export async function updateAsync(call: ApiCall, options: Options): Promise<stri
   await Promise.race([task.ended, call.cluster.clock.sleep(delay * 1000, end.signal)]);
   end.abort();
   if (task.endedAt === undefined) return upid;
-  if (!isSuccess(task.exitStatus)) throw refuse(`failed to update VM ${guest.vmid}: ${task.exitStatus}`);
+  if (!isSuccess(task.exitStatus)) throw serverError(`failed to update VM ${guest.vmid}: ${task.exitStatus}`);
   return null;
 }
 
@@ -67,7 +67,7 @@ async function forkUpdate(call: ApiCall, guest: Guest, change: ConfigChange): Pr
   }
   // The worker inherits the lock from the request.
   const forked = Promise.withResolvers<string>();
-  const locked = withLock(workInRequest(call), guest, async () => {
+  const locked = withLock(createRequestContext(call), guest, async () => {
     checkUnchanged(guest, change);
     const done = Promise.withResolvers<void>();
     const upid = await forkWorker(call, place, (inner) => apply(inner).finally(() => done.resolve()));
@@ -86,11 +86,11 @@ function prepare(call: ApiCall, options: Options): { readonly guest: Guest; read
   const { cluster, identity, node, parameters } = call;
   const change = readChange(identity, parameters.entries());
   if (change.skipLock && !isRootUser(identity))
-    throw refuseParameters({ skiplock: 'Only root may use this option.' });
+    throw parameterError({ skiplock: 'Only root may use this option.' });
   checkSshKeys(change.set.get('sshkeys'));
   checkRemoval(change, options);
   const guest = requireGuest(cluster, 'qemu', { node, vmid: parameters.requireInteger('vmid') });
-  checkChangeRights(cluster, guest, change);
+  checkChangePrivileges(cluster, guest, change);
   checkDriveAccess({ cluster, identity, vmid: guest.vmid }, change.set);
   if (cluster.behaviour.configLockInTask) checkUnchanged(guest, change);
   return { guest, change };
@@ -99,15 +99,15 @@ function prepare(call: ApiCall, options: Options): { readonly guest: Guest; read
 /** An option that is deleted must be one, and not be set at the same time. */
 function checkRemoval({ set, remove, revert }: ConfigChange, options: Options): void {
   for (const key of revert) {
-    if (!findRule(options, key)) throw refuseParameters({ revert: `unknown option '${key}'` });
+    if (!findRule(options, key)) throw parameterError({ revert: `unknown option '${key}'` });
     if (set.has(key))
-      throw refuseParameters({ delete: `you can't use '-${key}' and -revert ${key}' at the same time` });
+      throw parameterError({ delete: `you can't use '-${key}' and -revert ${key}' at the same time` });
   }
   for (const key of remove) {
     if (set.has(key)) {
-      throw refuseParameters({ delete: `you can't use '-${key}' and -delete ${key}' at the same time` });
+      throw parameterError({ delete: `you can't use '-${key}' and -delete ${key}' at the same time` });
     }
     if (!findRule(options, key) && !rootOnly.has(key))
-      throw refuseParameters({ delete: `unknown option '${key}'` });
+      throw parameterError({ delete: `unknown option '${key}'` });
   }
 }

@@ -1,20 +1,16 @@
 import { isDriveKey, parseDrive } from '../engine/drives.ts';
 import { createGuest } from '../engine/guests.ts';
 import { describeError } from '../../lib/hub-error.ts';
-import { refuse, refuseRights, WorkerKilled } from '../errors.ts';
-import { checkDeviceRights, checkSerialRights } from '../guests/device-rights.ts';
-import { checkDriveAccess } from '../guests/drive-access.ts';
+import { serverError, permissionError, WorkerKilled } from '../errors.ts';
+import { checkDevicePrivileges, checkSerialPrivileges, checkVmOptions, isRootUser, requireBridges, requirePrivilege } from '../guests/privileges.ts';
+import { attachDrive, checkDriveAccess } from '../guests/drives.ts';
 import { checkSshKeys } from '../guests/ssh-keys.ts';
-import { composeBootOrder } from '../guests/boot-order.ts';
+import { composeBootOrder, normaliseTags } from '../guests/config-update.ts';
 import { withGuestLock } from '../guests/guest-lock.ts';
-import { renewMac } from '../guests/new-identity.ts';
-import { placeDrive } from '../guests/place-drive.ts';
+import { renewMac } from '../guests/identity.ts';
 import { setRunning } from '../guests/power.ts';
-import { removeGuest } from '../guests/remove-guest.ts';
-import { checkVmOptions } from '../guests/option-rights.ts';
-import { isRootUser, requireBridges, requireRight } from '../guests/rights.ts';
-import { normaliseTags } from '../guests/tags.ts';
-import { freeVolume, listVolumesOfGuest } from '../storage/allocate.ts';
+import { removeGuest } from '../guests/destroy.ts';
+import { freeVolume, listGuestVolumes } from '../storage/allocation.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { type ApiCall, forkWorker } from './call.ts';
 
@@ -39,15 +35,15 @@ export async function createVm(call: ApiCall): Promise<string> {
   const options = new Map(parameters.entries().filter(([key]) => !control.has(key)));
   checkSshKeys(options.get('sshkeys'));
   cluster.requireQuorum(call.node);
-  if (pool !== undefined && !cluster.pools.has(pool)) throw refuseRights(`pool '${pool}' does not exist`);
+  if (pool !== undefined && !cluster.pools.has(pool)) throw permissionError(`pool '${pool}' does not exist`);
   checkAllocation(call, vmid);
   checkDriveAccess({ cluster, identity, vmid, pool }, options);
-  checkOptionRights(call, options);
+  checkOptionPrivileges(call, options);
   requireBridges(cluster, identity, options);
   const taken = cluster.guests.get(vmid);
   if (taken) {
     const kind = taken.type === 'qemu' ? 'VM' : 'CT';
-    throw refuse(`unable to create VM ${vmid} - ${kind} ${vmid} already exists on node '${taken.node}'`);
+    throw serverError(`unable to create VM ${vmid} - ${kind} ${vmid} already exists on node '${taken.node}'`);
   }
   return forkWorker(call, { type: 'qmcreate', id: vmid }, (work) =>
     run(work, { vmid, options, pool, start: parameters.flag('start') ?? false }),
@@ -55,7 +51,7 @@ export async function createVm(call: ApiCall): Promise<string> {
 }
 
 /** A pool that the caller may use stands in for the guest that is not there yet. */
-function checkOptionRights(
+function checkOptionPrivileges(
   { cluster, identity, parameters }: ApiCall,
   options: ReadonlyMap<string, string>,
 ): void {
@@ -64,17 +60,17 @@ function checkOptionRights(
   const asking = { cluster, identity, vmid: parameters.requireInteger('vmid'), pool };
   checkVmOptions(asking, [...options.keys()]);
   for (const [key, value] of options) {
-    if (/^serial\d+$/.test(key)) checkSerialRights(asking, { key, values: [value], verb: 'set' });
-    checkDeviceRights(asking, key, value);
+    if (/^serial\d+$/.test(key)) checkSerialPrivileges(asking, { key, values: [value], verb: 'set' });
+    checkDevicePrivileges(asking, key, value);
   }
 }
 
 function checkAllocation({ cluster, identity, parameters }: ApiCall, vmid: number): void {
   const [storage, pool] = [parameters.text('storage'), parameters.text('pool')];
   if (storage !== undefined)
-    requireRight(cluster, identity, `/storage/${storage}`, 'Datastore.AllocateSpace');
+    requirePrivilege(cluster, identity, `/storage/${storage}`, 'Datastore.AllocateSpace');
   const paths = [`/vms/${vmid}`, ...(pool === undefined ? [] : [`/pool/${pool}`])];
-  if (!paths.some((path) => cluster.permissions.has(identity, path, 'VM.Allocate'))) throw refuseRights();
+  if (!paths.some((path) => cluster.permissions.has(identity, path, 'VM.Allocate'))) throw permissionError();
 }
 
 interface Creation {
@@ -87,7 +83,7 @@ interface Creation {
 async function run(call: StorageCall, { vmid, options, pool, start }: Creation): Promise<void> {
   const { cluster, node } = call;
   await withGuestLock(call, { type: 'qemu', vmid }, async () => {
-    if (cluster.guests.get(vmid)) throw refuse(`unable to create VM ${vmid}: config file already exists`);
+    if (cluster.guests.get(vmid)) throw serverError(`unable to create VM ${vmid}: config file already exists`);
     const guest = createGuest({ vmid, type: 'qemu', node }, [['lock', 'create']]);
     cluster.guests.add(guest);
     try {
@@ -99,10 +95,10 @@ async function run(call: StorageCall, { vmid, options, pool, start }: Creation):
     } catch (error) {
       if (error instanceof WorkerKilled) throw error;
       for (const storage of cluster.storages.values()) {
-        for (const volume of listVolumesOfGuest(cluster, storage, vmid)) await freeVolume(call, volume);
+        for (const volume of listGuestVolumes(cluster, storage, vmid)) await freeVolume(call, volume);
       }
       removeGuest(cluster, guest);
-      throw refuse(`unable to create VM ${vmid} - ${describeError(error)}`);
+      throw serverError(`unable to create VM ${vmid} - ${describeError(error)}`);
     }
     if (pool !== undefined) cluster.pools.get(pool)?.guests.add(vmid);
     if (!start) return;
@@ -122,7 +118,7 @@ async function composeConfig(
   const config = new Map<string, string>();
   for (const [key, value] of [...options].toSorted(([left], [right]) => (left < right ? -1 : 1))) {
     if (isDriveKey(key))
-      config.set(key, await placeDrive(call, { ...guest, config }, parseDrive(key, value)));
+      config.set(key, await attachDrive(call, { ...guest, config }, parseDrive(key, value)));
     else if (/^net\d+$/.test(key)) config.set(key, renewMac(cluster, 'qemu', value, true));
     else if (key === 'tags' && cluster.behaviour.sortsNewTags) config.set(key, normaliseTags(cluster, value));
     else config.set(key, value);

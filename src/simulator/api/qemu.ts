@@ -1,20 +1,17 @@
-import { checkConversion, convertVm } from '../guests/convert-template.ts';
+import { checkConversion, convertVm } from '../guests/conversion.ts';
 import { cloneVm } from '../guests/clone-vm.ts';
 import { type CloneRequest, planClone } from '../guests/clone-plan.ts';
-import { checkDestruction, destroyGuest } from '../guests/destroy-guest.ts';
+import { checkDestruction, destroyGuest } from '../guests/destroy.ts';
 import { guestSupports, listSharedNodes } from '../guests/features.ts';
 import { requireGuest, requireVm } from '../guests/guest-lock.ts';
-import { resizeDisk } from '../guests/resize-disk.ts';
-import { requireOwnOption } from '../guests/rights.ts';
-import { takeVmid } from '../faults/take-vmid.ts';
+import { resizeDisk } from '../guests/drives.ts';
+import { requireRootForOption } from '../guests/privileges.ts';
+import { injectVmidConflict } from '../guests/identity.ts';
 import { digestGuest, type Guest } from '../engine/guests.ts';
-import { refuse } from '../errors.ts';
+import { serverError } from '../errors.ts';
 import { z } from 'zod';
-import type { ApiCall, Handlers } from './call.ts';
-import { forkWorker, workInRequest } from './call.ts';
-import { listGuests } from './list-guests.ts';
-import { describeCurrent, describeLiveGuest } from './guest-rows.ts';
-import { showConfig, showGuestConfig } from './guest-config.ts';
+import { createRequestContext, forkWorker, type ApiCall, type Handlers } from './call.ts';
+import { describeCurrent, describeLiveGuest, getGuestConfig, listGuests, serializeConfig } from './guest-views.ts';
 import { migrateVm, precheckMigration } from './migration.ts';
 import { powerHandlers } from './power.ts';
 import { snapshotHandlers } from './snapshots.ts';
@@ -23,7 +20,7 @@ import { updateAsync, updateNow } from './qemu-config.ts';
 import { createVm } from './qemu-create.ts';
 
 /** Virtual machines of a node. `options` are the keys of a VM's configuration. */
-export function makeQemuHandlers(options: Endpoint['parameters']): Handlers {
+export function createQemuHandlers(options: Endpoint['parameters']): Handlers {
   const base = '/nodes/{node}/qemu/{vmid}';
   return {
     'GET /nodes/{node}/qemu': listVms,
@@ -33,7 +30,7 @@ export function makeQemuHandlers(options: Endpoint['parameters']): Handlers {
         subdir,
       })),
     [`DELETE ${base}`]: destroyVm,
-    [`GET ${base}/config`]: (call) => showGuestConfig(call, findVm(call), options),
+    [`GET ${base}/config`]: (call) => getGuestConfig(call, findVm(call), options),
     [`GET ${base}/pending`]: (call) => listPending(call, options),
     [`PUT ${base}/config`]: (call) => updateNow(call, options),
     [`POST ${base}/config`]: (call) => updateAsync(call, options),
@@ -67,11 +64,11 @@ function findVm({ cluster, node, parameters }: ApiCall): Guest {
 function listPending(call: ApiCall, options: Endpoint['parameters']): object[] {
   const guest = findVm(call);
   const now: Record<string, unknown> = {
-    ...showConfig(call.cluster, guest.config, options),
+    ...serializeConfig(call.cluster, guest.config, options),
     digest: digestGuest(guest),
   };
   const waiting = [...guest.pending].filter((entry): entry is [string, string] => entry[1] !== undefined);
-  const later = showConfig(call.cluster, new Map(waiting), options);
+  const later = serializeConfig(call.cluster, new Map(waiting), options);
   return [...new Set([...Object.keys(now), ...Object.keys(later)])].map((key) => ({
     key,
     ...(key in now ? { value: now[key] } : {}),
@@ -85,7 +82,7 @@ function getFeature(call: ApiCall): object {
   const guest = requireVm(cluster, { node, vmid: parameters.requireInteger('vmid') });
   const snapshot = call.parameters.text('snapname');
   if (snapshot !== undefined && !guest.snapshots.has(snapshot))
-    throw refuse(`snapshot '${snapshot}' does not exist`);
+    throw serverError(`snapshot '${snapshot}' does not exist`);
   const feature = z.enum(['snapshot', 'clone', 'copy']).parse(call.parameters.require('feature'));
   const nodes = listSharedNodes(call.cluster, guest);
   return { hasFeature: guestSupports(call.cluster, guest, { feature, snapshot }) ? 1 : 0, nodes };
@@ -109,7 +106,7 @@ async function clone(call: ApiCall): Promise<string> {
     target: target === node || target === 'localhost' ? undefined : target,
     bwlimit: parameters.integer('bwlimit'),
   };
-  takeVmid(cluster, request.newid, node);
+  injectVmidConflict(cluster, request.newid, node);
   const wasRunning = requireVm(cluster, request).running;
   planClone(cluster, request, wasRunning);
   return forkWorker(call, { type: 'qmclone', id: request.vmid }, (work) =>
@@ -128,7 +125,7 @@ async function resize(call: ApiCall): Promise<string | null> {
   if (cluster.behaviour.major >= 8) {
     return forkWorker(call, { type: 'resize', id: guest.vmid }, (work) => resizeDisk(work, guest, wanted));
   }
-  await resizeDisk(workInRequest(call), guest, wanted);
+  await resizeDisk(createRequestContext(call), guest, wanted);
   return null;
 }
 
@@ -141,7 +138,7 @@ async function convert(call: ApiCall): Promise<string> {
 
 async function destroyVm(call: ApiCall): Promise<string> {
   const { parameters } = call;
-  if (parameters.flag('skiplock')) requireOwnOption(call.identity, 'skiplock');
+  if (parameters.flag('skiplock')) requireRootForOption(call.identity, 'skiplock');
   const guest = findVm(call);
   const what = {
     purge: parameters.flag('purge') ?? false,

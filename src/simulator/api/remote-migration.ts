@@ -1,20 +1,23 @@
 import { z } from 'zod';
-import type { GuestType } from '../engine/guests.ts';
-import { ApiError, refuse, refuseParameters } from '../errors.ts';
+import { createGuest, type GuestType } from '../engine/guests.ts';
+import { listBridges } from '../engine/networks.ts';
+import { ApiError, parameterError, serverError } from '../errors.ts';
+import { injectVmidConflict } from '../guests/identity.ts';
 import { requireGuest, requireUnlocked } from '../guests/guest-lock.ts';
 import { parseRemoteEndpoint, RemoteClient } from '../remote/client.ts';
 import { parseIdMap } from '../remote/id-map.ts';
-import { migrateRemotely } from '../remote/migrate-remotely.ts';
+import { requireIncomingStorage } from '../remote/import.ts';
+import { migrateRemotely } from '../remote/migration.ts';
 import type { Network } from '../remote/network.ts';
-import { type ApiCall, forkWorker, type Handlers } from './call.ts';
-import { openTunnel } from './tunnel.ts';
+import { Tunnel } from '../remote/tunnel.ts';
+import { forkWorker, type ApiCall, type Handlers } from './call.ts';
 
 const statusSchema = z.array(
   z.looseObject({ type: z.string(), name: z.string(), local: z.number().optional() }),
 );
 
 /** What moves guests between the clusters of a world. */
-export function makeRemoteHandlers(network: Network): Handlers {
+export function createRemoteHandlers(network: Network): Handlers {
   const ofType = (type: GuestType): Handlers => ({
     [`POST /nodes/{node}/${type}/{vmid}/remote_migrate`]: (call) => migrate(call, network, type),
     [`POST /nodes/{node}/${type}/{vmid}/mtunnel`]: (call) => openTunnel(call, network, type),
@@ -30,9 +33,9 @@ async function migrate(call: ApiCall, network: Network, type: GuestType): Promis
   const kind = type === 'qemu' ? 'VM' : 'CT';
   const mayRun = parameters.flag('online') || (type === 'lxc' && parameters.flag('restart'));
   if (type === 'lxc' && guest.running && !mayRun)
-    throw refuse(`can't migrate running container without --online or --restart`);
+    throw serverError(`can't migrate running container without --online or --restart`);
   if (guest.ha !== undefined)
-    throw refuseParameters({ vmid: `cannot remote-migrate ${kind} that is configured for HA` });
+    throw parameterError({ vmid: `cannot remote-migrate ${kind} that is configured for HA` });
   const client = new RemoteClient(
     network,
     cluster,
@@ -40,10 +43,10 @@ async function migrate(call: ApiCall, network: Network, type: GuestType): Promis
   );
   // Without a fingerprint the target is asked for its certificate first.
   if (client.endpoint.fingerprint === undefined) await client.connect();
-  if (type === 'qemu' && guest.running && !mayRun) throw refuse(`can't migrate running VM without --online`);
+  if (type === 'qemu' && guest.running && !mayRun) throw serverError(`can't migrate running VM without --online`);
   const storages = parseIdMap(parameters.require('target-storage'), 'target-storage');
   const bridges = parseIdMap(parameters.require('target-bridge'), 'target-bridge');
-  if (storages.isIdentity) throw refuse('remote migration requires explicit storage mapping!');
+  if (storages.isIdentity) throw serverError('remote migration requires explicit storage mapping!');
   if (guest.running) throw new ApiError(501, 'a running guest that goes to another cluster is not simulated');
   const limit = parameters.integer('bwlimit');
   const migration = {
@@ -64,6 +67,43 @@ async function migrate(call: ApiCall, network: Network, type: GuestType): Promis
 async function findTarget(client: RemoteClient): Promise<string> {
   const rows = statusSchema.parse(await client.call('GET', '/cluster/status'));
   const local = rows.find((row) => row.type === 'node' && row.local === 1);
-  if (!local) throw refuse(`couldn't determine endpoint's node name`);
+  if (!local) throw serverError(`couldn't determine endpoint's node name`);
   return local.name;
+}
+
+/** `POST …/mtunnel`: takes the number for a guest of another cluster, and waits for it in a worker. */
+export async function openTunnel(call: ApiCall, network: Network, type: GuestType): Promise<object> {
+  const { cluster, identity, node, parameters } = call;
+  if (!['localhost', node].includes(parameters.require('node')))
+    throw parameterError({ node: `node needs to be 'localhost' or local hostname '${node}'` });
+  const vmid = parameters.requireInteger('vmid');
+  const guest = { vmid, type, identity };
+  for (const storage of parameters.list('storages')) requireIncomingStorage(call, guest, storage);
+  for (const bridge of parameters.list('bridges')) {
+    if (!listBridges(cluster, node).includes(bridge)) throw serverError(`bridge '${bridge}' does not exist`);
+  }
+  cluster.requireQuorum(node);
+  injectVmidConflict(cluster, vmid, node);
+  reserve(call, { vmid, type });
+  const tunnel = new Tunnel(guest);
+  const task = { type: type === 'qemu' ? 'qmtunnel' : 'vzmtunnel', id: vmid };
+  const upid = await forkWorker(call, task, (work) => tunnel.run(work));
+  network.tunnels.set(upid, tunnel);
+  void cluster.tasks.find(upid)?.ended.then(() => network.tunnels.delete(upid));
+  const socket = type === 'qemu' ? `/run/qemu-server/${vmid}.mtunnel` : `/run/pve/ct-${vmid}.mtunnel`;
+  return { upid, socket, ticket: `PVETUNNEL:${cluster.randomHex(40)}` };
+}
+
+/** An empty configuration that is locked: nothing tells yet what it will become. */
+function reserve(
+  { cluster, node }: ApiCall,
+  { vmid, type }: { readonly vmid: number; readonly type: GuestType },
+): void {
+  const other = cluster.guests.get(vmid);
+  const kind = type === 'qemu' ? 'VM' : 'CT';
+  if (other) {
+    const taken = `${other.type === 'qemu' ? 'VM' : 'CT'} ${vmid} already exists on node '${other.node}'`;
+    throw parameterError({ vmid: `unable to create empty ${kind} config - ${taken}\n` });
+  }
+  cluster.guests.add(createGuest({ vmid, type, node }, [['lock', 'create']]));
 }

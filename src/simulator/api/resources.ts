@@ -1,12 +1,12 @@
 import type { Cluster, Node, Storage } from '../engine/cluster.ts';
-import { describeNodeState, isHaActive } from '../engine/high-availability.ts';
+import type { Guest } from '../engine/guests.ts';
+import { describeNodeState, describeServiceState, isHaActive } from '../engine/high-availability.ts';
 import { listZones } from '../engine/networks.ts';
-import type { GuestStatistics } from '../engine/statistics-book.ts';
+import type { GuestStatistics } from '../engine/statistics-cache.ts';
 import { findStatistics, hasStatistics } from '../engine/statistics.ts';
-import { Answer } from '../http/envelope.ts';
+import { ApiResult } from '../http/envelope.ts';
 import { isUsable, measureSpace, type Space } from '../storage/access.ts';
 import type { ApiCall } from './call.ts';
-import { joinGuestRows } from './guest-resources.ts';
 
 /** A node's row in /nodes and /cluster/resources. */
 export interface NodeRow {
@@ -19,7 +19,7 @@ export interface NodeRow {
 }
 
 /** `GET /cluster/resources`: everything the caller may see, as of the last broadcast. */
-export function listResources(call: ApiCall): Answer {
+export function listResources(call: ApiCall): ApiResult {
   const type = call.parameters.text('type');
   const wants = (kind: string): boolean => type === undefined || type === kind;
   const rows = [
@@ -29,7 +29,7 @@ export function listResources(call: ApiCall): Answer {
     ...(wants('sdn') ? listSdnRows(call) : []),
   ].map((row) => JSON.stringify(row));
   const guests = wants('vm') ? joinGuestRows(call) : '';
-  return new Answer(undefined, { text: `[${[...(guests === '' ? [] : [guests]), ...rows].join(',')}]` });
+  return new ApiResult(undefined, { text: `[${[...(guests === '' ? [] : [guests]), ...rows].join(',')}]` });
 }
 
 function listNodeResources(call: ApiCall): object[] {
@@ -157,4 +157,72 @@ function listSdnRows({ cluster, identity, contacted }: ApiCall): object[] {
       return { id: `sdn/${node}/${zone}`, type: 'sdn', sdn: zone, node, status };
     }),
   );
+}
+
+/** The guests' rows as JSON with commas between them; kept for the caller until something changes. */
+export function joinGuestRows(call: ApiCall): string {
+  const { cluster, identity } = call;
+  const texts = getRowCache(cluster);
+  const pools = [...cluster.pools.values()].map((pool) => `${pool.id}=${[...pool.guests].join()}`);
+  const caller = `${identity.user}!${identity.token ?? ''}`;
+  const key = `${caller} ${getPartitionKey(call)} ${cluster.access.revision} ${pools.join(';')}`;
+  const found = texts.get(key) ?? serializeGuestRows(call, texts).join(',');
+  texts.set(key, found);
+  return found;
+}
+
+/** From where the cluster is looked at: it matters only while the network is in parts. */
+function getPartitionKey({ cluster, contacted }: ApiCall): string {
+  return cluster.faults.find('partition') ? contacted : '';
+}
+
+/** JSON texts of the guests' rows, by VMID as text. */
+function serializeGuestRows(call: ApiCall, texts: Map<string, string>): string[] {
+  const { cluster, identity } = call;
+  return cluster.guests
+    .list()
+    .filter((guest) => cluster.permissions.has(identity, `/vms/${guest.vmid}`, 'VM.Audit'))
+    .map((guest) => ({ guest, key: String(guest.vmid) }))
+    .toSorted((left, right) => (left.key < right.key ? -1 : 1))
+    .map(({ guest }) => describeGuest(call, guest, texts));
+}
+
+/** Rows are written once a broadcast or change, and kept as text. */
+function getRowCache({ clock, guests, statistics }: Cluster): Map<string, string> {
+  const stamp = `${guests.revision} ${statistics.generation} ${Math.floor(clock.now() / 10_000)}`;
+  if (statistics.rows.stamp !== stamp) statistics.rows = { stamp, texts: new Map() };
+  return statistics.rows.texts;
+}
+
+function describeGuest(call: ApiCall, guest: Guest, texts: Map<string, string>): string {
+  const { cluster, identity } = call;
+  const pool = cluster.findPool(`/vms/${guest.vmid}`);
+  const shown =
+    pool !== undefined && cluster.permissions.has(identity, `/pool/${pool}`, 'Pool.Audit') ? pool : '';
+  const key = `${guest.vmid} ${getPartitionKey(call)} ${shown}`;
+  const found = texts.get(key) ?? JSON.stringify(composeGuestRow(call, guest, shown));
+  texts.set(key, found);
+  return found;
+}
+
+/** Live are the guest's place, lock, tags and pool; all else is as old as the last broadcast. */
+function composeGuestRow(call: ApiCall, guest: Guest, pool: string): object {
+  const lock = guest.config.get('lock');
+  const tags = guest.config.get('tags');
+  return {
+    ...describeMember(call, guest),
+    ...(lock ? { lock } : {}),
+    ...(tags ? { tags } : {}),
+    ...(pool ? { pool } : {}),
+    ...(guest.ha === undefined ? {} : { hastate: describeServiceState(guest) }),
+  };
+}
+
+/** A guest as a member of a pool: without lock, tags and pool. */
+export function describeMember({ cluster, contacted }: ApiCall, { vmid, type, node }: Guest): object {
+  const place = { id: `${type}/${vmid}`, type, vmid, node };
+  const statistics = findStatistics(cluster, { vmid, viewer: contacted });
+  if (!statistics) return { ...place, status: 'unknown' };
+  const { at: _at, ...figures } = statistics;
+  return { ...place, ...figures };
 }

@@ -1,8 +1,8 @@
 import { parseTokenId } from '../../lib/account.ts';
-import { normalisePath } from '../access/paths.ts';
-import { listPrivileges } from '../access/privileges.ts';
-import { refuse, refuseParameters } from '../errors.ts';
-import type { WorldAcl } from '../world.ts';
+import { normalisePath } from '../access/authorization.ts';
+import { listPrivileges } from '../access/registry.ts';
+import { serverError, parameterError } from '../errors.ts';
+import type { WorldAcl } from '../world/schema.ts';
 import type { ApiCall, Handlers } from './call.ts';
 
 /** Roles and ACL entries. */
@@ -27,7 +27,7 @@ function listRoles({ cluster }: ApiCall): object[] {
 function getRole({ cluster, parameters }: ApiCall): object {
   const id = parameters.require('roleid');
   const privileges = cluster.access.findRole(id);
-  if (!privileges) throw refuse(`role '${id}' does not exist`);
+  if (!privileges) throw serverError(`role '${id}' does not exist`);
   return Object.fromEntries(privileges.map((name) => [name, 1]));
 }
 
@@ -36,10 +36,10 @@ function createRole(call: ApiCall): null {
   const id = parameters.require('roleid');
   const privileges = readPrivileges(call);
   if (/^PVE/i.test(id))
-    throw refuseParameters({
+    throw parameterError({
       roleid: `cannot use role ID starting with the (case-insensitive) 'PVE' namespace`,
     });
-  if (cluster.access.findRole(id)) throw refuse(`create role failed: role '${id}' already exists`);
+  if (cluster.access.findRole(id)) throw serverError(`create role failed: role '${id}' already exists`);
   cluster.access.setRole({ id, privileges });
   return null;
 }
@@ -63,9 +63,9 @@ function deleteRole(call: ApiCall): null {
 function requireOwnRole({ cluster, parameters }: ApiCall, what: 'update' | 'delete'): readonly string[] {
   const id = parameters.require('roleid');
   const privileges = cluster.access.findRole(id);
-  if (!privileges) throw refuse(`${what} role failed: role '${id}' does not exist`);
+  if (!privileges) throw serverError(`${what} role failed: role '${id}' does not exist`);
   if (cluster.access.isBuiltIn(id))
-    throw refuse(`auto-generated role '${id}' cannot be ${what === 'update' ? 'modified' : 'deleted'}`);
+    throw serverError(`auto-generated role '${id}' cannot be ${what === 'update' ? 'modified' : 'deleted'}`);
   return privileges;
 }
 
@@ -74,7 +74,7 @@ function readPrivileges({ cluster, parameters }: ApiCall): string[] {
   const wanted = parameters.list('privs');
   const wrong = wanted.find((name) => !known.has(name));
   if (wrong !== undefined)
-    throw refuseParameters({ privs: `invalid format - invalid privilege '${wrong}'\n` });
+    throw parameterError({ privs: `invalid format - invalid privilege '${wrong}'\n` });
   return wanted;
 }
 
@@ -111,11 +111,11 @@ function readEntries({ cluster, parameters }: ApiCall): WorldAcl[] {
   const owners = kinds.flatMap(([name, type]) => parameters.list(name).map((id) => ({ type, id })));
   if (owners.length === 0) {
     const text = `either 'users', 'groups' or 'tokens' is required.`;
-    throw refuseParameters({ users: text, groups: text, tokens: text });
+    throw parameterError({ users: text, groups: text, tokens: text });
   }
   const path = readPath(parameters.require('path'), parameters.flag('delete') ?? false);
   return parameters.list('roles').flatMap((role) => {
-    if (!cluster.access.findRole(role)) throw refuse(`ACL update failed: role '${role}' does not exist`);
+    if (!cluster.access.findRole(role)) throw serverError(`ACL update failed: role '${role}' does not exist`);
     return owners.map((owner) => {
       requireOwner(cluster, owner);
       return { path, role, propagate, ...owner };
@@ -129,14 +129,14 @@ function requireOwner(
 ): void {
   const token = parseTokenId(id) ?? { user: id, id: '' };
   if (type === 'token' && !access.findToken(token.user, token.id)) {
-    throw refuse(`ACL update failed: no such token '${token.id}' for user '${token.user}'`);
+    throw serverError(`ACL update failed: no such token '${token.id}' for user '${token.user}'`);
   }
   const isKnown = type === 'token' || (type === 'user' ? access.users.has(id) : access.groups.has(id));
-  if (!isKnown) throw refuse(`ACL update failed: ${type} '${id}' does not exist`);
+  if (!isKnown) throw serverError(`ACL update failed: ${type} '${id}' does not exist`);
 }
 
 const name = '[A-Za-z0-9._-]+';
-const knownPaths = new RegExp(
+const aclPathPattern = new RegExp(
   `^/(?:$|access(?:/(?:groups|realm)(?:/${name})?)?$|(?:nodes|storage)(?:/${name})?$|pool(?:/${name}){0,3}$` +
     `|sdn(?:/(?:controllers|dns|ipams)(?:/${name})?|/zones(?:/${name}){0,2}|/zones/${name}/${name}/[1-9][0-9]{0,3})?$` +
     `|vms(?:/[1-9][0-9]{2,})?$|mapping(?:/${name}){0,2}$)`,
@@ -145,7 +145,7 @@ const knownPaths = new RegExp(
 /** Entries may be taken from any path, but be given only on known ones. */
 function readPath(path: string, isRemoval: boolean): string {
   const clean = normalisePath(path);
-  if (clean === undefined || !(isRemoval || knownPaths.test(clean)))
-    throw refuseParameters({ path: `invalid ACL path '${path}'` });
+  if (clean === undefined || !(isRemoval || aclPathPattern.test(clean)))
+    throw parameterError({ path: `invalid ACL path '${path}'` });
   return clean;
 }

@@ -52,12 +52,12 @@ export type Endpoint = z.output<typeof endpointSchema>;
 
 const file = new URL('../data/api-subset.json', import.meta.url);
 const fileSchema = z.object({ endpoints: z.array(endpointSchema) });
-const given = fileSchema.parse(JSON.parse(readFileSync(file, 'utf8'))).endpoints;
-const known: readonly Endpoint[] = [...given, ...z.array(endpointSchema).parse(supplement(given))];
+const schemaEndpoints = fileSchema.parse(JSON.parse(readFileSync(file, 'utf8'))).endpoints;
+const allEndpoints: readonly Endpoint[] = [...schemaEndpoints, ...z.array(endpointSchema).parse(supplement(schemaEndpoints))];
 
 /** The endpoints of a version: the given schema and the supplement. */
 export function loadEndpoints(version: SchemaVersion): Endpoint[] {
-  return known
+  return allEndpoints
     .filter((endpoint) => endpoint.availability.includes(version))
     .map((endpoint) => ({ ...endpoint, parameters: chooseParameters(endpoint.parameters, version) }));
 }
@@ -69,11 +69,11 @@ function chooseParameters(
   return Object.fromEntries(
     Object.entries(parameters)
       .filter(([, parameter]) => parameter.versions?.includes(version) ?? true)
-      .map(([name, parameter]) => [name, asOf(parameter, version)]),
+      .map(([name, parameter]) => [name, forVersion(parameter, version)]),
   );
 }
 
-function asOf(parameter: Parameter, version: SchemaVersion): Parameter {
+function forVersion(parameter: Parameter, version: SchemaVersion): Parameter {
   const older = parameter.was?.[version];
   const merged = older ? parameterSchema.parse({ ...parameter, ...older }) : parameter;
   const { propertyString } = merged;
@@ -82,4 +82,52 @@ function asOf(parameter: Parameter, version: SchemaVersion): Parameter {
     ([, property]) => property.versions?.includes(version) ?? true,
   );
   return { ...merged, propertyString: Object.fromEntries(known) };
+}
+
+/** An endpoint with the values of its path's parameters. */
+export interface Route {
+  readonly endpoint: Endpoint;
+  readonly path: ReadonlyMap<string, string>;
+}
+
+/** Finds endpoints by method and path segments. */
+export class Router {
+  readonly #byMethod = new Map<
+    string,
+    { readonly endpoint: Endpoint; readonly parts: readonly string[] }[]
+  >();
+
+  constructor(version: SchemaVersion) {
+    for (const endpoint of loadEndpoints(version)) {
+      const parts = endpoint.path.split('/').filter((part) => part !== '');
+      const list = this.#byMethod.get(endpoint.method) ?? [];
+      // Fixed segments win over parameters.
+      list.push({ endpoint, parts });
+      list.sort((left, right) => countParameters(left.parts) - countParameters(right.parts));
+      this.#byMethod.set(endpoint.method, list);
+    }
+  }
+
+  find(method: string, segments: readonly string[]): Route | undefined {
+    for (const { endpoint, parts } of this.#byMethod.get(method) ?? []) {
+      const path = matchParts(parts, segments);
+      if (path) return { endpoint, path };
+    }
+    return undefined;
+  }
+}
+
+function countParameters(parts: readonly string[]): number {
+  return parts.filter((part) => part.startsWith('{')).length;
+}
+
+function matchParts(parts: readonly string[], segments: readonly string[]): Map<string, string> | undefined {
+  if (parts.length !== segments.length) return undefined;
+  const values = new Map<string, string>();
+  for (const [index, part] of parts.entries()) {
+    const segment = segments[index] ?? '';
+    if (part.startsWith('{')) values.set(part.slice(1, -1), segment);
+    else if (part !== segment) return undefined;
+  }
+  return values;
 }

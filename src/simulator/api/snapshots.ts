@@ -1,7 +1,7 @@
 import { digestGuest, type Guest } from '../engine/guests.ts';
-import { refuse } from '../errors.ts';
+import { serverError } from '../errors.ts';
 import { requireGuest } from '../guests/guest-lock.ts';
-import { takeSnapshot } from '../guests/take-snapshot.ts';
+import { takeSnapshot } from '../guests/snapshot.ts';
 import { type ApiCall, forkWorker, type Handlers } from './call.ts';
 
 /** Making and listing snapshots of VMs or containers. */
@@ -11,7 +11,7 @@ export function snapshotHandlers(type: Guest['type']): Handlers {
     requireGuest(cluster, type, { node, vmid: parameters.requireInteger('vmid') });
   return {
     [`GET ${path}`]: (call) => listSnapshots(find(call)),
-    [`POST ${path}`]: (call) => makeSnapshot(call, find(call)),
+    [`POST ${path}`]: (call) => createSnapshot(call, find(call)),
   };
 }
 
@@ -35,10 +35,10 @@ function listSnapshots(guest: Guest): object[] {
   return [...made, current];
 }
 
-function makeSnapshot(call: ApiCall, guest: Guest): Promise<string> {
+function createSnapshot(call: ApiCall, guest: Guest): Promise<string> {
   const name = call.parameters.require('snapname');
   if (name === 'current' || name === 'pending')
-    throw refuse(`unable to use snapshot name '${name}' (reserved name)`);
+    throw serverError(`unable to use snapshot name '${name}' (reserved name)`);
   const request = { name, description: call.parameters.text('description') };
   const type = guest.type === 'qemu' ? 'qmsnapshot' : 'vzsnapshot';
   return forkWorker(call, { type, id: guest.vmid }, (work) => takeSnapshot(work, guest, request));

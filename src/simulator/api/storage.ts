@@ -1,11 +1,10 @@
 import { createHash } from 'node:crypto';
 import type { Storage } from '../engine/cluster.ts';
-import type { Volume } from '../engine/volumes.ts';
-import { describeVolume } from '../engine/volumes.ts';
-import { refuse, refuseParameters, refuseRights } from '../errors.ts';
+import { describeVolume, type Volume } from '../engine/volumes.ts';
+import { serverError, parameterError, permissionError } from '../errors.ts';
 import { isActive, isUsable, measureSpace, requireActive } from '../storage/access.ts';
-import { freeVolume } from '../storage/allocate.ts';
-import { isBaseInUse } from '../storage/base.ts';
+import { freeVolume } from '../storage/allocation.ts';
+import { isBaseInUse } from '../storage/volumes.ts';
 import { findKind } from '../storage/kinds.ts';
 import { type ApiCall, forkWorker, type Handlers } from './call.ts';
 
@@ -16,7 +15,7 @@ export const storageHandlers: Handlers = {
   'GET /storage': listDefinitions,
   'GET /storage/{storage}': ({ cluster, parameters }) =>
     describeDefinition(cluster.requireStorage(parameters.require('storage')), digestDefinitions(cluster)),
-  [`GET ${base}`]: listOfNode,
+  [`GET ${base}`]: listNodeStorages,
   [`GET ${base}/{storage}/status`]: getState,
   [`GET ${base}/{storage}/content`]: listContent,
   [`DELETE ${base}/{storage}/content/{volume}`]: deleteVolume,
@@ -25,7 +24,7 @@ export const storageHandlers: Handlers = {
 /** One that is switched off, or is for other nodes, has a status too. */
 function getState(call: ApiCall): object {
   const storage = call.cluster.storages.get(call.parameters.require('storage'));
-  if (!storage) throw refuseParameters({ storage: 'No such storage.' });
+  if (!storage) throw parameterError({ storage: 'No such storage.' });
   const { storage: _id, used_fraction: _fraction, ...state } = describeState(call, storage);
   return state;
 }
@@ -67,7 +66,7 @@ function hasAny(
   return privileges.some((privilege) => cluster.permissions.has(identity, `/storage/${id}`, privilege));
 }
 
-function listOfNode(call: ApiCall): object[] {
+function listNodeStorages(call: ApiCall): object[] {
   const { cluster, node, parameters } = call;
   const contents = parameters.list('content');
   const wanted = parameters.text('storage');
@@ -77,7 +76,7 @@ function listOfNode(call: ApiCall): object[] {
     (storage) => contents.length === 0 || (isUsable(storage, node) && hasContent(storage, contents)),
   );
   if (wanted !== undefined && !known.some(({ id }) => id === wanted))
-    throw refuseParameters({ storage: 'No such storage.' });
+    throw parameterError({ storage: 'No such storage.' });
   return known
     .filter((storage) => wanted === undefined || storage.id === wanted)
     .filter(({ id }) => hasAny(call, id, ['Datastore.Audit', 'Datastore.AllocateSpace']))
@@ -131,12 +130,12 @@ function listContent(call: ApiCall): object[] {
     .listOn(storage.id, node)
     .filter((volume) => content === undefined || volume.content === content)
     .filter((volume) => vmid === undefined || volume.vmid === vmid)
-    .filter((volume) => maySee(call, storage, volume))
+    .filter((volume) => isVisible(call, storage, volume))
     .toSorted((left, right) => (describeVolume(left) < describeVolume(right) ? -1 : 1))
     .map((volume) => describeContent(storage, volume));
 }
 
-function maySee({ cluster, identity }: ApiCall, storage: Storage, volume: Volume): boolean {
+function isVisible({ cluster, identity }: ApiCall, storage: Storage, volume: Volume): boolean {
   if (hasAny({ cluster, identity }, storage.id, ['Datastore.Allocate'])) return true;
   const isOfGuest = volume.content === 'images' || volume.content === 'rootdir';
   if (!isOfGuest)
@@ -168,12 +167,12 @@ async function deleteVolume(call: ApiCall): Promise<string> {
   const name = parameters.require('volume').replace(new RegExp(`^${storage.id}:`), '');
   const volume = cluster.volumes.find(storage.id, name, node);
   if (!hasAny({ cluster, identity }, storage.id, ['Datastore.Allocate'])) {
-    throw refuseRights(`/storage/${storage.id}, Datastore.Allocate`);
+    throw permissionError(`/storage/${storage.id}, Datastore.Allocate`);
   }
-  if (!volume) throw refuse(`volume '${storage.id}:${name}' does not exist`);
+  if (!volume) throw serverError(`volume '${storage.id}:${name}' does not exist`);
   return forkWorker(call, { type: 'imgdel', id: `${storage.id}@${node}` }, async (work) => {
     if (isBaseInUse({ cluster }, volume)) {
-      throw refuse(`base volume '${describeVolume(volume)}' is still in use by linked clones`);
+      throw serverError(`base volume '${describeVolume(volume)}' is still in use by linked clones`);
     }
     await freeVolume(work, volume);
     work.worker.log(`Removed volume '${describeVolume(volume)}'`);

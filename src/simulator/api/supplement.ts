@@ -4,25 +4,23 @@
  */
 
 import { z } from 'zod';
-import { define } from './define-endpoint.ts';
-import { listClusterEndpoints } from './supplement-cluster.ts';
-import { listRemoteEndpoints } from './supplement-remote.ts';
+import { haStateSchema } from '../world/schema.ts';
 
-interface Given {
+interface SchemaEndpoint {
   readonly id: string;
   readonly parameters: Readonly<Record<string, unknown>>;
 }
 
 const text = { in: 'body', type: 'string', optional: true } as const;
 const flag = { in: 'body', type: 'boolean', optional: true } as const;
-const needed = { in: 'body', type: 'string' } as const;
+const requiredText = { in: 'body', type: 'string' } as const;
 const userid = { type: 'string', format: 'pve-userid', maxLength: 64 } as const;
 const tokenid = { in: 'path', type: 'string', pattern: '(?:[A-Za-z][A-Za-z0-9.\\-_]+)' } as const;
 const expire = { in: 'body', type: 'integer', optional: true, minimum: 0 } as const;
 const node = { in: 'path', type: 'string', format: 'pve-node' } as const;
 
 /** The additional endpoints; `given` are those of the schema. */
-export function supplement(given: readonly Given[]): readonly unknown[] {
+export function supplement(given: readonly SchemaEndpoint[]): readonly unknown[] {
   return [
     ...listUsers(),
     ...listTokens(),
@@ -100,7 +98,7 @@ function listRoles(): object[] {
     define('GET /access/roles', { user: 'all' }),
     define('GET /access/roles/{roleid}', { user: 'all' }, path),
     define('POST /access/roles', may, {
-      roleid: { ...needed, format: 'pve-roleid' },
+      roleid: { ...requiredText, format: 'pve-roleid' },
       privs: list('pve-priv-list'),
     }),
     define('PUT /access/roles/{roleid}', may, {
@@ -114,8 +112,8 @@ function listRoles(): object[] {
       'PUT /access/acl',
       { check: ['perm-modify', '{path}'] },
       {
-        path: needed,
-        roles: { ...needed, format: 'pve-roleid-list' },
+        path: requiredText,
+        roles: { ...requiredText, format: 'pve-roleid-list' },
         users: list('pve-userid-list'),
         groups: list('pve-groupid-list'),
         tokens: list('pve-tokenid-list'),
@@ -162,7 +160,7 @@ function listIndexes(): object[] {
   ];
 }
 
-function createVm(given: readonly Given[]): object {
+function createVm(given: readonly SchemaEndpoint[]): object {
   const config = given.find((endpoint) => endpoint.id === 'POST /nodes/{node}/qemu/{vmid}/config');
   const { delete: _delete, revert: _revert, digest: _digest, ...options } = config?.parameters ?? {};
   return define(
@@ -183,7 +181,7 @@ function createVm(given: readonly Given[]): object {
   );
 }
 
-function resizeDisk(given: readonly Given[]): object {
+function resizeDisk(given: readonly SchemaEndpoint[]): object {
   const template = given.find((endpoint) => endpoint.id === 'POST /nodes/{node}/qemu/{vmid}/template');
   const disk = z.looseObject({}).catch({}).parse(template?.parameters['disk']);
   return define(
@@ -193,7 +191,7 @@ function resizeDisk(given: readonly Given[]): object {
       node,
       vmid: vmid('path'),
       disk: { ...disk, in: 'body', optional: false },
-      size: { ...needed, pattern: '\\+?\\d+(\\.\\d+)?[KMGT]?' },
+      size: { ...requiredText, pattern: '\\+?\\d+(\\.\\d+)?[KMGT]?' },
       digest: { ...text, maxLength: 40 },
       skiplock: flag,
     },
@@ -230,7 +228,7 @@ function listSnapshots(): object[] {
   const parameters = { node, vmid: vmid('path') };
   const made = {
     ...parameters,
-    snapname: { ...needed, format: 'pve-configid', maxLength: 40 },
+    snapname: { ...requiredText, format: 'pve-configid', maxLength: 40 },
     description: text,
   };
   const may = { check: ['perm', '/vms/{vmid}', ['VM.Snapshot']] };
@@ -256,4 +254,88 @@ function vmid(place: 'path' | 'body'): object {
     format: 'pve-vmid',
     was: { '7.4': { minimum: 1, maximum: null } },
   };
+}
+
+const number = { in: 'body', type: 'integer', optional: true, minimum: 0 } as const;
+const proxied = { proxiedToNodeParam: true };
+const all = { user: 'all' };
+
+/** Endpoints about high availability, networks, mapped devices and certificates. */
+export function listClusterEndpoints(): object[] {
+  const certificates = define('GET /nodes/{node}/certificates/info', all, { node }, proxied);
+  return [...listHa(), ...listNetworks(), certificates];
+}
+
+function listHa(): object[] {
+  const may = { check: ['perm', '/', ['Sys.Console']] };
+  const maySee = { check: ['perm', '/', ['Sys.Audit']] };
+  const sid = { type: 'string' } as const;
+  const details = {
+    state: { ...text, enum: haStateSchema.options },
+    comment: text,
+    group: text,
+    max_restart: number,
+    max_relocate: number,
+  };
+  return [
+    define('POST /cluster/ha/resources', may, { sid: { ...sid, in: 'body' }, type: text, ...details }),
+    define('PUT /cluster/ha/resources/{sid}', may, { sid: { ...sid, in: 'path' }, digest: text, ...details }),
+    define('GET /cluster/ha/status', all),
+    define('GET /cluster/ha/status/manager_status', maySee),
+  ];
+}
+
+function listNetworks(): object[] {
+  const type = { in: 'query', type: 'string', optional: true } as const;
+  return [
+    define('GET /nodes/{node}/network', all, { node, type }, proxied),
+    define('GET /nodes/{node}/sdn/zones', all, { node }, proxied),
+    define('GET /cluster/sdn/zones', all, { type }),
+    define('GET /cluster/sdn/vnets', all),
+    ...['pci', 'usb', 'dir'].map((kind) =>
+      define(`GET /cluster/mapping/${kind}`, all, { 'check-node': { ...type, format: 'pve-node' } }),
+    ),
+  ];
+}
+
+const incoming = {
+  check: ['and', ['perm', '/vms/{vmid}', ['VM.Allocate']], ['perm', '/', ['Sys.Incoming']]],
+};
+
+/** Endpoints that take guests to another cluster; `given` are those of the schema. */
+export function listRemoteEndpoints(
+  given: readonly SchemaEndpoint[],
+): object[] {
+  const ofVm =
+    given.find(({ id }) => id === 'POST /nodes/{node}/qemu/{vmid}/remote_migrate')?.parameters ?? {};
+  const { node, vmid } = ofVm;
+  const tunnel = {
+    node,
+    vmid,
+    storages: { ...text, format: 'pve-storage-id-list' },
+    bridges: { ...text, format: 'pve-bridge-id-list' },
+  };
+  const restart = {
+    restart: { in: 'body', type: 'boolean', optional: true },
+    timeout: { in: 'body', type: 'integer', optional: true },
+  };
+  return [
+    define(
+      'POST /nodes/{node}/lxc/{vmid}/remote_migrate',
+      { check: ['perm', '/vms/{vmid}', ['VM.Migrate']] },
+      { ...ofVm, ...restart },
+      { proxiedToNodeParam: true },
+    ),
+    define('POST /nodes/{node}/qemu/{vmid}/mtunnel', incoming, tunnel),
+    define('POST /nodes/{node}/lxc/{vmid}/mtunnel', incoming, tunnel),
+  ];
+}
+
+const versions = ['7.4', '8.4', '9.1', '9.2'];
+
+/** An endpoint in the form of the schema; what changes something runs as root unless the flags say otherwise. */
+export function define(id: string, permissions: object, parameters: object = {}, flags: object = {}): object {
+  const [method, path] = id.split(' ');
+  const usual = { runsAsRoot: method !== 'GET', proxiedToNodeParam: false, allowToken: true };
+  return { id, method, path, availability: versions, permissions, parameters, ...usual, ...flags };
 }

@@ -1,11 +1,29 @@
-import { formatTokenId, ownerOf } from '../../lib/account.ts';
-import type { Task } from '../engine/tasks.ts';
-import { formatUpid, parseUpid, type UpidParts } from '../engine/upid.ts';
-import { refuse, refuseParameters, refuseRights } from '../errors.ts';
-import { Answer } from '../http/envelope.ts';
-import { Download } from '../http/download.ts';
+import { formatTokenId, getAccountUser, parseTokenId } from '../../lib/account.ts';
+import { formatUpid, parseUpid, type Task, type UpidParts } from '../engine/tasks.ts';
+import { serverError, parameterError, permissionError } from '../errors.ts';
+import { ApiResult, Download } from '../http/envelope.ts';
 import type { ApiCall, Handlers } from './call.ts';
-import { describeTask } from './task-rows.ts';
+
+/** What lists and the status show of every task. */
+export interface TaskRow {
+  readonly upid: string;
+  readonly node: string;
+  readonly pid: number;
+  readonly pstart: number;
+  readonly starttime: number;
+  readonly type: string;
+  readonly id: string;
+  readonly user: string;
+  readonly tokenid?: string;
+}
+
+/** The row of a task: a token's task names user and token apart. */
+export function describeTask(task: Task): TaskRow {
+  const { node, pid, pstart, startTime, type, id, user } = task.parts;
+  const token = parseTokenId(user);
+  const row = { upid: task.upid, node, pid, pstart, starttime: startTime, type, id, user: getAccountUser(user) };
+  return token ? { ...row, tokenid: token.id } : row;
+}
 
 const killGrace = 1000;
 
@@ -18,17 +36,17 @@ export const taskHandlers: Handlers = {
   'DELETE /nodes/{node}/tasks/{upid}': stopTask,
 };
 
-function listTasks(call: ApiCall): Answer {
+function listTasks(call: ApiCall): ApiResult {
   const { cluster, parameters, node } = call;
   const source = parameters.text('source') ?? 'archive';
   const start = parameters.integer('start') ?? 0;
   const limit = parameters.integer('limit') ?? 50;
   const running = source === 'archive' ? [] : cluster.tasks.running(node);
   const finished = source === 'active' ? [] : cluster.tasks.finished(node);
-  const fits = makeFilter(call);
+  const fits = createFilter(call);
   const chosen = [...running, ...finished].filter(fits);
   const rows = chosen.slice(start, start + limit).map(describeListed);
-  return new Answer(rows, chosen.length > 0 ? { total: chosen.length } : {});
+  return new ApiResult(rows, chosen.length > 0 ? { total: chosen.length } : {});
 }
 
 /** A running task is shown as it was noted down: a token's id is not taken apart. */
@@ -44,7 +62,7 @@ function describeListed(task: Task): object {
   return { ...noted, user: task.parts.user, saved: '0', status: 'RUNNING' };
 }
 
-function makeFilter({ cluster, identity, node, parameters }: ApiCall): (task: Task) => boolean {
+function createFilter({ cluster, identity, node, parameters }: ApiCall): (task: Task) => boolean {
   const seesAll = cluster.permissions.has(identity, `/nodes/${node}`, 'Sys.Audit');
   const vmid = parameters.text('vmid');
   const type = parameters.text('typefilter');
@@ -56,7 +74,7 @@ function makeFilter({ cluster, identity, node, parameters }: ApiCall): (task: Ta
       (task.endedAt === undefined ? isCaller(task.parts, identity) : isOwn(task.parts, identity))) &&
     (vmid === undefined || task.parts.id === vmid) &&
     (type === undefined || task.parts.type === type) &&
-    (user === undefined || ownerOf(task.parts.user).toLowerCase().includes(user)) &&
+    (user === undefined || getAccountUser(task.parts.user).toLowerCase().includes(user)) &&
     (since === undefined || task.parts.startTime >= since) &&
     (until === undefined || task.parts.startTime <= until) &&
     (parameters.flag('errors')
@@ -72,14 +90,14 @@ function classify({ exitStatus }: Task): string {
 
 /** A token sees the tasks of this token, a user those of its tokens too. */
 function isOwn(parts: UpidParts, identity: ApiCall['identity']): boolean {
-  return isCaller(parts, identity) || ownerOf(parts.user) === whoAsks(identity);
+  return isCaller(parts, identity) || getAccountUser(parts.user) === formatCaller(identity);
 }
 
 function isCaller(parts: UpidParts, identity: ApiCall['identity']): boolean {
-  return parts.user === whoAsks(identity);
+  return parts.user === formatCaller(identity);
 }
 
-function whoAsks({ user, token }: ApiCall['identity']): string {
+function formatCaller({ user, token }: ApiCall['identity']): string {
   return token === undefined ? user : formatTokenId({ user, id: token });
 }
 
@@ -90,7 +108,7 @@ function findTask({ cluster, parameters, node }: ApiCall): {
 } {
   const upid = parameters.require('upid');
   const parts = parseUpid(upid);
-  if (!parts) throw refuseParameters({ upid: 'unable to parse worker upid' });
+  if (!parts) throw parameterError({ upid: 'unable to parse worker upid' });
   const task = cluster.tasks.find(upid);
   return { parts, task: task?.parts.node === node ? task : undefined };
 }
@@ -98,13 +116,13 @@ function findTask({ cluster, parameters, node }: ApiCall): {
 /** The same for what needs the task itself: whether it ever was is told to everybody. */
 function requireTask(call: ApiCall): { readonly parts: UpidParts; readonly task: Task } {
   const { parts, task } = findTask(call);
-  if (!task) throw refuseParameters({ upid: 'no such task' });
+  if (!task) throw parameterError({ upid: 'no such task' });
   return { parts, task };
 }
 
 function requireAudit({ cluster, identity, node }: ApiCall, parts: UpidParts, privilege: string): void {
   if (isOwn(parts, identity) || cluster.permissions.has(identity, `/nodes/${node}`, privilege)) return;
-  throw refuseRights(`/nodes/${node}, ${privilege}`);
+  throw permissionError(`/nodes/${node}, ${privilege}`);
 }
 
 function getStatus(call: ApiCall): object {
@@ -115,14 +133,14 @@ function getStatus(call: ApiCall): object {
   return { ...row, status: 'stopped', exitstatus: task.exitStatus ?? 'unexpected status' };
 }
 
-function getLog(call: ApiCall): Answer | Download {
+function getLog(call: ApiCall): ApiResult | Download {
   const { parts, task } = findTask(call);
   requireAudit(call, parts, 'Sys.Audit');
   const { parameters } = call;
   const [start, limit] = [parameters.integer('start'), parameters.integer('limit')];
   if (parameters.flag('download')) {
     if (start !== undefined || limit !== undefined)
-      throw refuse(`'download' cannot be used together with 'start' or 'limit' parameters`);
+      throw serverError(`'download' cannot be used together with 'start' or 'limit' parameters`);
     return downloadLog(parts, task);
   }
   return task ? pageLog(task.log, { start: start ?? 0, limit: limit ?? 50 }) : describeNoLog(call);
@@ -131,18 +149,18 @@ function getLog(call: ApiCall): Answer | Download {
 function pageLog(
   log: readonly string[],
   { start, limit }: { readonly start: number; readonly limit: number },
-): Answer {
-  if (log.length === 0) return new Answer([{ n: 1, t: 'no content' }], { total: 1 });
+): ApiResult {
+  if (log.length === 0) return new ApiResult([{ n: 1, t: 'no content' }], { total: 1 });
   const lines = log
     .slice(start, limit > 0 ? start + limit : undefined)
     .map((text, index) => ({ n: start + index + 1, t: text }));
-  return new Answer(lines, { total: log.length });
+  return new ApiResult(lines, { total: log.length });
 }
 
 /** The log of a task that never was: one line, and before 9.0 not even a list of one. */
-function describeNoLog({ cluster }: ApiCall): Answer {
+function describeNoLog({ cluster }: ApiCall): ApiResult {
   const line = { n: 1, t: 'unable to open file - No such file or directory' };
-  return new Answer(cluster.behaviour.listsNoLog ? [line] : line, { total: 1 });
+  return new ApiResult(cluster.behaviour.listsNoLog ? [line] : line, { total: 1 });
 }
 
 /** The whole log as a file. */
@@ -150,7 +168,7 @@ function downloadLog(parts: UpidParts, task: Task | undefined): Download {
   if (!task) {
     const folder = parts.startTime.toString(16).toUpperCase().slice(-1);
     const file = `/var/log/pve/tasks/${folder}/${formatUpid(parts)}`;
-    throw refuse(`Could not open file '${file}' - No such file or directory`);
+    throw serverError(`Could not open file '${file}' - No such file or directory`);
   }
   const started = new Date(parts.startTime * 1000).toISOString().slice(0, 19);
   return new Download({

@@ -1,8 +1,13 @@
-import { realmOf } from '../../lib/account.ts';
-import type { WorldUser } from '../world.ts';
-import { refuse } from '../errors.ts';
+import { getRealm } from '../../lib/account.ts';
+import type { AccessRegistry, Token } from '../access/registry.ts';
+import { parameterError, serverError } from '../errors.ts';
+import type { WorldUser } from '../world/schema.ts';
 import type { ApiCall, Handlers } from './call.ts';
-import { listRealms } from './realms.ts';
+
+/** The realms that come along, and those that users of the world are in: single sign-on of another provider. */
+export function listRealms({ users }: AccessRegistry): string[] {
+  return [...new Set(['pam', 'pve', ...[...users.keys()].map(getRealm)])];
+}
 
 /** Users of the cluster. */
 export const userHandlers: Handlers = {
@@ -29,7 +34,7 @@ function listUsers(call: ApiCall): object[] {
 }
 
 function describeUser(user: WorldUser): Record<string, unknown> {
-  return { userid: user.id, ...describePerson(user), 'realm-type': describeRealmType(realmOf(user.id)) };
+  return { userid: user.id, ...describePerson(user), 'realm-type': describeRealmType(getRealm(user.id)) };
 }
 
 /** What is known of a user: in the file the address stands before the comment, so that it is not left out there. */
@@ -56,7 +61,7 @@ function describeDetails({ cluster }: ApiCall, user: WorldUser): object {
 
 function getUser({ cluster, parameters }: ApiCall): object {
   const user = cluster.access.users.get(parameters.require('userid'));
-  if (!user) throw refuse(`no such user ('${parameters.require('userid')}')`);
+  if (!user) throw serverError(`no such user ('${parameters.require('userid')}')`);
   const tokens = cluster.access
     .listTokens(user.id)
     .map((token) => [token.id, { expire: token.expire, privsep: token.privsep ? 1 : 0 }] as const);
@@ -70,7 +75,7 @@ function getUser({ cluster, parameters }: ApiCall): object {
 function createUser(call: ApiCall): null {
   const { cluster, parameters } = call;
   const id = parameters.require('userid');
-  if (cluster.access.users.has(id)) throw refuse(`create user failed: user '${id}' already exists`);
+  if (cluster.access.users.has(id)) throw serverError(`create user failed: user '${id}' already exists`);
   if (parameters.has('password')) requireRealm(call, id);
   cluster.access.setUser(readUser(call, { id, enabled: true, expire: 0, groups: [] }, 'create'));
   return null;
@@ -80,7 +85,7 @@ function updateUser(call: ApiCall): null {
   const { cluster, parameters } = call;
   const id = parameters.require('userid');
   const user = cluster.access.users.get(id);
-  if (!user) throw refuse(`update user failed: no such user ('${id}')`);
+  if (!user) throw serverError(`update user failed: no such user ('${id}')`);
   cluster.access.setUser(readUser(call, user, 'update'));
   return null;
 }
@@ -96,7 +101,7 @@ function deleteUser({ cluster, parameters }: ApiCall): null {
 
 function readUser({ cluster, parameters }: ApiCall, user: WorldUser, what: 'create' | 'update'): WorldUser {
   const missing = parameters.list('groups').find((group) => !cluster.access.groups.has(group));
-  if (missing !== undefined) throw refuse(`${what} user failed: no such group '${missing}'`);
+  if (missing !== undefined) throw serverError(`${what} user failed: no such group '${missing}'`);
   return {
     id: user.id,
     password: parameters.text('password') ?? user.password,
@@ -117,7 +122,68 @@ function describeRealmType(realm: string): string {
 }
 
 function requireRealm({ cluster }: ApiCall, id: string): void {
-  const realm = realmOf(id);
+  const realm = getRealm(id);
   if (!listRealms(cluster.access).includes(realm))
-    throw refuse(`create user failed: auth domain '${realm}' does not exist`);
+    throw serverError(`create user failed: auth domain '${realm}' does not exist`);
+}
+
+const tokensPath = '/access/users/{userid}/token';
+
+/** API tokens of users. The secret is shown once, at creation. */
+export const tokenHandlers: Handlers = {
+  [`GET ${tokensPath}`]: ({ cluster, parameters }) =>
+    cluster.access
+      .listTokens(parameters.require('userid'))
+      .map((token) => ({ tokenid: token.id, ...describeToken(token) })),
+  [`GET ${tokensPath}/{tokenid}`]: (call) => describeToken(requireToken(call)),
+  [`POST ${tokensPath}/{tokenid}`]: createToken,
+  [`PUT ${tokensPath}/{tokenid}`]: updateToken,
+  [`DELETE ${tokensPath}/{tokenid}`]: (call) => {
+    const token = requireToken(call);
+    call.cluster.access.removeToken(token.user, token.id);
+    return null;
+  },
+};
+
+function describeToken(token: Token): object {
+  return {
+    expire: token.expire,
+    privsep: token.privsep ? 1 : 0,
+    ...(token.comment === undefined ? {} : { comment: token.comment }),
+  };
+}
+
+function requireToken({ cluster, parameters }: ApiCall): Token {
+  const [user, id] = [parameters.require('userid'), parameters.require('tokenid')];
+  const token = cluster.access.findToken(user, id);
+  if (!token) throw serverError(`no such token '${id}' for user '${user}'`);
+  return token;
+}
+
+function createToken({ cluster, parameters }: ApiCall): object {
+  const [user, id] = [parameters.require('userid'), parameters.require('tokenid')];
+  if (!cluster.access.users.has(user)) throw serverError(`no such user ('${user}')`);
+  if (cluster.access.findToken(user, id)) throw parameterError({ tokenid: 'Token already exists.' });
+  const secret = cluster.randomUuid();
+  cluster.access.setToken(readToken(parameters, { user, id, secret, privsep: true, expire: 0 }));
+  // The numbers come back as they were sent: as text.
+  const sent = ['comment', 'expire', 'privsep'].filter((name) => parameters.has(name));
+  const info = Object.fromEntries(sent.map((name) => [name, parameters.text(name)]));
+  const shown = { ...info, ...(parameters.has('privsep') ? {} : { privsep: 1 }) };
+  return { 'full-tokenid': `${user}!${id}`, info: shown, value: secret };
+}
+
+function updateToken(call: ApiCall): object {
+  const token = readToken(call.parameters, requireToken(call));
+  call.cluster.access.setToken(token);
+  return describeToken(token);
+}
+
+function readToken(parameters: ApiCall['parameters'], token: Token): Token {
+  return {
+    ...token,
+    privsep: parameters.flag('privsep') ?? token.privsep,
+    expire: parameters.integer('expire') ?? token.expire,
+    comment: parameters.text('comment') ?? token.comment,
+  };
 }

@@ -1,19 +1,18 @@
 import type { Clock, Random } from '../../lib/clock.ts';
-import { AccessBook } from '../access/access-book.ts';
+import { AccessRegistry } from '../access/registry.ts';
 import { Permissions } from '../access/permissions.ts';
-import { TicketOffice } from '../access/tickets.ts';
+import { TicketIssuer } from '../access/tickets.ts';
 import { type Behaviour, describeVersion } from '../behaviour.ts';
-import { refuse } from '../errors.ts';
-import { FaultBook } from '../faults/fault-book.ts';
+import { serverError } from '../errors.ts';
+import { FaultRegistry, findPartition } from '../faults.ts';
 import { findKind } from '../storage/kinds.ts';
-import type { WorldCluster, WorldNode, WorldStorage } from '../world.ts';
-import { GuestBook } from './guests.ts';
+import type { WorldCluster, WorldNode, WorldStorage } from '../world/schema.ts';
+import { GuestRegistry } from './guests.ts';
 import { LockTable } from './locks.ts';
-import { findPartition } from './reach.ts';
-import { Statistics } from './statistics-book.ts';
-import { TaskBook } from './tasks.ts';
+import { Statistics } from './statistics-cache.ts';
+import { TaskRegistry } from './tasks.ts';
 import { Transfers } from './transfers.ts';
-import { VolumeBook } from './volumes.ts';
+import { VolumeRegistry } from './volumes.ts';
 
 /** A node with what changes about it. */
 export interface Node extends WorldNode {
@@ -68,13 +67,13 @@ export class Cluster {
   readonly storages = new Map<string, Storage>();
   readonly options: Map<string, string>;
   readonly pools = new Map<string, Pool>();
-  readonly access: AccessBook;
+  readonly access: AccessRegistry;
   readonly permissions: Permissions;
-  readonly tickets: TicketOffice;
-  readonly faults = new FaultBook();
-  readonly guests: GuestBook;
-  readonly volumes = new VolumeBook();
-  readonly tasks = new TaskBook();
+  readonly tickets: TicketIssuer;
+  readonly faults = new FaultRegistry();
+  readonly guests: GuestRegistry;
+  readonly volumes = new VolumeRegistry();
+  readonly tasks = new TaskRegistry();
   readonly locks: LockTable;
   readonly transfers = new Transfers();
   readonly statistics: Statistics;
@@ -101,12 +100,12 @@ export class Cluster {
     this.random = random;
     this.behaviour = describeVersion(world.version);
     this.options = new Map(Object.entries(world.options));
-    this.access = new AccessBook(this.behaviour);
-    this.permissions = new Permissions(this.access, (path) => this.findPoolOf(path));
-    this.tickets = new TicketOffice(`${world.id} ${random()}`);
+    this.access = new AccessRegistry(this.behaviour);
+    this.permissions = new Permissions(this.access, (path) => this.findPool(path));
+    this.tickets = new TicketIssuer(`${world.id} ${random()}`);
     this.locks = new LockTable(clock);
     this.statistics = new Statistics(clock.now());
-    this.guests = new GuestBook(() => refresh(this));
+    this.guests = new GuestRegistry(() => refresh(this));
   }
 
   /** Adds or replaces a storage definition. */
@@ -123,14 +122,14 @@ export class Cluster {
   /** A node by name, or a refusal as Proxmox words it for a node in a parameter. */
   requireNode(name: string): Node {
     const node = this.nodes.get(name);
-    if (!node) throw refuse(`no such cluster node '${name}'`);
+    if (!node) throw serverError(`no such cluster node '${name}'`);
     return node;
   }
 
   /** A storage by id, or its refusal. */
   requireStorage(id: string): Storage {
     const storage = this.storages.get(id);
-    if (!storage) throw refuse(`storage '${id}' does not exist`);
+    if (!storage) throw serverError(`storage '${id}' does not exist`);
     return storage;
   }
 
@@ -151,17 +150,17 @@ export class Cluster {
   }
 
   requireQuorum(node: string): void {
-    if (!this.isQuorate(node)) throw refuse('cluster not ready - no quorum?');
+    if (!this.isQuorate(node)) throw serverError('cluster not ready - no quorum?');
   }
 
   /** Whether a node's write to the cluster's files would fail; used where nobody asks for the quorum up front. */
   requireWritable(node: string, path: string): void {
     if (this.isQuorate(node)) return;
-    throw refuse(`unable to open file '/etc/pve/${path}.tmp.${this.nextPid('')}' - Permission denied`);
+    throw serverError(`unable to open file '/etc/pve/${path}.tmp.${this.nextPid('')}' - Permission denied`);
   }
 
   /** The pool whose rights count on an ACL path too. */
-  findPoolOf(path: string): string | undefined {
+  findPool(path: string): string | undefined {
     const match = /^\/(vms|storage)\/([^/]+)$/.exec(path);
     if (!match) return undefined;
     const [, kind, id = ''] = match;

@@ -1,6 +1,6 @@
-import type { HaState, WorldSnapshot } from '../world.ts';
-import { refuse } from '../errors.ts';
-import { digestConfig, type GuestConfig } from './config-text.ts';
+import { createHash } from 'node:crypto';
+import { serverError } from '../errors.ts';
+import type { HaState, WorldSnapshot } from '../world/schema.ts';
 
 export type GuestType = 'qemu' | 'lxc';
 
@@ -22,7 +22,7 @@ export interface Guest {
 }
 
 /** The guests of a cluster. Every change goes through `change`, so that statistics are taken before it. */
-export class GuestBook {
+export class GuestRegistry {
   readonly #guests = new Map<number, Guest>();
   readonly #beforeChange: () => void;
   #revision = 0;
@@ -69,6 +69,14 @@ export class GuestBook {
     this.#beforeChange();
     this.#revision += 1;
   }
+
+  /** Sets the guest's configuration lock, or clears it if `lock` is undefined. */
+  setLock(guest: Guest, lock: string | undefined): void {
+    this.change(guest, ({ config }) => {
+      if (lock === undefined) config.delete('lock');
+      else config.set('lock', lock);
+    });
+  }
 }
 
 /** A stopped guest with this configuration. */
@@ -94,7 +102,7 @@ export function isTemplate(guest: Guest): boolean {
 
 /** Refuses when the guest is protected; `what` begins the sentence. */
 export function requireUnprotected(guest: Guest, what: string): void {
-  if (guest.config.get('protection') === '1') throw refuse(`${what} - protection mode enabled`);
+  if (guest.config.get('protection') === '1') throw serverError(`${what} - protection mode enabled`);
 }
 
 /** SHA-1 of the guest's file. */
@@ -105,4 +113,37 @@ export function digestGuest(guest: Guest): string {
 /** Path of the file below /etc/pve, as in messages. */
 export function describeConfigPath(type: GuestType, node: string, vmid: number): string {
   return `nodes/${node}/${type === 'qemu' ? 'qemu-server' : 'lxc'}/${vmid}.conf`;
+}
+
+/** A guest's options, key to text, as in its file. */
+export type GuestConfig = Map<string, string>;
+
+/** The text of a guest's configuration file: description as comment lines, then the keys in order. */
+export function renderConfig(config: ReadonlyMap<string, string>): string {
+  const description = config.get('description');
+  const comments = description === undefined ? '' : renderComments(description);
+  const lines = [...config]
+    .filter(([key]) => key !== 'description')
+    .toSorted(([left], [right]) => (left < right ? -1 : 1))
+    .map(([key, value]) => `${key}: ${value}\n`);
+  return comments + lines.join('');
+}
+
+/** SHA-1 of the configuration's text: what `digest` shows and checks. */
+export function digestConfig(
+  config: ReadonlyMap<string, string>,
+  pending: ReadonlyMap<string, string | undefined> = new Map(),
+): string {
+  const waiting = pending.size > 0 ? `\n[PENDING]\n${JSON.stringify([...pending])}` : '';
+  return createHash('sha1')
+    .update(renderConfig(config) + waiting)
+    .digest('hex');
+}
+
+function renderComments(description: string): string {
+  return `${description.toWellFormed().trimEnd()}\n`
+    .split('\n')
+    .slice(0, -1)
+    .map((line) => `#${line.replaceAll(/[^ -$&-~]+/g, encodeURIComponent)}\n`)
+    .join('');
 }

@@ -1,8 +1,7 @@
 import type { Identity } from '../access/permissions.ts';
-import { refuse } from '../errors.ts';
+import { serverError } from '../errors.ts';
 import type { Cluster } from './cluster.ts';
-import type { Task } from './tasks.ts';
-import { spawnTask, type Worker } from './worker.ts';
+import { spawnTask, type Task, type Worker } from './tasks.ts';
 
 /** Milliseconds a request spends until its worker has been forked. */
 const forkTime = 30;
@@ -43,9 +42,9 @@ export async function startTask(cluster: Cluster, request: TaskRequest): Promise
         : request.identity.user,
     },
     run: async (worker) => {
-      if (early) throw refuse(early.message);
+      if (early) throw serverError(early.message);
       await request.run(worker);
-      if (late) throw refuse(late.message);
+      if (late) throw serverError(late.message);
     },
   });
   if (kill) void killLater(cluster, task, kill.afterMs);

@@ -1,12 +1,13 @@
+import { findPartition } from '../faults.ts';
+import { parseSize } from '../world/schema.ts';
 import type { Cluster } from './cluster.ts';
-import { measureGuest } from './figures.ts';
-import { isTemplate } from './guests.ts';
-import { findPartition } from './reach.ts';
-import type { GuestStatistics } from './statistics-book.ts';
+import { isCdrom, listBootDrives, listDrives } from './drives.ts';
+import type { GuestMetrics, GuestStatistics } from './statistics-cache.ts';
+import { isTemplate, type Guest } from './guests.ts';
 
 /** Milliseconds between two broadcasts, and how long one is believed. */
 export const broadcastInterval = 10_000;
-const statisticsLife = 300_000;
+const statisticsTtlMs = 300_000;
 
 /**
  * Takes the statistics that are due. It is called before every change and every read, so that a broadcast shows the
@@ -37,7 +38,7 @@ export function broadcast(
   statistics.generation += 1;
   for (const node of telling) {
     statistics.nodes.set(node, at);
-    if (isHeardByAll(cluster, node)) statistics.heard.set(node, at);
+    if (reachesAllNodes(cluster, node)) statistics.heard.set(node, at);
   }
   for (const guest of cluster.guests.list()) {
     if (!telling.has(guest.node)) continue;
@@ -64,7 +65,7 @@ export function describeGuestName(
   return type === 'qemu' ? (config.get('name') ?? `VM ${vmid}`) : (config.get('hostname') ?? `CT${vmid}`);
 }
 
-function isHeardByAll({ faults, nodes }: Cluster, node: string): boolean {
+function reachesAllNodes({ faults, nodes }: Cluster, node: string): boolean {
   return [...nodes.keys()].every((other) => findPartition(faults, node, other) === undefined);
 }
 
@@ -79,7 +80,7 @@ export function findStatistics(
   const limit = findPartition(cluster.faults, viewer, node)
     ? (cluster.statistics.heard.get(node) ?? 0)
     : found.at;
-  return isBelieved(cluster, Math.min(found.at, limit)) ? found : undefined;
+  return isFresh(cluster, Math.min(found.at, limit)) ? found : undefined;
 }
 
 /** Whether the node's last broadcast that reached `viewer` is not older than five minutes. */
@@ -89,9 +90,57 @@ export function hasStatistics(
 ): boolean {
   const { heard, nodes } = cluster.statistics;
   const at = (findPartition(cluster.faults, viewer, node) ? heard : nodes).get(node);
-  return at !== undefined && isBelieved(cluster, at);
+  return at !== undefined && isFresh(cluster, at);
 }
 
-function isBelieved({ clock }: Cluster, at: number): boolean {
-  return clock.now() - at <= statisticsLife;
+function isFresh({ clock }: Cluster, at: number): boolean {
+  return clock.now() - at <= statisticsTtlMs;
+}
+
+const mebibyte = 1024 ** 2;
+
+/** Measures a guest at a time (epoch ms): a running one gets plausible, steady figures. */
+export function measureGuest(cluster: Cluster, guest: Guest, at: number): GuestMetrics {
+  const uptime = guest.running ? Math.max(0, Math.floor(at / 1000) - guest.startedAt) : 0;
+  const maxmem = readMemory(guest) * mebibyte;
+  return {
+    status: guest.running ? 'running' : 'stopped',
+    uptime,
+    cpu: guest.running ? (guest.vmid % 50) / 1000 : 0,
+    maxcpu: countCpus(cluster, guest),
+    mem: guest.running ? Math.floor(maxmem / 32) : 0,
+    maxmem,
+    disk: 0,
+    maxdisk: measureBootDisk(guest),
+    netin: uptime * 42,
+    netout: uptime * 100,
+    diskread: uptime * 1024,
+    diskwrite: uptime * 512,
+  };
+}
+
+/** MiB. */
+function readMemory(guest: Guest): number {
+  const text = guest.config.get('memory') ?? '512';
+  return Number(/^(?:current=)?(\d+)/.exec(text)?.[1] ?? 512);
+}
+
+function countCpus(cluster: Cluster, guest: Guest): number {
+  const { config } = guest;
+  if (guest.type === 'lxc') return Number(config.get('cores') ?? cluster.nodes.get(guest.node)?.cpus ?? 1);
+  return Number(config.get('vcpus') ?? Number(config.get('cores') ?? 1) * Number(config.get('sockets') ?? 1));
+}
+
+/** Size of the disk a guest boots from. */
+function measureBootDisk(guest: Guest): number {
+  const disks = listDrives(guest.config).filter((drive) => !isCdrom(drive));
+  const order = /order=([^,]+)/.exec(guest.config.get('boot') ?? '')?.[1]?.split(';') ?? [];
+  const wanted = guest.type === 'lxc' ? ['rootfs'] : [...order, guest.config.get('bootdisk') ?? ''];
+  const boot = wanted
+    .map((key) => disks.find((drive) => drive.key === key))
+    .find((drive) => drive !== undefined);
+  const fallback = guest.config.has('boot')
+    ? undefined
+    : listBootDrives(guest.config).find((drive) => !isCdrom(drive));
+  return parseSize((boot ?? fallback)?.options.get('size') ?? '0') ?? 0;
 }

@@ -1,5 +1,6 @@
-import type { WorldTask } from '../world.ts';
-import { formatUpid, type UpidParts } from './upid.ts';
+import type { Clock } from '../../lib/clock.ts';
+import { WorkerKilled, WorkerStopped } from '../errors.ts';
+import type { WorldTask } from '../world/schema.ts';
 
 /** One task of a node: running, or finished with its exit status. */
 export interface Task {
@@ -18,7 +19,7 @@ export interface Task {
 }
 
 /** The tasks of all nodes of one cluster. */
-export class TaskBook {
+export class TaskRegistry {
   readonly #tasks = new Map<string, Task>();
   /** In the order in which they ended. */
   readonly #archive: Task[] = [];
@@ -81,4 +82,119 @@ export function describeExit(exitStatus: string): string {
 /** Success as Proxmox counts it. */
 export function isSuccess(exitStatus: string | undefined): boolean {
   return exitStatus === 'OK' || /^WARNINGS: \d+$/.test(exitStatus ?? '');
+}
+
+/** What a worker's code gets: its log, its clock, and the signal that ends it. */
+export interface Worker {
+  readonly signal: AbortSignal | undefined;
+  /** One line, or several. */
+  log(text: string): void;
+  /** Goes on in the last line, as programs do that tell their progress with carriage returns. */
+  amend(text: string): void;
+  /** Counts a warning: the task will end as `WARNINGS: n`. */
+  warn(line: string): void;
+  sleep(ms: number): Promise<void>;
+}
+
+/** A worker for code that runs inside a request: no log, no signal. */
+export function createSilentWorker(clock: Clock): Worker {
+  const ignore = (): void => undefined;
+  return { signal: undefined, log: ignore, amend: ignore, warn: ignore, sleep: (ms) => clock.sleep(ms) };
+}
+
+interface SpawnOptions {
+  readonly clock: Clock;
+  readonly book: TaskRegistry;
+  readonly parts: UpidParts;
+  run(worker: Worker): Promise<void>;
+}
+
+/** Starts a task: its code runs at once up to its first wait. Never rejects; the end is in the task. */
+export function spawnTask({ clock, book, parts, run }: SpawnOptions): Task {
+  const abort = new AbortController();
+  const ended = Promise.withResolvers<void>();
+  const task: Task = {
+    upid: formatUpid(parts),
+    parts,
+    log: [],
+    startedAt: clock.now(),
+    stop: (how) => abort.abort(how === 'kill' ? new WorkerKilled() : new WorkerStopped()),
+    ended: ended.promise,
+  };
+  book.add(task);
+  let warnings = 0;
+  const worker: Worker = {
+    signal: abort.signal,
+    log: (text) => void task.log.push(...text.split('\n')),
+    amend: (text) => void task.log.push(...`${task.log.pop() ?? ''}${text}`.split('\n')),
+    warn: (line) => {
+      warnings += 1;
+      task.log.push(`WARN: ${line}`);
+    },
+    sleep: (ms) => clock.sleep(ms, abort.signal),
+  };
+  void work();
+  return task;
+
+  async function work(): Promise<void> {
+    try {
+      await run(worker);
+      finish(task, warnings > 0 ? `WARNINGS: ${warnings}` : 'OK');
+    } catch (error) {
+      finish(task, describeFailure(error));
+    }
+    task.endedAt = clock.now();
+    book.archive(task);
+    ended.resolve();
+  }
+}
+
+function finish(task: Task, exitStatus: string | undefined): void {
+  if (exitStatus === undefined) return;
+  task.exitStatus = exitStatus.replaceAll('\n', ' ').trim();
+  task.log.push(describeExit(task.exitStatus));
+}
+
+function describeFailure(error: unknown): string | undefined {
+  if (error instanceof WorkerKilled) return undefined;
+  return error instanceof Error ? error.message : String(error);
+}
+
+/** What a UPID says about a task. */
+export interface UpidParts {
+  readonly node: string;
+  readonly pid: number;
+  readonly pstart: number;
+  /** Epoch seconds. */
+  readonly startTime: number;
+  readonly type: string;
+  /** Usually a VMID; may be empty. */
+  readonly id: string;
+  /** `user@realm`, or `user@realm!token`. */
+  readonly user: string;
+}
+
+const upidPattern =
+  /^UPID:([A-Za-z0-9](?:[A-Za-z0-9-]*[A-Za-z0-9])?):([0-9A-Fa-f]{8}):([0-9A-Fa-f]{8,9}):([0-9A-Fa-f]{8}):([^:\s/]+):([^:\s/]*):([^:\s/]+):$/;
+
+/** Reads a UPID; undefined when it is none. */
+export function parseUpid(upid: string): UpidParts | undefined {
+  const match = upidPattern.exec(upid);
+  if (!match) return undefined;
+  const [, node = '', pid = '', pstart = '', start = '', type = '', id = '', user = ''] = match;
+  return {
+    node,
+    pid: Number.parseInt(pid, 16),
+    pstart: Number.parseInt(pstart, 16),
+    startTime: Number.parseInt(start, 16),
+    type,
+    id,
+    user,
+  };
+}
+
+/** Writes a UPID. */
+export function formatUpid(parts: UpidParts): string {
+  const hex = (value: number): string => value.toString(16).toUpperCase().padStart(8, '0');
+  return `UPID:${parts.node}:${hex(parts.pid)}:${hex(parts.pstart)}:${hex(parts.startTime)}:${parts.type}:${parts.id}:${parts.user}:`;
 }

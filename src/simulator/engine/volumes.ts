@@ -18,7 +18,7 @@ export interface Volume {
 }
 
 /** The volumes of a cluster. */
-export class VolumeBook {
+export class VolumeRegistry {
   /** By storage, then by node (or `*`) and name. */
   readonly #storages = new Map<string, Map<string, Volume>>();
 
@@ -50,7 +50,7 @@ export class VolumeBook {
   }
 
   /** Linked clones that stand on this base volume. */
-  childrenOf(base: Volume): Volume[] {
+  listChildren(base: Volume): Volume[] {
     return this.listOn(base.storage, base.node).filter((volume) => volume.parent === base.name);
   }
 }

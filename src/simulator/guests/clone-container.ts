@@ -4,18 +4,17 @@ import type { Cluster } from '../engine/cluster.ts';
 import { changeDrive, type Drive, formatDrive, listDrives, parseVolumeId } from '../engine/drives.ts';
 import { createGuest, type Guest, isTemplate } from '../engine/guests.ts';
 import { describeVolume, type Volume } from '../engine/volumes.ts';
-import { refuse, refuseRights, WorkerKilled } from '../errors.ts';
+import { serverError, permissionError, WorkerKilled } from '../errors.ts';
 import { requireUsable } from '../storage/access.ts';
-import { allocateVolume, linkVolume } from '../storage/allocate.ts';
-import { cleanUp } from '../storage/clean-up.ts';
-import { copyTree } from '../storage/copy-tree.ts';
+import { allocateVolume, cleanUp, linkVolume } from '../storage/allocation.ts';
+import { copyTree } from '../storage/copy.ts';
 import { findKind } from '../storage/kinds.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { readState, supportsFeature } from './features.ts';
 import { requireGuest, requireUnlocked } from './guest-lock.ts';
-import { renewIdentity } from './new-identity.ts';
-import { removeGuest } from './remove-guest.ts';
-import { requireBridges, requireRight } from './rights.ts';
+import { renewIdentity } from './identity.ts';
+import { removeGuest } from './destroy.ts';
+import { requireBridges, requirePrivilege } from './privileges.ts';
 
 /** A container clone as it was asked for. */
 export interface ContainerClone {
@@ -44,21 +43,21 @@ export interface StartedClone {
 /** Checks in the order of the real server, then locks the source (`disk`) and books the new container (`create`). */
 export function beginContainerClone(cluster: Cluster, request: ContainerClone): StartedClone {
   const { node, newid, target, pool, snapname } = request;
-  if (pool !== undefined && !cluster.pools.has(pool)) throw refuseRights(`pool '${pool}' does not exist`);
+  if (pool !== undefined && !cluster.pools.has(pool)) throw permissionError(`pool '${pool}' does not exist`);
   if (target !== undefined) cluster.requireNode(target);
   cluster.requireQuorum(node);
   const taken = cluster.guests.get(newid);
   if (taken)
-    throw refuse(`${taken.type === 'qemu' ? 'VM' : 'CT'} ${newid} already exists on node '${taken.node}'`);
+    throw serverError(`${taken.type === 'qemu' ? 'VM' : 'CT'} ${newid} already exists on node '${taken.node}'`);
   const source = requireGuest(cluster, 'lxc', { node, vmid: request.vmid });
   requireUnlocked(source);
   if (snapname !== undefined && !source.snapshots.has(snapname))
-    throw refuse(`snapshot '${snapname}' does not exist`);
+    throw serverError(`snapshot '${snapname}' does not exist`);
   const full = request.full ?? !isTemplate(source);
   if (!full && request.storage !== undefined)
-    throw refuse(`parameter 'storage' not allowed for linked clones`);
+    throw serverError(`parameter 'storage' not allowed for linked clones`);
   if (full && source.running && snapname === undefined) {
-    throw refuse('Full clone of a running container is only possible from a snapshot');
+    throw serverError('Full clone of a running container is only possible from a snapshot');
   }
   checkVolumes(cluster, request, { config: readState(source, snapname), full });
   requireBridges(cluster, request.identity, source.config);
@@ -77,17 +76,17 @@ function checkVolumes(
     const id = parseVolumeId(drive.volume);
     if (!id) continue;
     const storage = requireUsable(cluster, request.storage ?? id.storage, request.node);
-    requireRight(cluster, request.identity, `/storage/${storage.id}`, 'Datastore.AllocateSpace');
+    requirePrivilege(cluster, request.identity, `/storage/${storage.id}`, 'Datastore.AllocateSpace');
     if (request.target !== undefined && !storage.shared) {
-      throw refuse(`can't clone CT to node '${request.target}' (CT uses local storage)`);
+      throw serverError(`can't clone CT to node '${request.target}' (CT uses local storage)`);
     }
     const canLink = supportsFeature(cluster, drive, { feature: 'clone', snapshot: request.snapname });
     // A container cannot live on a qcow2 overlay.
     if (!full && (!canLink || findKind(storage.type).links === 'overlay')) {
-      throw refuse(`Linked clone feature for '${drive.volume}' is not available`);
+      throw serverError(`Linked clone feature for '${drive.volume}' is not available`);
     }
     if (full && !supportsFeature(cluster, drive, { feature: 'copy', snapshot: request.snapname })) {
-      throw refuse(`Full clone feature for '${drive.volume}' is not available`);
+      throw serverError(`Full clone feature for '${drive.volume}' is not available`);
     }
   }
 }
@@ -104,7 +103,7 @@ export async function cloneContainer(
     const config = composeConfig(source, request);
     renewIdentity(cluster, 'lxc', config);
     for (const drive of listDrives(config)) {
-      const volume = await cloneVolume(call, { drive, full, request, onMade: (one) => void made.push(one) });
+      const volume = await cloneVolume(call, { drive, full, request, onCreated: (one) => void made.push(one) });
       config.set(drive.key, formatDrive(changeDrive(drive, describeVolume(volume))));
     }
     cluster.guests.change(copy, () => {
@@ -117,7 +116,7 @@ export async function cloneContainer(
     await cleanUp(call, made);
     removeGuest(cluster, copy);
     unlock(cluster, source);
-    throw refuse(`clone failed: ${describeError(error)}`);
+    throw serverError(`clone failed: ${describeError(error)}`);
   }
   unlock(cluster, source);
   if (request.pool !== undefined) cluster.pools.get(request.pool)?.guests.add(request.newid);
@@ -141,21 +140,21 @@ interface VolumeClone {
   readonly drive: Drive;
   readonly full: boolean;
   readonly request: ContainerClone;
-  onMade(volume: Volume): void;
+  onCreated(volume: Volume): void;
 }
 
 async function cloneVolume(
   call: StorageCall,
-  { drive, full, request, onMade }: VolumeClone,
+  { drive, full, request, onCreated }: VolumeClone,
 ): Promise<Volume> {
   const { cluster, node, worker } = call;
   const id = parseVolumeId(drive.volume);
   const source = id && cluster.volumes.find(id.storage, id.name, node);
-  if (!source) throw refuse(`no such volume '${drive.volume}'`);
+  if (!source) throw serverError(`no such volume '${drive.volume}'`);
   if (!full) {
     worker.log(`create linked clone of mountpoint ${drive.key} (${drive.volume})`);
     const volume = await linkVolume(call, source, request.newid);
-    onMade(volume);
+    onCreated(volume);
     return volume;
   }
   worker.log(`create full clone of mountpoint ${drive.key} (${drive.volume})`);
@@ -167,7 +166,7 @@ async function cloneVolume(
     size: source.size,
     format,
   });
-  onMade(target);
+  onCreated(target);
   await copyTree(call, { source, target, limit: request.bwlimit ? request.bwlimit * 1024 : undefined });
   return target;
 }

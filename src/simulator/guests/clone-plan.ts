@@ -1,14 +1,12 @@
 import type { Identity } from '../access/permissions.ts';
 import type { Cluster } from '../engine/cluster.ts';
-import { type Drive, isCdrom, isCloudinit, listDrives, parseVolumeId } from '../engine/drives.ts';
+import { isCdrom, isCloudinit, isTpmState, listDrives, parseVolumeId, type Drive } from '../engine/drives.ts';
 import { type Guest, isTemplate } from '../engine/guests.ts';
-import { refuse, refuseParameters, refuseRights } from '../errors.ts';
+import { serverError, parameterError, permissionError } from '../errors.ts';
 import { requireUsable } from '../storage/access.ts';
-import { checkCopiedDevices } from './device-rights.ts';
+import { checkCopiedDevices, requireBridges, requirePrivilege } from './privileges.ts';
 import { readState, supportsFeature } from './features.ts';
-import { isTpmState } from './fixed-disks.ts';
 import { requireUnlocked, requireVm } from './guest-lock.ts';
-import { requireBridges, requireRight } from './rights.ts';
 
 /** A clone as it was asked for. */
 export interface CloneRequest {
@@ -32,7 +30,7 @@ export interface CloneRequest {
 /** A drive that gets a volume of its own, and how. */
 export interface PlannedDrive {
   readonly drive: Drive;
-  readonly way: 'full' | 'linked' | 'cloudinit';
+  readonly method: 'full' | 'linked' | 'cloudinit';
 }
 
 /** What a clone will do. */
@@ -49,29 +47,29 @@ export interface ClonePlan {
 /** Checks a VM clone in the order in which Proxmox does, and plans it. Called by the request and again by the worker. */
 export function planClone(cluster: Cluster, request: CloneRequest, wasRunning: boolean): ClonePlan {
   if (request.pool !== undefined && !cluster.pools.has(request.pool)) {
-    throw refuseRights(`pool '${request.pool}' does not exist`);
+    throw permissionError(`pool '${request.pool}' does not exist`);
   }
   checkTarget(cluster, request);
   cluster.requireQuorum(request.node);
   const source = requireVm(cluster, request);
   requireUnlocked(source);
-  if (source.running !== wasRunning) throw refuse('unexpected state change');
+  if (source.running !== wasRunning) throw serverError('unexpected state change');
   if (request.snapname !== undefined && !source.snapshots.has(request.snapname)) {
-    throw refuse(`snapshot '${request.snapname}' does not exist`);
+    throw serverError(`snapshot '${request.snapname}' does not exist`);
   }
   const full = request.full ?? !isTemplate(source);
   if (!full && request.storage !== undefined)
-    throw refuse(`parameter 'storage' not allowed for linked clones`);
-  if (!full && request.format !== undefined) throw refuse(`parameter 'format' not allowed for linked clones`);
+    throw serverError(`parameter 'storage' not allowed for linked clones`);
+  if (!full && request.format !== undefined) throw serverError(`parameter 'format' not allowed for linked clones`);
   const config = readState(source, request.snapname);
   const isShared = checkStorages(cluster, request, config);
   checkCopiedDevices({ cluster, identity: request.identity, vmid: request.vmid }, config);
   requireBridges(cluster, request.identity, config);
   if (request.target !== undefined && !isShared) {
-    throw refuse(`can't clone VM to node '${request.target}' (VM uses local storage)`);
+    throw serverError(`can't clone VM to node '${request.target}' (VM uses local storage)`);
   }
   if (cluster.guests.find(request.newid, 'qemu', request.node)) {
-    throw refuse(`unable to create VM ${request.newid}: config file already exists`);
+    throw serverError(`unable to create VM ${request.newid}: config file already exists`);
   }
   const isMirrored = full && source.running && request.snapname === undefined;
   const drives = planDrives(cluster, { config, full, isMirrored, snapname: request.snapname });
@@ -85,7 +83,7 @@ function checkTarget(cluster: Cluster, { target, storage, node }: CloneRequest):
   requireImages(cluster, storage);
   if (target === undefined) return;
   if (!requireUsable(cluster, storage, target).shared)
-    throw refuse(`can't clone to non-shared storage '${storage}'`);
+    throw serverError(`can't clone to non-shared storage '${storage}'`);
 }
 
 /** Checks rights on every storage the clone writes to; true when every storage of the source is shared. */
@@ -98,41 +96,41 @@ function checkStorages(
   for (const drive of listDrives(config)) {
     const id = parseVolumeId(drive.volume);
     if (!id) {
-      if (drive.volume === 'cdrom') requireRight(cluster, request.identity, '/', 'Sys.Console');
+      if (drive.volume === 'cdrom') requirePrivilege(cluster, request.identity, '/', 'Sys.Console');
       continue;
     }
     if (!cluster.requireStorage(id.storage).shared) isShared = false;
     // A cloud-init drive is a CD drive too.
     if (isCdrom(drive)) continue;
     const target = request.storage ?? id.storage;
-    requireRight(cluster, request.identity, `/storage/${target}`, 'Datastore.AllocateSpace');
+    requirePrivilege(cluster, request.identity, `/storage/${target}`, 'Datastore.AllocateSpace');
   }
   const stateStorage = config.get('vmstatestorage');
   if (stateStorage !== undefined)
-    requireRight(cluster, request.identity, `/storage/${stateStorage}`, 'Datastore.AllocateSpace');
+    requirePrivilege(cluster, request.identity, `/storage/${stateStorage}`, 'Datastore.AllocateSpace');
   return isShared;
 }
 
 function requireImages(cluster: Cluster, id: string): void {
   if (!cluster.behaviour.checksCloneContent || cluster.requireStorage(id).content.includes('images')) return;
-  throw refuseParameters({ storage: `storage '${id}' does not support vm images` });
+  throw parameterError({ storage: `storage '${id}' does not support vm images` });
 }
 
-interface DriveQuestion extends Pick<ClonePlan, 'config' | 'full' | 'isMirrored'> {
+interface DrivePlanInput extends Pick<ClonePlan, 'config' | 'full' | 'isMirrored'> {
   readonly snapname: string | undefined;
 }
 
-function planDrives(cluster: Cluster, { config, full, isMirrored, snapname }: DriveQuestion): PlannedDrive[] {
+function planDrives(cluster: Cluster, { config, full, isMirrored, snapname }: DrivePlanInput): PlannedDrive[] {
   return listDrives(config).flatMap((drive): PlannedDrive[] => {
-    if (isCloudinit(drive)) return [{ drive, way: 'cloudinit' }];
+    if (isCloudinit(drive)) return [{ drive, method: 'cloudinit' }];
     if (isCdrom(drive)) return [];
-    if (isTpmState(drive) && isMirrored) throw refuse('cannot clone TPM state while VM is running');
+    if (isTpmState(drive) && isMirrored) throw serverError('cannot clone TPM state while VM is running');
     const isFull = full || (isTpmState(drive) && cluster.behaviour.namesVolume);
     const feature = isFull ? 'copy' : 'clone';
     if (!supportsFeature(cluster, drive, { feature, snapshot: snapname })) {
-      throw refuse(describeMissingFeature(cluster, drive, { isFull, snapname }));
+      throw serverError(describeMissingFeature(cluster, drive, { isFull, snapname }));
     }
-    return [{ drive, way: isFull ? 'full' : 'linked' }];
+    return [{ drive, method: isFull ? 'full' : 'linked' }];
   });
 }
 

@@ -1,18 +1,19 @@
-import { changeDrive, formatDrive, parseVolumeId } from '../engine/drives.ts';
+import { describeError } from '../../lib/hub-error.ts';
+import { changeDrive, findFixedSize, formatDrive, isEfiDisk, isTpmState, parseVolumeId, type Drive } from '../engine/drives.ts';
 import { createGuest, describeConfigPath, type Guest, isTemplate } from '../engine/guests.ts';
 import { describeVolume, type Volume } from '../engine/volumes.ts';
-import { describeError } from '../../lib/hub-error.ts';
-import { refuse, WorkerKilled } from '../errors.ts';
+import { serverError, WorkerKilled } from '../errors.ts';
 import { requireActive } from '../storage/access.ts';
-import { cleanUp } from '../storage/clean-up.ts';
-import { MirrorJobs } from '../storage/mirror-image.ts';
+import { allocateVolume, cleanUp, linkVolume } from '../storage/allocation.ts';
+import { copyFirmware, copyImage, type ImageCopy } from '../storage/copy.ts';
+import { findKind } from '../storage/kinds.ts';
+import { MirrorJobs } from '../storage/mirror.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
-import { formatSize } from '../world/sizes.ts';
-import { cloneDrive } from './clone-drive.ts';
-import { type ClonePlan, type CloneRequest, planClone } from './clone-plan.ts';
+import { formatSize } from '../world/schema.ts';
+import { planClone, type ClonePlan, type CloneRequest, type PlannedDrive } from './clone-plan.ts';
 import { cloneLockWait, withGuestLock } from './guest-lock.ts';
-import { renewIdentity } from './new-identity.ts';
-import { removeGuest } from './remove-guest.ts';
+import { renewIdentity } from './identity.ts';
+import { removeGuest } from './destroy.ts';
 
 /** Milliseconds that a clone which failed gives its storages before it frees what it had made there. */
 const releaseTime = 1000;
@@ -29,7 +30,7 @@ export async function cloneVm(call: StorageCall, request: CloneRequest, wasRunni
       if (cluster.behaviour.logsCloneIds)
         worker.log(`creating a clone of VM ${request.vmid} with ID ${request.newid}`);
       const stub = createStub(call, request);
-      await buildOrUndo(call, { request, plan, stub });
+      await buildOrRollBack(call, { request, plan, stub });
       finishClone(call, { request, plan, stub });
     }),
   );
@@ -39,7 +40,7 @@ export async function cloneVm(call: StorageCall, request: CloneRequest, wasRunni
 function createStub({ cluster, node }: StorageCall, { newid }: CloneRequest): Guest {
   const path = describeConfigPath('qemu', node, newid);
   if (cluster.guests.get(newid))
-    throw refuse(`close (rename) atomic file '/etc/pve/${path}' failed: File exists`);
+    throw serverError(`close (rename) atomic file '/etc/pve/${path}' failed: File exists`);
   const config = [
     ['description', ' qmclone temporary file'],
     ['lock', 'clone'],
@@ -49,13 +50,13 @@ function createStub({ cluster, node }: StorageCall, { newid }: CloneRequest): Gu
   return stub;
 }
 
-interface Building {
+interface CloneContext {
   readonly request: CloneRequest;
   readonly plan: ClonePlan;
   readonly stub: Guest;
 }
 
-async function buildOrUndo(call: StorageCall, building: Building): Promise<void> {
+async function buildOrRollBack(call: StorageCall, building: CloneContext): Promise<void> {
   const made: Volume[] = [];
   try {
     await build(call, building, made);
@@ -64,19 +65,19 @@ async function buildOrUndo(call: StorageCall, building: Building): Promise<void>
     await call.cluster.clock.sleep(releaseTime);
     await cleanUp(call, made);
     removeGuest(call.cluster, building.stub);
-    throw refuse(`clone failed: ${describeError(error)}`);
+    throw serverError(`clone failed: ${describeError(error)}`);
   }
 }
 
-async function build(call: StorageCall, { request, plan, stub }: Building, made: Volume[]): Promise<void> {
+async function build(call: StorageCall, { request, plan, stub }: CloneContext, made: Volume[]): Promise<void> {
   const { cluster } = call;
   const config = composeConfig(plan, request);
   renewIdentity(cluster, 'qemu', config);
   activateSources(call, plan);
   const mirrors = plan.isMirrored ? new MirrorJobs(call) : undefined;
-  for (const [place, { drive, way }] of plan.drives.entries()) {
+  for (const [place, { drive, method }] of plan.drives.entries()) {
     const isLast = place === plan.drives.length - 1;
-    const clone = { drive, way, request, mirrors, isLast, onMade: (one: Volume) => void made.push(one) };
+    const clone = { drive, method, request, mirrors, isLast, onCreated: (one: Volume) => void made.push(one) };
     const volume = await cloneDrive(call, clone);
     config.set(
       drive.key,
@@ -92,11 +93,11 @@ async function build(call: StorageCall, { request, plan, stub }: Building, made:
 
 /** The storages of all drives are made ready before the first of them is copied. */
 function activateSources({ cluster, node }: StorageCall, { drives }: ClonePlan): void {
-  for (const { drive } of drives.filter(({ way }) => way !== 'cloudinit')) {
+  for (const { drive } of drives.filter(({ method }) => method !== 'cloudinit')) {
     const id = parseVolumeId(drive.volume);
     if (id) requireActive(cluster, id.storage, node);
     if (!id || !cluster.volumes.find(id.storage, id.name, node))
-      throw refuse(`volume '${drive.volume}' does not exist`);
+      throw serverError(`volume '${drive.volume}' does not exist`);
   }
 }
 
@@ -117,11 +118,90 @@ function composeConfig({ source, config }: ClonePlan, request: CloneRequest): Ma
   return copy;
 }
 
-function finishClone({ cluster }: StorageCall, { request, plan, stub }: Building): void {
+function finishClone({ cluster }: StorageCall, { request, plan, stub }: CloneContext): void {
   const { target, pool, newid } = request;
   if (target !== undefined) cluster.guests.change(stub, (guest) => (guest.node = target));
   if (pool !== undefined) cluster.pools.get(pool)?.guests.add(newid);
   cluster.counts.clones += 1;
-  const isLinked = plan.drives.some(({ way }) => way === 'linked') || (!plan.full && isTemplate(plan.source));
+  const isLinked = plan.drives.some(({ method }) => method === 'linked') || (!plan.full && isTemplate(plan.source));
   cluster.counts[isLinked ? 'linkedClones' : 'fullClones'] += 1;
+}
+
+/** One drive of a clone. */
+export interface DriveClone extends PlannedDrive {
+  readonly request: CloneRequest;
+  /** The jobs that copy the drives of a running VM; undefined when images are read at rest. */
+  readonly mirrors: MirrorJobs | undefined;
+  /** Whether it is the clone's last drive. */
+  readonly isLast: boolean;
+  /** Told of the volume as soon as there is one, so that a failure can free it. */
+  onCreated(volume: Volume): void;
+}
+
+/** Gives the clone a volume of its own for one drive of the source. */
+export async function cloneDrive(call: StorageCall, clone: DriveClone): Promise<Volume> {
+  const source = requireVolume(call, clone.drive);
+  const volume = clone.method === 'linked' ? await linkDrive(call, source, clone) : await copyDrive(call, source, clone);
+  if (clone.isLast) clone.mirrors?.finish({ again: clone.method === 'cloudinit' });
+  return volume;
+}
+
+async function linkDrive({ worker, ...call }: StorageCall, source: Volume, clone: DriveClone): Promise<Volume> {
+  worker.log(`create linked clone of drive ${clone.drive.key} (${clone.drive.volume})`);
+  const volume = await linkVolume({ ...call, worker }, source, clone.request.newid);
+  clone.onCreated(volume);
+  return volume;
+}
+
+async function copyDrive(call: StorageCall, source: Volume, clone: DriveClone): Promise<Volume> {
+  const { drive, method, request, mirrors } = clone;
+  const { cluster, worker } = call;
+  worker.log(`create full clone of drive ${drive.key} (${drive.volume})`);
+  const format = chooseFormat(call, source, request);
+  const target = await allocateVolume(call, {
+    storage: request.storage ?? source.storage,
+    vmid: request.newid,
+    size: findFixedSize(drive) ?? source.size,
+    format: isTpmState(drive) ? 'raw' : format,
+    ...(method === 'cloudinit' ? { suffix: 'cloudinit' } : {}),
+  });
+  clone.onCreated(target);
+  if (method === 'cloudinit') return target;
+  if (cluster.behaviour.logsCloneIds) worker.log(`allocated target volume '${describeVolume(target)}'`);
+  const images: ImageCopy = { source, target, limit: findLimit(call, request), snapshot: request.snapname };
+  if (mirrors) await mirrors.copy({ ...images, drive: drive.key });
+  else if (isEfiDisk(drive)) copyFirmware(call, images);
+  else await copyImage(call, images);
+  return target;
+}
+
+function requireVolume({ cluster, node }: StorageCall, drive: Drive): Volume {
+  const id = parseVolumeId(drive.volume);
+  const volume = id && cluster.volumes.find(id.storage, id.name, node);
+  if (!volume) throw serverError(`volume '${drive.volume}' does not exist`);
+  return volume;
+}
+
+/** The format that was asked for, or the source's, where the storage has it; else its default, which some versions tell. */
+function chooseFormat({ cluster, worker }: StorageCall, source: Volume, request: CloneRequest): string {
+  const storage = request.storage ?? source.storage;
+  const { formats } = findKind(cluster.requireStorage(storage).type);
+  const wanted = request.format ?? source.format;
+  if (formats.includes(wanted)) return wanted;
+  const fallback = formats[0] ?? 'raw';
+  if (request.format !== undefined && cluster.behaviour.logsCloneIds) {
+    const what = `format '${wanted}' is not supported by the target storage '${storage}'`;
+    worker.log(`${what} - using '${fallback}' instead`);
+  }
+  return fallback;
+}
+
+/** Bytes per second; 0 and absence mean none. */
+function findLimit({ cluster }: StorageCall, { bwlimit }: CloneRequest): number | undefined {
+  const general = cluster.options.get('bwlimit') ?? '';
+  const configured = Number(
+    /(?:^|,)clone=(\d+)/.exec(general)?.[1] ?? /(?:^|,)default=(\d+)/.exec(general)?.[1] ?? 0,
+  );
+  const limit = bwlimit ?? configured;
+  return limit > 0 ? limit * 1024 : undefined;
 }

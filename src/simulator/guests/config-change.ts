@@ -1,7 +1,8 @@
 import type { Identity } from '../access/permissions.ts';
+import { isDriveKey } from '../engine/drives.ts';
 import type { Guest } from '../engine/guests.ts';
-import { splitList } from '../engine/text-list.ts';
-import { refuse } from '../errors.ts';
+import { splitList } from '../engine/property-string.ts';
+import { serverError } from '../errors.ts';
 
 /** Options to set and to delete, and the digest the caller has seen. */
 export interface ConfigChange {
@@ -34,7 +35,7 @@ export function readChange(
   const set = new Map(entries.filter(([key]) => !control.has(key)));
   const remove = splitList(all.get('delete') ?? '');
   const revert = splitList(all.get('revert') ?? '');
-  if (set.size === 0 && remove.length === 0 && revert.length === 0) throw refuse('no options specified');
+  if (set.size === 0 && remove.length === 0 && revert.length === 0) throw serverError('no options specified');
   return { set, remove, revert, digest: all.get('digest'), skipLock: all.get('skiplock') === '1', identity };
 }
 
@@ -51,4 +52,36 @@ export function describeChange(
     `update VM ${vmid}: ${words.map(([key, value]) => `-${key} ${value}`).join(' ')}`,
     ...missing.map((key) => `cannot delete '${key}' - not set in current configuration!`),
   ];
+}
+
+/** Options that a running VM takes at once; all others wait until it has stopped. */
+const hotplugOptions =
+  /^(?:description|hookscript|lock|migrate_\w+|name|onboot|protection|shares|startup|tags|vmstatestorage|cicustom|cipassword|citype|ciuser|ciupgrade|nameserver|searchdomain|sshkeys|ipconfig\d+|net\d+|unused\d+|usb\d+|tablet|cpuunits|cpulimit|hotplug)$/;
+
+/** Sets an option of a guest, or removes it (undefined): now, or when it has stopped. */
+export function setOption(guest: Guest, key: string, value: string | undefined): void {
+  const { config, pending } = guest;
+  pending.delete(key);
+  const waits = guest.running && guest.type === 'qemu' && !isDriveKey(key) && !hotplugOptions.test(key);
+  if (waits && config.get(key) !== value) pending.set(key, value);
+  else if (value === undefined) config.delete(key);
+  else config.set(key, value);
+}
+
+/** The configuration as it will be. */
+export function readPendingConfig({ config, pending }: Guest): Map<string, string> {
+  const future = new Map(config);
+  for (const [key, value] of pending) {
+    if (value === undefined) future.delete(key);
+    else future.set(key, value);
+  }
+  return future;
+}
+
+/** Makes what waits come true. */
+export function applyPending(guest: Guest): void {
+  const future = readPendingConfig(guest);
+  guest.pending.clear();
+  guest.config.clear();
+  for (const [key, value] of future) guest.config.set(key, value);
 }

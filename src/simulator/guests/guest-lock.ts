@@ -1,7 +1,7 @@
 import type { LockMode } from '../engine/locks.ts';
 import { describeConfigPath, type Guest, type GuestType } from '../engine/guests.ts';
 import type { Cluster } from '../engine/cluster.ts';
-import { refuse } from '../errors.ts';
+import { serverError } from '../errors.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 
 /** Which file lock is wanted and how long it is waited for (ms). */
@@ -13,7 +13,7 @@ export interface GuestLock {
 }
 
 /** Milliseconds most operations wait for a guest's lock; clones wait one second. */
-export const usualLockWait = 10_000;
+export const defaultLockWait = 10_000;
 export const cloneLockWait = 1_000;
 
 /** Runs `work` under the file lock of a guest on the call's node. */
@@ -28,7 +28,7 @@ export async function withGuestLock<T>(
       : `/run/lock/lxc/pve-config-${lock.vmid}.lock`;
   return withFileLock(
     call,
-    { path, mode: lock.mode ?? 'exclusive', timeout: lock.timeout ?? usualLockWait },
+    { path, mode: lock.mode ?? 'exclusive', timeout: lock.timeout ?? defaultLockWait },
     work,
   );
 }
@@ -46,7 +46,7 @@ export async function withFileLock<T>(
     onWait: () => worker.log('trying to acquire lock...'),
     onGranted: () => worker.log(' OK'),
   });
-  if (!release) throw refuse(`can't lock file '${lock.path}' - got timeout`);
+  if (!release) throw serverError(`can't lock file '${lock.path}' - got timeout`);
   try {
     return await work();
   } finally {
@@ -57,7 +57,7 @@ export async function withFileLock<T>(
 /** Refuses when the guest's configuration carries a lock. */
 export function requireUnlocked(guest: Guest): void {
   const lock = guest.config.get('lock');
-  if (lock !== undefined) throw refuse(`${guest.type === 'qemu' ? 'VM' : 'CT'} is locked (${lock})`);
+  if (lock !== undefined) throw serverError(`${guest.type === 'qemu' ? 'VM' : 'CT'} is locked (${lock})`);
 }
 
 /** The guest whose file is in the node's directory, or the usual refusal. */
@@ -68,12 +68,12 @@ export function requireGuest(
 ): Guest {
   const guest = cluster.guests.find(place.vmid, type, place.node);
   if (guest) return guest;
-  throw refuse(`Configuration file '${describeConfigPath(type, place.node, place.vmid)}' does not exist`);
+  throw serverError(`Configuration file '${describeConfigPath(type, place.node, place.vmid)}' does not exist`);
 }
 
 /** A VM that is asked whether it runs before anything else: its refusal has other words. */
 export function requireVm(cluster: Cluster, { node, vmid }: { node: string; vmid: number }): Guest {
   const guest = cluster.guests.find(vmid, 'qemu', node);
-  if (!guest) throw refuse(`unable to find configuration file for VM ${vmid} on node '${node}'`);
+  if (!guest) throw serverError(`unable to find configuration file for VM ${vmid} on node '${node}'`);
   return guest;
 }

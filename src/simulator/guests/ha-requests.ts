@@ -2,7 +2,7 @@ import type { Cluster } from '../engine/cluster.ts';
 import type { Guest } from '../engine/guests.ts';
 import { startTask } from '../engine/start-task.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
-import type { HaState } from '../world.ts';
+import type { HaState } from '../world/schema.ts';
 
 /** Milliseconds until the manager has taken up what it was asked for. */
 const managerTime = 10_000;
@@ -25,10 +25,10 @@ export interface HaAction {
 
 /** Lets the manager do something to a guest, unless the guest is gone by then. */
 export function requestLater(cluster: Cluster, guest: Guest, act: HaAction): void {
-  void carryOut(cluster, guest, act);
+  void execute(cluster, guest, act);
 }
 
-async function carryOut(cluster: Cluster, guest: Guest, { type, run }: HaAction): Promise<void> {
+async function execute(cluster: Cluster, guest: Guest, { type, run }: HaAction): Promise<void> {
   await cluster.clock.sleep(managerTime);
   if (cluster.guests.get(guest.vmid) !== guest || !cluster.isUp(guest.node)) return;
   const { node } = guest;

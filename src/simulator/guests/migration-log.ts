@@ -1,4 +1,4 @@
-import type { Worker } from '../engine/worker.ts';
+import type { Worker } from '../engine/tasks.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 
 /** The log of a migration: every line begins with date and time (UTC). */

@@ -1,4 +1,4 @@
-import { refuse } from '../errors.ts';
+import { serverError } from '../errors.ts';
 
 /** Refuses public keys that ssh-keygen could not read. The text is URL-encoded, a key a line. */
 export function checkSshKeys(text: string | undefined): void {
@@ -7,7 +7,7 @@ export function checkSshKeys(text: string | undefined): void {
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line !== '' && !line.startsWith('#'));
-  if (!lines.every(isPublicKey)) throw refuse('SSH public key validation error');
+  if (!lines.every(isPublicKey)) throw serverError('SSH public key validation error');
 }
 
 /** `ssh-ed25519 <base64> comment`: the blob repeats the type and is a whole number of length-prefixed parts. */

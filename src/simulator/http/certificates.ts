@@ -19,7 +19,7 @@ export interface NodeCertificate {
 const day = 86_400_000;
 
 /** Makes the authority of a cluster: every cluster has its own. */
-export async function makeAuthority(cluster: Cluster): Promise<Authority> {
+export async function createAuthority(cluster: Cluster): Promise<Authority> {
   const now = Date.now();
   const made = await generate(
     [
@@ -42,7 +42,7 @@ export async function makeAuthority(cluster: Cluster): Promise<Authority> {
 }
 
 /** Makes a node's certificate, good for its names and addresses. */
-export async function makeNodeCertificate(
+export async function createNodeCertificate(
   authority: Authority,
   node: { readonly name: string; readonly addresses: readonly string[] },
 ): Promise<NodeCertificate> {

@@ -1,7 +1,7 @@
 import { RE2JS } from 're2js';
 import type { Cluster } from '../engine/cluster.ts';
-import { ApiError, ConnectionCut } from '../errors.ts';
-import { wrapRefusal } from './envelope.ts';
+import { ApiError, ConnectionDropped } from '../errors.ts';
+import { wrapApiError } from './envelope.ts';
 import type { SimulatorRequest, SimulatorResponse } from './message.ts';
 
 interface Pattern {
@@ -24,14 +24,14 @@ export async function withConnectionFaults(
     (fault.method === undefined || fault.method === request.method) &&
     (fault.node === undefined || fault.node === contacted) &&
     (fault.path === undefined || RE2JS.compile(fault.path).test(request.path));
-  if (!cluster.isUp(contacted)) throw new ConnectionCut('ECONNREFUSED');
+  if (!cluster.isUp(contacted)) throw new ConnectionDropped('ECONNREFUSED');
   if (faults.strike('cut-connection', (fault) => fault.when === 'before' && concerns(fault))) {
-    throw new ConnectionCut('ECONNRESET');
+    throw new ConnectionDropped('ECONNRESET');
   }
   const refused = faults.strike('refuse', concerns);
   if (refused) {
     const { status, reason, message } = refused;
-    const response = wrapRefusal(
+    const response = wrapApiError(
       new ApiError(status, message ?? reason),
       'json',
       cluster.behaviour,
@@ -43,7 +43,7 @@ export async function withConnectionFaults(
   const slow = faults.strike('slow-answers', concerns);
   if (slow) await clock.sleep(slow.ms);
   if (faults.strike('cut-connection', (fault) => fault.when === 'after' && concerns(fault))) {
-    throw new ConnectionCut('ECONNRESET');
+    throw new ConnectionDropped('ECONNRESET');
   }
   const isBroken = response.status === 200 && faults.strike('broken-json', concerns) !== undefined;
   return isBroken ? breakBody(response) : response;

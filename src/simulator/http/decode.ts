@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import type { RawParameters, RawValue } from '../api/parameters.ts';
+import type { RawParameters, RawValue } from '../api/call.ts';
 import type { Behaviour } from '../behaviour.ts';
-import { ApiError, HttpRefusal } from '../errors.ts';
+import { ApiError, HttpError } from '../errors.ts';
 import type { SimulatorRequest } from './message.ts';
 
 const methods = ['GET', 'POST', 'PUT', 'DELETE'];
@@ -9,7 +9,7 @@ const formType = 'application/x-www-form-urlencoded';
 
 /** Refuses methods that the server does not know at all. */
 export function checkMethod(method: string): void {
-  if (!methods.includes(method)) throw new HttpRefusal(501, `method '${method}' not available`);
+  if (!methods.includes(method)) throw new HttpError(501, `method '${method}' not available`);
 }
 
 /** Where a request goes: `/api2/json/nodes/pve1/qemu?full=1`. */
@@ -43,7 +43,7 @@ export function checkTransfer({ headers }: SimulatorRequest): void {
   const text = isChunked
     ? 'chunked transfer encoding not supported'
     : `Unknown transfer encoding '${encoding}'`;
-  throw new HttpRefusal(501, text, text);
+  throw new HttpError(501, text, text);
 }
 
 /** Checks what the head says of a body before that is read: where there must be none, its size, its type. */
@@ -53,13 +53,13 @@ export function checkBody(request: SimulatorRequest, behaviour: Behaviour): void
   if (length === 0) return;
   if (method !== 'POST' && method !== 'PUT') {
     const text = `Unexpected content for method '${method}'`;
-    throw new HttpRefusal(501, text, text);
+    throw new HttpError(501, text, text);
   }
-  if (length > behaviour.bodyLimit) throw new HttpRefusal(501, 'for data too large', 'for data too large');
+  if (length > behaviour.bodyLimit) throw new HttpError(501, 'for data too large', 'for data too large');
   const type = headers?.['content-type'];
   if (type !== undefined && readType(type) !== formType && readType(type) !== 'application/json') {
     const text = `upload 'Content-Type '${type}' not implemented`;
-    throw new HttpRefusal(506, text, text);
+    throw new HttpError(506, text, text);
   }
 }
 
@@ -127,7 +127,7 @@ function readJson(body: string, behaviour: Behaviour): Map<string, RawValue> {
 }
 
 /** The complaint of Perl's JSON parser, near enough: it names the character where it stopped. */
-function describeBrokenJson(body: string, { brokenJson }: Behaviour, cause: unknown): HttpRefusal {
+function describeBrokenJson(body: string, { brokenJson }: Behaviour, cause: unknown): HttpError {
   const position = Number(/position (\d+)/.exec(cause instanceof Error ? cause.message : '')?.[1] ?? 0);
   const offset = Math.min(position, body.length);
   const rest = body.slice(offset, offset + 20) || '(end of string)';
@@ -135,7 +135,7 @@ function describeBrokenJson(body: string, { brokenJson }: Behaviour, cause: unkn
     body[offset - 1] === '{' || body[offset - 1] === ',' ? `'"' expected` : 'malformed JSON string';
   const place = `at /usr/share/perl5/PVE/APIServer/AnyEvent.pm line ${brokenJson.line}.`;
   const text = `${expected}, at character offset ${offset} (before "${rest}") ${place}\n`;
-  return new HttpRefusal(brokenJson.status, text.trimEnd(), text);
+  return new HttpError(brokenJson.status, text.trimEnd(), text);
 }
 
 function readType(header: string): string {

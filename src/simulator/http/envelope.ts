@@ -1,14 +1,12 @@
 import { gzipSync } from 'node:zlib';
-
 import type { Behaviour } from '../behaviour.ts';
-import type { ApiError, HttpRefusal } from '../errors.ts';
-import { Download } from './download.ts';
+import type { ApiError, HttpError } from '../errors.ts';
 import type { SimulatorResponse } from './message.ts';
 
 export type Format = 'json' | 'extjs';
 
 /** What a handler answers when it is more than `data`: `total`, or data that is JSON text already. */
-export class Answer {
+export class ApiResult {
   readonly data: unknown;
   readonly total: number | undefined;
   readonly text: string | undefined;
@@ -25,7 +23,7 @@ const jsonType = ['Content-Type', 'application/json;charset=UTF-8'] as const;
 /** An answer of status 200. */
 export function wrapResult(result: unknown, format: Format, now: number): SimulatorResponse {
   if (result instanceof Download) return wrapDownload(result, now);
-  const answer = result instanceof Answer ? result : new Answer(result ?? null);
+  const answer = result instanceof ApiResult ? result : new ApiResult(result ?? null);
   const data = answer.text ?? JSON.stringify(answer.data ?? null);
   const total = answer.total === undefined ? '' : `,"total":${answer.total}`;
   const success = format === 'extjs' ? ',"success":1' : '';
@@ -56,7 +54,7 @@ function wrapDownload({ text, type, fileName }: Download, now: number): Simulato
 }
 
 /** A refusal by a handler or a check, as the version words it. */
-export function wrapRefusal(
+export function wrapApiError(
   error: ApiError,
   format: Format,
   version: Behaviour,
@@ -75,7 +73,7 @@ export function wrapRefusal(
 }
 
 /** A refusal by the HTTP layer: plain text or nothing, and no content type. */
-export function wrapHttpRefusal(error: HttpRefusal, version: Behaviour, now: number): SimulatorResponse {
+export function wrapHttpError(error: HttpError, version: Behaviour, now: number): SimulatorResponse {
   const body = version.messageInBody ? error.body : '';
   const [reason = ''] = error.message.split('\n');
   return compose({ status: error.status, reason, body, now });
@@ -108,4 +106,18 @@ function compose({ status, reason, body, encoded, extra = [], now }: Parts): Sim
     ['Expires', date],
   ];
   return { status, reason, headers, body, ...(encoded ? { encoded } : {}) };
+}
+
+/** A file that a handler answers with instead of JSON. */
+export class Download {
+  readonly text: string;
+  /** Its content type. */
+  readonly type: string;
+  readonly fileName: string;
+
+  constructor({ text, type, fileName }: Pick<Download, 'text' | 'type' | 'fileName'>) {
+    this.text = text;
+    this.type = type;
+    this.fileName = fileName;
+  }
 }

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import type { Cluster } from '../engine/cluster.ts';
 import { parseProperties } from '../engine/property-string.ts';
-import { ConnectionCut, refuse, refuseParameters } from '../errors.ts';
+import { ConnectionDropped, serverError, parameterError } from '../errors.ts';
 import type { SimulatorResponse } from '../http/message.ts';
-import { type Door, findFingerprint, type Network, usualPort } from './network.ts';
+import { type NodeEndpoint, findFingerprint, type Network, defaultPort } from './network.ts';
 
 /** How another cluster is reached: `host=…,apitoken=PVEAPIToken=…,fingerprint=…,port=…`. */
 export interface RemoteEndpoint {
@@ -19,7 +19,7 @@ const connectTimeout = 3_000;
 /** Milliseconds for a handshake. */
 const handshakeTime = 20;
 
-const answerSchema = z.object({
+const responseSchema = z.object({
   data: z.unknown(),
   errors: z.record(z.string(), z.string()).default({}),
 });
@@ -30,13 +30,13 @@ export function parseRemoteEndpoint(text: string): RemoteEndpoint {
   const missing = ['host', 'apitoken'].filter((key) => !properties.has(key));
   if (missing.length > 0) {
     const lines = missing.map((key) => `${key}: property is missing and it is not optional\n`);
-    throw refuseParameters({
+    throw parameterError({
       'target-endpoint': `invalid format - format error\n${lines.toSorted().join('')}\n`,
     });
   }
   return {
     host: properties.get('host') ?? '',
-    port: Number(properties.get('port') ?? usualPort),
+    port: Number(properties.get('port') ?? defaultPort),
     apitoken: properties.get('apitoken') ?? '',
     fingerprint: properties.get('fingerprint')?.toUpperCase(),
   };
@@ -55,16 +55,16 @@ export class RemoteClient {
   }
 
   /** Connects, and refuses a certificate that is not the expected one: nobody's authority vouches for it. */
-  async connect(): Promise<Door> {
+  async connect(): Promise<NodeEndpoint> {
     const { host, port, fingerprint } = this.endpoint;
     const door = this.network.find(host, port);
     if (!door || this.network.isCut(this.#from, door.cluster)) {
       await this.#from.clock.sleep(connectTimeout);
-      throw this.#refuseConnection('No route to host');
+      throw this.#connectionError('No route to host');
     }
     await this.#from.clock.sleep(handshakeTime);
     const presented = findFingerprint(door);
-    if (presented !== fingerprint) throw refuse(`fingerprint '${presented}' not verified, abort!`);
+    if (presented !== fingerprint) throw serverError(`fingerprint '${presented}' not verified, abort!`);
     return door;
   }
 
@@ -80,14 +80,14 @@ export class RemoteClient {
     const isJson = response.headers.some(
       ([name, value]) => name === 'Content-Type' && value.includes('json'),
     );
-    const { data, errors } = answerSchema.parse(isJson ? JSON.parse(response.body) : { data: null });
+    const { data, errors } = responseSchema.parse(isJson ? JSON.parse(response.body) : { data: null });
     if (response.status === 200) return data;
     const details = Object.entries(errors).map(([key, text]) => `\n${key}: ${text.trimEnd()}`);
-    throw refuse(`${response.status} ${response.reason}${details.join('')}`);
+    throw serverError(`${response.status} ${response.reason}${details.join('')}`);
   }
 
   async #send(
-    { cluster, node }: Door,
+    { cluster, node }: NodeEndpoint,
     request: { readonly method: string; readonly path: string; readonly body: string | undefined },
   ): Promise<SimulatorResponse> {
     const headers = {
@@ -97,13 +97,13 @@ export class RemoteClient {
     try {
       return await this.network.request({ ...request, cluster: cluster.id, node, headers });
     } catch (error) {
-      if (error instanceof ConnectionCut) throw this.#refuseConnection('Connection refused');
+      if (error instanceof ConnectionDropped) throw this.#connectionError('Connection refused');
       throw error;
     }
   }
 
-  #refuseConnection(reason: string): Error {
+  #connectionError(reason: string): Error {
     const { host, port } = this.endpoint;
-    return refuse(`500 Can't connect to ${host}:${port} (${reason})`);
+    return serverError(`500 Can't connect to ${host}:${port} (${reason})`);
   }
 }

@@ -1,5 +1,5 @@
-import { splitList } from '../engine/text-list.ts';
-import { refuseParameters } from '../errors.ts';
+import { splitList } from '../engine/property-string.ts';
+import { parameterError } from '../errors.ts';
 
 /** What storages or bridges of one cluster are called in another one. */
 export interface IdMap {
@@ -17,13 +17,13 @@ export function parseIdMap(text: string, parameter: 'target-storage' | 'target-b
   const defaults = entries.filter((entry) => entry !== '1' && !entry.includes(':'));
   for (const entry of entries.filter((one) => one.includes(':'))) {
     const [from = '', to = ''] = entry.split(':');
-    if (pairs.has(from)) throw refuseMap(parameter, `duplicate mapping for source '${from}'`);
+    if (pairs.has(from)) throw mappingError(parameter, `duplicate mapping for source '${from}'`);
     pairs.set(from, to);
   }
-  if (defaults.length > 1) throw refuseMap(parameter, 'default target ID can only be provided once');
+  if (defaults.length > 1) throw mappingError(parameter, 'default target ID can only be provided once');
   const isIdentity = entries.includes('1');
   if (isIdentity && (defaults.length > 0 || pairs.size > 0))
-    throw refuseMap(parameter, 'identity mapping cannot be combined with other mappings');
+    throw mappingError(parameter, 'identity mapping cannot be combined with other mappings');
   return { pairs, fallback: defaults[0], isIdentity };
 }
 
@@ -32,7 +32,7 @@ export function mapId(map: IdMap, id: string): string {
   return map.pairs.get(id) ?? map.fallback ?? id;
 }
 
-function refuseMap(parameter: string, reason: string): Error {
+function mappingError(parameter: string, reason: string): Error {
   const what = parameter === 'target-storage' ? 'storage' : 'bridge';
-  return refuseParameters({ [parameter]: `failed to parse ${what} map: ${reason}\n` });
+  return parameterError({ [parameter]: `failed to parse ${what} map: ${reason}\n` });
 }

@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto';
 import type { Cluster } from '../engine/cluster.ts';
-import type { SimulatorAddress } from '../http/listen.ts';
+import type { SimulatorAddress } from '../http/listener.ts';
 import type { SimulatorRequest, SimulatorResponse } from '../http/message.ts';
 import type { Tunnel } from './tunnel.ts';
 
 /** The port of the API on a real server. */
-export const usualPort = 8006;
+export const defaultPort = 8006;
 
 /** A node of some cluster of the world, as it is reached at an address. */
-export interface Door {
+export interface NodeEndpoint {
   readonly cluster: Cluster;
   /** Undefined where the listener is the cluster's: its first node that runs answers. */
   readonly node: string | undefined;
@@ -34,7 +34,7 @@ export class Network {
   }
 
   /** Who answers at an address: a listener of the simulator, or a node by the address that its cluster shows. */
-  find(host: string, port: number): Door | undefined {
+  find(host: string, port: number): NodeEndpoint | undefined {
     const wanted = host === 'localhost' ? '127.0.0.1' : host;
     const listener = this.#listening.find((one) => one.host === wanted && one.port === port);
     const places = this.#clusters.flatMap((cluster) =>
@@ -53,12 +53,12 @@ export class Network {
   }
 
   #listPorts({ id }: Cluster): number[] {
-    return [usualPort, ...this.#listening.filter(({ cluster }) => cluster === id).map(({ port }) => port)];
+    return [defaultPort, ...this.#listening.filter(({ cluster }) => cluster === id).map(({ port }) => port)];
   }
 }
 
 /** The SHA-256 fingerprint of a node's certificate; made up where nothing listens. */
-export function findFingerprint({ cluster, node }: Door): string {
+export function findFingerprint({ cluster, node }: NodeEndpoint): string {
   const name = node ?? [...cluster.nodes.keys()][0] ?? '';
   const given = cluster.fingerprints.get(name) ?? cluster.nodes.get(name)?.fingerprint;
   if (given !== undefined) return given.toUpperCase();

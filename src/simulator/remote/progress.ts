@@ -1,10 +1,10 @@
-import type { Worker } from '../engine/worker.ts';
+import type { Worker } from '../engine/tasks.ts';
 
 /** What a program that writes over its last line leaves in a task's log: one long line, or a line each time. */
 export class Progress {
   readonly #worker: Worker;
   readonly #isInLines: boolean;
-  #hasBegun = false;
+  #hasStarted = false;
 
   constructor(worker: Worker, isInLines: boolean) {
     this.#worker = worker;
@@ -13,15 +13,48 @@ export class Progress {
 
   tell(text: string): void {
     // The first carriage return ends a line with nothing in it.
-    if (!this.#hasBegun) this.#worker.log('');
-    this.#hasBegun = true;
+    if (!this.#hasStarted) this.#worker.log('');
+    this.#hasStarted = true;
     if (this.#isInLines) this.#worker.log(text);
     else this.#worker.amend(`\r${text}`);
   }
 
   /** What is written behind it without a new line. */
   end(text: string): void {
-    if (this.#hasBegun && !this.#isInLines) this.#worker.amend(text);
+    if (this.#hasStarted && !this.#isInLines) this.#worker.amend(text);
     else this.#worker.log(text);
   }
+}
+
+/** What `dd` tells of so many bytes after so many seconds: `4521984 bytes (4.5 MB, 4.3 MiB) copied, 0.07546 s, 59.9 MB/s`. */
+export function describeCopied(bytes: number, seconds: number): string {
+  const whole = Math.round(bytes);
+  const rate = bytes / Math.max(seconds, 1e-6);
+  const sizes = `${render(whole, 1000, 10)}B, ${render(whole, 1024, 10)}B`;
+  return `${whole} bytes (${sizes}) copied, ${Number(seconds.toPrecision(6))} s, ${render(rate, 1000, 100)}B/s`;
+}
+
+const prefixes = { 1000: ['', 'k', 'M', 'G', 'T'], 1024: ['', 'Ki', 'Mi', 'Gi', 'Ti'] } as const;
+
+/** Up to `exact` with a digit behind the point. */
+function render(value: number, base: 1000 | 1024, exact: number): string {
+  const step = Math.min(4, Math.max(0, Math.floor(Math.log(Math.max(value, 1)) / Math.log(base))));
+  const scaled = value / base ** step;
+  return `${scaled < exact && step > 0 ? scaled.toFixed(1) : Math.round(scaled)} ${prefixes[base][step] ?? ''}`;
+}
+
+/** The last lines of a `dd` that reads blocks of so many bytes; one that reads from a socket gets some in pieces. */
+export function describeTotals(
+  bytes: number,
+  {
+    seconds,
+    block,
+    isPiecewise,
+  }: { readonly seconds: number; readonly block: number; readonly isPiecewise: boolean },
+): string[] {
+  const full = Math.floor(bytes / block);
+  const records = isPiecewise
+    ? `${Math.floor(full * 0.8)}+${Math.ceil(full * 0.4)}`
+    : `${Math.ceil(bytes / block)}+0`;
+  return [`${records} records in`, `${records} records out`, describeCopied(bytes, seconds)];
 }

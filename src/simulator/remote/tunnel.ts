@@ -1,8 +1,8 @@
 import type { Identity } from '../access/permissions.ts';
 import type { GuestType } from '../engine/guests.ts';
 import type { Volume } from '../engine/volumes.ts';
-import type { Worker } from '../engine/worker.ts';
-import { ApiError, refuse, TunnelClosed, WorkerKilled, WorkerStopped } from '../errors.ts';
+import type { Worker } from '../engine/tasks.ts';
+import { ApiError, serverError, TunnelClosed, WorkerKilled, WorkerStopped } from '../errors.ts';
 import { requireGuest } from '../guests/guest-lock.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 
@@ -34,9 +34,9 @@ export class Tunnel {
   readonly volumes: Volume[] = [];
   /** What the guest in the making is locked with; undefined when it has been handed over. */
   lock: 'create' | 'migrate' | undefined = 'create';
-  readonly #hungUp = Promise.withResolvers<void>();
+  readonly #disconnected = Promise.withResolvers<void>();
   #call: StorageCall | undefined;
-  #isLeaving = false;
+  #isQuitting = false;
 
   constructor(guest: TunnelGuest) {
     this.guest = guest;
@@ -47,11 +47,11 @@ export class Tunnel {
     this.#call = call;
     call.worker.log('mtunnel started');
     try {
-      await Promise.race([this.#hungUp.promise, rejectWhenStopped(call.worker)]);
+      await Promise.race([this.#disconnected.promise, rejectWhenStopped(call.worker)]);
     } finally {
       this.#call = undefined;
     }
-    if (!this.#isLeaving) throw refuse('mtunnel exited unexpectedly');
+    if (!this.#isQuitting) throw serverError('mtunnel exited unexpectedly');
     call.worker.log('mtunnel exited');
   }
 
@@ -71,30 +71,30 @@ export class Tunnel {
     } catch (error) {
       if (error instanceof WorkerKilled || error instanceof WorkerStopped) throw new TunnelClosed();
       if (!(error instanceof ApiError)) throw error;
-      throw refuse(`failed to handle '${command}' command - ${describeRefusal(error)}`);
+      throw serverError(`failed to handle '${command}' command - ${describeError(error)}`);
     }
   }
 
   #requireLock({ cluster, node }: StorageCall): void {
     const { config } = requireGuest(cluster, this.guest.type, { node, vmid: this.guest.vmid });
     if (this.lock !== undefined && config.get('lock') !== this.lock)
-      throw refuse('Encountered wrong lock - aborting mtunnel command handling.');
+      throw serverError('Encountered wrong lock - aborting mtunnel command handling.');
   }
 
   /** After this nothing but the end of the connection is waited for. */
   leave(): void {
     this.#call?.worker.log('switching to exit-mode, waiting for client to disconnect');
-    this.#isLeaving = true;
+    this.#isQuitting = true;
   }
 
   /** The connection has ended. */
-  hangUp(): void {
-    this.#hungUp.resolve();
+  disconnect(): void {
+    this.#disconnected.resolve();
   }
 }
 
 /** Refusals other than plain errors carry their status, and one line for each parameter. */
-function describeRefusal({ status, message, errors }: ApiError): string {
+function describeError({ status, message, errors }: ApiError): string {
   const details = Object.entries(errors ?? {}).map(([key, text]) => `\n${key}: ${text.trimEnd()}`);
   return `${status === 500 ? '' : `${status} `}${message.trimEnd()}${details.join('')}`;
 }
@@ -102,7 +102,7 @@ function describeRefusal({ status, message, errors }: ApiError): string {
 function rejectWhenStopped({ signal }: Worker): Promise<never> {
   return new Promise((_, reject) => {
     signal?.addEventListener('abort', () => {
-      reject(signal.reason instanceof WorkerStopped ? refuse('received interrupt') : signal.reason);
+      reject(signal.reason instanceof WorkerStopped ? serverError('received interrupt') : signal.reason);
     });
   });
 }

@@ -1,5 +1,5 @@
 import type { Cluster, Storage } from '../engine/cluster.ts';
-import { refuse } from '../errors.ts';
+import { serverError } from '../errors.ts';
 
 /** Whether the storage's definition allows it on the node and it is not switched off. */
 export function isUsable(storage: Storage, node: string): boolean {
@@ -21,15 +21,15 @@ export function isActive(cluster: Cluster, storage: Storage, node: string): bool
 /** The storage as defined for the node, or the refusal of `storage_check_enabled`. */
 export function requireUsable(cluster: Cluster, id: string, node: string): Storage {
   const storage = cluster.requireStorage(id);
-  if (storage.disabled) throw refuse(`storage '${id}' is disabled`);
-  if (!isUsable(storage, node)) throw refuse(`storage '${id}' is not available on node '${node}'`);
+  if (storage.disabled) throw serverError(`storage '${id}' is disabled`);
+  if (!isUsable(storage, node)) throw serverError(`storage '${id}' is not available on node '${node}'`);
   return storage;
 }
 
 /** The storage, usable and reachable. */
 export function requireActive(cluster: Cluster, id: string, node: string): Storage {
   const storage = requireUsable(cluster, id, node);
-  if (!isActive(cluster, storage, node)) throw refuse(`storage '${id}' is not online`);
+  if (!isActive(cluster, storage, node)) throw serverError(`storage '${id}' is not online`);
   return storage;
 }
 

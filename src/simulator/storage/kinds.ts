@@ -1,4 +1,4 @@
-import type { StorageType } from '../world.ts';
+import type { StorageType } from '../world/schema.ts';
 
 export type Feature = 'snapshot' | 'clone' | 'copy' | 'template';
 type State = 'base' | 'current' | 'snap';
@@ -13,7 +13,7 @@ export interface StorageKind {
   /** How a linked clone is made: an overlay file, a nested name, or a volume that forgets its base. */
   readonly links: 'overlay' | 'nested' | 'plain' | 'none';
   /** Whether it can tell that a base volume has linked clones. */
-  readonly tellsClones: boolean;
+  readonly reportsClones: boolean;
   /** Space is taken at creation. */
   readonly thick: boolean;
   /** Sizes of volumes are rounded up to a multiple of it. Bytes. */
@@ -31,7 +31,7 @@ const directory: StorageKind = {
   layout: 'file',
   formats: ['raw', 'qcow2', 'vmdk', 'subvol'],
   links: 'overlay',
-  tellsClones: true,
+  reportsClones: true,
   thick: false,
   granularity: kibi,
   features: {
@@ -46,7 +46,7 @@ const block = {
   alwaysShared: false,
   layout: 'block',
   formats: ['raw'],
-  tellsClones: true,
+  reportsClones: true,
   thick: false,
   granularity: mebi,
 } as const;
@@ -61,7 +61,7 @@ const kinds: Readonly<Record<StorageType, StorageKind>> = {
   btrfs: {
     ...directory,
     links: 'plain',
-    tellsClones: false,
+    reportsClones: false,
     features: {
       snapshot: { current: files, snap: files },
       clone: { base: files, current: raw, snap: raw },
@@ -72,7 +72,7 @@ const kinds: Readonly<Record<StorageType, StorageKind>> = {
   lvmthin: {
     ...logicalVolumes,
     links: 'plain',
-    tellsClones: false,
+    reportsClones: false,
     features: {
       snapshot: { current: raw, snap: raw },
       clone: { base: raw, snap: raw },

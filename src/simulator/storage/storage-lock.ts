@@ -1,7 +1,7 @@
 import type { Cluster, Storage } from '../engine/cluster.ts';
 import type { Release } from '../engine/locks.ts';
-import type { Worker } from '../engine/worker.ts';
-import { refuse } from '../errors.ts';
+import type { Worker } from '../engine/tasks.ts';
+import { serverError } from '../errors.ts';
 
 /** Milliseconds that a locker of a local storage waits. */
 const fileLockWait = 10_000;
@@ -32,7 +32,7 @@ export async function withStorageLock<T>(
 
 async function takeFileLock({ cluster, worker, node }: StorageCall, storage: Storage): Promise<Release> {
   const path = `/var/lock/pve-manager/pve-storage-${storage.id}`;
-  const failure = refuse(`can't lock file '${path}' - got timeout`);
+  const failure = serverError(`can't lock file '${path}' - got timeout`);
   if (isLockedByFault(cluster, storage, node)) {
     worker.log('trying to acquire lock...');
     await worker.sleep(fileLockWait);
@@ -50,7 +50,7 @@ async function takeFileLock({ cluster, worker, node }: StorageCall, storage: Sto
 
 async function takeClusterLock({ cluster, worker, node }: StorageCall, storage: Storage): Promise<Release> {
   const name = `storage-${storage.id}`;
-  if (!cluster.isQuorate(node)) throw refuse(`cfs-lock '${name}' error: no quorum!`);
+  if (!cluster.isQuorate(node)) throw serverError(`cfs-lock '${name}' error: no quorum!`);
   for (let attempt = 1; attempt <= clusterLockTries; attempt += 1) {
     const release = isLockedByFault(cluster, storage, node)
       ? undefined
@@ -60,7 +60,7 @@ async function takeClusterLock({ cluster, worker, node }: StorageCall, storage: 
     worker.log(`trying to acquire cfs lock '${name}' ...`);
     await worker.sleep(clusterLockPause);
   }
-  throw refuse(`cfs-lock '${name}' error: got lock request timeout`);
+  throw serverError(`cfs-lock '${name}' error: got lock request timeout`);
 }
 
 function isLockedByFault(cluster: Cluster, storage: Storage, node: string): boolean {

@@ -1,5 +1,5 @@
 import { findKind } from './kinds.ts';
-import type { StorageType } from '../world.ts';
+import type { StorageType } from '../world/schema.ts';
 
 /** What the name of a volume says: `9000/base-9000-disk-0.qcow2/101/vm-101-disk-0.qcow2`. */
 export interface VolumeName {
@@ -30,7 +30,7 @@ export interface NewName {
 }
 
 /** The name a new volume gets on a storage of this type. */
-export function makeVolumeName(type: StorageType, wanted: NewName): string {
+export function formatVolumeName(type: StorageType, wanted: NewName): string {
   const kind = findKind(type);
   const prefix = wanted.format === 'subvol' ? 'subvol' : 'vm';
   const stem = `${prefix}-${wanted.vmid}-${wanted.suffix}`;
@@ -51,7 +51,7 @@ export function translateVolumeName(
 }
 
 /** The name a volume has after it became a base. */
-export function makeBaseName(type: StorageType, name: string): string {
+export function formatBaseName(type: StorageType, name: string): string {
   const parsed = parseVolumeName(type, name);
   if (!parsed) return name;
   const file = parsed.file.replace(/^vm-/, 'base-').replace(/^subvol-/, 'basevol-');

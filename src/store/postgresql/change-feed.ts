@@ -1,11 +1,12 @@
+import { randomBytes } from 'node:crypto';
+import type pg from 'pg';
 import { z } from 'zod';
 import type { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
-import { changedKinds, type ChangeFeed } from '../change-feed.ts';
+import { buildUpdateCondition, feedEntriesSchema, feedTriggerName, feedTriggers, type ChangeFeed, type FeedTrigger } from '../change-feed.ts';
+import { nonProgressKey, buildNonProgressConditions } from '../revision.ts';
+import { notifyChannel, writePrefix } from './listener.ts';
 
-const ends = z.tuple([z.object({ feed: z.string(), snapshot: z.string(), moved: z.boolean() })]);
-const rows = z.array(
-  z.object({ kind: z.enum(changedKinds), key: z.string(), clusterId: z.string().nullable() }),
-);
+const feedEndSchema = z.tuple([z.object({ feed: z.string(), snapshot: z.string(), moved: z.boolean() })]);
 
 /**
  * The change feed of a PostgreSQL database. A place is the name of the feed and a snapshot, `0a1b2c.740:745:742`: it tells
@@ -15,17 +16,17 @@ export function createPostgresqlFeed(prisma: PrismaClient): ChangeFeed {
   return {
     findEnd: async (known) => {
       // What no transaction was over in: everything is new.
-      const before = (known === undefined ? undefined : readPlace(known)?.snapshot) ?? '1:1:';
+      const before = (known === undefined ? undefined : parseCursor(known)?.snapshot) ?? '1:1:';
       const found =
         await prisma.$queryRaw`SELECT row_key AS feed, pg_current_snapshot()::text AS snapshot, EXISTS (
           SELECT 1 FROM changed_rows WHERE position >= pg_snapshot_xmin(${before}::text::pg_snapshot)
           AND NOT pg_visible_in_snapshot(position, ${before}::text::pg_snapshot)
         ) AS moved FROM changed_rows WHERE kind = 'Feed'`;
-      const [{ feed, snapshot, moved }] = ends.parse(found);
+      const [{ feed, snapshot, moved }] = feedEndSchema.parse(found);
       return known === undefined || moved ? `${feed}.${snapshot}` : known;
     },
     read: async ({ after, until, most }) => {
-      const [from, to] = [readPlace(after), readPlace(until)];
+      const [from, to] = [parseCursor(after), parseCursor(until)];
       if (!from || !to || from.feed !== to.feed || from.oldest > to.oldest) return undefined;
       const found =
         await prisma.$queryRaw`SELECT kind, row_key AS key, cluster_id AS "clusterId" FROM changed_rows
@@ -33,18 +34,124 @@ export function createPostgresqlFeed(prisma: PrismaClient): ChangeFeed {
         AND NOT pg_visible_in_snapshot(position, ${from.snapshot}::text::pg_snapshot)
         AND pg_visible_in_snapshot(position, ${to.snapshot}::text::pg_snapshot)
         ORDER BY position LIMIT ${most + 1}`;
-      const changed = rows.parse(found);
+      const changed = feedEntriesSchema.parse(found);
       return changed.length > most ? undefined : changed;
     },
   };
 }
 
 /** Undefined for what PostgreSQL would not take for a snapshot either: its numbers grow from the first to the last. */
-function readPlace(place: string): { feed: string; snapshot: string; oldest: number } | undefined {
+function parseCursor(place: string): { feed: string; snapshot: string; oldest: number } | undefined {
   const [, feed, oldest, next, open] = /^([0-9a-f]+)\.(\d{1,15}):(\d{1,15}):([\d,]*)$/.exec(place) ?? [];
   if (feed === undefined || next === undefined || open === undefined) return undefined;
   const order = [Number(oldest), ...(open === '' ? [] : open.split(',').map(Number)), Number(next)];
   const grows = order.every((one, index) => index === 0 || one >= (order[index - 1] ?? 0));
   if (!grows || order[0] === 0) return undefined;
   return { feed, snapshot: `${oldest}:${next}:${open}`, oldest: Number(oldest) };
+}
+
+/** A position is the transaction that wrote: which of them are over, a snapshot tells. */
+const createFeedTableSql = `CREATE TABLE IF NOT EXISTS changed_rows (
+    kind TEXT NOT NULL, row_key TEXT NOT NULL, cluster_id TEXT, position XID8 NOT NULL, PRIMARY KEY (kind, row_key)
+  );
+  CREATE INDEX IF NOT EXISTS changed_rows_position_idx ON changed_rows (position);`;
+
+/** Transactions are counted anew where a dump was read in: then nothing that was noted means anything. */
+const clearRestoredFeedSql = `DELETE FROM changed_rows WHERE EXISTS (
+    SELECT 1 FROM changed_rows WHERE position >= pg_snapshot_xmax(pg_current_snapshot())
+    AND position <> pg_current_xact_id()
+  )`;
+
+/** No answer is made of these. */
+const untrackedTables: ReadonlySet<string> = new Set(['_prisma_migrations', 'changed_rows']);
+
+/**
+ * Lets the database note writes for the change feed, whoever writes: triggers, made anew where others are wanted than
+ * those that are there. To be called within the transaction that migrates.
+ */
+export async function installChangeTracking(client: pg.Client): Promise<void> {
+  await client.query(createFeedTableSql);
+  await client.query(clearRestoredFeedSql);
+  const columns = await client.query<{ table: string; names: string[] }>(
+    `SELECT relname AS table, array_agg(attname::text ORDER BY attnum) AS names
+     FROM pg_class JOIN pg_attribute ON attrelid = pg_class.oid AND attnum > 0 AND NOT attisdropped
+     WHERE relnamespace = current_schema()::regnamespace AND relkind = 'r' GROUP BY relname`,
+  );
+  const namesOf = new Map(columns.rows.map(({ table, names }) => [table, names]));
+  const own = await client.query<{ table: string }>(
+    `SELECT tablename AS table FROM pg_tables
+     WHERE schemaname = current_schema() AND pg_has_role(tableowner, 'USAGE') ORDER BY tablename`,
+  );
+  const wanted = [
+    ...feedTriggers.map((write) => buildFeedTriggers(write, namesOf.get(write.table) ?? [])),
+    ...buildNotifyTriggers(own.rows.map(({ table }) => table)),
+    ...buildNonProgressConditions((table) => namesOf.get(table) ?? []).map(buildNonProgressTriggers),
+  ].join('\n');
+  const known = await client.query<{ text: string }>(
+    "SELECT obj_description('changed_rows'::regclass) AS text",
+  );
+  if (known.rows[0]?.text !== wanted) {
+    await client.query(wanted);
+    await client.query(`COMMENT ON TABLE changed_rows IS ${client.escapeLiteral(wanted)}`);
+  }
+  await client.query(
+    `INSERT INTO changed_rows SELECT 'Feed', $1, NULL, '0'::xid8
+     WHERE NOT EXISTS (SELECT 1 FROM changed_rows WHERE kind = 'Feed')`,
+    [randomBytes(6).toString('hex')],
+  );
+}
+
+/**
+ * Takes away what notes writes, and what was noted: before a migration, which could not change a column that a trigger
+ * names. What comes next is a feed of another name.
+ */
+export async function dropChangeTracking(client: pg.Client): Promise<void> {
+  const found = await client.query<{ name: string }>(
+    "SELECT proname AS name FROM pg_proc WHERE pronamespace = current_schema()::regnamespace AND proname LIKE 'noted\\_%'",
+  );
+  for (const { name } of found.rows) await client.query(`DROP FUNCTION "${name}" CASCADE`);
+  await client.query('DROP TABLE IF EXISTS changed_rows');
+}
+
+/** Every server is told which table was written, once the write is committed. */
+function buildNotifyTriggers(tables: readonly string[]): string[] {
+  const tellTable = `CREATE OR REPLACE FUNCTION noted_tables() RETURNS trigger LANGUAGE plpgsql AS $$
+    BEGIN PERFORM pg_notify('${notifyChannel}', '${writePrefix}' || coalesce(TG_ARGV[0], TG_TABLE_NAME)); RETURN NULL; END $$;`;
+  const told = tables.filter((table) => !untrackedTables.has(table));
+  return [
+    tellTable,
+    ...told.map(
+      (table) =>
+        `CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "${table}" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();`,
+    ),
+  ];
+}
+
+/** Writes that changed more than progress are told beside all of them. */
+function buildNonProgressTriggers({ table, condition }: { table: string; condition: string | undefined }): string {
+  if (condition === undefined) return '';
+  const trigger = (verbs: string, suffix: string, when: string) =>
+    `CREATE OR REPLACE TRIGGER "noted_still_${suffix}" AFTER ${verbs} ON "${table}" FOR EACH ROW ${when} EXECUTE FUNCTION noted_tables('${nonProgressKey(table)}');`;
+  return trigger('INSERT OR DELETE', 'rows', '') + trigger('UPDATE', 'update', `WHEN (${condition})`);
+}
+
+function buildFeedTriggers(write: FeedTrigger, columns: readonly string[]): string {
+  const { kind, table, key, cluster } = write;
+  const name = feedTriggerName(write);
+  if (columns.length === 0) return '';
+  const condition = buildUpdateCondition(write, columns);
+  const clusterId = cluster === undefined ? 'NULL' : `written."${cluster}"`;
+  const trigger = (verbs: string, suffix: string, when = '') =>
+    `CREATE OR REPLACE TRIGGER "${name}_${suffix}" AFTER ${verbs} ON "${table}" FOR EACH ROW ${when} EXECUTE FUNCTION "${name}"();`;
+  return `CREATE OR REPLACE FUNCTION "${name}"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('${kind}', written."${key}", ${clusterId}, pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    ${trigger('INSERT OR DELETE', 'rows')}
+    ${condition === undefined ? '' : trigger('UPDATE', 'update', `WHEN (${condition})`)}`;
 }

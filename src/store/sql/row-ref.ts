@@ -1,6 +1,6 @@
 import type { DatabaseLocation } from '../database-url.ts';
-import { cutTable, findClusterColumn, type Sight } from './sight.ts';
-import { isOneOf, raw, sql, type Sql } from './sql.ts';
+import { getTableScope, findClusterColumn, type AccessScope } from './access-scope.ts';
+import { isOneOf, raw, sql, type Sql, type SqlValue } from './sql.ts';
 import type { Column, Relation, Table, Tables } from './tables.ts';
 
 /** For which database a statement is written, and which tables there are. */
@@ -8,7 +8,7 @@ export interface SqlTarget {
   readonly provider: DatabaseLocation['provider'];
   readonly tables: Tables;
   /** For whom it is written; absent where there is everything. */
-  readonly sight?: Sight;
+  readonly scope?: AccessScope;
 }
 
 /** A row that a statement speaks of, by the name that its table has there. */
@@ -51,7 +51,7 @@ export class RowRef {
 
   /** Returns a column for output and client filters: NULL if it describes a cluster that the caller cannot access. */
   visibleColumn(name: string): Sql {
-    const clusters = this.target.sight?.clusters;
+    const clusters = this.target.scope?.clusters;
     const clusterColumn = findClusterColumn(this.table.model, name);
     if (!clusters || clusterColumn === undefined) return this.column(name);
     const cluster = this.column(clusterColumn);
@@ -68,7 +68,7 @@ export class RowRef {
   /** What stands after FROM for it: of the table what there is for whom the statement is written. */
   get from(): Sql {
     const { name } = this.table;
-    const cut = this.target.sight ? cutTable(this.table, this.target.sight) : 'all';
+    const cut = this.target.scope ? getTableScope(this.table, this.target.scope) : 'all';
     if (cut === 'all') return raw(`${name} ${this.alias}`);
     if (cut === 'none') return raw(`(SELECT * FROM ${name} WHERE FALSE) ${this.alias}`);
     const column = raw(this.describe(cut.column).name);
@@ -79,4 +79,15 @@ export class RowRef {
   exists(condition: Sql): Sql {
     return sql`EXISTS (SELECT 1 FROM ${this.from} WHERE ${condition})`;
   }
+}
+
+/**
+ * Where a column has a text, from 1; 0 where it has not. Upper and lower case are the same (of ASCII letters), and no
+ * character stands for others.
+ */
+export function substringPosition(row: RowRef, column: string, text: SqlValue): Sql {
+  const small = sql`lower(${row.column(column)})`;
+  return row.target.provider === 'sqlite'
+    ? sql`instr(${small}, lower(${text}))`
+    : sql`strpos(${small}, lower(${text} COLLATE "C"))`;
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { getDatamodel } from '../../../prisma/generated/pothos/types.ts';
 import { tableNames } from '../../../prisma/generated/table-names.ts';
-import { nameStill, readStill } from '../progress-columns.ts';
+import { nonProgressKey, parseVersionKey } from '../revision.ts';
 
 /** A column of a table. */
 export interface Column {
@@ -36,7 +36,7 @@ export interface Table {
 /** The tables of the store by the names of their models. */
 export type Tables = ReadonlyMap<string, Table>;
 
-const field = z.object({
+const fieldSchema = z.object({
   name: z.string(),
   type: z.string(),
   kind: z.enum(['scalar', 'enum', 'object']),
@@ -45,15 +45,15 @@ const field = z.object({
   relationName: z.string().optional(),
   relationFromFields: z.array(z.string()).optional(),
 });
-type Field = z.output<typeof field>;
+type Field = z.output<typeof fieldSchema>;
 type Fields = ReadonlyMap<string, readonly Field[]>;
 
 /** The Pothos data model describes the fields, but not their names in the database. */
-const describedModels = z.record(z.string(), z.object({ fields: z.array(field) }));
+const modelsSchema = z.record(z.string(), z.object({ fields: z.array(fieldSchema) }));
 
 /** Builds the table map from the generated data model. */
 export function readTables(): Tables {
-  const described = describedModels.parse(getDatamodel().datamodel.models);
+  const described = modelsSchema.parse(getDatamodel().datamodel.models);
   const fields: Fields = new Map(Object.entries(described).map(([model, { fields: list }]) => [model, list]));
   return new Map(
     tableNames.map(({ model, name, columns }) => {
@@ -67,12 +67,12 @@ export function readTables(): Tables {
  * The names in the database of the tables of models. An unknown one is a fault of the caller: nothing would ever be seen
  * to change of it.
  */
-export function nameTables(tables: Tables, models: readonly string[]): string[] {
+export function resolveTableNames(tables: Tables, models: readonly string[]): string[] {
   return models.map((name) => {
-    const { model, isStill } = readStill(name);
+    const { model, isStill } = parseVersionKey(name);
     const table = tables.get(model);
     if (!table) throw new TypeError(`there is no model ${model}`);
-    return isStill ? nameStill(table.name) : table.name;
+    return isStill ? nonProgressKey(table.name) : table.name;
   });
 }
 

@@ -1,17 +1,12 @@
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
-import type {
-  IsolationLevel,
-  SqlDriverAdapter,
-  SqlDriverAdapterFactory,
-  SqlQuery,
-  SqlResultSet,
-  Transaction,
-} from '@prisma/driver-adapter-utils';
+import { ColumnTypeEnum, type IsolationLevel, type SqlDriverAdapter, type SqlDriverAdapterFactory, type SqlQuery, type SqlResultSet, type Transaction } from '@prisma/driver-adapter-utils';
+import Database from 'better-sqlite3';
+import { LRUCache } from 'lru-cache';
 import { z } from 'zod';
+import { computeBackoff } from '../../lib/backoff.ts';
 import type { Clock } from '../../lib/clock.ts';
-import { keptMark } from '../sql/kept.ts';
-import { refusesWrites } from './explain.ts';
-import { openPlannerConnection, type PlannerConnection } from './planner-connection.ts';
+import { unwritableSqliteCodes } from '../errors.ts';
+import { preparedStatementMarker } from '../sql/sql.ts';
 
 export interface SqliteAdapterOptions {
   /** Path of an existing database in WAL mode. */
@@ -75,7 +70,7 @@ class SerializedAdapter implements SqlDriverAdapter {
   }
 
   async queryRaw(query: SqlQuery): Promise<SqlResultSet> {
-    if (query.sql.startsWith(keptMark)) {
+    if (query.sql.startsWith(preparedStatementMarker)) {
       try {
         this.#planner ??= openPlannerConnection(this.#options.file, limitPageCache);
         return this.#planner.query(query);
@@ -159,20 +154,21 @@ class SerializedAdapter implements SqlDriverAdapter {
   /** Retries while another process holds the write lock. The connection is free for reads between attempts. */
   async #retryWhileBusy<Result>(attempt: () => Promise<Result>): Promise<Result> {
     let waitedMs = 0;
-    for (let delayMs = 1; ; delayMs = Math.min(maxRetryDelayMs, delayMs * 2)) {
+    for (let failures = 1; ; failures += 1) {
       try {
         return await attempt();
       } catch (error) {
         if (waitedMs >= lockTimeoutMs || !readSqliteCode(error).startsWith('SQLITE_BUSY'))
           this.#rethrow(error);
       }
+      const delayMs = computeBackoff(failures, { firstMs: 1, maxMs: maxRetryDelayMs });
       await this.#options.clock.sleep(delayMs);
       waitedMs += delayMs;
     }
   }
 
   readonly #rethrow = (error: unknown): never => {
-    if (refusesWrites.test(readSqliteCode(error))) this.#options.onUnwritable();
+    if (unwritableSqliteCodes.test(readSqliteCode(error))) this.#options.onUnwritable();
     throw error;
   };
 }
@@ -181,4 +177,47 @@ const driverError = z.object({ cause: z.object({ originalCode: z.string() }) });
 
 function readSqliteCode(error: unknown): string {
   return driverError.safeParse(error).data?.cause.originalCode ?? '';
+}
+
+/** A read-only connection that caches the SQL planner's prepared statements. It sees committed data only. */
+export interface PlannerConnection {
+  /** Executes a statement whose columns are strings or integers. */
+  query(query: SqlQuery): SqlResultSet;
+  close(): void;
+}
+
+interface CachedStatement {
+  readonly statement: Database.Statement<unknown[], unknown[]>;
+  readonly columnNames: string[];
+}
+
+/** Each prepared statement takes tens of kilobytes outside the heap. */
+const maxCachedStatements = 100;
+/** Longer statements list thousands of values and rarely repeat. */
+const maxCachedLength = 50_000;
+
+/** Opens the connection and executes the SQL in `setup` on it. */
+export function openPlannerConnection(file: string, setup: string): PlannerConnection {
+  const connection = new Database(file, { readonly: true, timeout: 0 }).exec(setup);
+  const cache = new LRUCache<string, CachedStatement>({ max: maxCachedStatements });
+  const prepare = (sql: string): CachedStatement => {
+    const statement = connection.prepare<unknown[], unknown[]>(sql).raw();
+    const prepared = { statement, columnNames: statement.columns().map(({ name }) => name) };
+    if (sql.length <= maxCachedLength) cache.set(sql, prepared);
+    return prepared;
+  };
+  return {
+    query: ({ sql, args, argTypes }) => {
+      const { statement, columnNames } = cache.get(sql) ?? prepare(sql);
+      const values = args.map((value, index) =>
+        argTypes[index]?.scalarType === 'bigint' ? BigInt(String(value)) : value,
+      );
+      const rows = statement.all(...values);
+      const columnTypes = columnNames.map((_name, index) =>
+        typeof rows[0]?.[index] === 'number' ? ColumnTypeEnum.Int64 : ColumnTypeEnum.Text,
+      );
+      return { columnNames, columnTypes, rows };
+    },
+    close: () => void connection.close(),
+  };
 }

@@ -1,4 +1,4 @@
-import { compareAnswers, type Answer } from './compare.ts';
+import { compareResponses, type ComparableResponse } from './compare.ts';
 import type { Machine } from './machine.ts';
 import type { Exchange } from './recording.ts';
 import { announcedUpid } from './scope.ts';
@@ -8,12 +8,12 @@ import type { Translation } from './translation.ts';
  * Puts the answers to requests sent at the same time into the order of the recorded ones: chance decided who was
  * first, so they are compared as multisets. An answer without an equal stays with those that are left, in order.
  */
-export function matchAnswers(recorded: readonly Answer[], replayed: readonly Answer[]): Answer[] {
+export function matchResponses(recorded: readonly ComparableResponse[], replayed: readonly ComparableResponse[]): ComparableResponse[] {
   const left = [...replayed.keys()];
-  const takeEqual = (answer: Answer, place: number) => {
+  const takeEqual = (answer: ComparableResponse, place: number) => {
     const isEqual = (index: number) => {
       const other = replayed[index];
-      return other !== undefined && compareAnswers(answer, other, {}).length === 0;
+      return other !== undefined && compareResponses(answer, other, {}).length === 0;
     };
     const found = left.includes(place) && isEqual(place) ? place : left.find(isEqual);
     if (found !== undefined) left.splice(left.indexOf(found), 1);
@@ -61,7 +61,7 @@ export function pairOutcomes(
 
 function readRacer(exchange: Exchange, translation: Translation): Racer[] {
   const recorded = announcedUpid(exchange.response.body);
-  const replayed = recorded === undefined ? undefined : translation.replayedOf(recorded);
+  const replayed = recorded === undefined ? undefined : translation.getReplayed(recorded);
   if (recorded === undefined || replayed === undefined) return [];
   const guest = /\bnewid=(\d+)/.exec(exchange.request.body ?? '')?.[1];
   return [{ index: exchange.index, recorded, replayed, guest }];

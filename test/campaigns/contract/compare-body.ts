@@ -26,7 +26,7 @@ export function compareBodies(recorded: Json, replayed: Json, options: BodyOptio
   return compareValues({ where: '', recorded, replayed, isText: false }, options);
 }
 
-interface Place {
+interface ComparedValues {
   /** Path from the top of the body, '' at the top. */
   readonly where: string;
   readonly recorded: Json;
@@ -35,10 +35,10 @@ interface Place {
   readonly isText: boolean;
 }
 
-function compareValues(place: Place, options: BodyOptions): Difference[] {
+function compareValues(place: ComparedValues, options: BodyOptions): Difference[] {
   const { recorded, replayed } = place;
   const where = place.where === '' ? 'body' : place.where;
-  if (typeOf(recorded) !== typeOf(replayed)) {
+  if (getJsonType(recorded) !== getJsonType(replayed)) {
     return [{ kind: 'type', where, recorded: describeValue(recorded), replayed: describeValue(replayed) }];
   }
   if (Array.isArray(recorded) && Array.isArray(replayed))
@@ -77,7 +77,7 @@ function compareTexts(where: string, recorded: Json, replayed: Json): Difference
 type JsonObject = { [key: string]: Json };
 
 function compareObjects(
-  place: Place,
+  place: ComparedValues,
   recorded: JsonObject,
   replayed: JsonObject,
   options: BodyOptions,
@@ -97,7 +97,7 @@ function compareObjects(
   });
 }
 
-function compareLists(place: Place, recorded: Json[], replayed: Json[], options: BodyOptions): Difference[] {
+function compareLists(place: ComparedValues, recorded: Json[], replayed: Json[], options: BodyOptions): Difference[] {
   const { where } = place;
   const [old, now] = [logLines(recorded), logLines(replayed)];
   if (old !== undefined && now !== undefined) return compareLogs(where, old, now);
@@ -132,7 +132,7 @@ function compareLogs(where: string, recorded: string[], replayed: string[]): Dif
   return [{ kind: 'text', where: `${where} log lines`, recorded: old.join('\n'), replayed: now.join('\n') }];
 }
 
-function typeOf(value: Json): string {
+function getJsonType(value: Json): string {
   if (value === null) return 'null';
   return Array.isArray(value) ? 'array' : typeof value;
 }
@@ -146,5 +146,5 @@ function lastKey(where: string): string {
 }
 
 function describeValue(value: Json): string {
-  return `${typeOf(value)} ${describeElement(value)}`;
+  return `${getJsonType(value)} ${describeElement(value)}`;
 }

@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
-import { compareAnswers, type Answer } from './compare.ts';
+import { compareResponses, type ComparableResponse } from './compare.ts';
 import { compareBodies } from './compare-body.ts';
 import { formatDifference } from './difference.ts';
 import type { Json } from './json.ts';
 
-const answer: Answer = {
+const baseResponse: ComparableResponse = {
   status: 500,
   reason: 'VM 101 is running - destroy failed',
   headers: [['Content-Type', 'application/json;charset=UTF-8']],
@@ -15,27 +15,27 @@ const answer: Answer = {
   json: true,
 };
 
-const kindsOf = (changed: Partial<Answer>) =>
-  compareAnswers(answer, { ...answer, ...changed }, {}).map((difference) => difference.kind);
+const kindsOf = (changed: Partial<ComparableResponse>) =>
+  compareResponses(baseResponse, { ...baseResponse, ...changed }, {}).map((difference) => difference.kind);
 
 describe('compareAnswers', () => {
   it('accepts the same answer with other numbers, another order of headers and another case', () => {
     const replayed = {
-      ...answer,
+      ...baseResponse,
       reason: 'VM 102 is running - destroy failed',
       headers: [['Date', 'now'] as const, ['content-type', 'application/json;charset=UTF-8'] as const],
     };
-    expect(compareAnswers(answer, replayed, {})).toEqual([]);
+    expect(compareResponses(baseResponse, replayed, {})).toEqual([]);
   });
 
-  it.each<[string, Partial<Answer>, string]>([
+  it.each<[string, Partial<ComparableResponse>, string]>([
     ['another status', { status: 501 }, 'status'],
     ['another reason', { reason: 'VM 101 is stopped' }, 'reason'],
     ['no content type', { headers: [] }, 'header'],
-    ['a cookie that was not set', { headers: [...answer.headers, ['Set-Cookie', 'a=b']] }, 'header'],
+    ['a cookie that was not set', { headers: [...baseResponse.headers, ['Set-Cookie', 'a=b']] }, 'header'],
     ['another message', { body: { data: null, message: 'no\n' } }, 'text'],
     ['a missing key', { body: { data: null } }, 'missing'],
-    ['an extra key', { body: { ...Object(answer.body), errors: {} } }, 'extra'],
+    ['an extra key', { body: { ...Object(baseResponse.body), errors: {} } }, 'extra'],
     ['another type', { body: { data: {}, message: 'VM 101 is running - destroy failed\n' } }, 'type'],
     ['a text instead of JSON', { body: 'gone', json: false }, 'body'],
   ])('reports %s', (_, changed, kind) => {
@@ -43,13 +43,13 @@ describe('compareAnswers', () => {
   });
 
   it('compares a body that is no JSON as a text', () => {
-    const text: Answer = {
-      ...answer,
+    const text: ComparableResponse = {
+      ...baseResponse,
       json: false,
       body: "upload 'Content-Type 'text/plain' not implemented",
     };
-    expect(compareAnswers(text, { ...text }, {})).toEqual([]);
-    expect(compareAnswers(text, { ...text, body: '' }, {})).toHaveLength(1);
+    expect(compareResponses(text, { ...text }, {})).toEqual([]);
+    expect(compareResponses(text, { ...text, body: '' }, {})).toHaveLength(1);
   });
 });
 

@@ -2,10 +2,10 @@ import { compareBodies, type BodyOptions } from './compare-body.ts';
 import type { Difference } from './difference.ts';
 import { maskText } from './masks.ts';
 import { toText, type Json } from './json.ts';
-import type { RecordedResponse } from './line-forms.ts';
+import type { RecordedResponse } from './line-formats.ts';
 
 /** An answer, recorded or replayed, in the one form that is compared. */
-export interface Answer {
+export interface ComparableResponse {
   readonly status: number;
   readonly reason: string;
   readonly headers: readonly (readonly [string, string])[];
@@ -16,7 +16,7 @@ export interface Answer {
 }
 
 /** A recorded answer in the form that is compared. */
-export function readRecorded(response: RecordedResponse): Answer {
+export function readRecorded(response: RecordedResponse): ComparableResponse {
   const { status, reason, headers, body, raw_body: raw } = response;
   return raw === undefined
     ? { status, reason, headers, body, json: true }
@@ -29,7 +29,7 @@ const VALUED = ['content-type', 'content-encoding', 'allow', 'location'] as cons
 const PRESENT = ['set-cookie', 'www-authenticate'] as const;
 
 /** Everything in which a replayed answer differs from the recorded one; empty when they match. */
-export function compareAnswers(recorded: Answer, replayed: Answer, options: BodyOptions): Difference[] {
+export function compareResponses(recorded: ComparableResponse, replayed: ComparableResponse, options: BodyOptions): Difference[] {
   return [
     ...compareStatus(recorded, replayed),
     ...compareHeaders(recorded, replayed),
@@ -37,7 +37,7 @@ export function compareAnswers(recorded: Answer, replayed: Answer, options: Body
   ];
 }
 
-function compareStatus(recorded: Answer, replayed: Answer): Difference[] {
+function compareStatus(recorded: ComparableResponse, replayed: ComparableResponse): Difference[] {
   const differences: Difference[] = [];
   if (recorded.status !== replayed.status) {
     differences.push({
@@ -58,11 +58,11 @@ function compareStatus(recorded: Answer, replayed: Answer): Difference[] {
   return differences;
 }
 
-function compareHeaders(recorded: Answer, replayed: Answer): Difference[] {
+function compareHeaders(recorded: ComparableResponse, replayed: ComparableResponse): Difference[] {
   const names = [...VALUED, ...PRESENT];
   return names.flatMap((name) => {
     const isValued = VALUED.some((valued) => valued === name);
-    const [old, now] = [recorded, replayed].map((answer) => headerOf(answer, name));
+    const [old, now] = [recorded, replayed].map((answer) => getHeader(answer, name));
     const same = isValued
       ? old?.toLowerCase() === now?.toLowerCase()
       : (old === undefined) === (now === undefined);
@@ -70,18 +70,18 @@ function compareHeaders(recorded: Answer, replayed: Answer): Difference[] {
   });
 }
 
-function compareContents(recorded: Answer, replayed: Answer, options: BodyOptions): Difference[] {
+function compareContents(recorded: ComparableResponse, replayed: ComparableResponse, options: BodyOptions): Difference[] {
   if (recorded.json && replayed.json) return compareBodies(recorded.body, replayed.body, options);
-  const [old, now] = [recorded, replayed].map(contentOf);
+  const [old, now] = [recorded, replayed].map(getContent);
   if (recorded.json === replayed.json && maskText(old ?? '') === maskText(now ?? '')) return [];
   return [{ kind: 'body', where: 'body', recorded: old, replayed: now }];
 }
 
-function contentOf(answer: Answer): string {
+function getContent(answer: ComparableResponse): string {
   if (answer.json) return `JSON ${JSON.stringify(answer.body)}`;
   return answer.body === '' ? '(empty)' : toText(answer.body);
 }
 
-function headerOf(answer: Answer, name: string): string | undefined {
+function getHeader(answer: ComparableResponse, name: string): string | undefined {
   return answer.headers.find(([key]) => key.toLowerCase() === name)?.[1];
 }

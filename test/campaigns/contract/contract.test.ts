@@ -5,23 +5,23 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import type { Json } from './json.ts';
 import { readRecording, type Exchange, type Series } from './recording.ts';
 import { replaySeries } from './replay.ts';
-import type { ExchangeResult } from './result.ts';
+import type { ExchangeResult } from './difference.ts';
 import { countScore, formatResult, formatScore, REQUIRED_RATIO } from './report.ts';
-import { SetupBook } from './setup-book.ts';
+import { SetupCatalog } from './setup-catalog.ts';
 import { planSeries } from './plan.ts';
 import { readOwnSetups, runContract } from './run.ts';
 
 const RECORDING = join(import.meta.dirname, '../../data/recorded.jsonl');
 
 /** Exchanges in which the simulator differs, each with the reason why it may. */
-const LEFT: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+const ALLOWED_DIFFERENCES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   '8.4.21': {
     'rec2:97': 'guests 101 and 102 show statistics of deleted namesakes, an accident that is not imitated',
   },
   '9.2.11': {},
 };
 
-describe.each(Object.keys(LEFT))('the contract with Proxmox VE %s', (pve) => {
+describe.each(Object.keys(ALLOWED_DIFFERENCES))('the contract with Proxmox VE %s', (pve) => {
   const warnings: string[] = [];
   let results: readonly ExchangeResult[] = [];
 
@@ -38,7 +38,7 @@ describe.each(Object.keys(LEFT))('the contract with Proxmox VE %s', (pve) => {
   it('is broken only where it is known and has a reason', () => {
     const different = results.filter((result) => result.outcome === 'different');
     const broken = different.map(({ exchange }) => `${exchange.series}:${exchange.index}`);
-    expect(broken, different.map(formatResult).join('\n')).toEqual(Object.keys(LEFT[pve] ?? {}));
+    expect(broken, different.map(formatResult).join('\n')).toEqual(Object.keys(ALLOWED_DIFFERENCES[pve] ?? {}));
   });
 
   it('leaves out only what was never promised', () => {
@@ -116,7 +116,7 @@ describe('a recording that says otherwise', () => {
         ? { ...exchange, response: { ...exchange.response, ...change(exchange.response) } }
         : exchange,
     );
-    const plan = planSeries({ ...series, exchanges }, new SetupBook(await readOwnSetups()));
+    const plan = planSeries({ ...series, exchanges }, new SetupCatalog(await readOwnSetups()));
     const results = await replaySeries({ ...plan, warn: () => undefined });
     expect(results[index]?.outcome).toBe('different');
     expect(results[index]?.differences.map((difference) => difference.kind)).toContain(kind);

@@ -1,4 +1,4 @@
-import type { RecordedRequest } from './line-forms.ts';
+import type { RecordedRequest } from './line-formats.ts';
 
 const TICKET = /(PVE:[^:\s]+@[^:\s]+:[0-9A-F]{8}::[A-Za-z0-9+/=]+)/i;
 const TOKEN = /^PVEAPIToken[= ]([^!\s]+)!([^=\s]+)=([0-9a-f-]{36})$/i;

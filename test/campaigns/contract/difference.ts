@@ -1,3 +1,5 @@
+import type { Exchange } from './recording.ts';
+
 /** What kind of thing differs. */
 export type DifferenceKind =
   | 'status'
@@ -27,4 +29,14 @@ export function formatDifference(difference: Difference): string[] {
   const old = recorded === undefined ? [] : recorded.split('\n').map((line) => `  - ${line}`);
   const now = replayed === undefined ? [] : replayed.split('\n').map((line) => `  + ${line}`);
   return [`  @ ${where} (${kind})`, ...old, ...now];
+}
+
+/** How one exchange went. */
+export interface ExchangeResult {
+  readonly exchange: Exchange;
+  /** `outside`: the endpoint is none of those promised, and the simulator answered 501. */
+  readonly outcome: 'matched' | 'different' | 'outside';
+  readonly differences: readonly Difference[];
+  /** The earlier exchange whose difference this one comes from. */
+  readonly follows?: Exchange;
 }

@@ -1,8 +1,8 @@
 import type { Machine } from './machine.ts';
-import type { Answer } from './compare.ts';
+import type { ComparableResponse } from './compare.ts';
 import { type Credentials, decodeLoosely, readCredentials, readHeader } from './credentials.ts';
 import { toText } from './json.ts';
-import { type Caller, describeForm, type RecordedRequest } from './line-forms.ts';
+import { type Caller, describeForm, type RecordedRequest } from './line-formats.ts';
 import type { Exchange, Series } from './recording.ts';
 import { fillSecret } from './remote-endpoint.ts';
 import type { Translation } from './translation.ts';
@@ -36,13 +36,13 @@ export class Identities {
       return request;
     }
     const presented = await this.#present(caller, exchange.node);
-    const body = await fillSecret(exchange, (token, host) => this.#secretOf(token, host));
+    const body = await fillSecret(exchange, (token, host) => this.#getSecret(token, host));
     return { ...request, body, headers: { ...request.headers, ...describeForm(body), ...presented } };
   }
 
   /** Logs in and gives the headers of an unrecorded request of this user. */
   async login(id: string, address = this.#machine.anyAddress): Promise<Headers> {
-    const password = await this.#passwordOf(id, address);
+    const password = await this.#getPassword(id, address);
     const body = new URLSearchParams({ username: id, password }).toString();
     const headers = {
       'Content-Type': 'application/x-www-form-urlencoded',
@@ -62,14 +62,14 @@ export class Identities {
       return headers;
     }
     const { user, id } = caller;
-    return { Authorization: `PVEAPIToken=${user}!${id}=${await this.#secretOf(caller, address)}` };
+    return { Authorization: `PVEAPIToken=${user}!${id}=${await this.#getSecret(caller, address)}` };
   }
 
   /** The secret of a token, which is made where the cluster at the address does not have it. */
-  async #secretOf({ user, id }: { user: string; id: string }, address: string): Promise<string> {
+  async #getSecret({ user, id }: { user: string; id: string }, address: string): Promise<string> {
     const known = this.#machine.token({ user, id }, address)?.secret;
     if (known !== undefined) return known;
-    await this.#passwordOf(user, address);
+    await this.#getPassword(user, address);
     const secret = '00000000-0000-4000-8000-000000000000';
     const cluster = this.#machine.findCluster(address);
     await this.#machine.control({ do: 'set-token', cluster, token: { user, id, secret, privsep: false } });
@@ -85,11 +85,11 @@ export class Identities {
 
   async #prepareTicket(ticket: string, exchange: Exchange): Promise<void> {
     const csrf = readHeader(exchange.request, 'csrfpreventiontoken');
-    const isNewTicket = this.#translation.replayedOf(ticket) === undefined;
+    const isNewTicket = this.#translation.getReplayed(ticket) === undefined;
     const isNewCsrf =
       csrf !== undefined &&
       exchange.response.status !== 401 &&
-      this.#translation.replayedOf(csrf) === undefined;
+      this.#translation.getReplayed(csrf) === undefined;
     if (!isNewTicket && !isNewCsrf) return;
     const headers = await this.login(ticket.split(':')[1] ?? '');
     const replayed = decodeLoosely((headers['Cookie'] ?? '').replace('PVEAuthCookie=', ''));
@@ -98,7 +98,7 @@ export class Identities {
   }
 
   async #prepareToken(token: NonNullable<Credentials['token']>): Promise<void> {
-    if (this.#translation.replayedOf(token.secret) !== undefined) return;
+    if (this.#translation.getReplayed(token.secret) !== undefined) return;
     const known = this.#machine.token(token);
     if (known?.secret !== token.secret) {
       await this.#machine.control({ do: 'set-token', token: { privsep: false, ...known, ...token } });
@@ -107,7 +107,7 @@ export class Identities {
   }
 
   /** Of a user that is not there, or has no password, a new one: then the user is there. */
-  async #passwordOf(id: string, address: string): Promise<string> {
+  async #getPassword(id: string, address: string): Promise<string> {
     const user = this.#machine.user(id, address);
     if (user?.password !== undefined) return user.password;
     const cluster = this.#machine.findCluster(address);
@@ -129,7 +129,7 @@ function collectAccepted(series: Series): Set<string> {
   return accepted;
 }
 
-function readLogin(answer: Answer): { ticket: string; csrf: string } {
+function readLogin(answer: ComparableResponse): { ticket: string; csrf: string } {
   const { body } = answer;
   const data = body !== null && typeof body === 'object' && !Array.isArray(body) ? body['data'] : null;
   const login = data !== null && typeof data === 'object' && !Array.isArray(data) ? data : {};

@@ -1,4 +1,4 @@
-import type { ControlReport, ControlStepInput } from '../../../src/simulator/control.ts';
+import type { ControlReport, ControlStepInput } from '../../../src/simulator/control/schema.ts';
 import { drive } from '../../../src/simulator/drive.ts';
 import { createSimulator, type Simulator } from '../../../src/simulator/simulator.ts';
 import type {
@@ -7,12 +7,12 @@ import type {
   WorldTask,
   WorldToken,
   WorldUser,
-} from '../../../src/simulator/world.ts';
-import { DrivenClock } from '../../../src/lib/driven-clock.ts';
+} from '../../../src/simulator/world/schema.ts';
+import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { describeError } from '../../../src/lib/hub-error.ts';
-import type { Answer } from './compare.ts';
+import type { ComparableResponse } from './compare.ts';
 import type { Json } from './json.ts';
-import type { RecordedRequest } from './line-forms.ts';
+import type { RecordedRequest } from './line-formats.ts';
 
 /** What a replay needs of a simulator. */
 export type Simulated = Pick<Simulator, 'handle' | 'control' | 'snapshot' | 'close'>;
@@ -28,25 +28,25 @@ export interface MachineOptions {
 
 /** A request under way. */
 export interface Sent {
-  readonly coming: Promise<Answer>;
+  readonly coming: Promise<ComparableResponse>;
   /** Undefined until it is there. */
-  answer: Answer | undefined;
+  answer: ComparableResponse | undefined;
 }
 
 /** Builds a simulator with the world of the options. */
 export function startMachine(options: MachineOptions): Machine {
-  const clock = new DrivenClock(options.start);
+  const clock = new ManualClock(options.start);
   const simulator = createSimulator({ world: options.world, clock, random: seededRandom(1) });
   return new Machine(simulator, clock, options.addresses);
 }
 
 /** A simulated installation in the place of a recorded one. Its time passes only while something is waited for. */
 export class Machine {
-  readonly #clock: DrivenClock;
+  readonly #clock: ManualClock;
   readonly #simulator: Simulated;
   readonly #addresses: Readonly<Record<string, string>>;
 
-  constructor(simulator: Simulated, clock: DrivenClock, addresses: Readonly<Record<string, string>>) {
+  constructor(simulator: Simulated, clock: ManualClock, addresses: Readonly<Record<string, string>>) {
     this.#simulator = simulator;
     this.#clock = clock;
     this.#addresses = addresses;
@@ -62,7 +62,7 @@ export class Machine {
   }
 
   /** Sends a request to the node at this address and waits for its answer, however long that takes there. */
-  async send(request: RecordedRequest, address: string): Promise<Answer> {
+  async send(request: RecordedRequest, address: string): Promise<ComparableResponse> {
     return drive(this.#clock, this.#handle(request, address));
   }
 
@@ -70,20 +70,20 @@ export class Machine {
   async sendFor(patience: number, request: RecordedRequest, address: string): Promise<Sent> {
     const sent: Sent = { coming: this.#handle(request, address), answer: undefined };
     const end = new AbortController();
-    await drive(this.#clock, Promise.race([noteAnswer(sent), this.#clock.sleep(patience, end.signal)]));
+    await drive(this.#clock, Promise.race([recordResponse(sent), this.#clock.sleep(patience, end.signal)]));
     end.abort();
     return sent;
   }
 
   /** Waits for an answer that had not come in time. */
-  async receive({ coming }: Sent): Promise<Answer> {
+  async receive({ coming }: Sent): Promise<ComparableResponse> {
     return drive(this.#clock, coming);
   }
 
   /** Sends requests at the given moments, in milliseconds from now, without waiting for one before the next. */
   async sendTogether(
     requests: readonly { request: RecordedRequest; address: string; at: number }[],
-  ): Promise<Answer[]> {
+  ): Promise<ComparableResponse[]> {
     const answers = requests.map(async ({ request, address, at }) => {
       await this.#clock.sleep(at);
       return this.#handle(request, address);
@@ -135,7 +135,7 @@ export class Machine {
     return cluster;
   }
 
-  async #handle(request: RecordedRequest, address: string): Promise<Answer> {
+  async #handle(request: RecordedRequest, address: string): Promise<ComparableResponse> {
     const headers = Object.entries(request.headers).map(([name, value]) => [name.toLowerCase(), value]);
     const { id: cluster, nodes } = this.#clusterAt(address);
     try {
@@ -148,7 +148,7 @@ export class Machine {
         headers: Object.fromEntries(headers),
         body: request.body ?? undefined,
       });
-      return readAnswer(answer);
+      return parseResponse(answer);
     } catch (error) {
       // A simulator that breaks is a difference in this exchange, not the end of the run.
       return { status: 0, reason: `no answer: ${describeError(error)}`, headers: [], body: '', json: false };
@@ -156,16 +156,16 @@ export class Machine {
   }
 }
 
-async function noteAnswer(sent: Sent): Promise<void> {
+async function recordResponse(sent: Sent): Promise<void> {
   sent.answer = await sent.coming;
 }
 
-function readAnswer(answer: {
+function parseResponse(answer: {
   status: number;
   reason: string;
   headers: readonly (readonly [string, string])[];
   body: string;
-}): Answer {
+}): ComparableResponse {
   const type = answer.headers.find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? '';
   if (!type.startsWith('application/json')) return { ...answer, json: false };
   const body: Json = JSON.parse(answer.body);

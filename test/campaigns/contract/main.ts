@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 
 import { HubError } from '../../../src/lib/hub-error.ts';
 import { describeUnread } from './recording.ts';
-import { describeDifferent, formatClosing, formatResult, isKept } from './report.ts';
+import { describeDifferent, formatSummary, formatResult, meetsThreshold } from './report.ts';
 import { runContract } from './run.ts';
 
 const USAGE = `Usage: npm run -s contract -- <file.jsonl> [--setup <file>] [--pve <version>] [--values]
@@ -28,10 +28,10 @@ async function main(): Promise<number> {
   const different = run.results.filter((result) => result.outcome === 'different');
   for (const result of different) process.stdout.write(`${formatResult(result)}\n\n`);
   const summary = describeDifferent(run.results);
-  for (const line of [...(summary === undefined ? [] : [summary]), ...formatClosing(run)]) {
+  for (const line of [...(summary === undefined ? [] : [summary]), ...formatSummary(run)]) {
     process.stdout.write(`${line}\n`);
   }
-  return isKept(run.results) ? 0 : 1;
+  return meetsThreshold(run.results) ? 0 : 1;
 }
 
 try {

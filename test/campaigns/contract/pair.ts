@@ -41,13 +41,13 @@ export function pairElements(
   readName?: ReadName,
 ): Pairing {
   const key = KEYS.find((candidate) => isKey(candidate, recorded) && isKey(candidate, replayed));
-  if (key === undefined) return pairBy(recorded, replayed, { groupOf: shapeOf, label: () => 'element' });
-  const label = (element: Json) => `${key}=${String(nameOf(element, key))}`;
+  if (key === undefined) return pairBy(recorded, replayed, { groupOf: getShape, label: () => 'element' });
+  const label = (element: Json) => `${key}=${String(getName(element, key))}`;
   const groupOfReplayed = (element: Json) => labelRead(element, key, readName);
   const byName = pairBy(recorded, replayed, { groupOf: label, groupOfReplayed, label });
   if (key !== 'upid') return byName;
   // Tasks of unrecorded steps have UPIDs that nobody could map: what they did tells them apart.
-  const rest = pairBy(byName.missing, byName.extra, { groupOf: taskOf, label: taskOf });
+  const rest = pairBy(byName.missing, byName.extra, { groupOf: getTaskKey, label: getTaskKey });
   return { pairs: [...byName.pairs, ...rest.pairs], missing: rest.missing, extra: rest.extra };
 }
 
@@ -78,33 +78,33 @@ function pairBy(recorded: readonly Json[], replayed: readonly Json[], grouping: 
 
 /** Whether every element has this property and no two have the same value. An empty list fits every key. */
 function isKey(key: string, list: readonly Json[]): boolean {
-  const names = list.map((element) => nameOf(element, key));
+  const names = list.map((element) => getName(element, key));
   return names.every((name) => name !== undefined) && new Set(names).size === names.length;
 }
 
-function nameOf(element: Json, key: string): string | number | undefined {
+function getName(element: Json, key: string): string | number | undefined {
   if (element === null || typeof element !== 'object' || Array.isArray(element)) return undefined;
   const value = element[key];
   return typeof value === 'string' || typeof value === 'number' ? value : undefined;
 }
 
 function labelRead(element: Json, key: string, readName: ReadName | undefined): string {
-  const name = nameOf(element, key);
+  const name = getName(element, key);
   return `${key}=${String(name === undefined || readName === undefined ? name : readName(key, name))}`;
 }
 
 /** What a task was: type, id and user, as text. */
-function taskOf(element: Json): string {
-  return ['type', 'id', 'user'].map((key) => `${key}=${String(nameOf(element, key))}`).join(' ');
+function getTaskKey(element: Json): string {
+  return ['type', 'id', 'user'].map((key) => `${key}=${String(getName(element, key))}`).join(' ');
 }
 
 /** The keys and JSON types of a value, as text: two values of one shape have the same. */
-function shapeOf(value: Json): string {
+function getShape(value: Json): string {
   if (value === null) return 'null';
-  if (Array.isArray(value)) return `[${[...new Set(value.map(shapeOf))].sort().join('|')}]`;
+  if (Array.isArray(value)) return `[${[...new Set(value.map(getShape))].sort().join('|')}]`;
   if (typeof value !== 'object') return typeof value;
   const keys = Object.keys(value).sort();
-  return `{${keys.map((key) => `${key}:${shapeOf(value[key] ?? null)}`).join(',')}}`;
+  return `{${keys.map((key) => `${key}:${getShape(value[key] ?? null)}`).join(',')}}`;
 }
 
 /** A value shortened for a diff. */

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 
 import { beforeAll, describe, expect, it } from 'vitest';
 
-import { formatClosing, formatResult } from './report.ts';
+import { formatSummary, formatResult } from './report.ts';
 import { runContract, type ContractRun } from './run.ts';
 
 describe('the contract with what was recorded later', () => {
@@ -17,7 +17,7 @@ describe('the contract with what was recorded later', () => {
   it('is kept in every exchange of both versions', () => {
     const different = run.results.filter((result) => result.outcome !== 'matched');
     expect(different.map(formatResult)).toEqual([]);
-    expect(formatClosing(run)).toEqual([
+    expect(formatSummary(run)).toEqual([
       'CONTRACT pve=8.4.21 matched=24 total=24 outside=0 ratio=1.0000',
       'CONTRACT pve=9.2.11 matched=1 total=1 outside=0 ratio=1.0000',
       'CONTRACT matched=25 total=25 outside=0 ratio=1.0000',

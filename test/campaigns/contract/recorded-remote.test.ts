@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 import { beforeAll, describe, expect, it } from 'vitest';
 
-import { formatClosing } from './report.ts';
+import { formatSummary } from './report.ts';
 import { runContract, type ContractRun } from './run.ts';
 
 const file = join(import.meta.dirname, '../../data/recorded-remote.jsonl');
@@ -23,7 +23,7 @@ describe('the contract with guests that go to another installation', () => {
     expect(different.map(({ exchange }) => exchange.note)).toEqual([
       'target rights: Sys.Audit Sys.Incoming VM.Allocate Datastore.AllocateSpace: task log',
     ]);
-    expect(formatClosing(run)).toEqual([
+    expect(formatSummary(run)).toEqual([
       'CONTRACT pve=8.4.21 matched=94 total=95 outside=0 ratio=0.9894',
       'CONTRACT pve=9.2.11 matched=37 total=37 outside=0 ratio=1.0000',
       'CONTRACT matched=131 total=132 outside=0 ratio=0.9924',
@@ -41,7 +41,7 @@ describe('the contract with guests that go to another installation', () => {
       const part = join(folder, 'part.jsonl');
       await writeFile(part, lines.join('\n').replaceAll('"remote-migrate"', '"unknown"'));
       const { results } = await runContract({ file: part });
-      expect(formatClosing({ results, unread: [] }).at(-1)).toBe(
+      expect(formatSummary({ results, unread: [] }).at(-1)).toBe(
         'CONTRACT matched=15 total=15 outside=0 ratio=1.0000',
       );
     } finally {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 import { parseRecording, readRecording, RecordingError } from './recording.ts';
-import { announcedUpid, isPromised, requestedUpid } from './scope.ts';
+import { announcedUpid, isSupported, requestedUpid } from './scope.ts';
 import { findBursts, readStart, readUpidTimes, Timeline } from './timeline.ts';
 
 const upid = (ticks: string) => `UPID:pve1:00000146:${ticks}:6B035940:qmcreate:9000:root@pam:`;
@@ -131,7 +131,7 @@ describe('isPromised', () => {
     ['POST', '/api2/json/nodes/pve1/qemu/102/snapshot', false],
     ['POST', '/api2/json/cluster/resources', false],
   ])('%s %s: %s', (method, path, promised) => {
-    expect(isPromised({ method, path })).toBe(promised);
+    expect(isSupported({ method, path })).toBe(promised);
   });
 });
 

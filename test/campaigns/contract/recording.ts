@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 
 import { HubError, describeError } from '../../../src/lib/hub-error.ts';
-import { readLine, type RecordedLine } from './line-forms.ts';
+import { readLine, type RecordedLine } from './line-formats.ts';
 import { isRemote } from './remote-endpoint.ts';
 
 /** One recorded exchange, with `index`, its position within its series, counted from 0. */

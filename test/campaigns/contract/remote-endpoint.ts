@@ -1,4 +1,4 @@
-import type { RecordedLine, RecordedRequest } from './line-forms.ts';
+import type { RecordedLine, RecordedRequest } from './line-formats.ts';
 
 /** Where a request sends a guest: the parameter `target-endpoint` of `remote_migrate`. */
 export interface RecordedEndpoint {

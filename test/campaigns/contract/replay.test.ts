@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 
-import { DrivenClock } from '../../../src/lib/driven-clock.ts';
-import type { ControlStepInput } from '../../../src/simulator/control.ts';
+import { ManualClock } from '../../../src/lib/manual-clock.ts';
+import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
 import { Machine, type Simulated } from './machine.ts';
 import type { Json } from './json.ts';
-import type { Caller } from './line-forms.ts';
+import type { Caller } from './line-formats.ts';
 import type { Exchange, Series } from './recording.ts';
-import { placeSteps } from './places.ts';
+import { positionSteps } from './positions.ts';
 import { replaySeries, type ReplayPlan } from './replay.ts';
 import type { SeriesSetup } from './setup.ts';
 import { buildWorld } from './world.ts';
@@ -29,7 +29,7 @@ interface Sent {
 /** A simulator that answers from a function, and notes what it was asked and told. */
 function fakeSimulator(answer: (sent: Sent) => { status?: number; body: Json; after?: number }) {
   const sent: Sent[] = [];
-  const clock = new DrivenClock();
+  const clock = new ManualClock();
   const steps: ControlStepInput[] = [];
   const world = buildWorld([
     { name: null, nodes: [{ name: 'pve1' }], users: [{ id: 'root@pam', password: 'p' }] },
@@ -74,7 +74,7 @@ interface Line {
   readonly caller?: Caller;
 }
 
-function planOf(lines: readonly Line[], setup: Partial<SeriesSetup> = {}): ReplayPlan {
+function createPlan(lines: readonly Line[], setup: Partial<SeriesSetup> = {}): ReplayPlan {
   const exchanges = lines.map(({ note = 'try', request, status = 200, data, caller }, index): Exchange => {
     const reason = status === 200 ? 'OK' : 'no';
     return {
@@ -99,7 +99,7 @@ function planOf(lines: readonly Line[], setup: Partial<SeriesSetup> = {}): Repla
   const world = buildWorld([{ name: null, nodes: [{ name: 'pve1' }] }]);
   return {
     series,
-    steps: placeSteps(own, series),
+    steps: positionSteps(own, series),
     world,
     addresses: { '127.0.0.1': 'pve1' },
     warn: () => undefined,
@@ -119,7 +119,7 @@ describe('replaySeries', () => {
   it('sends its own ticket where the recording shows the one it was given', async () => {
     const login = { ticket: recordedTicket, CSRFPreventionToken: `${HEX}:recorded-recorded-recorded` };
     const cookie = `PVEAuthCookie=${encodeURIComponent(recordedTicket)}`;
-    const plan = planOf([
+    const plan = createPlan([
       { request: { method: 'POST', path: '/api2/json/access/ticket' }, data: login },
       { request: { headers: { Cookie: cookie } }, data: {} },
     ]);
@@ -133,7 +133,7 @@ describe('replaySeries', () => {
 
   it('logs in for a ticket that was accepted without being shown, and leaves a refused one alone', async () => {
     const refused = { Cookie: `PVEAuthCookie=PVE:root@pam:${HEX}::AAAA` };
-    const plan = planOf([
+    const plan = createPlan([
       { request: { headers: { Cookie: `PVEAuthCookie=${recordedTicket}` } }, data: {} },
       { request: { headers: refused }, status: 401, data: null },
     ]);
@@ -156,7 +156,7 @@ describe('replaySeries', () => {
     const secret = '489c1856-7db6-431e-bf20-86f883136f04';
     const refused = '00000000-0000-0000-0000-000000000000';
     const present = (value: string) => ({ headers: { Authorization: `PVEAPIToken=root@pam!t=${value}` } });
-    const plan = planOf([
+    const plan = createPlan([
       { request: present(secret), data: {} },
       { request: present(refused), status: 401, data: null },
     ]);
@@ -174,7 +174,7 @@ describe('replaySeries', () => {
 
   it('presents what a named caller has: the ticket of a login, the secret of its token, a new one where there is none', async () => {
     const ticket: Caller = { kind: 'ticket', user: 'root@pam' };
-    const plan = planOf([
+    const plan = createPlan([
       { request: clone(101), data: null, caller: ticket },
       { request: clone(102), data: null, caller: ticket },
       { request: {}, data: null, caller: { kind: 'token', user: 'new@pve', id: 't' } },
@@ -197,7 +197,7 @@ describe('replaySeries', () => {
   });
 
   it('sends the rest in time although one answer is slow, and judges that one when it comes', async () => {
-    const plan = planOf([
+    const plan = createPlan([
       { request: clone(101), data: 'late' },
       { request: {}, data: null },
       { request: {}, data: null },
@@ -216,7 +216,7 @@ describe('replaySeries', () => {
   });
 
   it('waits for a slow answer whose task is asked about', async () => {
-    const plan = planOf([
+    const plan = createPlan([
       { request: clone(101), data: recordedUpid(1) },
       { request: statusOf(recordedUpid(1)), data: {} },
     ]);
@@ -229,7 +229,7 @@ describe('replaySeries', () => {
   });
 
   it('waits for a task before its final status, and asks for its own UPID', async () => {
-    const plan = planOf([
+    const plan = createPlan([
       { request: clone(101), data: recordedUpid(1) },
       { note: 'try : final task status', request: statusOf(recordedUpid(1)), data: {} },
     ]);
@@ -241,7 +241,7 @@ describe('replaySeries', () => {
 
   it('counts what is not promised and answered 501 as outside, with the questions about its task', async () => {
     const resize = { method: 'PUT', path: '/api2/json/nodes/pve1/qemu/102/resize' };
-    const plan = planOf([
+    const plan = createPlan([
       { request: resize, data: recordedUpid(1) },
       { request: statusOf(recordedUpid(1)), data: {} },
       { request: {}, data: {} },
@@ -253,7 +253,7 @@ describe('replaySeries', () => {
 
   it('does the steps of the setup at their places, and goes on when one fails', async () => {
     const warnings: string[] = [];
-    const plan = planOf(
+    const plan = createPlan(
       [
         { request: clone(101), data: recordedUpid(1) },
         { request: {}, data: {} },
@@ -273,7 +273,7 @@ describe('replaySeries', () => {
   });
 
   it('pairs the winner of a race with the winner of its own race', async () => {
-    const plan = planOf(
+    const plan = createPlan(
       [
         { request: clone(101), data: recordedUpid(1) },
         { request: clone(102), data: recordedUpid(2) },

@@ -1,22 +1,22 @@
-import { compareAnswers, readRecorded, type Answer } from './compare.ts';
-import { matchAnswers, pairOutcomes } from './burst.ts';
-import { markFollowing } from './following.ts';
+import { compareResponses, readRecorded, type ComparableResponse } from './compare.ts';
+import { matchResponses, pairOutcomes } from './burst.ts';
+import { markConsequences } from './consequences.ts';
 import { Identities } from './identities.ts';
 import { startMachine, type Machine, type Sent } from './machine.ts';
-import type { RecordedRequest } from './line-forms.ts';
+import type { RecordedRequest } from './line-formats.ts';
 import type { Exchange, Series } from './recording.ts';
-import type { ExchangeResult } from './result.ts';
-import { announcedUpid, isPromised, requestedUpid } from './scope.ts';
-import type { PlacedBurst, PlacedSteps } from './places.ts';
+import type { ExchangeResult } from './difference.ts';
+import { announcedUpid, isSupported, requestedUpid } from './scope.ts';
+import type { PositionedBurst, PositionedSteps } from './positions.ts';
 import { runSteps, type StepContext } from './steps.ts';
 import { readStart, Timeline } from './timeline.ts';
 import { Translation } from './translation.ts';
-import type { World } from '../../../src/simulator/world.ts';
+import type { World } from '../../../src/simulator/world/schema.ts';
 
 /** All that one series is replayed with. */
 export interface ReplayPlan {
   readonly series: Series;
-  readonly steps: PlacedSteps;
+  readonly steps: PositionedSteps;
   readonly world: World;
   readonly addresses: Readonly<Record<string, string>>;
   /** Compares values as well; see `BodyOptions.values`. */
@@ -62,10 +62,10 @@ class Replay {
       next += group.length;
     }
     for (const exchange of this.#late.keys()) await this.#receive(exchange);
-    return markFollowing(exchanges.flatMap((exchange) => this.#results.get(exchange) ?? []));
+    return markConsequences(exchanges.flatMap((exchange) => this.#results.get(exchange) ?? []));
   }
 
-  async #replayGroup(group: readonly Exchange[], burst?: PlacedBurst): Promise<void> {
+  async #replayGroup(group: readonly Exchange[], burst?: PositionedBurst): Promise<void> {
     const [first, last] = [group.at(0), group.at(-1)];
     if (first === undefined || last === undefined) return;
     await runSteps(this.#plan.steps.before.get(first.index) ?? [], this.#context);
@@ -76,20 +76,20 @@ class Replay {
 
   async #replayOne(exchange: Exchange): Promise<void> {
     const upid = requestedUpid(exchange.request.path);
-    if (upid !== undefined && this.#outside.has(upid)) return this.#leaveOut(exchange);
+    if (upid !== undefined && this.#outside.has(upid)) return this.#skip(exchange);
     await this.#collectLate(upid);
     const { machine, translation, identities } = this.#context;
     if (exchange.note.endsWith(': final task status') && upid !== undefined) {
-      await runSteps([{ do: 'wait-task', upid: translation.replayedOf(upid) ?? upid }], this.#context);
+      await runSteps([{ do: 'wait-task', upid: translation.getReplayed(upid) ?? upid }], this.#context);
     }
     const request = await identities.complete(exchange);
     await machine.pause(this.#timeline.pauseBefore(exchange, machine.now()));
     const began = machine.now();
     const taken = exchange.seconds * 1000;
-    const sent = await machine.sendFor(taken + PATIENCE, translation.translate(request), exchange.node);
+    const sent = await machine.sendFor(taken + RESPONSE_GRACE_MS, translation.translate(request), exchange.node);
     await machine.pause(taken - (machine.now() - began));
     if (sent.answer === undefined) this.#late.set(exchange, sent);
-    else this.#judge(exchange, sent.answer);
+    else this.#evaluate(exchange, sent.answer);
   }
 
   /** Judges what has arrived meanwhile, and waits for the answer that announces this task, which is asked about now. */
@@ -103,7 +103,7 @@ class Replay {
   async #receive(exchange: Exchange): Promise<void> {
     const sent = this.#late.get(exchange);
     if (sent === undefined) return;
-    this.#judge(exchange, await this.#context.machine.receive(sent));
+    this.#evaluate(exchange, await this.#context.machine.receive(sent));
     this.#late.delete(exchange);
   }
 
@@ -121,29 +121,29 @@ class Replay {
       at: (group[place - DAEMONS]?.seconds ?? 0) * 1000,
     }));
     const answers = await machine.sendTogether(requests);
-    const matched = matchAnswers(
+    const matched = matchResponses(
       group.map((exchange) => readRecorded(exchange.response)),
       answers,
     );
-    for (const [index, exchange] of group.entries()) this.#judge(exchange, matched[index] ?? noAnswer);
+    for (const [index, exchange] of group.entries()) this.#evaluate(exchange, matched[index] ?? noResponse);
   }
 
-  #judge(exchange: Exchange, answer: Answer): void {
+  #evaluate(exchange: Exchange, answer: ComparableResponse): void {
     const { translation } = this.#context;
     const recorded = readRecorded(exchange.response);
     if (isOutside(exchange, answer)) {
       const upid = announcedUpid(recorded.body);
       if (upid !== undefined) this.#outside.add(upid);
-      return this.#leaveOut(exchange);
+      return this.#skip(exchange);
     }
     translation.learn(recorded.body, answer.body);
     const { values } = this.#plan;
-    const differences = compareAnswers(recorded, answer, { readName: translation.readName, values });
+    const differences = compareResponses(recorded, answer, { readName: translation.readName, values });
     const outcome = differences.length === 0 ? 'matched' : 'different';
     this.#results.set(exchange, { exchange, outcome, differences });
   }
 
-  #leaveOut(exchange: Exchange): void {
+  #skip(exchange: Exchange): void {
     this.#results.set(exchange, { exchange, outcome: 'outside', differences: [] });
   }
 }
@@ -152,11 +152,11 @@ class Replay {
 const DAEMONS = 3;
 
 /** Milliseconds that an answer may come later than the recorded one before the next request is sent all the same. */
-const PATIENCE = 1000;
+const RESPONSE_GRACE_MS = 1000;
 
-const noAnswer: Answer = { status: 0, reason: 'no answer', headers: [], body: '', json: false };
+const noResponse: ComparableResponse = { status: 0, reason: 'no answer', headers: [], body: '', json: false };
 
 /** Outside is what was never promised and is not served, although the real server served it. */
-function isOutside(exchange: Exchange, answer: Answer): boolean {
-  return !isPromised(exchange.request) && answer.status === 501 && exchange.response.status !== 501;
+function isOutside(exchange: Exchange, answer: ComparableResponse): boolean {
+  return !isSupported(exchange.request) && answer.status === 501 && exchange.response.status !== 501;
 }

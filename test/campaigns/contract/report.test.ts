@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
-import { countVersions, describeDifferent, formatClosing, formatResult, isKept } from './report.ts';
-import type { ExchangeResult } from './result.ts';
+import { countVersions, describeDifferent, formatSummary, formatResult, meetsThreshold } from './report.ts';
+import type { ExchangeResult } from './difference.ts';
 
 function results(pve: string, matched: number, different: number): ExchangeResult[] {
   return Array.from({ length: matched + different }, (_, index) => ({
@@ -25,11 +25,11 @@ describe('the end of a run', () => {
   const young = results('9.2.11', 400, 1);
 
   it('is one line, or one a version and one for all', () => {
-    expect(formatClosing({ results: young, unread: [] })).toEqual([
+    expect(formatSummary({ results: young, unread: [] })).toEqual([
       'CONTRACT matched=400 total=401 outside=0 ratio=0.9975',
     ]);
     expect(
-      formatClosing({ results: [...old, ...young], unread: [{ row: 3, fault: 'is not JSON' }] }),
+      formatSummary({ results: [...old, ...young], unread: [{ row: 3, fault: 'is not JSON' }] }),
     ).toEqual([
       'CONTRACT pve=8.4.21 matched=96 total=100 outside=0 ratio=0.9600',
       'CONTRACT pve=9.2.11 matched=400 total=401 outside=0 ratio=0.9975',
@@ -39,7 +39,7 @@ describe('the end of a run', () => {
 
   it('is good only when each version is', () => {
     expect([...countVersions([...old, ...young]).keys()]).toEqual(['8.4.21', '9.2.11']);
-    expect([isKept(young), isKept([...old, ...young])]).toEqual([true, false]);
+    expect([meetsThreshold(young), meetsThreshold([...old, ...young])]).toEqual([true, false]);
   });
 
   it('counts what follows from something else', () => {

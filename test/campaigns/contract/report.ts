@@ -1,6 +1,5 @@
-import { formatDifference } from './difference.ts';
+import { formatDifference, type ExchangeResult } from './difference.ts';
 import type { Exchange } from './recording.ts';
-import type { ExchangeResult } from './result.ts';
 import type { ContractRun } from './run.ts';
 
 /** The share of exchanges that must match. */
@@ -31,12 +30,12 @@ export function countVersions(results: readonly ExchangeResult[]): Map<string, S
 }
 
 /** Whether enough exchanges match, in each version. */
-export function isKept(results: readonly ExchangeResult[]): boolean {
+export function meetsThreshold(results: readonly ExchangeResult[]): boolean {
   return [...countVersions(results).values()].every(({ ratio }) => ratio >= REQUIRED_RATIO);
 }
 
 /** The last lines of a run: one a version where there are several, then all together. */
-export function formatClosing({ results, unread }: ContractRun): string[] {
+export function formatSummary({ results, unread }: ContractRun): string[] {
   const versions = [...countVersions(results)];
   const each = versions.map(([pve, score]) => `CONTRACT pve=${pve} ${formatScore(score)}`);
   const left = unread.length > 0 ? ` unread=${unread.length}` : '';
@@ -62,11 +61,11 @@ export function describeDifferent(results: readonly ExchangeResult[]): string | 
 export function formatResult({ exchange, differences, follows }: ExchangeResult): string {
   const { note, request, pve } = exchange;
   const path = request.path.length > 120 ? `${request.path.slice(0, 117)}…` : request.path;
-  const head = [`${describePlace(exchange)} (${pve}) ${note}`, `  ${request.method} ${path}`];
-  const cause = follows === undefined ? [] : [`  follows from ${describePlace(follows)} ${follows.note}`];
+  const head = [`${describePosition(exchange)} (${pve}) ${note}`, `  ${request.method} ${path}`];
+  const cause = follows === undefined ? [] : [`  follows from ${describePosition(follows)} ${follows.note}`];
   return [...head, ...cause, ...differences.flatMap(formatDifference)].join('\n');
 }
 
-function describePlace({ series, index }: Exchange): string {
+function describePosition({ series, index }: Exchange): string {
   return `${series}:${index}`;
 }

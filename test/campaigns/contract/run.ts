@@ -1,13 +1,13 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 
-import { planJoint } from './joint.ts';
+import { planMultiCluster } from './multi-cluster.ts';
 import { type Exchange, readRecording, type UnreadLine } from './recording.ts';
 import { isRemote } from './remote-endpoint.ts';
 import { replaySeries } from './replay.ts';
-import type { ExchangeResult } from './result.ts';
+import type { ExchangeResult } from './difference.ts';
 import { planSeries } from './plan.ts';
-import { SetupBook } from './setup-book.ts';
+import { SetupCatalog } from './setup-catalog.ts';
 import { readSetups, type Setup } from './setup.ts';
 
 /** What a contract run is about. */
@@ -37,13 +37,13 @@ export interface ContractRun {
 export async function runContract(options: ContractOptions): Promise<ContractRun> {
   const { series: recorded, unread } = await readRecording(options.file);
   const given = options.setup === undefined ? [] : await readSetups(options.setup);
-  const book = new SetupBook([...given, ...(await readOwnSetups())]);
+  const book = new SetupCatalog([...given, ...(await readOwnSetups())]);
   const isWanted = ({ pve }: Exchange): boolean => options.pve === undefined || pve === options.pve;
   const wanted = recorded.filter((series) => series.exchanges.some(isWanted));
   const results: ExchangeResult[] = [];
   for (const series of wanted) {
     const warn = (message: string) => options.warn?.(`${series.name}: ${message}`);
-    const plan = series.exchanges.some(({ request }) => isRemote(request)) ? planJoint : planSeries;
+    const plan = series.exchanges.some(({ request }) => isRemote(request)) ? planMultiCluster : planSeries;
     const replayed = await replaySeries({ ...plan(series, book), values: options.values, warn });
     results.push(...replayed.filter(({ exchange }) => isWanted(exchange)));
   }

@@ -1,8 +1,8 @@
 import type { Json } from './json.ts';
-import type { RecordedRequest } from './line-forms.ts';
+import type { RecordedRequest } from './line-formats.ts';
 
 /** Endpoints that the simulator promises, as `METHOD path`; `*` stands for one segment. */
-const PROMISED: readonly string[] = [
+const SUPPORTED: readonly string[] = [
   'GET /',
   'GET|POST /access/ticket',
   'GET /access/permissions',
@@ -46,13 +46,13 @@ const PROMISED: readonly string[] = [
   'GET /nodes/*/qemu/*/feature',
 ];
 
-const PATTERNS = PROMISED.map((entry) => {
+const PATTERNS = SUPPORTED.map((entry) => {
   const [methods = '', path = ''] = entry.split(' ');
   return { methods: methods.split('|'), segments: split(path) };
 });
 
 /** Whether the simulator promises to serve this method and path. */
-export function isPromised(request: Pick<RecordedRequest, 'method' | 'path'>): boolean {
+export function isSupported(request: Pick<RecordedRequest, 'method' | 'path'>): boolean {
   const [, ...segments] = split((request.path.split('?')[0] ?? '').replace(/^\/api2/, ''));
   return PATTERNS.some(
     (pattern) =>

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 
-import { placeSteps } from './places.ts';
+import { positionSteps } from './positions.ts';
 import { planSeries } from './plan.ts';
 import { parseRecording, type Exchange, type Series } from './recording.ts';
 import { readOwnSetups } from './run.ts';
 import { parseSetups, readSetups, SetupError, type Setup } from './setup.ts';
-import { SetupBook } from './setup-book.ts';
+import { SetupCatalog } from './setup-catalog.ts';
 import { buildWorld, guessSetup } from './world.ts';
 
 const text = `
@@ -28,7 +28,7 @@ function parseOne(source: string): Setup {
   return setup;
 }
 
-function seriesOf(name: string, changed: Partial<Exchange['request']>, pve = '8.4.21'): Series {
+function createSeries(name: string, changed: Partial<Exchange['request']>, pve = '8.4.21'): Series {
   const request = { method: 'GET', path: '/api2/json/nodes/alpha/qemu/101/config', headers: {}, body: null };
   const exchange = {
     series: name,
@@ -45,10 +45,10 @@ function seriesOf(name: string, changed: Partial<Exchange['request']>, pve = '8.
 }
 
 const pickLayers = (setup: Setup, names: readonly string[]) =>
-  new SetupBook([setup]).pickLayers(setup, names);
+  new SetupCatalog([setup]).pickLayers(setup, names);
 
 const guestsOf = (series: Series, setups: readonly Setup[]) =>
-  planSeries(series, new SetupBook(setups)).world.clusters.flatMap(({ guests }) =>
+  planSeries(series, new SetupCatalog(setups)).world.clusters.flatMap(({ guests }) =>
     guests.map(({ vmid }) => vmid),
   );
 
@@ -106,10 +106,10 @@ describe('buildWorld', () => {
 
 describe('placeSteps', () => {
   it('finds exchanges by position and by note, and names one that is not there', () => {
-    const series = seriesOf('known', {});
+    const series = createSeries('known', {});
     const steps = (known: string) => {
       const setup = parseOne(withSeries(known)).series['known'];
-      return setup && placeSteps(setup, series);
+      return setup && positionSteps(setup, series);
     };
     expect(steps('{ start: [machine], after: { try: [{ pause: 1 }] } }')?.after.get(0)).toEqual([
       { pause: 1 },
@@ -129,7 +129,7 @@ describe('SetupBook', () => {
   const known = parse(text, 'known');
   const plan = (start: string, ...others: readonly Setup[]) => {
     const mine = parse(`pve: 8.4.21\nseries: { mine: { start: ${start} } }`, 'mine');
-    return planSeries(seriesOf('mine', {}), new SetupBook([mine, ...others]));
+    return planSeries(createSeries('mine', {}), new SetupCatalog([mine, ...others]));
   };
   const vmids = (series: ReturnType<typeof plan>) => series.world.clusters[0]?.guests.map(({ vmid }) => vmid);
 
@@ -153,52 +153,52 @@ describe('planSeries', () => {
   it('guesses with the setup that has the callers and guests which a series takes for given', () => {
     const hub = { user: 'hub@pve', id: 't', secret: '489c1856-7db6-431e-bf20-86f883136f04' };
     const authorization = `PVEAPIToken=${hub.user}!${hub.id}=${hub.secret}`;
-    const series = seriesOf('other', { headers: { Authorization: authorization } });
+    const series = createSeries('other', { headers: { Authorization: authorization } });
     const fitting = parseOne(
       text.replaceAll('a@pve', 'hub@pve').replace('addresses: { 127.0.0.1', 'addresses: { 127.0.0.9'),
     );
-    expect(planSeries(series, new SetupBook([setup, fitting])).addresses).toEqual({ '127.0.0.9': 'pve1' });
+    expect(planSeries(series, new SetupCatalog([setup, fitting])).addresses).toEqual({ '127.0.0.9': 'pve1' });
   });
 
   it('uses the setup that names the series', () => {
-    expect(guestsOf(seriesOf('known', {}), [setup])).toEqual([101]);
+    expect(guestsOf(createSeries('known', {}), [setup])).toEqual([101]);
   });
 
   it('starts an unknown series with as many layers as have the guests that it did not make', () => {
-    expect(guestsOf(seriesOf('other', {}), [setup])).toEqual([101]);
+    expect(guestsOf(createSeries('other', {}), [setup])).toEqual([101]);
     const later = { path: '/api2/json/nodes/pve1/qemu/103/config' };
-    expect(guestsOf(seriesOf('other', later), [setup])).toEqual([101, 103]);
+    expect(guestsOf(createSeries('other', later), [setup])).toEqual([101, 103]);
     const creates = { method: 'POST', path: '/api2/json/nodes/pve1/qemu', body: 'vmid=102' };
-    expect(guestsOf(seriesOf('other', creates), [setup])).toEqual([]);
+    expect(guestsOf(createSeries('other', creates), [setup])).toEqual([]);
   });
 
   it('takes what an unknown series makes itself out of its start', () => {
     const clones = { method: 'POST', path: '/api2/json/nodes/pve1/qemu/9000/clone', body: '{"newid": 101}' };
-    expect(guestsOf(seriesOf('other', clones), [setup])).toEqual([]);
+    expect(guestsOf(createSeries('other', clones), [setup])).toEqual([]);
     const users = { method: 'POST', path: '/api2/json/access/users', body: 'userid=a%40pve&password=p' };
-    const [cluster] = planSeries(seriesOf('other', users), new SetupBook([setup])).world.clusters;
+    const [cluster] = planSeries(createSeries('other', users), new SetupCatalog([setup])).world.clusters;
     expect(cluster?.users.map((user) => user.id)).toEqual(['b@pve']);
   });
 
   it('uses the steps of a series in which the same was tried', () => {
     const alike = parseOne(withSeries('{ start: [machine], after: { try: [{ pause: 7 }] } }'));
-    expect(planSeries(seriesOf('other', {}), new SetupBook([alike])).steps.after.get(0)).toEqual([
+    expect(planSeries(createSeries('other', {}), new SetupCatalog([alike])).steps.after.get(0)).toEqual([
       { pause: 7 },
     ]);
     const unlike = parseOne(withSeries('{ start: [machine], after: { else: [{ pause: 7 }] } }'));
-    expect(planSeries(seriesOf('other', {}), new SetupBook([unlike])).steps.after.size).toBe(0);
+    expect(planSeries(createSeries('other', {}), new SetupCatalog([unlike])).steps.after.size).toBe(0);
   });
 
   it('guesses the nodes of an installation that nobody described', () => {
-    const series = seriesOf('other', {}, '7.4-17');
+    const series = createSeries('other', {}, '7.4-17');
     expect(guessSetup(series).addresses).toEqual({ '127.0.0.1': 'alpha' });
-    expect(planSeries(series, new SetupBook([setup])).world.clusters).toMatchObject([
+    expect(planSeries(series, new SetupCatalog([setup])).world.clusters).toMatchObject([
       { name: null, version: '7.4-17', nodes: [{ name: 'alpha' }] },
     ]);
   });
 
   it('finds a world for every series of the setups in the repository', async () => {
-    const book = new SetupBook(await readOwnSetups());
+    const book = new SetupCatalog(await readOwnSetups());
     for (const own of book.all) {
       for (const { start } of [...Object.values(own.series), { start: [...own.base, ...own.later] }]) {
         expect(buildWorld(book.pickLayers(own, start)).clusters).toHaveLength(1);

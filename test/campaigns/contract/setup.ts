@@ -5,7 +5,7 @@ import { parseAllDocuments } from 'yaml';
 import { z } from 'zod';
 
 import { HubError, describeError } from '../../../src/lib/hub-error.ts';
-import { controlStepSchema } from '../../../src/simulator/control.ts';
+import { controlStepSchema } from '../../../src/simulator/control/schema.ts';
 
 /** An exchange: its position within its series, counted from 0, or its note (the first exchange that has it). */
 const placeSchema = z.union([z.int().nonnegative(), z.string().min(1)]);
@@ -27,7 +27,7 @@ const stepSchema = z.union([
       user: z.string().default('root@pam'),
     }),
   }),
-  /** Anything that the simulator can be told (see src/simulator/control.ts). */
+  /** Anything that the simulator can be told (see src/simulator/control/schema.ts). */
   controlStepSchema,
 ]);
 
@@ -76,7 +76,7 @@ const setupSchema = z.strictObject({
   series: z.record(z.string(), seriesSchema).default({}),
 });
 
-export type Place = z.output<typeof placeSchema>;
+export type ExchangeRef = z.output<typeof placeSchema>;
 export type Step = z.output<typeof stepSchema>;
 export type Layer = z.output<typeof layerSchema>;
 /** How one series is replayed. */

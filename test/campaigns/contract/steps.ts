@@ -1,11 +1,11 @@
 import { describeError } from '../../../src/lib/hub-error.ts';
 import type { Identities } from './identities.ts';
-import { describeForm } from './line-forms.ts';
+import { describeForm } from './line-formats.ts';
 import type { Machine } from './machine.ts';
-import { findPlace } from './places.ts';
+import { findPosition } from './positions.ts';
 import type { Series } from './recording.ts';
 import { announcedUpid } from './scope.ts';
-import { SetupError, type Place, type Step } from './setup.ts';
+import { SetupError, type ExchangeRef, type Step } from './setup.ts';
 import type { Translation } from './translation.ts';
 
 /** What unrecorded steps work on. */
@@ -41,12 +41,12 @@ async function runStep(step: Step, context: StepContext): Promise<void> {
 /** When the replay announced no such task, there is nothing to do: the exchange itself shows the difference. */
 async function actOnTask(
   action: 'wait-task' | 'kill-worker',
-  place: Place,
+  place: ExchangeRef,
   context: StepContext,
 ): Promise<void> {
-  const index = findPlace(context.series, place) ?? -1;
+  const index = findPosition(context.series, place) ?? -1;
   const recorded = announcedUpid(context.series.exchanges[index]?.response.body ?? null);
-  const upid = recorded === undefined ? undefined : context.translation.replayedOf(recorded);
+  const upid = recorded === undefined ? undefined : context.translation.getReplayed(recorded);
   if (upid !== undefined) await context.machine.control({ do: action, upid });
 }
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import type { RecordedRequest } from './line-forms.ts';
+import type { RecordedRequest } from './line-formats.ts';
 import { Translation } from './translation.ts';
 
 const request = (changed: Partial<RecordedRequest>): RecordedRequest => ({
@@ -23,9 +23,9 @@ describe('Translation', () => {
       { data: { upid: upid(1), name: 'old', digest } },
       { data: { upid: upid(2), name: 'new', digest: 'b'.repeat(40) } },
     );
-    expect(translation.replayedOf(upid(1))).toBe(upid(2));
-    expect(translation.replayedOf(digest)).toBe('b'.repeat(40));
-    expect(translation.replayedOf('old')).toBeUndefined();
+    expect(translation.getReplayed(upid(1))).toBe(upid(2));
+    expect(translation.getReplayed(digest)).toBe('b'.repeat(40));
+    expect(translation.getReplayed('old')).toBeUndefined();
   });
 
   it.each<[string, (text: string) => string]>([

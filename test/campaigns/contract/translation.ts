@@ -1,11 +1,11 @@
 import { pairElements } from './pair.ts';
 import type { Json } from './json.ts';
-import type { RecordedRequest } from './line-forms.ts';
+import type { RecordedRequest } from './line-formats.ts';
 
 const UPID = /^UPID:[^:\s]+:[0-9A-F]{8}:[0-9A-F]{8,9}:[0-9A-F]{8}:/i;
 
 /** Other texts that are made anew in each run, and must be put in place of the recorded ones. */
-const MADE_ANEW: readonly RegExp[] = [
+const GENERATED_VALUES: readonly RegExp[] = [
   /^PVE:[^:\s]+:[0-9A-F]{8}::/i,
   /^[0-9A-F]{8}:[A-Za-z0-9+/=]{20,}$/i,
   /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i,
@@ -29,7 +29,7 @@ export class Translation {
   readonly #guestsBack = new Map<string, string>();
 
   /** The replay's text for a recorded one; undefined when it was never learnt. */
-  replayedOf(recorded: string): string | undefined {
+  getReplayed(recorded: string): string | undefined {
     return this.#replayed.get(recorded);
   }
 
@@ -85,7 +85,7 @@ export class Translation {
   }
 
   #learnText(recorded: string, replayed: string): void {
-    if (MADE_ANEW.some((pattern) => pattern.test(recorded) && pattern.test(replayed)))
+    if (GENERATED_VALUES.some((pattern) => pattern.test(recorded) && pattern.test(replayed)))
       this.put(recorded, replayed);
     if (!UPID.test(recorded) || !UPID.test(replayed)) return this.#learnQuoted(recorded, replayed);
     // The answer that announced a task tells which it is; a list of tasks may only add others.

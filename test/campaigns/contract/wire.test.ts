@@ -5,11 +5,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { createSimulator, type Simulator, type SimulatorAddress } from '../../../src/simulator/simulator.ts';
 import { systemClock, type Clock } from '../../../src/lib/clock.ts';
-import { compareAnswers, readRecorded, type Answer } from './compare.ts';
+import { compareResponses, readRecorded, type ComparableResponse } from './compare.ts';
 import { planSeries } from './plan.ts';
 import { readRecording, type Exchange } from './recording.ts';
 import { readOwnSetups } from './run.ts';
-import { SetupBook } from './setup-book.ts';
+import { SetupCatalog } from './setup-catalog.ts';
 
 /** A hundred times faster than the machine's: the 3 s that a 401 takes are 30 ms. */
 const fastClock: Clock = {
@@ -18,11 +18,11 @@ const fastClock: Clock = {
 };
 
 const { series: recording } = await readRecording(join(import.meta.dirname, '../../data/recorded.jsonl'));
-const setups = new SetupBook(await readOwnSetups());
+const setups = new SetupCatalog(await readOwnSetups());
 
 describe.each(['rec1', 'rec1-pve9'])('refusals over the wire as recorded in %s', (name) => {
   const series = recording.find((candidate) => candidate.name === name);
-  const exchanges = (series?.exchanges ?? []).filter(isRefusedAlone);
+  const exchanges = (series?.exchanges ?? []).filter(isStandaloneError);
   let simulator: Simulator;
   let address: SimulatorAddress;
 
@@ -44,17 +44,17 @@ describe.each(['rec1', 'rec1-pve9'])('refusals over the wire as recorded in %s',
 
   it.each(exchanges.map((exchange) => [exchange.note, exchange] as const))('%s', async (_, exchange) => {
     const answer = await sendOver(address, exchange);
-    expect(compareAnswers(readRecorded(exchange.response), answer, {})).toEqual([]);
+    expect(compareResponses(readRecorded(exchange.response), answer, {})).toEqual([]);
   });
 });
 
 /** Refusals that need no ticket from the same series. */
-function isRefusedAlone({ request, response }: Exchange): boolean {
+function isStandaloneError({ request, response }: Exchange): boolean {
   return response.status >= 400 && !('Cookie' in request.headers);
 }
 
 /** Sends a recorded request as it was sent: its own connection, its own headers, nothing added. */
-function sendOver(address: SimulatorAddress, { request }: Exchange): Promise<Answer> {
+function sendOver(address: SimulatorAddress, { request }: Exchange): Promise<ComparableResponse> {
   return new Promise((resolve, reject) => {
     const outgoing = send(
       {

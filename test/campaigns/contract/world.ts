@@ -1,4 +1,4 @@
-import { worldSchema, type World } from '../../../src/simulator/world.ts';
+import { worldSchema, type World } from '../../../src/simulator/world/schema.ts';
 import type { Json } from './json.ts';
 import type { Series } from './recording.ts';
 import { SetupError, type Layer, type Setup } from './setup.ts';

@@ -1,14 +1,10 @@
-import { createClassExtension } from '../../../src/features/classes/work/class-extension.ts';
-import { ClassError } from '../../../src/features/classes/class-error.ts';
-import type { ClassAnswer, ClassService } from '../../../src/features/classes/service/class-service.ts';
-import { createClassService } from '../../../src/features/classes/service/create-class-service.ts';
-import type { ClassRow } from '../../../src/features/classes/rows.ts';
-import type { StepExtension } from '../../../src/features/replication/order.ts';
-import type { Clock } from '../../../src/lib/clock.ts';
+import { ClassError } from '../../../src/features/classes/errors.ts';
+import { createClassService, type ClassService } from '../../../src/features/classes/service.ts';
+import type { ClassResult } from '../../../src/features/classes/operations/submission.ts';
+import type { ClassRow } from '../../../src/features/classes/model.ts';
 import type { Laboratory, LabServer } from '../../features/replication/support/laboratory.ts';
 import { buildWorld, clusterId, machine } from '../../features/replication/support/small-world.ts';
-import { auditClasses } from './support/class-books.ts';
-import { kept, passing, students } from './support/class-plan.ts';
+import { auditClasses, deletedClass, retainedClass, students } from './support/class-audit.ts';
 import type { Scenario } from './support/scenario.ts';
 
 const mebibyte = 1024 ** 2;
@@ -25,27 +21,26 @@ export function classesScenario({ shared = false }: { shared?: boolean } = {}): 
     shared: shared ? 1 : 0,
     bytes: 100 * mebibyte,
     cloudinit: true,
-    foreign: [machine(200, 'pve1'), machine(201, 'pve2', `${kept}-1`)],
+    foreign: [machine(200, 'pve1'), machine(201, 'pve2', `${retainedClass}-1`)],
   });
   return {
     name: shared ? 'classes on shared storage' : 'classes on local storage',
     world,
     policy: { mode: 'ON_DEMAND' },
-    extensions: (clock: Clock): readonly StepExtension[] => [createClassExtension({ clock })],
-    ask,
+    ask: submitPendingWork,
     audit: auditClasses,
   };
 }
 
 /** What is still to be done, one thing after the other. What is refused now is asked for again in the next pass. */
-async function ask(server: LabServer, { random }: Pick<Laboratory, 'random'>): Promise<void> {
+async function submitPendingWork(server: LabServer, { random }: Pick<Laboratory, 'random'>): Promise<void> {
   const service = createClassService({ ...server, random, logger: silent });
   try {
     await server.replicator.settled();
-    const first = await findOrCreate(server, service, kept);
+    const first = await findOrCreate(server, service, retainedClass);
     if (first.state !== 'READY')
       await finish(server, service.deployClass({ classId: first.id, trigger: 'COMMAND' }));
-    const second = await findOrCreate(server, service, passing);
+    const second = await findOrCreate(server, service, deletedClass);
     if (second.state === 'DRAFT' || second.state === 'DEPLOYING') {
       await finish(server, service.deployClass({ classId: second.id, students: 1, trigger: 'COMMAND' }));
     }
@@ -61,7 +56,7 @@ async function ask(server: LabServer, { random }: Pick<Laboratory, 'random'>): P
   }
 }
 
-async function finish({ replicator }: LabServer, asked: Promise<ClassAnswer>): Promise<void> {
+async function finish({ replicator }: LabServer, asked: Promise<ClassResult>): Promise<void> {
   const { run } = await asked;
   if (run !== undefined) await replicator.finished(run.id);
 }

@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
 import { planLinks } from './links/plan-links.ts';
 import { findScenario } from './scenarios.ts';
-import { runQuarter } from './quarter/run-quarter.ts';
-import { emptyBooks } from './support/books.ts';
+import { runFamilies } from './families/run.ts';
+import { emptyViolations } from './support/audit.ts';
 import { planRuns } from './support/plan-runs.ts';
-import { executePlannedRun, type RunReport } from './support/execute-run.ts';
+import { executePlannedRun, sumReports, type RunReport } from './support/execute-run.ts';
 import { runTwoServers } from './support/run-two-servers.ts';
-import { sumReports } from './support/sum-reports.ts';
 
 const nothing = { duplicates: 0, orphans: 0, lost: 0, foreignDeleted: 0 };
 
@@ -53,7 +52,7 @@ test('what goes from cluster to cluster arrives once, whatever breaks on the way
 test('what a clone is made of by name is there, whenever a server dies', async () => {
   // The first weeks of a quarter; `npm run fault -- --families` plays all of it.
   const killAt = [{ point: 150 }, { point: 400 }, { point: 700 }];
-  const { books, died } = await runQuarter({ seed: 3, weeks: killAt.length, killAt });
-  expect(books).toEqual(emptyBooks());
+  const { books, died } = await runFamilies({ seed: 3, weeks: killAt.length, killAt });
+  expect(books).toEqual(emptyViolations());
   expect(died).not.toContain('not killed');
 }, 300_000);

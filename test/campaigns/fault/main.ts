@@ -1,15 +1,14 @@
 /** `npm run -s fault -- --runs 500 --seed S`: kills the server at any of its awaits, and looks what became of its work. */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { sumReports } from './support/sum-reports.ts';
-import type { RunReport } from './support/execute-run.ts';
+import { sumReports, type RunReport } from './support/execute-run.ts';
 import { planRuns, planTwoServers, type PlannedRun, type RunPlan } from './support/plan-runs.ts';
 import { executeInPool } from './support/pool.ts';
 import { planLinks } from './links/plan-links.ts';
-import { planQuarters } from './quarter/plan-quarters.ts';
+import { planFamilyRuns } from './families/plan.ts';
 import { scenarios } from './scenarios.ts';
 import { createRandom } from '../../features/replication/support/random.ts';
-import { runAll } from './several/run-all.ts';
+import { runMultiServerCampaign } from './multi-server/run.ts';
 import { killServers } from './server-kills/kill-servers.ts';
 
 const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] [--classes] [--two-servers] [--scenario NAME] [--only INDEX]
@@ -56,11 +55,11 @@ if (
   fail(usage);
 }
 
-if (values.server) process.exit(await tellServerKills(Number(values.kills)));
-if (values.servers !== undefined) process.exit(await tellSeveral(Number(values.servers)));
+if (values.server) process.exit(await reportServerKills(Number(values.kills)));
+if (values.servers !== undefined) process.exit(await reportMultiServer(Number(values.servers)));
 
 const plan: RunPlan = values.families
-  ? await planQuarters({ runs: runs ?? 1, seed: seed ?? 1 })
+  ? await planFamilyRuns({ runs: runs ?? 1, seed: seed ?? 1 })
   : values.links
     ? await planLinks({ runs: runs ?? 1, seed: seed ?? 1, share: share ?? 0.2 })
     : { runs: [], sites: [] };
@@ -80,10 +79,10 @@ const aims = plan.runs.flatMap((run) =>
   'killAt' in run ? run.killAt.flatMap(({ site }) => site ?? []) : [],
 );
 const covered = new Set(aims).size;
-say(
+printLine(
   `scenario ${values.families ? 'families' : values.links ? 'links' : names.join(' and ')}, seed ${seed}: ${chosen.length} runs, ${processes} of them killed processes`,
 );
-say(
+printLine(
   `${plan.sites.length} places at which the product waits, a server is killed at ${covered} of them on purpose`,
 );
 
@@ -92,16 +91,16 @@ await executeInPool(chosen, { workers: workers ?? 1, onReport: report });
 const sum = sumReports(reports);
 const lost = sum.lost + sum.forgotten;
 if (values.families)
-  say(
+  printLine(
     `FAMILIES runs=${sum.runs} wrong_answers=${sum.wrongAnswers} lost=${lost} foreign_deleted=${sum.foreignDeleted}`,
   );
 else if (values.links)
-  say(
+  printLine(
     `LINKS runs=${sum.runs} converged=${sum.converged} duplicates=${sum.duplicates} ` +
       `orphans=${sum.orphans + lost} unnamed_leftovers=${sum.unnamed} foreign_deleted=${sum.foreignDeleted}`,
   );
 else
-  say(
+  printLine(
     `FAULT runs=${sum.runs} converged=${sum.converged} duplicates=${sum.duplicates} orphans=${sum.orphans} ` +
       `lost=${sum.lost} foreign_deleted=${sum.foreignDeleted} forgotten=${sum.forgotten} ` +
       `repeated_copies=${sum.repeatedCopies} max_passes=${sum.maxPasses}`,
@@ -111,35 +110,35 @@ process.exitCode = sum.clean === sum.runs ? 0 : 1;
 function report(run: PlannedRun, result: RunReport): void {
   reports.push(result);
   if (values.verbose)
-    say(`run ${plan.runs.indexOf(run)}: passes=${result.passes} died: ${describeRun(result)}`);
+    printLine(`run ${plan.runs.indexOf(run)}: passes=${result.passes} died: ${describeRun(result)}`);
   if (!result.clean) {
-    say(`FAILED run ${plan.runs.indexOf(run)} of seed ${seed}: ${JSON.stringify(run)}`);
-    say(
+    printLine(`FAILED run ${plan.runs.indexOf(run)} of seed ${seed}: ${JSON.stringify(run)}`);
+    printLine(
       `  died: ${describeRun(result)}; after ${result.passes} passes: ${JSON.stringify(result.books)}, ${result.repeated} bytes copied again`,
     );
-    if (result.error !== undefined) say(`  ${result.error}`);
+    if (result.error !== undefined) printLine(`  ${result.error}`);
   }
-  if (reports.length % 50 === 0) say(`${reports.length} runs done`);
+  if (reports.length % 50 === 0) printLine(`${reports.length} runs done`);
 }
 
 /** Answers the exit code. */
-async function tellServerKills(wanted: number): Promise<number> {
+async function reportServerKills(wanted: number): Promise<number> {
   if (!(Number.isInteger(wanted) && wanted > 0)) fail(usage);
   const { kills, killedStarts, integrity, lost, acknowledged, copies } = await killServers({
     kills: wanted,
     random: createRandom(seed ?? 1),
-    tell: say,
+    tell: printLine,
   });
-  say(`${acknowledged} writes answered as done, ${copies} copies made, ${killedStarts} more killed at start`);
-  say(`SERVER kills=${kills} integrity=${integrity} lost_acks=${lost.length}`);
+  printLine(`${acknowledged} writes answered as done, ${copies} copies made, ${killedStarts} more killed at start`);
+  printLine(`SERVER kills=${kills} integrity=${integrity} lost_acks=${lost.length}`);
   return integrity === kills && lost.length === 0 ? 0 : 1;
 }
 
 /** Answers the exit code. */
-async function tellSeveral(servers: number): Promise<number> {
+async function reportMultiServer(servers: number): Promise<number> {
   if (!(Number.isInteger(servers) && servers > 1)) fail(usage);
-  const [line, isWell] = await runAll({ runs: runs ?? 1, servers, seed: seed ?? 1, tell: say });
-  say(line);
+  const [line, isWell] = await runMultiServerCampaign({ runs: runs ?? 1, servers, seed: seed ?? 1, tell: printLine });
+  printLine(line);
   return isWell ? 0 : 1;
 }
 
@@ -147,7 +146,7 @@ function describeRun({ died, troubles }: RunReport): string {
   return [died.join(', then '), ...troubles.map((name) => `trouble: ${name}`)].join('; ');
 }
 
-function say(line: string): void {
+function printLine(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 

@@ -1,9 +1,9 @@
-import type { ReplicationRequest } from '../../../src/features/replication/replicator.ts';
+import type { ReplicationRequest } from '../../../src/features/replication/types.ts';
 import type { LabServer } from '../../features/replication/support/laboratory.ts';
 import { buildWorld, clusterId, machine } from '../../features/replication/support/small-world.ts';
-import { audit } from './support/books.ts';
+import { audit } from './support/audit.ts';
 import type { Scenario } from './support/scenario.ts';
-import { lies } from './support/spoil.ts';
+import { injectedErrors } from './support/injector.ts';
 
 const mebibyte = 1024 ** 2;
 
@@ -18,7 +18,7 @@ export function replicationScenario(): Scenario {
     name: 'replication',
     world: buildWorld({ nodes: 2, local: 1, shared: 1, bytes: 40 * mebibyte, cloudinit: true, foreign }),
     ask: async ({ replicator }) => {
-      const wishes = await findLies(replicator);
+      const wishes = await findInjectedRejections(replicator);
       const runs = await replicator.request({ trigger: 'COMMAND' });
       for (const wish of wishes) runs.push(...(await replicator.request({ ...wish, trigger: 'COMMAND' })));
       for (const { id } of runs) await replicator.finished(id);
@@ -31,12 +31,12 @@ export function replicationScenario(): Scenario {
  * What was refused in words that the spoiler had made up: nothing was wrong, so nothing changes, and somebody has to ask
  * for another try. What people's troubles have refused is tried again without that.
  */
-async function findLies(replicator: LabServer['replicator']): Promise<Wish[]> {
+async function findInjectedRejections(replicator: LabServer['replicator']): Promise<RetryRequest[]> {
   const [answer] = await replicator.plan({ clusterId });
   const refused = (answer?.lines ?? []).filter(({ reasonCode }) => reasonCode === 'REFUSED_BEFORE');
   return refused
-    .filter(({ reason = '' }) => lies.some((lie) => reason.includes(lie)))
+    .filter(({ reason = '' }) => injectedErrors.some((lie) => reason.includes(lie)))
     .map(({ sourceVmid, targetNode }) => ({ vmids: [sourceVmid], nodes: [targetNode], retry: true }));
 }
 
-type Wish = Pick<ReplicationRequest, 'vmids' | 'nodes' | 'retry'>;
+type RetryRequest = Pick<ReplicationRequest, 'vmids' | 'nodes' | 'retry'>;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createRandom } from '../../features/replication/support/random.ts';
-import { AckBook } from './server-kills/ack-book.ts';
+import { AckTracker } from './server-kills/ack-tracker.ts';
 import { killServers } from './server-kills/kill-servers.ts';
 
 test('servers that get SIGKILL while clients write lose nothing that was answered as done', async () => {
@@ -10,7 +10,7 @@ test('servers that get SIGKILL while clients write lose nothing that was answere
 }, 300_000);
 
 test('what was answered as done has to be there; what was only sent may be', () => {
-  const book = new AckBook();
+  const book = new AckTracker();
   book.acknowledge('token a', 'GOOD');
   book.acknowledge('token b', 'GOOD');
   book.send('token b', 'REVOKED');

@@ -5,7 +5,6 @@
 import { z } from 'zod';
 import { createHttpsTransport } from '../../../src/proxmox/http/https-transport.ts';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
-import { createReplicator } from '../../../src/features/replication/create-replicator.ts';
 import { openStore } from '../../../src/store/store.ts';
 import { Life } from '../../features/replication/support/life.ts';
 import { silentLogger } from '../../features/replication/support/laboratory.ts';
@@ -13,7 +12,8 @@ import { createRandom } from '../../features/replication/support/random.ts';
 import { clusterId, password, user } from '../../features/replication/support/small-world.ts';
 import { findScenario } from './scenarios.ts';
 import { createScaledClock } from '../../support/scaled-clock.ts';
-import { createSpoiler } from './support/spoil.ts';
+import { createFaultInjector } from './support/injector.ts';
+import { createJobServices } from '../../../src/app/job-services.ts';
 
 const optionsSchema = z.object({
   scenario: z.string(),
@@ -28,13 +28,13 @@ const optionsSchema = z.object({
 /** What `run-process.ts` gives to a server. */
 export type ServerProcessOptions = z.input<typeof optionsSchema>;
 
-interface Struck {
+interface InjectedFault {
   path: string;
   body?: string | undefined;
 }
 
 /** What a server tells `run-process.ts`: that it has come to rest, or which request a fault has struck. */
-export type ServerMessage = 'settled' | { struck: Struck };
+export type ServerMessage = 'settled' | { struck: InjectedFault };
 
 const options = optionsSchema.parse(JSON.parse(process.argv[2] ?? '{}'));
 const { host, port, seed, share, speed } = options;
@@ -46,26 +46,25 @@ const clock = createScaledClock(speed);
 const random = createRandom(seed);
 const connection = { clusterId, host, port, user, password, tls: { mode: 'insecure' } as const };
 const https = createHttpsTransport({ connection, clock, connectMs: 5_000, maxSockets: 5 });
-const onStrike = (struck: Struck): void => void process.send?.({ struck } satisfies ServerMessage);
-const spoiler = createSpoiler({ random, share, cluster: clusterId, control: askSimulator, onStrike });
-const transport = spoiler.wrap(https.transport);
+const onStrike = (struck: InjectedFault): void => void process.send?.({ struck } satisfies ServerMessage);
+const injector = createFaultInjector({ random, share, cluster: clusterId, control: controlSimulator, onStrike });
+const transport = injector.wrap(https.transport);
 const clients = new Map([
   [clusterId, createProxmoxClient({ connection, clock, random, transport, timeouts })],
 ]);
 const store = await openStore({ url: options.databaseUrl });
 const policies = new Map([[clusterId, scenario.policy ?? {}]]);
-const extensions = scenario.extensions?.(clock);
-const base = { store, clients, policies, clock, random, logger: silentLogger, extensions };
-const replicator = createReplicator({ ...base, intervals });
+const base = { store, clients, policies, clock, random, logger: silentLogger };
+const { replicator } = createJobServices({ ...base, intervals });
 const server = { life: new Life(), replicator, store, clients, clock };
 
-process.on('message', (message) => void answer(message));
+process.on('message', (message) => void handleMessage(message));
 await replicator.start();
 await replicator.settled();
 await scenario.ask(server, { random });
 process.send?.('settled');
 
-async function answer(message: unknown): Promise<void> {
+async function handleMessage(message: unknown): Promise<void> {
   if (message === 'ask') {
     await scenario.ask(server, { random });
     process.send?.('settled');
@@ -79,7 +78,7 @@ async function answer(message: unknown): Promise<void> {
 }
 
 /** Faults of tasks are arranged with the simulator, whose process is another one. */
-async function askSimulator(step: object): Promise<unknown> {
+async function controlSimulator(step: object): Promise<unknown> {
   const body = JSON.stringify(step);
   const headers = { 'content-type': 'application/json', 'content-length': String(Buffer.byteLength(body)) };
   return https.transport({ method: 'POST', path: '/simulator/control', headers, body });

@@ -23,11 +23,11 @@ export async function startFuzzedServer(): Promise<FuzzedServer> {
     execArgv: [...manifest.config.nodeFlags.split(' '), '--expose-gc'],
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   });
-  const { url } = z.object({ url: z.string() }).parse(await hear(child));
+  const { url } = z.object({ url: z.string() }).parse(await nextMessage(child));
   return {
     url,
     measure: async () => {
-      const heard = hear(child);
+      const heard = nextMessage(child);
       child.send('measure');
       return memory.parse(await heard);
     },
@@ -40,7 +40,7 @@ export async function startFuzzedServer(): Promise<FuzzedServer> {
 }
 
 /** The next message of a process; fails when it ends instead. */
-async function hear(child: ChildProcess): Promise<unknown> {
+async function nextMessage(child: ChildProcess): Promise<unknown> {
   const heard = new AbortController();
   const { signal } = heard;
   const [message]: unknown[] = await Promise.race([

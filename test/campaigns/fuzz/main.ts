@@ -3,14 +3,14 @@
  * HTTP. Fails on a fault of the server, an answer after the time limit, or memory that grows.
  */
 import { parseArgs } from 'node:util';
-import { readCount } from '../../support/read-count.ts';
+import { parseCount } from '../../support/parse-count.ts';
 import { runFuzz } from './run-fuzz.ts';
 
 /** How much the memory of the server may grow after warm-up. */
 const allowedGrowth = 0.05;
 
 /** Requests after which caches are full and code is compiled. */
-const leastWarmUp = 10_000;
+const minWarmUp = 10_000;
 
 const { values } = parseArgs({
   options: {
@@ -18,14 +18,14 @@ const { values } = parseArgs({
     seed: { type: 'string', default: String(Date.now() % 1_000_000) },
   },
 });
-const requests = readCount(values.requests);
-const seed = readCount(values.seed);
+const requests = parseCount(values.requests);
+const seed = parseCount(values.seed);
 
 process.stdout.write(`seed ${seed}\n`);
 const report = await runFuzz({
   requests,
   seed,
-  warmUp: Math.max(leastWarmUp, Math.ceil(requests / 4)),
+  warmUp: Math.max(minWarmUp, Math.ceil(requests / 4)),
   tell: (line) => process.stdout.write(`${line}\n`),
 });
 process.stdout.write(

@@ -7,8 +7,8 @@ import { startFuzzedServer, type FuzzedServer } from './fuzzed-server.ts';
 import { createChoice, type Choice } from './generate/choice.ts';
 import type { FuzzRequest } from './generate/fuzz-request.ts';
 import { createGraphqlRequests } from './generate/graphql-request.ts';
-import { makeRestRequest } from './generate/rest-request.ts';
-import { sendRequest, type FuzzAnswer } from './send-request.ts';
+import { generateRestRequest } from './generate/rest-request.ts';
+import { sendRequest, type FuzzResponse } from './send-request.ts';
 
 /** What is sent. */
 export interface FuzzOptions {
@@ -37,7 +37,7 @@ export interface FuzzReport {
 /** Requests under way at the same time. */
 const parallel = 32;
 /** The server looks at its clock every half second, and is busy with others: what takes longer than this is late. */
-const patience = timeLimits.query + 2000;
+const timeoutMs = timeLimits.query + 2000;
 
 /** Sends generated requests to a server process of its own. */
 export async function runFuzz({ requests, seed, warmUp, tell }: FuzzOptions): Promise<FuzzReport> {
@@ -62,7 +62,7 @@ function describeBytes({ rss, heapUsed }: { rss: number; heapUsed: number }): st
   return `${(rss / 1e6).toFixed(1)} MB (heap ${(heapUsed / 1e6).toFixed(1)} MB)`;
 }
 
-interface Shooting {
+interface BatchOptions {
   readonly server: FuzzedServer;
   readonly agent: Agent;
   readonly seed: number;
@@ -71,7 +71,7 @@ interface Shooting {
   readonly count: Count;
 }
 
-async function sendAll({ server, agent, seed, from, to, count }: Shooting): Promise<void> {
+async function sendAll({ server, agent, seed, from, to, count }: BatchOptions): Promise<void> {
   const make = createRequests();
   let next = from;
   async function work(): Promise<void> {
@@ -81,7 +81,7 @@ async function sendAll({ server, agent, seed, from, to, count }: Shooting): Prom
       // Each request follows from the seed and its own number, so that one of them can be sent again alone.
       const request = make(createChoice(Math.imul(seed, 1_000_003) + index));
       try {
-        count.add(index, request, await sendRequest(request, { url: server.url, agent, patience }));
+        count.add(index, request, await sendRequest(request, { url: server.url, agent, patience: timeoutMs }));
       } catch (error) {
         count.miss(index, request, error);
       }
@@ -94,11 +94,11 @@ async function sendAll({ server, agent, seed, from, to, count }: Shooting): Prom
 function createRequests(): (choice: Choice) => FuzzRequest {
   const file = join(import.meta.dirname, '..', '..', '..', 'schema.graphql');
   const makeGraphql = createGraphqlRequests(buildSchema(readFileSync(file, 'utf8')));
-  return (choice) => (choice.chance(0.7) ? makeGraphql(choice) : makeRestRequest(choice));
+  return (choice) => (choice.chance(0.7) ? makeGraphql(choice) : generateRestRequest(choice));
 }
 
 interface Count {
-  add(index: number, request: FuzzRequest, answer: FuzzAnswer): void;
+  add(index: number, request: FuzzRequest, answer: FuzzResponse): void;
   miss(index: number, request: FuzzRequest, error: unknown): void;
   read(): Pick<FuzzReport, 'errors5xx' | 'unanswered' | 'statuses'>;
 }

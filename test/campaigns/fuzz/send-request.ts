@@ -2,7 +2,7 @@ import { request as sendHttp, type Agent, type IncomingMessage } from 'node:http
 import type { FuzzRequest } from './generate/fuzz-request.ts';
 
 /** What came back. */
-export interface FuzzAnswer {
+export interface FuzzResponse {
   readonly status: number;
   readonly body: string;
 }
@@ -16,7 +16,7 @@ export interface SendOptions {
 }
 
 /** A subscription may last for ever: this long is enough to see that it was started, milliseconds. */
-const streamPatience = 50;
+const streamTimeoutMs = 50;
 
 /**
  * Sends a request and reads its answer.
@@ -26,7 +26,7 @@ const streamPatience = 50;
 export function sendRequest(
   { method, path, headers, body }: FuzzRequest,
   { url, agent, patience }: SendOptions,
-): Promise<FuzzAnswer> {
+): Promise<FuzzResponse> {
   const { hostname, port } = new URL(url);
   return new Promise((resolve, reject) => {
     const length = body ? { 'content-length': String(body.length) } : {};
@@ -37,16 +37,16 @@ export function sendRequest(
       reject(error);
     });
     sent.once('response', (response) => {
-      const answer = readAnswer(response).finally(() => clearTimeout(tooLong));
+      const answer = readResponse(response).finally(() => clearTimeout(tooLong));
       resolve(answer.then((text) => ({ status: response.statusCode ?? 0, body: text })));
     });
     sent.end(body);
   });
 }
 
-async function readAnswer(response: IncomingMessage): Promise<string> {
+async function readResponse(response: IncomingMessage): Promise<string> {
   const isStream = response.headers['content-type']?.startsWith('text/event-stream') ?? false;
-  const enough = isStream ? setTimeout(() => response.destroy(), streamPatience) : undefined;
+  const enough = isStream ? setTimeout(() => response.destroy(), streamTimeoutMs) : undefined;
   const chunks: Buffer[] = [];
   try {
     for await (const chunk of response) if (Buffer.isBuffer(chunk)) chunks.push(chunk);

@@ -6,13 +6,13 @@ import { setImmediate } from 'node:timers/promises';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createClassService } from '../../../src/features/classes/service/create-class-service.ts';
-import { importLegacy } from '../../../src/features/legacy-import/import-legacy.ts';
+import { createClassService } from '../../../src/features/classes/service.ts';
+import { importLegacy } from '../../../src/features/legacy-import/service.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { createHubServer } from '../../../src/server/server.ts';
 import { openStore } from '../../../src/store/store.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
-import { placeStore, secretKeys } from '../../support/place-store.ts';
+import { createTestDatabase, secretKeys } from '../../support/database.ts';
 import { sqlPlanner } from '../../support/sql-planner.ts';
 
 const clusters = [
@@ -21,7 +21,7 @@ const clusters = [
 ];
 
 const folder = mkdtempSync(join(tmpdir(), 'template-hub-fuzz-'));
-const store = await openStore({ url: await placeStore(join(folder, 'hub.db')), secretKeys });
+const store = await openStore({ url: await createTestDatabase(join(folder, 'hub.db')), secretKeys });
 const clock = systemClock;
 await importLegacy({
   file: join(import.meta.dirname, '..', '..', 'data', 'lab_portal.db'),

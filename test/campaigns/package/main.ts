@@ -38,7 +38,7 @@ function check(): void {
   if (file === undefined) fail('npm run package wrote no package');
   const install = ['install', '--global', '--prefix', prefix, '--offline', '--no-audit', '--no-fund'];
   run('npm', [...install, '--loglevel=error', join(folder, file)], folder);
-  lookAtTree();
+  checkDependencyTree();
   for (const command of ['hub', 'template-hub']) run(join(prefix, 'bin', command), ['--version'], folder);
   tryDemo();
   const library =
@@ -47,7 +47,7 @@ function check(): void {
 }
 
 /** One better-sqlite3, and no tool that is for building only. */
-function lookAtTree(): void {
+function checkDependencyTree(): void {
   const absent = ['prisma', '@prisma/dev', 'typescript', 'vitest', 'elkjs'].map(
     (name) => `node_modules/${name}`,
   );

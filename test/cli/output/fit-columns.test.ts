@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { fitColumns, gap } from '../../../src/cli/output/fit-columns.ts';
+import { fitColumns, columnGap } from '../../../src/cli/output/table.ts';
 
 const need = fc
   .record({ natural: fc.integer({ min: 1, max: 60 }), least: fc.integer({ min: 1, max: 60 }) })
   .map(({ natural, least }) => ({ natural, least: Math.min(natural, least) }));
 
 function widthOf(widths: readonly number[]): number {
-  return widths.reduce((total, width) => total + width, gap * (widths.length - 1));
+  return widths.reduce((total, width) => total + width, columnGap * (widths.length - 1));
 }
 
 it('leaves columns as they are where there is room', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatRelative } from '../../../src/cli/output/relative-time.ts';
+import { formatRelative } from '../../../src/cli/output/format.ts';
 
 const now = Date.UTC(2026, 5, 15, 12);
 

@@ -2,14 +2,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
-import { createScaledClock } from '../../../src/cli/demo/scaled-clock.ts';
-import { connectSimulated } from '../../../src/cli/demo/simulated-clusters.ts';
+import { createScaledClock } from '../../../src/cli/commands/demo/scaled-clock.ts';
+import { simulatedClusterConfigs } from '../../../src/cli/commands/demo/simulated-config.ts';
 import { defaultLimits, type Config } from '../../../src/config/config.ts';
 import { createSilentLogger } from '../../../src/telemetry/logger.ts';
 import { createTemplateHub, type TemplateHub } from '../../../src/app/main.ts';
-import { findWorld, readWorld } from '../../../src/simulator/read-world.ts';
-import type { World } from '../../../src/simulator/world.ts';
-import { startSimulator, type StartedSimulator } from '../../../src/simulator/start.ts';
+import { findWorld, readWorld, type World } from '../../../src/simulator/world/schema.ts';
+import { startSimulator, type StartedSimulator } from '../../../src/simulator/simulator.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { openBrowser } from '../../browser/open-browser.ts';
 
@@ -47,7 +46,7 @@ export async function openDashboard(options: DashboardOptions = {}): Promise<Das
     host: '127.0.0.1',
     port: 0,
     databaseUrl: `file:${join(folder, 'hub.db')}`,
-    clusters: connectSimulated(world, running.addresses),
+    clusters: simulatedClusterConfigs(world, running.addresses),
     offline: false,
     replicateAtStart: true,
     auditKeep: 0,

@@ -5,12 +5,12 @@ import type {
   RunRow,
   StepRow,
   TemplateRow,
-} from '../../../src/dashboard/live/rows.ts';
+} from '../../../src/dashboard/live/fragments.ts';
 
 const moment = '2026-12-18T10:00:00.000Z';
 
 /** A replication of the cluster lab that is under way, unless told otherwise. */
-export function makeRun(part: Partial<RunRow> = {}): RunRow {
+export function createRun(part: Partial<RunRow> = {}): RunRow {
   return {
     id: `run-${part.databaseId ?? 1}`,
     databaseId: 1,
@@ -39,7 +39,7 @@ export function makeRun(part: Partial<RunRow> = {}): RunRow {
 }
 
 /** A replica that is being cloned by the first run, unless told otherwise. */
-export function makeStep(part: Partial<StepRow> = {}): StepRow {
+export function createStep(part: Partial<StepRow> = {}): StepRow {
   return {
     id: `step-${part.databaseId ?? 1}`,
     databaseId: 1,
@@ -72,7 +72,7 @@ export function makeStep(part: Partial<StepRow> = {}): StepRow {
 }
 
 /** A cluster that answers, with the given states of its nodes. */
-export function makeCluster(
+export function createCluster(
   part: Partial<Omit<ClusterRow, 'nodes'>> = {},
   nodes: Readonly<Record<string, ClusterRow['nodes'][number]['state']>> = { lab1: 'ONLINE', lab2: 'ONLINE' },
 ): ClusterRow {
@@ -99,7 +99,7 @@ export function makeCluster(
 }
 
 /** An original that is on every node that is given, unless told otherwise. */
-export function makeOriginal(
+export function createOriginal(
   part: { readonly vmid: number },
   places: readonly (Partial<Placement> & Pick<Placement, 'node'>)[] = [],
 ): TemplateRow {
@@ -132,7 +132,7 @@ export function makeOriginal(
 }
 
 /** News with nothing but what is given. */
-export function makeActivity(part: Partial<Activity> = {}): Activity {
+export function createActivity(part: Partial<Activity> = {}): Activity {
   return {
     cursor: '1',
     complete: true,

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createFamilyService } from '../../../src/features/families/service/family-service.ts';
+import { createFamilyService } from '../../../src/features/families/service.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
 

@@ -1,8 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { readFamiliesFor } from '../../../src/features/families/read-for.ts';
-import { createRetention } from '../../../src/features/families/record/create-retention.ts';
-import { createFamilyService } from '../../../src/features/families/service/family-service.ts';
-import { recordConfiguredFamilies } from '../../../src/features/families/service/record-configured.ts';
+import { listVisibleFamilies } from '../../../src/features/families/views.ts';
+import { createFamilyService } from '../../../src/features/families/service.ts';
+import { recordConfiguredFamilies } from '../../../src/features/families/definitions.ts';
 import { createLaboratory } from '../replication/support/laboratory.ts';
 import { buildWorld } from '../replication/support/small-world.ts';
 
@@ -18,7 +17,6 @@ const family = {
 async function openWithRetiredVersion() {
   const lab = await createLaboratory({
     world: buildWorld({ nodes: 2, local: 2, shared: 0 }),
-    retention: createRetention,
   });
   onTestFinished(() => lab.close());
   const run = async () => {
@@ -42,10 +40,10 @@ test.each([
   await run();
   expect(await prisma.replicationStep.count({ where: { kind: 'REMOVE' } })).toBe(0);
   expect(await prisma.leavingOriginal.count()).toBe(0);
-  expect((await readFamiliesFor(lab.store))[0]?.remarks[0]).toContain(reported);
+  expect((await listVisibleFamilies(lab.store))[0]?.remarks[0]).toContain(reported);
 
   await createFamilyService(lab).save({ family });
-  expect((await readFamiliesFor(lab.store))[0]?.remarks).toEqual([]);
+  expect((await listVisibleFamilies(lab.store))[0]?.remarks).toEqual([]);
 });
 
 test('a retired original that is renamed to an invalid version keeps its replica', async () => {

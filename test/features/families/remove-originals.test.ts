@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { createRetention } from '../../../src/features/families/record/create-retention.ts';
-import { recordFamilies } from '../../../src/features/families/record/record-families.ts';
-import { createFamilyService, type FamilyService } from '../../../src/features/families/service/family-service.ts';
-import type { ControlStepInput } from '../../../src/simulator/control.ts';
+import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
+import { createFamilyService, type FamilyService } from '../../../src/features/families/service.ts';
+import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
 import { cloneLinked, linkedVmid } from '../replication/support/clone-linked.ts';
 import { createLaboratory, type Laboratory } from '../replication/support/laboratory.ts';
 import { buildWorld } from '../replication/support/small-world.ts';
+import { readPendingOriginals } from '../../../src/features/families/handlers/original-removal.ts';
 
 const day = 24 * 60 * 60 * 1000;
 const cluster = 'lab';
@@ -24,7 +24,6 @@ let service: FamilyService;
 beforeEach(async () => {
   laboratory = await createLaboratory({
     world: buildWorld({ nodes: 2, local: 3, shared: 0, bytes: 2 ** 20 }),
-    retention: createRetention,
   });
   await runOnce();
   service = createFamilyService(laboratory);
@@ -40,9 +39,9 @@ async function runOnce(): Promise<void> {
 }
 
 /** A scan and a run, and what families make of it. */
-async function pass(): Promise<void> {
+async function runReplication(): Promise<void> {
   await runOnce();
-  await recordFamilies(laboratory);
+  await reconcileFamilies(laboratory);
 }
 
 function listOriginals(): number[] {
@@ -65,7 +64,7 @@ async function plan() {
 
 test('originals of retired versions go after the days of grace, but for what is protected or in use', async () => {
   const goesAt = laboratory.clock.now() + 7 * day;
-  await pass();
+  await runReplication();
   const { keep, remove } = await plan();
   expect(remove).toEqual([]);
   expect(keep).toEqual([
@@ -75,7 +74,7 @@ test('originals of retired versions go after the days of grace, but for what is 
   expect(keep?.[0]?.[2]).toBeGreaterThanOrEqual(goesAt);
   await cloneLinked(laboratory, laboratory.boot(), 9000);
   await laboratory.clock.advance(6 * day);
-  await pass();
+  await runReplication();
   expect(listOriginals()).toEqual([9000, 9001, 9002]);
 
   await laboratory.clock.advance(day);
@@ -83,7 +82,7 @@ test('originals of retired versions go after the days of grace, but for what is 
     remove: ['9001 RETIRED_ORIGINAL'],
     keep: [[9000, 'HAS_LINKED_CLONES', expect.any(Number)]],
   });
-  await pass();
+  await runReplication();
   expect(listOriginals()).toEqual([9000, 9002]);
   const { prisma } = laboratory.store;
   expect(await prisma.auditEvent.findMany()).toMatchObject([
@@ -99,10 +98,10 @@ test('originals of retired versions go after the days of grace, but for what is 
 
   await control({ do: 'remove-guest', cluster, vmid: linkedVmid });
   await control({ do: 'set-guest', cluster, vmid: 9000, config: { protection: '1' } });
-  await pass();
+  await runReplication();
   expect(listOriginals()).toEqual([9000, 9002]);
   await control({ do: 'set-guest', cluster, vmid: 9000, config: { protection: null } });
-  await pass();
+  await runReplication();
   expect(listOriginals()).toEqual([9002]);
 });
 
@@ -135,9 +134,9 @@ const surprises: Record<string, () => Promise<unknown>> = {
 };
 
 test.each(Object.entries(surprises))('at the last moment: %s', async (name, surprise) => {
-  await pass();
+  await runReplication();
   await laboratory.clock.advance(8 * day);
-  const [leaving] = (await createRetention(laboratory).list(cluster)).filter(({ vmid }) => vmid === 9001);
+  const [leaving] = (await readPendingOriginals(laboratory.store.prisma, cluster)).filter(({ vmid }) => vmid === 9001);
   if (!leaving) throw new TypeError('9001 is to go');
   await surprise();
   const { replicator } = laboratory.boot();

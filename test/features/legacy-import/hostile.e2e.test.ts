@@ -4,12 +4,12 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { watchMemory } from '../../support/watch-memory.ts';
-import { dumpStore, makeDatabase, openBench, runImport } from './support.ts';
+import { dumpStore, createLegacyDatabase, createImportFixture, runImport } from './support.ts';
 
-let bench: Awaited<ReturnType<typeof openBench>>;
+let bench: Awaited<ReturnType<typeof createImportFixture>>;
 
 beforeEach(async () => {
-  bench = await openBench();
+  bench = await createImportFixture();
 });
 
 afterEach(() => bench.close());
@@ -17,7 +17,7 @@ afterEach(() => bench.close());
 const columns = 'id INTEGER PRIMARY KEY, name TEXT, proxmox_vmid INTEGER, cluster_ip TEXT, node TEXT';
 
 function make(sql: string): string {
-  return makeDatabase(join(bench.folder, 'legacy.db'), sql);
+  return createLegacyDatabase(join(bench.folder, 'legacy.db'), sql);
 }
 
 describe('an import is refused with words, and nothing is written', () => {

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { openStore, type Store } from '../../../src/store/store.ts';
 import { startPostgres, type PostgresServer } from '../../support/postgres.ts';
-import { dumpStore, findSample, openBench, runImport } from './support.ts';
+import { dumpStore, findSample, createImportFixture, runImport } from './support.ts';
 
 let server: PostgresServer;
 let store: Store;
@@ -17,7 +17,7 @@ afterAll(async () => {
 });
 
 it('imports into PostgreSQL what it imports into SQLite, and counts on from there', async () => {
-  const bench = await openBench();
+  const bench = await createImportFixture();
   const report = await runImport(bench.store, findSample('lab_portal'));
   expect(await runImport(store, findSample('lab_portal'))).toEqual(report);
   const strip = ({ clusters, templates, classes, machines }: Awaited<ReturnType<typeof dumpStore>>) =>

@@ -2,12 +2,12 @@ import { createHash } from 'node:crypto';
 import { copyFileSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { dumpStore, findSample, openBench, readRows, runImport, samples } from './support.ts';
+import { dumpStore, findSample, createImportFixture, readRows, runImport, samples } from './support.ts';
 
-let bench: Awaited<ReturnType<typeof openBench>>;
+let bench: Awaited<ReturnType<typeof createImportFixture>>;
 
 beforeEach(async () => {
-  bench = await openBench();
+  bench = await createImportFixture();
 });
 
 afterEach(() => bench.close());

@@ -2,10 +2,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
-import { importLegacy, type ImportOptions } from '../../../src/features/legacy-import/import-legacy.ts';
+import { importLegacy, type ImportOptions } from '../../../src/features/legacy-import/service.ts';
 import { openStore, type Store } from '../../../src/store/store.ts';
-import { DrivenClock } from '../../../src/lib/driven-clock.ts';
-import { placeStore } from '../../support/place-store.ts';
+import { ManualClock } from '../../../src/lib/manual-clock.ts';
+import { createTestDatabase } from '../../support/database.ts';
 
 /** The clusters of the sample databases. */
 const sampleClusters = [
@@ -20,9 +20,9 @@ export function findSample(name: (typeof samples)[number]): string {
 }
 
 /** A folder with a fresh store, for one test. */
-export async function openBench(): Promise<{ folder: string; store: Store; close(): Promise<void> }> {
+export async function createImportFixture(): Promise<{ folder: string; store: Store; close(): Promise<void> }> {
   const folder = mkdtempSync(join(tmpdir(), 'hub-import-'));
-  const store = await openStore({ url: await placeStore(join(folder, 'hub.db')) });
+  const store = await openStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
   return {
     folder,
     store,
@@ -35,11 +35,11 @@ export async function openBench(): Promise<{ folder: string; store: Store; close
 
 /** Imports with the sample clusters unless told otherwise. */
 export function runImport(store: Store, file: string, options: Partial<ImportOptions> = {}) {
-  return importLegacy({ store, file, clusters: sampleClusters, clock: new DrivenClock(), ...options });
+  return importLegacy({ store, file, clusters: sampleClusters, clock: new ManualClock(), ...options });
 }
 
 /** Writes a database of another shape by SQL. */
-export function makeDatabase(file: string, sql: string): string {
+export function createLegacyDatabase(file: string, sql: string): string {
   const database = new Database(file);
   database.exec(sql);
   database.close();

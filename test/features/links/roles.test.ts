@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import type { WorldInput } from '../../../src/simulator/world.ts';
+import type { WorldInput } from '../../../src/simulator/world/schema.ts';
 import type { Laboratory } from '../replication/support/laboratory.ts';
 import { user } from '../replication/support/small-world.ts';
 import { listGuests, northToSouth, openSites, pick, readSites } from './support/two-sites.ts';

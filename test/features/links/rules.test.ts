@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { InvalidPolicyError } from '../../../src/features/replication/policy/check-policy.ts';
+import { InvalidPolicyError } from '../../../src/features/replication/policy/validation.ts';
 import type { Laboratory, LabServer } from '../replication/support/laboratory.ts';
 import { northToSouth, openSites, pick } from './support/two-sites.ts';
 
@@ -17,7 +17,7 @@ function arrivals({ simulator }: Laboratory): number | undefined {
 }
 
 /** One pass by the clock. */
-async function pass(open: Laboratory, { replicator }: LabServer): Promise<void> {
+async function runReplication(open: Laboratory, { replicator }: LabServer): Promise<void> {
   const [run] = (await open.drive(replicator.request({ clusterId: 'north', trigger: 'TIMER' }))) ?? [];
   await open.drive(replicator.finished(run?.id ?? 0));
 }
@@ -45,9 +45,9 @@ test('a schedule lets a link begin once after each of its moments, and keeps nob
   // What is set counts from now on: the link has not had a turn by this schedule yet.
   const rules = { schedule, storage, bridge, templates: { include: { names: ['debian-12'] } } };
   await set(open, server, rules);
-  await pass(open, server);
+  await runReplication(open, server);
   await set(open, server, { schedule, storage, bridge });
-  await pass(open, server);
+  await runReplication(open, server);
   expect(arrivals(open)).toBe(1);
 
   const asked = { clusterId: 'north', vmids: [9001], trigger: 'COMMAND' } as const;
@@ -56,7 +56,7 @@ test('a schedule lets a link begin once after each of its moments, and keeps nob
   expect(arrivals(open)).toBe(2);
 
   await open.drive(open.clock.sleep(7 * hour));
-  await pass(open, server);
+  await runReplication(open, server);
   expect(arrivals(open)).toBe(3);
 }, 120_000);
 
@@ -93,12 +93,12 @@ test('the turn of a link lasts until a template that is being backed up can be s
   await open.settle(server);
   expect(arrivals(open)).toBe(0);
   await lock(null);
-  await pass(open, server);
+  await runReplication(open, server);
   expect(arrivals(open)).toBe(1);
   // Then it is over: others wait for the next one.
   const { schedule, timezone, storage, bridge } = weekly;
   await set(open, server, { schedule, timezone, storage, bridge });
-  await pass(open, server);
+  await runReplication(open, server);
   expect(arrivals(open)).toBe(1);
 }, 120_000);
 

@@ -1,10 +1,9 @@
 /** A cluster with two addresses, whose first one is there and of no use. */
 import { afterEach, expect, test } from 'vitest';
-import { createFailover } from '../../../src/proxmox/http/failover.ts';
-import { NodeWay } from '../../../src/proxmox/http/node-way.ts';
+import { createFailover, FailoverNode } from '../../../src/proxmox/http/failover.ts';
 import type { Transport } from '../../../src/proxmox/http/transport.ts';
-import type { FaultInput } from '../../../src/simulator/control/fault.ts';
-import { createSimulatorTransport } from '../../proxmox/simulator-transport.ts';
+import type { FaultInput } from '../../../src/simulator/faults.ts';
+import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
 import { createLaboratory, type Laboratory } from './support/laboratory.ts';
 import { buildWorld } from './support/small-world.ts';
 
@@ -16,7 +15,7 @@ async function open(onRequest?: (node: string, path: string) => void): Promise<v
   const world = buildWorld({ nodes: 3, local: 3, shared: 0, foreign: [], bytes: 2 * 1024 ** 3 });
   world.clusters[0]?.guests?.shift();
   const road = (node: string) =>
-    new NodeWay(
+    new FailoverNode(
       {
         place: node,
         transport: ((request) => {

@@ -3,22 +3,22 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
-import { createReplicator } from '../../../src/features/replication/create-replicator.ts';
-import { startSimulator } from '../../../src/simulator/start.ts';
+import { startSimulator } from '../../../src/simulator/simulator.ts';
 import { openStore } from '../../../src/store/store.ts';
-import { openRoad } from '../../campaigns/fault/several/road.ts';
+import { startTcpProxy } from '../../campaigns/fault/multi-server/tcp-proxy.ts';
 import { createScaledClock } from '../../support/scaled-clock.ts';
-import { placeStore } from '../../support/place-store.ts';
+import { createTestDatabase } from '../../support/database.ts';
 import { silentLogger } from './support/laboratory.ts';
 import { createRandom } from './support/random.ts';
 import { buildWorld, clusterId, password, user } from './support/small-world.ts';
+import { createJobServices } from '../../../src/app/job-services.ts';
 
 test('a cluster whose first address dies in the middle of a clone goes on through the second, and nothing is made twice', async () => {
   const [clock, random] = [createScaledClock(20), createRandom(1)];
   const world = buildWorld({ nodes: 3, local: 1, shared: 0, bytes: 8 * 1024 ** 3 });
   const { simulator, addresses, close } = await startSimulator({ world, clock, random });
   const port = addresses[0]?.port ?? 0;
-  const first = await openRoad(port);
+  const first = await startTcpProxy(port);
   const host = '127.0.0.1';
   const connection = { clusterId, host, port: first.port, alternatives: [{ host, port }], user, password };
   const client = createProxmoxClient({
@@ -28,11 +28,11 @@ test('a cluster whose first address dies in the middle of a clone goes on throug
     timeouts: { connectMs: 120_000, responseMs: 600_000 },
   });
   const folder = mkdtempSync(join(tmpdir(), 'hub-address-'));
-  const store = await openStore({ url: await placeStore(join(folder, 'hub.db')) });
+  const store = await openStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
   await store.prisma.cluster.create({ data: { id: clusterId, name: clusterId, host } });
   const clients = new Map([[clusterId, client]]);
   const tools = { store, clients, clock, random, logger: silentLogger };
-  const replicator = createReplicator({ ...tools, intervals: { runMs: 0, leaseMs: 240_000 } });
+  const { replicator } = createJobServices({ ...tools, intervals: { runMs: 0, leaseMs: 240_000 } });
   const look = () => simulator.state().clusters[0];
 
   await replicator.start();

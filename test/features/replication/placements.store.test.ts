@@ -2,9 +2,9 @@
 import { execute, parse } from 'graphql';
 import { afterEach, expect, test } from 'vitest';
 import { z } from 'zod';
-import { anyoneHere } from '../../../src/access/caller.ts';
+import { localAdmin } from '../../../src/access/caller.ts';
 import { createContext } from '../../../src/graphql/context.ts';
-import { createSchema } from '../../../src/graphql/schema.ts';
+import { createSchema } from '../../../src/graphql/schema/index.ts';
 import { createServerState } from '../../../src/graphql/server-state.ts';
 import { createLaboratory, type Laboratory, type LabServer } from './support/laboratory.ts';
 import { buildWorld, clusterId } from './support/small-world.ts';
@@ -27,7 +27,7 @@ async function ask(source: string, variableValues: Record<string, unknown> = {})
     services: { replicator: server.replicator },
     clock,
     server: createServerState({ store, clock }),
-    caller: anyoneHere,
+    caller: localAdmin,
     origin: null,
     unlimited: false,
     trigger: 'MUTATION',

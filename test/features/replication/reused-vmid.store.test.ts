@@ -1,7 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { createRetention } from '../../../src/features/families/record/create-retention.ts';
-import { readResolution } from '../../../src/features/families/resolve/resolve-template.ts';
-import { createFamilyService } from '../../../src/features/families/service/family-service.ts';
+import { readResolutionFacts } from '../../../src/features/families/resolution-query.ts';
+import { createFamilyService } from '../../../src/features/families/service.ts';
 import { formatMarker } from '../../../src/inventory/lineage/marker.ts';
 import { listGuests, northToSouth, openSites, pick } from '../links/support/two-sites.ts';
 import { createLaboratory, type Laboratory } from './support/laboratory.ts';
@@ -21,7 +20,7 @@ async function run(lab: Laboratory): Promise<void> {
 /** Replicates debian-1 (VMID 100) to pve2, where the replica gets VMID 101. */
 async function open(policy: object = {}): Promise<Laboratory> {
   const world = buildWorld({ nodes: 2, local: 0, shared: 0, foreign: [template(100, 'debian-1')] });
-  const lab = await createLaboratory({ world, policy, retention: createRetention });
+  const lab = await createLaboratory({ world, policy });
   onTestFinished(() => lab.close());
   await run(lab);
   return lab;
@@ -79,7 +78,7 @@ test('an orphan does not follow its source VMID to a replica of another template
   await run(lab);
   await saveFamily(lab, 'rocky');
   expect(await listReplicas(lab)).toEqual(['debian-1-replica ORPHANED', 'rocky-9-replica PRESENT']);
-  const { instances } = await readResolution(lab.store, { family: 'rocky', channel: 'latest' });
+  const { instances } = await readResolutionFacts(lab.store, { family: 'rocky', channel: 'latest' });
   expect(instances.filter(({ node }) => node === 'pve2')).toMatchObject([{ name: 'rocky-9-replica' }]);
 });
 
@@ -122,7 +121,7 @@ test.each([
   async (name, expected) => {
     const { exclude } = pick(name);
     const links = [northToSouth({ templates: { include: { ...exclude, vmids: [9000] }, exclude } })];
-    const lab = await openSites({ links, retention: createRetention });
+    const lab = await openSites({ links });
     onTestFinished(() => lab.close());
     await saveFamily(lab, 'debian');
     await run(lab);

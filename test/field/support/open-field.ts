@@ -1,14 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { connectSimulated } from '../../../src/cli/demo/simulated-clusters.ts';
-import { createScaledClock } from '../../../src/cli/demo/scaled-clock.ts';
-import { readWorld } from '../../../src/simulator/read-world.ts';
-import type { Simulator } from '../../../src/simulator/simulator.ts';
-import { startSimulator } from '../../../src/simulator/start.ts';
+import { simulatedClusterConfigs } from '../../../src/cli/commands/demo/simulated-config.ts';
+import { createScaledClock } from '../../../src/cli/commands/demo/scaled-clock.ts';
+import { readWorld, type World, type WorldCluster } from '../../../src/simulator/world/schema.ts';
+import { startSimulator, type Simulator } from '../../../src/simulator/simulator.ts';
 import type { ClusterState } from '../../../src/simulator/state.ts';
-import type { World, WorldCluster } from '../../../src/simulator/world.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
-import { makeFolder, runHubHere, type Outcome } from '../../cli/support.ts';
+import { createTempFolder, runHubInProcess, type Outcome } from '../../cli/support.ts';
 import { startIdleClock } from '../../support/idle-clock.ts';
 
 /** A world of the field, served over HTTPS, and the command line on it with a database of its own. */
@@ -43,13 +41,13 @@ export interface FieldOptions {
 export async function openField(name: string, options: FieldOptions = {}): Promise<Field> {
   const { change = (cluster) => cluster, beside, policy, families, simulatorSpeed } = options;
   const read = await readWorld(join(import.meta.dirname, '..', 'worlds', `${name}.yaml`));
-  const changed = read.clusters.map((one) => change(makeHandy(one)));
+  const changed = read.clusters.map((one) => change(adaptForTests(one)));
   const world: World = { clusters: [...changed, ...(beside ? changed.map(beside) : [])] };
   const idle = startIdleClock();
   const clock = simulatorSpeed ? createScaledClock(systemClock, simulatorSpeed) : idle.clock;
   const { simulator, addresses, close } = await startSimulator({ world, clock });
-  const place = makeFolder();
-  const entries = connectSimulated(world, addresses).map(
+  const place = createTempFolder();
+  const entries = simulatedClusterConfigs(world, addresses).map(
     ({ id, host, port, token, user, password, tls }) => ({
       id,
       host,
@@ -70,7 +68,7 @@ export async function openField(name: string, options: FieldOptions = {}): Promi
   };
   configure({});
   const here = simulatorSpeed ? systemClock : clock;
-  const hub = (...words: string[]) => runHubHere(words, { folder: place.folder, clock: here });
+  const hub = (...words: string[]) => runHubInProcess(words, { folder: place.folder, clock: here });
   return {
     simulator,
     books: () => simulator.state().clusters[0] ?? fail(),
@@ -90,7 +88,7 @@ export async function openField(name: string, options: FieldOptions = {}): Promi
 const bandwidth = 100 * 1024 ** 3;
 
 /** Every test listens on a port of its own: none may claim an address. Its disks and lines are fast. */
-function makeHandy(cluster: WorldCluster): WorldCluster {
+function adaptForTests(cluster: WorldCluster): WorldCluster {
   return {
     ...cluster,
     nodes: cluster.nodes.map((node) => ({ ...node, host: undefined, bandwidth })),

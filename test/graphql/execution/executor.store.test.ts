@@ -1,11 +1,11 @@
 import { GraphQLInt, GraphQLObjectType, GraphQLSchema, type GraphQLFieldConfig } from 'graphql';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { ownProcess } from '../../../src/access/caller.ts';
+import { systemCaller } from '../../../src/access/caller.ts';
 import { createContext, type GraphqlContext } from '../../../src/graphql/context.ts';
 import { createExecutor, timeLimits } from '../../../src/graphql/execution/executor.ts';
 import { createServerState } from '../../../src/graphql/server-state.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
-import { DrivenClock } from '../../../src/lib/driven-clock.ts';
+import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
 
 let hub: StartedHub;
@@ -16,7 +16,7 @@ afterAll(() => hub.close());
 
 /** An executor whose one field never answers, and the signals that the field was given. */
 function createStuckExecutor() {
-  const clock = new DrivenClock();
+  const clock = new ManualClock();
   const signals: (AbortSignal | undefined)[] = [];
   const stuck: GraphQLFieldConfig<unknown, GraphqlContext> = {
     type: GraphQLInt,
@@ -36,7 +36,7 @@ function createStuckExecutor() {
     services: {},
     clock,
     server: createServerState({ store: hub.store, clock }),
-    caller: ownProcess,
+    caller: systemCaller,
     origin: null,
     unlimited: true,
     trigger: 'MUTATION',

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { cleanLegacyName, findLegacyReplicas } from '../../../src/inventory/lineage/legacy-names.ts';
+import { sanitizeLegacyName, findLegacyReplicas } from '../../../src/inventory/lineage/legacy.ts';
 
 const nodes = ['pve1', 'pve2', 'PVE_3'];
 
@@ -57,7 +57,7 @@ describe('findLegacyReplicas', () => {
         fc.array(fc.constantFrom(...nodes), { minLength: 1, maxLength: 2 }),
         (original, path) => {
           const replica = path.reduce(
-            (before, node) => cleanLegacyName(`${before}-replica-${node}`),
+            (before, node) => sanitizeLegacyName(`${before}-replica-${node}`),
             original,
           );
           expect(find(original, replica)).toEqual(new Map([[101, 100]]));

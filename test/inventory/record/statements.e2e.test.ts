@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { createTemplateCache } from '../../../src/inventory/observe/template-cache.ts';
+import { createTemplateCache } from '../../../src/inventory/scan/cache.ts';
 import { scanCluster } from '../support/scan.ts';
 import { openStore } from '../../../src/store/store.ts';
 import { startPostgres, type PostgresServer } from '../../support/postgres.ts';

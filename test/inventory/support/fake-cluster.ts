@@ -1,8 +1,7 @@
 import type { Call } from '../../../src/proxmox/http/call.ts';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
-import { ProxmoxError } from '../../../src/proxmox/failures/proxmox-error.ts';
-import type { ProxmoxErrorCode } from '../../../src/proxmox/failures/failure-codes.ts';
-import { DrivenClock } from '../../../src/lib/driven-clock.ts';
+import { ProxmoxError, type ProxmoxErrorCode } from '../../../src/proxmox/errors.ts';
+import { ManualClock } from '../../../src/lib/manual-clock.ts';
 
 /** A guest of the fake cluster. `stale` changes what `/cluster/resources` says of it. */
 export interface FakeGuest {
@@ -28,7 +27,7 @@ export interface FakeNode {
 
 /** A cluster that answers the calls of a scan, without HTTP; the tests change its fields. */
 export class FakeCluster {
-  readonly clock = new DrivenClock();
+  readonly clock = new ManualClock();
   readonly calls: string[] = [];
   nodes: FakeNode[] = [{ name: 'pve1' }, { name: 'pve2' }, { name: 'pve3' }];
   guests: FakeGuest[] = [];
@@ -73,7 +72,7 @@ export class FakeCluster {
     this.calls.push(path);
     call.signal?.throwIfAborted();
     for (const [begin, code] of this.faults) if (path.startsWith(begin)) throw this.#error(code, call);
-    return call.answer.parse(this.#data(path, call));
+    return call.schema.parse(this.#data(path, call));
   }
 
   #data(path: string, call: Call<unknown>): unknown {

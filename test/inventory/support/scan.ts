@@ -1,11 +1,11 @@
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
 import type { Store } from '../../../src/store/store.ts';
 import type { Clock } from '../../../src/lib/clock.ts';
-import { readKnownTemplates } from '../../../src/inventory/observe/known-templates.ts';
-import type { ClusterObservation } from '../../../src/inventory/observe/observation.ts';
-import { observeCluster } from '../../../src/inventory/observe/observe.ts';
-import { recordObservation, type RecordSummary } from '../../../src/inventory/record/record.ts';
-import type { TemplateCache } from '../../../src/inventory/observe/template-cache.ts';
+import { readTrackedTemplates } from '../../../src/inventory/template-rows.ts';
+import type { ClusterObservation } from '../../../src/inventory/observation.ts';
+import { observeCluster } from '../../../src/inventory/scan/scanner.ts';
+import { recordObservation, type RecordSummary } from '../../../src/inventory/record/recorder.ts';
+import type { TemplateCache } from '../../../src/inventory/scan/cache.ts';
 
 /** A cluster to be scanned. */
 export interface ScannedCluster {
@@ -30,7 +30,7 @@ export async function scanCluster(
   { id, name, host, port, client, cache }: ScannedCluster,
   { store, clock, maxAgeMs, signal }: ScanOptions,
 ): Promise<{ observation: ClusterObservation; summary: RecordSummary }> {
-  const known = await readKnownTemplates(store.prisma, { id, host });
+  const known = await readTrackedTemplates(store.prisma, { id, host });
   const observation = await observeCluster({ client, clusterId: id, known, cache, clock, maxAgeMs, signal });
   const summary = await recordObservation(store, observation, { name, host, port, now: clock.now() });
   return { observation, summary };

@@ -2,9 +2,9 @@ import { createProxmoxClient, type ProxmoxClient } from '../../../src/proxmox/cl
 import type { Transport } from '../../../src/proxmox/http/transport.ts';
 import { drive } from '../../../src/simulator/drive.ts';
 import { createSimulator, type Simulator } from '../../../src/simulator/simulator.ts';
-import type { WorldInput } from '../../../src/simulator/world.ts';
-import { DrivenClock } from '../../../src/lib/driven-clock.ts';
-import { createSimulatorTransport } from '../../proxmox/simulator-transport.ts';
+import type { WorldInput } from '../../../src/simulator/world/schema.ts';
+import { ManualClock } from '../../../src/lib/manual-clock.ts';
+import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
 
 const secret = '00000000-0000-4000-8000-000000000001';
 
@@ -48,7 +48,7 @@ const world: WorldInput = {
 
 /** A simulated cluster on a driven clock, and clients of it. */
 export interface SimulatedCluster {
-  clock: DrivenClock;
+  clock: ManualClock;
   simulator: Simulator;
   /** Moves the clock until the promise settles. */
   run<Result>(promise: Promise<Result>): Promise<Result>;
@@ -56,7 +56,7 @@ export interface SimulatedCluster {
 }
 
 export function simulateCluster(): SimulatedCluster {
-  const clock = new DrivenClock();
+  const clock = new ManualClock();
   const random = () => 0.5;
   const simulator = createSimulator({ world, clock, random });
   return {

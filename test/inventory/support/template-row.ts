@@ -1,4 +1,4 @@
-import type { TemplateRow } from '../../../src/inventory/observe/known-templates.ts';
+import type { TemplateRow } from '../../../src/inventory/template-rows.ts';
 
 /** A row of the `Template` model: an original on pve1 of which nothing more is known. */
 export function templateRow(given: Partial<TemplateRow> = {}): TemplateRow {

@@ -37,11 +37,11 @@ export function findInFiles(secrets: Secrets, folder: string, but: readonly stri
 export function readProcessList(): string {
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
-    .map(readWords)
+    .map(readArguments)
     .join('\n');
 }
 
-function readWords(pid: string): string {
+function readArguments(pid: string): string {
   try {
     return readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ');
   } catch (error) {

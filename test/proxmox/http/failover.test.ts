@@ -1,16 +1,15 @@
 import { expect, test } from 'vitest';
-import { createFailover } from '../../../src/proxmox/http/failover.ts';
-import { NodeWay } from '../../../src/proxmox/http/node-way.ts';
+import { createFailover, FailoverNode } from '../../../src/proxmox/http/failover.ts';
 import {
   TransportError,
   type TransportRequest,
   type TransportResponse,
 } from '../../../src/proxmox/http/transport.ts';
 import { drive } from '../../../src/simulator/drive.ts';
-import { DrivenClock } from '../../../src/lib/driven-clock.ts';
+import { ManualClock } from '../../../src/lib/manual-clock.ts';
 
 /** What is wrong with a node: nobody listens, its connections break, it never answers, it lost quorum, it reaches no other. */
-type Trouble = 'refuses' | 'breaks' | 'hangs' | 'parted' | 'cut off';
+type NodeFailure = 'refuses' | 'breaks' | 'hangs' | 'parted' | 'cut off';
 
 const get = { method: 'GET', path: '/api2/json/version', headers: { cookie: 'ticket' } } as const;
 const status = { ...get, path: '/api2/json/cluster/status' } as const;
@@ -18,9 +17,9 @@ const post = { method: 'POST', path: '/api2/json/pools', headers: {}, body: '' }
 const login = { ...post, path: '/api2/json/access/ticket' } as const;
 
 /** Roads to three nodes. `asked` tells who was asked, and for what where that is the status. */
-function openRoads(troubles: Record<string, Trouble>) {
+function createNodes(troubles: Record<string, NodeFailure>) {
   const asked: string[] = [];
-  const clock = new DrivenClock();
+  const clock = new ManualClock();
   const trouble = new Map(Object.entries(troubles));
   const open = (place: string) => {
     const road = {
@@ -28,10 +27,10 @@ function openRoads(troubles: Record<string, Trouble>) {
       transport: async (request: TransportRequest) => {
         const isStatus = request.path === status.path;
         asked.push(isStatus ? `${place} status` : place);
-        return answer(place, trouble.get(place), { isStatus, isWrite: request === post });
+        return respond(place, trouble.get(place), { isStatus, isWrite: request === post });
       },
     };
-    return new NodeWay(road, clock);
+    return new FailoverNode(road, clock);
   };
   const ways = [open('pve1'), open('pve2'), open('pve3')] as const;
   const transport = createFailover(() => [...ways]);
@@ -39,9 +38,9 @@ function openRoads(troubles: Record<string, Trouble>) {
   return { asked, ask, trouble, clock, takeAsked: () => asked.splice(0) };
 }
 
-async function answer(
+async function respond(
   place: string,
-  trouble: Trouble | undefined,
+  trouble: NodeFailure | undefined,
   { isStatus, isWrite }: { isStatus: boolean; isWrite: boolean },
 ): Promise<TransportResponse> {
   const fail = (phase: 'connect' | 'exchange', code: string) =>
@@ -58,14 +57,14 @@ async function answer(
 }
 
 test('the first node is asked while it answers', async () => {
-  const { asked, ask } = openRoads({});
+  const { asked, ask } = createNodes({});
   await ask(get);
   await ask(get);
   expect(asked).toEqual(['pve1 status', 'pve1', 'pve1']);
 });
 
 test('the next node is asked while one cannot be reached, and kept while it answers', async () => {
-  const { asked, ask, trouble } = openRoads({ pve1: 'refuses' });
+  const { asked, ask, trouble } = createNodes({ pve1: 'refuses' });
   expect((await ask(get)).body).toBe('pve2');
   await ask(get);
   expect(asked).toEqual(['pve1 status', 'pve2 status', 'pve2', 'pve2']);
@@ -74,7 +73,7 @@ test('the next node is asked while one cannot be reached, and kept while it answ
 });
 
 test('a node that was left is asked once a minute for its quorum, and used again when it has it', async () => {
-  const { takeAsked, ask, trouble, clock } = openRoads({ pve1: 'refuses' });
+  const { takeAsked, ask, trouble, clock } = createNodes({ pve1: 'refuses' });
   await ask(get);
   trouble.set('pve1', 'parted');
   takeAsked();
@@ -92,7 +91,7 @@ test('a node that was left is asked once a minute for its quorum, and used again
 });
 
 test('a node that takes the place of another tells first whether it has quorum, and again after seconds', async () => {
-  const { takeAsked, ask, trouble, clock } = openRoads({ pve1: 'refuses', pve2: 'parted' });
+  const { takeAsked, ask, trouble, clock } = createNodes({ pve1: 'refuses', pve2: 'parted' });
   expect((await ask(get)).body).toBe('pve3');
   expect(takeAsked()).toEqual(['pve1 status', 'pve2 status', 'pve3 status', 'pve3']);
   trouble.delete('pve2');
@@ -102,12 +101,12 @@ test('a node that takes the place of another tells first whether it has quorum, 
 });
 
 test('what a restarted server reads is not what a parted node knew long ago', async () => {
-  const { ask } = openRoads({ pve1: 'parted' });
+  const { ask } = createNodes({ pve1: 'parted' });
   expect((await ask(get)).body).toBe('pve2');
 });
 
 test('a node without quorum answers reads, and is left all the same when its status tells', async () => {
-  const { takeAsked, ask, trouble } = openRoads({ pve1: 'parted' });
+  const { takeAsked, ask, trouble } = createNodes({ pve1: 'parted' });
   expect((await ask(status)).body).toContain('pve2');
   expect((await ask(get)).body).toBe('pve2');
   expect(takeAsked()).toEqual(['pve1 status', 'pve2 status', 'pve2']);
@@ -116,14 +115,14 @@ test('a node without quorum answers reads, and is left all the same when its sta
 });
 
 test('a write that was refused for want of quorum has done nothing: the next node is asked', async () => {
-  const { ask, trouble } = openRoads({ pve1: 'parted', pve2: 'refuses' });
+  const { ask, trouble } = createNodes({ pve1: 'parted', pve2: 'refuses' });
   expect((await ask(post)).body).toBe('pve3');
   trouble.set('pve3', 'parted');
   expect((await ask(post)).reason).toContain('no quorum');
 });
 
 test('a read that a node cannot pass on is asked of one other; a write is not', async () => {
-  const { takeAsked, ask, trouble } = openRoads({ pve1: 'cut off' });
+  const { takeAsked, ask, trouble } = createNodes({ pve1: 'cut off' });
   expect((await ask(get)).body).toBe('pve2');
   expect((await ask(post)).status).toBe(595);
   trouble.set('pve2', 'cut off').set('pve3', 'cut off');
@@ -138,7 +137,7 @@ test('a read that a node cannot pass on is asked of one other; a write is not', 
 });
 
 test('while no node answers two are asked at a time, and in the end each that is back', async () => {
-  const { takeAsked, ask, trouble, clock } = openRoads({ pve1: 'refuses', pve2: 'refuses', pve3: 'refuses' });
+  const { takeAsked, ask, trouble, clock } = createNodes({ pve1: 'refuses', pve2: 'refuses', pve3: 'refuses' });
   await expect(ask(get)).rejects.toThrow('refuses');
   expect(takeAsked()).toEqual(['pve1 status', 'pve2 status', 'pve3 status']);
   for (const other of ['pve2', 'pve3', 'pve2']) {
@@ -151,7 +150,7 @@ test('while no node answers two are asked at a time, and in the end each that is
 });
 
 test('a write that must not be sent any more goes to no other node', async () => {
-  const { takeAsked, ask } = openRoads({ pve1: 'refuses' });
+  const { takeAsked, ask } = createNodes({ pve1: 'refuses' });
   const beforeSending = () => {
     throw new Error('the lease is lost');
   };
@@ -163,7 +162,7 @@ test.each(['breaks', 'hangs'] as const)(
   'a node that %s costs one read or login its time',
   async (trouble) => {
     for (const request of [get, login]) {
-      const { takeAsked, ask, clock } = openRoads({ pve1: trouble });
+      const { takeAsked, ask, clock } = createNodes({ pve1: trouble });
       const started = clock.now();
       expect((await ask(request)).body).toBe('pve2');
       expect(clock.now() - started).toBe(trouble === 'hangs' ? 35_000 : 0);
@@ -179,14 +178,14 @@ test.each(['breaks', 'hangs'] as const)(
 );
 
 test('a write that may have arrived is given to nobody else', async () => {
-  const { takeAsked, ask } = openRoads({ pve1: 'breaks' });
+  const { takeAsked, ask } = createNodes({ pve1: 'breaks' });
   await expect(ask(post)).rejects.toMatchObject({ phase: 'exchange' });
   expect(takeAsked()).toEqual(['pve1']);
   expect((await ask(post)).body).toBe('pve2');
 });
 
 test('when no node can be reached, each is named', async () => {
-  const { ask } = openRoads({ pve1: 'refuses', pve2: 'refuses', pve3: 'refuses' });
+  const { ask } = createNodes({ pve1: 'refuses', pve2: 'refuses', pve3: 'refuses' });
   await expect(ask(get)).rejects.toMatchObject({
     phase: 'connect',
     code: 'ECONNREFUSED',

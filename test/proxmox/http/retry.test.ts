@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withAttempts } from '../../../src/proxmox/http/retry.ts';
+import { withRetries } from '../../../src/proxmox/http/retry.ts';
 
 /** How often something that fails is tried, and after which pauses. */
 async function fail({ attempts = 3, repeatable = true, signal }: Partial<Given> = {}) {
@@ -11,7 +11,7 @@ async function fail({ attempts = 3, repeatable = true, signal }: Partial<Given> 
     tried += 1;
     throw new Error('lost');
   };
-  await expect(withAttempts(options, attempt)).rejects.toThrow('lost');
+  await expect(withRetries(options, attempt)).rejects.toThrow('lost');
   return { tried, pauses };
 }
 

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
-import { createAuditBook } from '../../../src/access/audit/audit-book.ts';
-import { ownProcess, type Role } from '../../../src/access/caller.ts';
+import { createAuditLog } from '../../../src/access/audit-log.ts';
+import { systemCaller, type Role } from '../../../src/access/caller.ts';
 import { createTokenService } from '../../../src/access/token-service.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
@@ -113,8 +113,8 @@ it('logs each audit event', async () => {
   const hub = await start();
   const lines: object[] = [];
   const logger = { info: (fields: object) => void lines.push(fields), warn: () => undefined };
-  const book = createAuditBook({ store: hub.store, clock: systemClock, logger });
-  const asked = { caller: ownProcess, origin: null, what: 'scanCluster', input: { clusterId: 'lab' } };
+  const book = createAuditLog({ store: hub.store, clock: systemClock, logger });
+  const asked = { caller: systemCaller, origin: null, what: 'scanCluster', input: { clusterId: 'lab' } };
   await book.follow(
     asked,
     async () => 5,

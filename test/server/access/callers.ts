@@ -17,7 +17,7 @@ export interface TestCaller {
 export const apiToken = 'the-administrator-of-the-environment';
 
 /** Makes tokens of all kinds. The more powerful come first: their answers are known when the others ask. */
-export async function makeCallers(store: Store, issuer: TestIssuer): Promise<TestCaller[]> {
+export async function createCallers(store: Store, issuer: TestIssuer): Promise<TestCaller[]> {
   const tokens = createTokenService({ store, clock: systemClock });
   const later = new Date(Date.now() + 3_600_000);
   const make = async (name: string, role: Role, clusters?: readonly string[]): Promise<TestCaller> => {

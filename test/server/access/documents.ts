@@ -1,10 +1,10 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { findDashboard } from '../../../src/server/routes/dashboard.ts';
-import type { Things } from './things.ts';
+import type { AccessFixtures } from './fixtures.ts';
 
 /** Writes something about the things of a cluster. */
-type About<Written> = (things: Things) => Written;
+type About<Written> = (things: AccessFixtures) => Written;
 
 const templateFields =
   '{ name clusterId clusterIp node class { name cluster { clusterId } } replicas { name } source { name } placements { node } }';

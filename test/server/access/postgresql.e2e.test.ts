@@ -4,7 +4,7 @@ import { openStore, type Store } from '../../../src/store/store.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { startPostgres, type PostgresServer } from '../../support/postgres.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
-import { addThings } from './things.ts';
+import { addAccessFixtures } from './fixtures.ts';
 
 let server: PostgresServer;
 let hub: StartedHub;
@@ -13,8 +13,8 @@ beforeAll(async () => {
   server = await startPostgres();
   const databaseUrl = await server.createDatabase('access');
   hub = await startHub({ databaseUrl });
-  await addThings(hub.store, 'cluster1');
-  await addThings(hub.store, 'cluster2');
+  await addAccessFixtures(hub.store, 'cluster1');
+  await addAccessFixtures(hub.store, 'cluster2');
   other = await openStore({ url: databaseUrl });
 });
 afterAll(async () => {

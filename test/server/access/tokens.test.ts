@@ -2,13 +2,13 @@ import { createClient } from 'graphql-sse';
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { Role } from '../../../src/access/caller.ts';
-import { createTokenService, type ShownToken } from '../../../src/access/token-service.ts';
+import { createTokenService, type IssuedToken } from '../../../src/access/token-service.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { systemClock, type Clock } from '../../../src/lib/clock.ts';
 import { startHub, type StartedHub, type StartOptions } from '../start-hub.ts';
 import { apiToken } from './callers.ts';
-import { createReachedServices } from './reached.ts';
-import { addThings } from './things.ts';
+import { createStubServices } from './stub-services.ts';
+import { addAccessFixtures } from './fixtures.ts';
 
 const hubs: StartedHub[] = [];
 afterEach(async () => {
@@ -19,13 +19,13 @@ async function start(options: StartOptions = {}): Promise<StartedHub> {
   const createServices = (store: Store) => ({ tokens: createTokenService({ store, clock: systemClock }) });
   const hub = await startHub({ settings: { apiToken }, createServices, ...options });
   hubs.push(hub);
-  await addThings(hub.store, 'cluster1');
+  await addAccessFixtures(hub.store, 'cluster1');
   return hub;
 }
 
 const hour = 3_600_000;
 
-function make({ store }: StartedHub, role: Role = 'VIEWER', life = hour): Promise<ShownToken> {
+function make({ store }: StartedHub, role: Role = 'VIEWER', life = hour): Promise<IssuedToken> {
   const tokens = createTokenService({ store, clock: systemClock });
   return tokens.create({ name: 'test', role, expiresAt: new Date(Date.now() + life) });
 }
@@ -198,7 +198,7 @@ it('a browser is asked for a password by one challenge alone, others for a beare
 });
 
 it('a run that removes guests is not retried by an operator', async () => {
-  const hub = await start({ createServices: createReachedServices });
+  const hub = await start({ createServices: createStubServices });
   const data = { clusterId: 'cluster1', trigger: 'TIMER', kind: 'REMOVAL', status: 'FINISHED' } as const;
   const { id } = await hub.store.prisma.replicationRun.create({ data });
   const retry = `mutation { retryReplicationRun(input: { runId: ${id} }) { userErrors { code } } }`;

@@ -5,8 +5,8 @@ import { Registry } from 'prom-client';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { classify, createCallMetrics } from '../../../src/telemetry/call-metrics.ts';
-import { classifyRoute } from '../../../src/server/metrics/route-class.ts';
+import { classifyRequest, createProxmoxMetrics } from '../../../src/proxmox/metrics.ts';
+import { classifyRoute } from '../../../src/server/paths.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 
 const folder = join(import.meta.dirname, '..', '..', '..', 'examples', 'monitoring');
@@ -58,7 +58,7 @@ beforeAll(async () => {
       token: 't',
     },
   });
-  const observe = createCallMetrics(registry);
+  const observe = createProxmoxMetrics(registry);
   for (const code of ['OK', 'UNAUTHENTICATED', 'TLS_UNTRUSTED'] as const)
     observe({ clusterId: 'cluster1', method: 'GET', path: '/version', code, seconds: 0.1 });
   await fetch(`${hub.url}/api/templates`);
@@ -169,5 +169,5 @@ it.each([
   ['POST', '/nodes/pve1/qemu/9000/clone', 'change'],
   ['GET', '/nodes/pve1/storage', 'node'],
 ])('%s %s is of the class %s: paths are no labels', (method, path, expected) => {
-  expect(classify(method, path)).toBe(expected);
+  expect(classifyRequest(method, path)).toBe(expected);
 });

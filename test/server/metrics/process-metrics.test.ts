@@ -1,9 +1,9 @@
 import { Registry } from 'prom-client';
 import { expect, it } from 'vitest';
-import { createMetrics } from '../../../src/server/metrics.ts';
+import { createServerMetrics } from '../../../src/server/metrics/server-metrics.ts';
 
 it('two servers of a process both tell what it takes, and each counts its own', async () => {
-  const [first, second] = [1, 2].map(() => createMetrics(new Registry(), async () => undefined));
+  const [first, second] = [1, 2].map(() => createServerMetrics(new Registry(), async () => undefined));
   first?.countLookup('hit');
   const texts = [(await first?.write())?.text, (await second?.write())?.text];
   for (const text of texts) expect(text?.match(/^process_cpu_seconds_total /gm)).toHaveLength(1);

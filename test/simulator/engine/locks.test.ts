@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { LockTable } from '../../../src/simulator/engine/locks.ts';
-import { DrivenClock } from '../../../src/lib/driven-clock.ts';
+import { ManualClock } from '../../../src/lib/manual-clock.ts';
 
 describe('locks', () => {
   test('shared holders go together, an exclusive one waits for all of them', async () => {
-    const clock = new DrivenClock();
+    const clock = new ManualClock();
     const locks = new LockTable(clock);
     const first = await locks.acquire('a', { mode: 'shared', timeout: 1000 });
     const second = await locks.acquire('a', { mode: 'shared', timeout: 1000 });
@@ -25,7 +25,7 @@ describe('locks', () => {
   });
 
   test('who waits in vain gets nothing, and those behind it go on', async () => {
-    const clock = new DrivenClock();
+    const clock = new ManualClock();
     const locks = new LockTable(clock);
     const holder = await locks.acquire('a', { timeout: 0 });
     const impatient = locks.acquire('a', { timeout: 1000 });
@@ -37,7 +37,7 @@ describe('locks', () => {
   });
 
   test('a signal ends the waiting', async () => {
-    const clock = new DrivenClock();
+    const clock = new ManualClock();
     const locks = new LockTable(clock);
     await locks.acquire('a', { timeout: 0 });
     const abort = new AbortController();

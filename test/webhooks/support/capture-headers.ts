@@ -1,4 +1,4 @@
-import { attemptDelivery } from '../../../src/webhooks/attempt.ts';
+import { attemptDelivery } from '../../../src/webhooks/delivery.ts';
 import type { WebhookMessage } from '../../../src/webhooks/message.ts';
 
 /** Returns the headers that a delivery attempt sends at `now` (epoch milliseconds). */

@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Prisma, Webhook, WebhookDelivery } from '../../../prisma/generated/sqlite/client.ts';
 import { openStore, type Store } from '../../../src/store/store.ts';
-import { DrivenClock } from '../../../src/lib/driven-clock.ts';
+import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import {
   createWebhookSender,
   type WebhookSender,
   type WebhookSenderOptions,
-} from '../../../src/webhooks/webhook-sender.ts';
-import { createWebhookService, type WebhookService } from '../../../src/webhooks/webhook-service.ts';
-import { placeStore } from '../../support/place-store.ts';
+} from '../../../src/webhooks/sender.ts';
+import { createWebhookService, type WebhookService } from '../../../src/webhooks/service.ts';
+import { createTestDatabase } from '../../support/database.ts';
 import { sendToLoopback } from './send-to-loopback.ts';
 
 export const secret = 'a secret of the tests that nobody else knows';
@@ -19,7 +19,7 @@ export const secret = 'a secret of the tests that nobody else knows';
 /** A store with webhooks, a driven clock, and senders. */
 export interface Outbox {
   readonly store: Store;
-  readonly clock: DrivenClock;
+  readonly clock: ManualClock;
   readonly service: WebhookService;
   /** What was logged, as one text. */
   log(): string;
@@ -38,10 +38,10 @@ export interface Outbox {
 export async function openOutbox(url?: string): Promise<Outbox> {
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-webhooks-'));
   const store = await openStore({
-    url: url ?? (await placeStore(join(folder, 'hub.db'))),
+    url: url ?? (await createTestDatabase(join(folder, 'hub.db'))),
     secretKeys: ['a key of the tests'],
   });
-  const clock = new DrivenClock();
+  const clock = new ManualClock();
   const service = createWebhookService({ store, clock, send: sendToLoopback });
   const senders: WebhookSender[] = [];
   const lines: string[] = [];
@@ -79,7 +79,7 @@ export async function openOutbox(url?: string): Promise<Outbox> {
 
 async function addChanges(
   { prisma }: Store,
-  clock: DrivenClock,
+  clock: ManualClock,
   changes: readonly Partial<Prisma.TemplateChangeCreateManyInput>[],
 ): Promise<number[]> {
   const at = new Date(clock.now());
@@ -100,7 +100,7 @@ async function addChanges(
 }
 
 /** A moment of the network for each quarter of a second of the clock. */
-async function passTime(clock: DrivenClock, isSo: () => boolean | Promise<boolean>): Promise<void> {
+async function passTime(clock: ManualClock, isSo: () => boolean | Promise<boolean>): Promise<void> {
   for (let round = 0; round < 100_000; round += 1) {
     if (await isSo()) return;
     await clock.advance(250);

@@ -3,7 +3,7 @@ import { createServer, type IncomingHttpHeaders, type IncomingMessage, type Serv
 import { text } from 'node:stream/consumers';
 
 /** What a receiver was sent. */
-export interface Received {
+export interface ReceivedRequest {
   readonly delivery: string;
   readonly event: string;
   readonly body: string;
@@ -13,20 +13,20 @@ export interface Received {
 }
 
 /** What a receiver does with a request; `hang` never answers. */
-export type Reaction = number | 'hang' | { readonly status: number; readonly location: string };
+export type ReceiverResponse = number | 'hang' | { readonly status: number; readonly location: string };
 
 /** Somebody's HTTP server on loopback. */
 export interface Receiver {
   readonly url: string;
-  readonly requests: Received[];
+  readonly requests: ReceivedRequest[];
   /** Asked for each request, with how many came before; 204 unless told. */
-  react: (request: Received, before: number) => Reaction | Promise<Reaction>;
+  react: (request: ReceivedRequest, before: number) => ReceiverResponse | Promise<ReceiverResponse>;
   close(): Promise<void>;
 }
 
 /** Starts a receiver, at a certain port where one was there before. */
 export async function startReceiver(port = 0): Promise<Receiver> {
-  const requests: Received[] = [];
+  const requests: ReceivedRequest[] = [];
   const server = createServer((request, response) => void answer(request, response));
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
   const address = server.address();
@@ -52,7 +52,7 @@ export async function startReceiver(port = 0): Promise<Receiver> {
   }
 }
 
-async function readRequest(request: IncomingMessage): Promise<Received> {
+async function readRequest(request: IncomingMessage): Promise<ReceivedRequest> {
   const { headers, url: path = '', method = '' } = request;
   return {
     delivery: String(headers['webhook-id']),
@@ -65,7 +65,7 @@ async function readRequest(request: IncomingMessage): Promise<Received> {
 }
 
 /** Checks a signature as a receiver does; written apart from the sender, by the documentation alone. */
-export function isSigned({ headers, body }: Pick<Received, 'headers' | 'body'>, secret: string): boolean {
+export function isSigned({ headers, body }: Pick<ReceivedRequest, 'headers' | 'body'>, secret: string): boolean {
   const content = [headers['webhook-id'], headers['webhook-timestamp'], body].map(String).join('.');
   return (
     headers['webhook-signature'] === `v1,${createHmac('sha256', secret).update(content).digest('base64')}`

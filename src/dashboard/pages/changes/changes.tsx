@@ -1,68 +1,141 @@
 import { useState } from 'preact/hooks';
-import { ActButton } from '../../actions/act-button.tsx';
-import { useQuery } from '../../live/address.ts';
-import { useAnswer } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { Pager, useTurning } from '../../parts/pager.tsx';
-import { usePageTitle } from '../../parts/page-title.ts';
+import { ActionButton } from '../../actions/action.tsx';
+import type { ChangeRow } from '../../live/fragments.ts';
+import { useQuery } from '../../live/queries.ts';
+import { ChangeLine } from '../../components/change-line.tsx';
+import { formatDateTime, formatDay, formatTime } from '../../components/format.ts';
+import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
+import { Pager, usePagination } from '../../components/pager.tsx';
+import { QueryResult } from '../../components/query-result.tsx';
+import { FilterSelect, ClusterFilter } from '../../components/selectors.tsx';
 import { changesTexts as texts } from '../../texts/changes.ts';
-import { changesDocument, collectChanges, type ChangeFilter } from './ask-changes.ts';
-import { readChangeFilter } from './change-filter.ts';
-import { ChangeFilters } from './change-filters.tsx';
-import { saveFile } from './save-file.ts';
-import { TimeLine } from './time-line.tsx';
-import { enterVisit, readVisit, writeVisit } from './visit.ts';
-import { writers, type FileForm } from './write-changes.ts';
+import { changeLabels } from '../../texts/states.ts';
+import { changesDocument, collectChanges, readChangeFilter, type ChangeFilter } from './query.ts';
+import { advanceVisit, groupByDay, parseVisit, serializeVisit } from './history.ts';
+import { downloadFile, exporters, type ExportFormat } from './export.ts';
 
 /** What happened to templates, day by day. */
 export function ChangesPage() {
   usePageTitle(texts.title);
-  const [query, change] = useQuery();
-  const [{ before }] = useState(noteVisit);
+  const [query, change] = useSearchParams();
+  const [{ before }] = useState(recordVisit);
   const filter = readChangeFilter(query, before);
-  const turning = useTurning(JSON.stringify(filter));
-  const variables = { ...filter, first: 50, after: turning.after };
-  const answer = useAnswer(changesDocument, variables, { kinds: ['changes'] });
-  const isNarrowed = Object.values(filter).some((value) => value !== null);
+  const pagination = usePagination(JSON.stringify(filter));
+  const variables = { ...filter, first: 50, after: pagination.after };
+  const answer = useQuery(changesDocument, variables, { kinds: ['changes'] });
+  const isFiltered = Object.values(filter).some((value) => value !== null);
   return (
     <>
       <div class="heading">
         <h1>{texts.title}</h1>
         <div class="actions" role="group" aria-label={texts.export}>
-          <SaveButton filter={filter} form="csv" />
-          <SaveButton filter={filter} form="json" />
+          <ExportButton filter={filter} form="csv" />
+          <ExportButton filter={filter} form="json" />
         </div>
       </div>
-      <ChangeFilters query={query} lastVisit={before} isNarrowed={isNarrowed} change={change} />
-      <Answered answer={answer}>
+      <ChangeFilters query={query} lastVisit={before} isFiltered={isFiltered} change={change} />
+      <QueryResult answer={answer}>
         {({ templateChanges: page }) =>
           page.totalCount === 0 ? (
-            <p class="empty">{isNarrowed ? texts.nothing : texts.none}</p>
+            <p class="empty">{isFiltered ? texts.nothing : texts.none}</p>
           ) : (
             <>
-              <TimeLine changes={page.nodes} />
-              <Pager page={page} turning={turning} />
+              <Timeline changes={page.nodes} />
+              <Pager page={page} pagination={pagination} />
             </>
           )
         }
-      </Answered>
+      </QueryResult>
     </>
   );
 }
 
 /** Keeps in this browser when the changes were looked at. */
-function noteVisit() {
+function recordVisit() {
   const place = 'template-hub-visit';
-  const visit = enterVisit(readVisit(localStorage.getItem(place)), Date.now());
-  localStorage.setItem(place, writeVisit(visit));
+  const visit = advanceVisit(parseVisit(localStorage.getItem(place)), Date.now());
+  localStorage.setItem(place, serializeVisit(visit));
   return visit;
 }
 
-function SaveButton({ filter, form }: { filter: ChangeFilter; form: FileForm }) {
+function ExportButton({ filter, form }: { filter: ChangeFilter; form: ExportFormat }) {
   const save = async () => {
     const { rows, isComplete } = await collectChanges(filter);
-    saveFile(`template-changes.${form}`, writers[form](rows));
+    downloadFile(`template-changes.${form}`, exporters[form](rows));
     return isComplete ? [] : [{ message: texts.cut(rows.length), field: null }];
   };
-  return <ActButton act={save}>{texts.save(form.toUpperCase())}</ActButton>;
+  return <ActionButton act={save}>{texts.save(form.toUpperCase())}</ActionButton>;
+}
+
+interface ChangeFiltersProps {
+  /** What stands in the page's address. */
+  readonly query: Readonly<Record<string, string>>;
+  /** End of the visit before, epoch milliseconds; undefined at the first. */
+  readonly lastVisit: number | undefined;
+  readonly isFiltered: boolean;
+  change(changed: Record<string, string | undefined>): void;
+}
+
+/** Narrows the changes; what is chosen stands in the page's address. */
+export function ChangeFilters({ query, lastVisit, isFiltered, change }: ChangeFiltersProps) {
+  const isSinceVisit = query['since'] === 'visit';
+  return (
+    <search class="filters">
+      <FilterSelect
+        label={texts.kind}
+        value={query['kind']}
+        choices={Object.entries(changeLabels)}
+        change={(kind) => change({ kind })}
+      />
+      <ClusterFilter value={query['cluster']} change={(cluster) => change({ cluster })} />
+      <label>
+        {texts.vmid}
+        <input
+          type="search"
+          inputMode="numeric"
+          size={8}
+          value={query['vmid'] ?? ''}
+          onInput={({ currentTarget }) => change({ vmid: currentTarget.value })}
+        />
+      </label>
+      {lastVisit !== undefined && (
+        <button
+          type="button"
+          aria-pressed={isSinceVisit}
+          title={formatDateTime(lastVisit)}
+          onClick={() => change({ since: isSinceVisit ? undefined : 'visit' })}
+        >
+          {texts.sinceVisit}
+        </button>
+      )}
+      {isFiltered && (
+        <button
+          type="button"
+          class="plain"
+          onClick={() => change({ kind: undefined, cluster: undefined, vmid: undefined, since: undefined })}
+        >
+          {texts.clear}
+        </button>
+      )}
+    </search>
+  );
+}
+
+/** Changes under the days on which they happened. */
+export function Timeline({ changes }: { changes: readonly ChangeRow[] }) {
+  return groupByDay(changes).map(({ start, rows }) => (
+    <section key={start} aria-labelledby={`day-${start}`}>
+      <h2 id={`day-${start}`}>{formatDay(start)}</h2>
+      <ol class="lines timeline">
+        {rows.map((change) => (
+          <li key={change.id}>
+            <time dateTime={change.at}>{formatTime(Date.parse(change.at))}</time>
+            <span>
+              <ChangeLine change={change} />
+            </span>
+          </li>
+        ))}
+      </ol>
+    </section>
+  ));
 }

@@ -1,6 +1,6 @@
-import { readList, readRange, readWhole } from '../../actions/typed.ts';
+import { parseList, parseVmidRange, parseInteger } from '../../actions/input-parsers.ts';
 import type { VariablesOf } from '../../live/graphql.ts';
-import type { createClassDocument } from './new-class-document.ts';
+import type { createClassDocument } from './documents.ts';
 
 /** What a class is to be like; nothing is left out, so that no field can be forgotten. */
 export type ClassInput = Required<Omit<VariablesOf<typeof createClassDocument>['input'], 'dryRun'>>;
@@ -57,16 +57,16 @@ export function toClassInput(
     description: form.description.trim() || null,
     clusterId,
     sourceVmid: vmid,
-    students: form.students.trim() ? readWhole(form.students) : null,
+    students: form.students.trim() ? parseInteger(form.students) : null,
     teacherMachine,
     start,
     allowFullClones,
     nodes: form.nodes.length > 0 ? [...form.nodes] : null,
     storage: form.storage.trim() || null,
     pool: form.pool.trim() || null,
-    tags: readList(form.tags),
+    tags: parseList(form.tags),
     namePattern: form.namePattern.trim() || null,
     snapshot: form.snapshot.trim() || null,
-    vmids: readRange(form['vmids.first'], form['vmids.last']),
+    vmids: parseVmidRange(form['vmids.first'], form['vmids.last']),
   };
 }

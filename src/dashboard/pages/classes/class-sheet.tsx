@@ -1,32 +1,27 @@
 import { useState } from 'preact/hooks';
-import { ActionSheet, type Asking, type Outcome } from '../../actions/action-sheet.tsx';
+import { ActionSheet, type ActionRequest, type ActionResult } from '../../actions/sheets.tsx';
 import { send } from '../../live/client.ts';
-import { classTexts as texts } from '../../texts/classes.ts';
-import {
-  addDocument,
-  deleteDocument,
-  deployDocument,
-  resetDocument,
-  type ClassPlan,
-  type ClassShown,
-} from './class-documents.ts';
-import { ClassPlanLines } from './class-plan-lines.tsx';
+import { formatBytes } from '../../components/format.ts';
+import { Lines } from '../../components/plan-lines.tsx';
+import { classPlanTexts, classTexts as texts } from '../../texts/classes.ts';
+import { planTexts } from '../../texts/plan.ts';
+import { addDocument, deleteDocument, deployDocument, resetDocument, type ClassPlan, type ClassView } from './documents.ts';
 
 /** What is to be done with a class. */
-export type ClassWork =
+export type ClassAction =
   | { readonly kind: 'deploy' }
   | { readonly kind: 'add'; readonly count: number }
   | { readonly kind: 'reset'; readonly numbers: readonly number[]; readonly refreshBase: boolean }
   | { readonly kind: 'delete' };
 
 interface ClassSheetProps {
-  readonly shown: Pick<ClassShown, 'databaseId' | 'name'>;
-  readonly work: ClassWork;
+  readonly shown: Pick<ClassView, 'databaseId' | 'name'>;
+  readonly work: ClassAction;
   onClose(): void;
 }
 
 /** Machines that go without the name of their class being typed; the server wants it for more. */
-const fewMachines = 5;
+const confirmationThreshold = 5;
 
 const titles = {
   deploy: texts.deployTitle,
@@ -39,7 +34,7 @@ const titles = {
 export function ClassSheet({ shown, work, onClose }: ClassSheetProps) {
   const [allowFullClones, setAllow] = useState<true>();
   const isDeletion = work.kind === 'delete';
-  const ask = async ({ dryRun, idempotencyKey, confirm }: Asking): Promise<Outcome<ClassPlan | null>> => {
+  const ask = async ({ dryRun, idempotencyKey, confirm }: ActionRequest): Promise<ActionResult<ClassPlan | null>> => {
     const order = { classId: shown.databaseId, dryRun, idempotencyKey: dryRun ? null : idempotencyKey };
     const { plan, run, userErrors } = await request(work, { ...order, confirm, allowFullClones });
     return { plan, userErrors, runNumber: run?.databaseId };
@@ -51,11 +46,11 @@ export function ClassSheet({ shown, work, onClose }: ClassSheetProps) {
       start={isDeletion ? texts.delete : undefined}
       isDestructive={isDeletion || work.kind === 'reset'}
       ask={ask}
-      isWorth={(plan) =>
+      hasWork={(plan) =>
         plan !== null && (isDeletion || plan.make.length + plan.remove.length + plan.takeBack.length > 0)
       }
       nameToConfirm={(plan) =>
-        isDeletion || (plan && plan.remove.length > fewMachines) ? shown.name : undefined
+        isDeletion || (plan && plan.remove.length > confirmationThreshold) ? shown.name : undefined
       }
       describe={(plan) =>
         plan ? (
@@ -73,7 +68,7 @@ export function ClassSheet({ shown, work, onClose }: ClassSheetProps) {
   );
 }
 
-interface Order {
+interface ClassRequest {
   readonly classId: number;
   readonly dryRun: boolean;
   readonly idempotencyKey: string | null;
@@ -81,7 +76,7 @@ interface Order {
   readonly allowFullClones?: boolean;
 }
 
-async function request(work: ClassWork, { confirm, allowFullClones, ...order }: Order) {
+async function request(work: ClassAction, { confirm, allowFullClones, ...order }: ClassRequest) {
   if (work.kind === 'deploy') {
     return (await send(deployDocument, { input: { ...order, allowFullClones } })).answer;
   }
@@ -92,4 +87,29 @@ async function request(work: ClassWork, { confirm, allowFullClones, ...order }: 
   const { numbers, refreshBase } = work;
   const input = { ...order, confirm, numbers: [...numbers], refreshBase };
   return (await send(resetDocument, { input })).answer;
+}
+
+/** What would be made for a class, what would go, and what would stay and why. */
+export function ClassPlanLines({ plan }: { plan: ClassPlan }) {
+  const { make, remove, keep, takeBack, warnings } = plan;
+  const bytes = make.reduce((sum, guest) => sum + Number(guest.bytes), 0);
+  const tell = ({ name, node, vmid }: (typeof remove)[number]) => planTexts.replica(name, node, vmid);
+  return (
+    <>
+      {make.length + remove.length + takeBack.length === 0 && <p>{classPlanTexts.nothing}</p>}
+      {make.length > 0 && <p>{classPlanTexts.make(make.length, formatBytes(bytes))}</p>}
+      <Lines items={make.map(({ role, name, node }) => classPlanTexts.made(role, name, node))} />
+      {remove.length > 0 && <p>{classPlanTexts.remove(remove.length)}</p>}
+      <Lines items={remove.map(tell)} />
+      {keep.length > 0 && <p>{classPlanTexts.keep(keep.length)}</p>}
+      <Lines items={keep.map(({ name, vmid, message }) => classPlanTexts.kept(name ?? String(vmid), message))} />
+      {takeBack.length > 0 && <p>{classPlanTexts.takeBack(takeBack.length)}</p>}
+      <Lines items={takeBack.map(tell)} />
+      {warnings.map((warning) => (
+        <p key={warning} class="notice warn">
+          {warning}
+        </p>
+      ))}
+    </>
+  );
 }

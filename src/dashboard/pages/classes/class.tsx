@@ -1,38 +1,35 @@
 import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
-import { readWhole } from '../../actions/typed.ts';
-import { useQuery } from '../../live/address.ts';
-import { may } from '../../live/session.ts';
-import { useAnswer } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { Fact } from '../../parts/fact.tsx';
-import { Missing } from '../../parts/missing.tsx';
-import { usePageTitle } from '../../parts/page-title.ts';
-import { Lines } from '../../parts/plan-lines.tsx';
-import { classTexts as texts } from '../../texts/classes.ts';
+import { parseInteger } from '../../actions/input-parsers.ts';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
+import { Fact } from '../../components/fact.tsx';
+import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
+import { Lines } from '../../components/plan-lines.tsx';
+import { NotFound, QueryResult } from '../../components/query-result.tsx';
+import { StateIcon } from '../../components/state-icon.tsx';
+import { classStateLabels, classTexts as texts, machineStateLabels } from '../../texts/classes.ts';
 import { planTexts } from '../../texts/plan.ts';
-import { RunTable } from '../runs/finished-runs.tsx';
-import { classDocument, type ClassShown } from './class-documents.ts';
-import { ClassSheet, type ClassWork } from './class-sheet.tsx';
-import { ClassTag } from './class-tag.tsx';
-import { Students } from './students.tsx';
+import { RunTable } from '../runs/runs.tsx';
+import { ClassSheet, type ClassAction } from './class-sheet.tsx';
+import { classDocument, type ClassView } from './documents.ts';
 
 /** A class: its machines, and all that can be done with them. */
 export function ClassPage() {
-  const number = readWhole(useRoute().params['id'] ?? '');
-  const answer = useAnswer(classDocument, { number }, { kinds: ['classes'] });
-  const [query, change] = useQuery();
-  const [chosen, setWork] = useState<ClassWork>();
+  const number = parseInteger(useRoute().params['id'] ?? '');
+  const answer = useQuery(classDocument, { number }, { kinds: ['classes'] });
+  const [query, change] = useSearchParams();
+  const [chosen, setWork] = useState<ClassAction>();
   const shown = answer.data?.class;
   usePageTitle(shown?.name ?? String(number));
-  const work = chosen ?? (query['deploy'] && may('OPERATOR') ? { kind: 'deploy' as const } : undefined);
+  const work = chosen ?? (query['deploy'] && canActAs('OPERATOR') ? { kind: 'deploy' as const } : undefined);
   const close = () => {
     setWork(undefined);
     change({ deploy: undefined });
-    void answer.askAgain();
+    void answer.refetch();
   };
   return (
-    <Answered answer={answer}>
+    <QueryResult answer={answer}>
       {() =>
         shown ? (
           <>
@@ -42,37 +39,37 @@ export function ClassPage() {
                 <ClassTag state={shown.state} />
               </div>
             </div>
-            {shown.state !== 'DELETED' && <Works shown={shown} start={setWork} />}
+            {shown.state !== 'DELETED' && <ClassActions shown={shown} start={setWork} />}
             <Facts shown={shown} />
             <Students
               students={shown.students}
-              start={may('OPERATOR') && shown.state !== 'DELETED' ? setWork : undefined}
+              start={canActAs('OPERATOR') && shown.state !== 'DELETED' ? setWork : undefined}
             />
-            <Others shown={shown} />
+            <OtherGuests shown={shown} />
             <h2>{texts.runs}</h2>
             {shown.runs.length === 0 ? <p>{texts.noRuns}</p> : <RunTable runs={shown.runs} />}
             {work && <ClassSheet shown={shown} work={work} onClose={close} />}
           </>
         ) : (
-          <Missing text={texts.missing} />
+          <NotFound text={texts.missing} />
         )
       }
-    </Answered>
+    </QueryResult>
   );
 }
 
-interface WorksProps {
-  readonly shown: ClassShown;
-  start(work: ClassWork): void;
+interface ClassActionsProps {
+  readonly shown: ClassView;
+  start(work: ClassAction): void;
 }
 
 /** Buttons for what concerns the class as a whole. */
-function Works({ shown, start }: WorksProps) {
+function ClassActions({ shown, start }: ClassActionsProps) {
   const [many, setMany] = useState(1);
   const isMissing = shown.state === 'DRAFT' || shown.state === 'DEGRADED';
   return (
     <div class="actions above">
-      {may('OPERATOR') && (
+      {canActAs('OPERATOR') && (
         <>
           <button
             type="button"
@@ -98,7 +95,7 @@ function Works({ shown, start }: WorksProps) {
           )}
         </>
       )}
-      {may('ADMIN') && (
+      {canActAs('ADMIN') && (
         <button type="button" class="danger" onClick={() => start({ kind: 'delete' })}>
           {texts.delete}
         </button>
@@ -107,7 +104,7 @@ function Works({ shown, start }: WorksProps) {
   );
 }
 
-function Facts({ shown }: { shown: ClassShown }) {
+function Facts({ shown }: { shown: ClassView }) {
   const { description, teacher, cluster, sourceVmid, vmidFirst, vmidLast, pool, tags, nodes } = shown;
   const names = texts.facts;
   const clusterId = encodeURIComponent(cluster?.clusterId ?? '');
@@ -136,7 +133,7 @@ function Facts({ shown }: { shown: ClassShown }) {
 }
 
 /** Guests of a class that are no student's. */
-function Others({ shown }: { shown: ClassShown }) {
+function OtherGuests({ shown }: { shown: ClassView }) {
   const { teacherMachine, baseTemplates, halfMade, leaving } = shown;
   return (
     <div class="cards">
@@ -167,4 +164,100 @@ function Others({ shown }: { shown: ClassShown }) {
       )}
     </div>
   );
+}
+
+interface StudentsProps {
+  readonly students: ClassView['students'];
+  /** Begins what is to be done; nothing can be selected without it. */
+  start?(work: ClassAction): void;
+}
+
+/** The students' machines; those that are selected can be made anew. */
+export function Students({ students, start }: StudentsProps) {
+  const [selected, setSelected] = useState<ReadonlySet<number>>(new Set());
+  const [refreshBase, setRefresh] = useState(false);
+  const all = new Set(students.flatMap(({ number }) => number ?? []));
+  const numbers = [...selected].filter((number) => all.has(number));
+  const toggle = (number: number) => {
+    const one = new Set([number]);
+    setSelected(selected.has(number) ? selected.difference(one) : selected.union(one));
+  };
+  return (
+    <section>
+      <h2>{texts.students}</h2>
+      {students.length === 0 && <p class="empty">{texts.noStudents}</p>}
+      <ul class="students">
+        {students.map((machine) => (
+          <Student
+            key={machine.id}
+            machine={machine}
+            isSelected={machine.number !== null && selected.has(machine.number)}
+            toggle={start && toggle}
+          />
+        ))}
+      </ul>
+      {start && students.length > 0 && (
+        <div class="actions above">
+          <label class="check">
+            <input
+              type="checkbox"
+              checked={numbers.length === all.size}
+              onChange={({ currentTarget }) => setSelected(currentTarget.checked ? all : new Set())}
+            />
+            {texts.all}
+          </label>
+          {numbers.length > 0 && (
+            <>
+              <label class="check">
+                <input
+                  type="checkbox"
+                  checked={refreshBase}
+                  onChange={({ currentTarget }) => setRefresh(currentTarget.checked)}
+                />
+                {texts.refresh}
+              </label>
+              <button
+                type="button"
+                class="danger"
+                onClick={() => start({ kind: 'reset', numbers, refreshBase })}
+              >
+                {texts.reset(numbers.length)}
+              </button>
+            </>
+          )}
+        </div>
+      )}
+    </section>
+  );
+}
+
+interface StudentProps {
+  readonly machine: ClassView['students'][number];
+  readonly isSelected: boolean;
+  toggle?(number: number): void;
+}
+
+function Student({ machine, isSelected, toggle }: StudentProps) {
+  const { number, name, vmid, node, state, assignedTo } = machine;
+  const [word, look] = machineStateLabels[state];
+  return (
+    <li>
+      <label>
+        {toggle && number !== null && (
+          <input type="checkbox" checked={isSelected} onChange={() => toggle(number)} />
+        )}
+        <strong>{assignedTo ?? texts.student(number)}</strong>
+        <span>
+          <StateIcon look={look} /> {word}
+        </span>
+        <small>{texts.guest(name, vmid, node)}</small>
+      </label>
+    </li>
+  );
+}
+
+/** How far a class is. */
+export function ClassTag({ state }: Pick<ClassView, 'state'>) {
+  const [word, look] = classStateLabels[state];
+  return <span class={`tag ${look}`}>{word}</span>;
 }

@@ -1,13 +1,12 @@
-import { useQuery } from '../../live/address.ts';
+import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { may } from '../../live/session.ts';
-import { useAnswer } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { usePageTitle } from '../../parts/page-title.ts';
-import { Table } from '../../parts/table.tsx';
-import { Age } from '../../parts/time.tsx';
+import { canActAs } from '../../live/session.ts';
+import { useQuery } from '../../live/queries.ts';
+import { QueryResult } from '../../components/query-result.tsx';
+import { Table } from '../../components/table.tsx';
+import { Age } from '../../components/time.tsx';
 import { classesTexts as texts } from '../../texts/classes.ts';
-import { ClassTag } from './class-tag.tsx';
+import { ClassTag } from './class.tsx';
 import { NewClass } from './new-class.tsx';
 
 const classesDocument = graphql(`
@@ -36,20 +35,20 @@ type ClassRow = ResultOf<typeof classesDocument>['classes'][number];
 /** Every class, and a form for a new one. */
 export function ClassesPage() {
   usePageTitle(texts.title);
-  const [query, change] = useQuery();
-  const answer = useAnswer(classesDocument, {}, { kinds: ['classes'] });
-  if (query['new'] && may('OPERATOR')) return <NewClass onClose={() => change({ new: undefined })} />;
+  const [query, change] = useSearchParams();
+  const answer = useQuery(classesDocument, {}, { kinds: ['classes'] });
+  if (query['new'] && canActAs('OPERATOR')) return <NewClass onClose={() => change({ new: undefined })} />;
   return (
     <>
       <div class="heading">
         <h1>{texts.title}</h1>
-        {may('OPERATOR') && (
+        {canActAs('OPERATOR') && (
           <button type="button" class="primary" onClick={() => change({ new: 'yes' })}>
             {texts.create}
           </button>
         )}
       </div>
-      <Answered answer={answer}>
+      <QueryResult answer={answer}>
         {({ classes }) => {
           const deleted = classes.filter(({ state }) => state === 'DELETED');
           const there = classes.filter(({ state }) => state !== 'DELETED');
@@ -65,7 +64,7 @@ export function ClassesPage() {
             </>
           );
         }}
-      </Answered>
+      </QueryResult>
     </>
   );
 }
@@ -76,7 +75,7 @@ function ClassTable({ rows }: { rows: readonly ClassRow[] }) {
     <Table
       label={texts.title}
       rows={rows}
-      keyOf={({ id }) => id}
+      getKey={({ id }) => id}
       columns={[
         [names.name, ({ databaseId, name }) => <a href={`/classes/${databaseId}`}>{name}</a>],
         [names.state, ({ state }) => <ClassTag state={state} />],

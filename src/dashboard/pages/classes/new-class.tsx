@@ -4,31 +4,29 @@ import {
   bindForm,
   CheckField,
   ChecksField,
-  Complaints,
+  FieldErrorsContext,
   SelectField,
   TextField,
 } from '../../actions/fields.tsx';
-import { useAct } from '../../actions/use-act.ts';
+import { useAction, UserErrors } from '../../actions/action.tsx';
 import { usePreview, type Preview } from '../../actions/use-preview.ts';
-import { UserErrors } from '../../actions/user-errors.tsx';
 import { send } from '../../live/client.ts';
-import type { TemplateRow } from '../../live/rows.ts';
-import { useQuestion } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
+import type { TemplateRow } from '../../live/fragments.ts';
+import { useLiveQuery } from '../../live/queries.ts';
+import { QueryResult } from '../../components/query-result.tsx';
 import { classFieldTexts, newClassTexts as texts } from '../../texts/classes.ts';
 import { policyTexts } from '../../texts/policy.ts';
-import { originalsQuestion } from '../templates/originals.ts';
-import type { ClassPlan } from './class-documents.ts';
+import { originalsQuery } from '../templates/originals.ts';
+import { createClassDocument, type ClassPlan } from './documents.ts';
 import { emptyClass, toClassInput, type ClassForm, type ClassInput } from './class-form.ts';
-import { ClassPlanLines } from './class-plan-lines.tsx';
-import { createClassDocument } from './new-class-document.ts';
+import { ClassPlanLines } from './class-sheet.tsx';
 
 /** Milliseconds without a key before the plan is asked for: the cluster is looked at each time. */
-const typingPause = 800;
+const debounceMs = 800;
 
 /** A form for a new class, with what would be made for it beside. */
 export function NewClass({ onClose }: { onClose: () => void }) {
-  const { answer, askAgain } = useQuestion(originalsQuestion);
+  const { answer, refetch } = useLiveQuery(originalsQuery);
   return (
     <>
       <div class="heading">
@@ -37,11 +35,11 @@ export function NewClass({ onClose }: { onClose: () => void }) {
           {texts.back}
         </button>
       </div>
-      <Answered answer={{ ...answer.value, askAgain }}>
+      <QueryResult answer={{ ...answer.value, refetch }}>
         {({ rows }) =>
           rows.length === 0 ? <p class="empty">{texts.noSources}</p> : <ClassFields sources={rows} />
         }
-      </Answered>
+      </QueryResult>
     </>
   );
 }
@@ -49,7 +47,7 @@ export function NewClass({ onClose }: { onClose: () => void }) {
 function ClassFields({ sources }: { sources: readonly TemplateRow[] }) {
   const { route } = useLocation();
   const [form, setForm] = useState<ClassForm>(emptyClass);
-  const { isBusy, errors, run } = useAct();
+  const { isBusy, errors, run } = useAction();
   const bind = bindForm(form, setForm, classFieldTexts);
   const source = sources.find(({ id }) => id === form.source) ?? sources[0];
   const names = sources.map(({ id, name, vmid, clusterId }) => [
@@ -59,7 +57,7 @@ function ClassFields({ sources }: { sources: readonly TemplateRow[] }) {
   const nodes = source?.placements.map(({ node }) => [node, node]) ?? [];
 
   const input = source && toClassInput(form, { clusterId: source.clusterId ?? '', vmid: source.vmid });
-  const preview = usePreview(input, { ask: askPlan, delay: typingPause });
+  const preview = usePreview(input, { ask: fetchPlan, delay: debounceMs });
   const complaints = errors.length > 0 ? errors : preview.errors;
 
   const book = async () => {
@@ -75,7 +73,7 @@ function ClassFields({ sources }: { sources: readonly TemplateRow[] }) {
   };
   return (
     <form class="beside" onSubmit={submit}>
-      <Complaints.Provider value={complaints}>
+      <FieldErrorsContext.Provider value={complaints}>
         <div>
           <div class="columns">
             <TextField {...bind('name')} isRequired />
@@ -107,30 +105,30 @@ function ClassFields({ sources }: { sources: readonly TemplateRow[] }) {
           </details>
         </div>
         <aside class="card">
-          <Forecast {...preview} />
+          <ClassPreview {...preview} />
           <UserErrors errors={complaints} />
           <button class="primary" disabled={isBusy}>
             {texts.book}
           </button>
         </aside>
-      </Complaints.Provider>
+      </FieldErrorsContext.Provider>
     </form>
   );
 }
 
 /** What would be made for the class, asked of its cluster while somebody types. */
-function Forecast({ plan, isAsking }: Preview<ClassPlan>) {
+function ClassPreview({ plan, isLoading }: Preview<ClassPlan>) {
   return (
     <section aria-live="polite">
       <h2>{texts.preview}</h2>
-      {isAsking && <p class="loading">{policyTexts.asking}</p>}
+      {isLoading && <p class="loading">{policyTexts.asking}</p>}
       {plan && <ClassPlanLines plan={plan} />}
       <p>{texts.next}</p>
     </section>
   );
 }
 
-async function askPlan(order: ClassInput) {
+async function fetchPlan(order: ClassInput) {
   const input = { ...order, name: order.name || texts.title, dryRun: true };
   const { plan, userErrors } = (await send(createClassDocument, { input })).createClass;
   return { plan, errors: userErrors };

@@ -1,9 +1,8 @@
-import { ActButton } from '../../actions/act-button.tsx';
-import { userErrorFields } from '../../actions/user-errors.tsx';
+import { ActionButton, userErrorFields } from '../../actions/action.tsx';
 import { send } from '../../live/client.ts';
 import { graphql } from '../../live/graphql.ts';
 import { clusterTexts as texts } from '../../texts/clusters.ts';
-import type { ClusterShown } from './cluster-document.ts';
+import type { ClusterView } from './documents.ts';
 
 export const scanDocument = graphql(
   `
@@ -45,7 +44,7 @@ export const resumeDocument = graphql(
 );
 
 interface ClusterActionsProps {
-  readonly cluster: Pick<ClusterShown, 'clusterId' | 'paused'>;
+  readonly cluster: Pick<ClusterView, 'clusterId' | 'paused'>;
   onDone(): Promise<void>;
 }
 
@@ -69,10 +68,10 @@ export function ClusterActions({ cluster, onDone }: ClusterActionsProps) {
   };
   return (
     <div class="actions above">
-      <ActButton act={scan}>{texts.scan}</ActButton>
-      <ActButton act={cluster.paused ? letGo : hold} isPrimary={cluster.paused}>
+      <ActionButton act={scan}>{texts.scan}</ActionButton>
+      <ActionButton act={cluster.paused ? letGo : hold} isPrimary={cluster.paused}>
         {cluster.paused ? texts.resume : texts.pause}
-      </ActButton>
+      </ActionButton>
     </div>
   );
 }

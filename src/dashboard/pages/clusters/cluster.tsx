@@ -1,31 +1,35 @@
 import { useRoute } from 'preact-iso/router';
-import { useQuery } from '../../live/address.ts';
-import { may } from '../../live/session.ts';
-import { useAnswer } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { ClusterTags } from '../../parts/cluster-tags.tsx';
-import { Missing } from '../../parts/missing.tsx';
-import { usePageTitle } from '../../parts/page-title.ts';
-import { Views } from '../../parts/views.tsx';
-import { clusterTexts as texts } from '../../texts/clusters.ts';
+import { ClusterTags } from '../../components/cluster-tags.tsx';
+import { Fact } from '../../components/fact.tsx';
+import { formatBytes, formatDuration, formatDateTime } from '../../components/format.ts';
+import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
+import { NotFound, QueryResult } from '../../components/query-result.tsx';
+import { ViewSwitcher } from '../../components/selectors.tsx';
+import { Table } from '../../components/table.tsx';
+import { Age, Duration } from '../../components/time.tsx';
+import { now } from '../../live/connection.ts';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
+import { clusterStatusLabels, clustersTexts, clusterTexts as texts } from '../../texts/clusters.ts';
 import { policyTexts } from '../../texts/policy.ts';
 import { ClusterActions } from './cluster-actions.tsx';
-import { clusterDocument } from './cluster-document.ts';
-import { ClusterState } from './cluster-state.tsx';
+import { clusterDocument, type ClusterView } from './documents.ts';
+import { Findings } from './findings.tsx';
+import { Links } from './links.tsx';
 import { PolicyEditor } from './policy-editor.tsx';
 
 /** A cluster: how it is, what it has, and how its templates are replicated. */
 export function ClusterPage() {
   const { clusterId = '' } = useRoute().params;
-  const [query, change] = useQuery();
-  const answer = useAnswer(clusterDocument, { clusterId }, { kinds: ['clusters'] });
+  const [query, change] = useSearchParams();
+  const answer = useQuery(clusterDocument, { clusterId }, { kinds: ['clusters'] });
   usePageTitle(answer.data?.cluster?.name ?? clusterId);
   const view = query['view'] === 'policy' ? 'policy' : 'state';
   return (
-    <Answered answer={answer}>
+    <QueryResult answer={answer}>
       {({ cluster, server }) =>
         cluster === null ? (
-          <Missing text={texts.missing} />
+          <NotFound text={texts.missing} />
         ) : (
           <>
             <div class="heading">
@@ -33,26 +37,205 @@ export function ClusterPage() {
                 <h1>{cluster.name}</h1>
                 <ClusterTags cluster={cluster} scanInterval={server.scanInterval} />
               </div>
-              <Views
+              <ViewSwitcher
                 label={texts.viewsLabel}
                 views={texts.views}
                 view={view}
                 change={(name) => change({ view: name === 'state' ? undefined : name })}
               />
             </div>
-            {may('OPERATOR') && cluster.configured && (
-              <ClusterActions cluster={cluster} onDone={answer.askAgain} />
+            {canActAs('OPERATOR') && cluster.configured && (
+              <ClusterActions cluster={cluster} onDone={answer.refetch} />
             )}
             {view === 'state' && <ClusterState cluster={cluster} />}
             {view === 'policy' && cluster.replicationPolicy === null && (
               <p class="empty">{policyTexts.none}</p>
             )}
             {view === 'policy' && cluster.replicationPolicy && (
-              <PolicyEditor cluster={cluster} policy={cluster.replicationPolicy} onSaved={answer.askAgain} />
+              <PolicyEditor cluster={cluster} policy={cluster.replicationPolicy} onSaved={answer.refetch} />
             )}
           </>
         )
       }
-    </Answered>
+    </QueryResult>
+  );
+}
+
+/** What was last seen of a cluster. */
+export function ClusterState({ cluster }: { cluster: ClusterView }) {
+  const { clusterId, configured, paused, pausedAt, pausedBy, lastErrorMessage, status, looseGuests } =
+    cluster;
+  return (
+    <>
+      {!configured && <p class="notice warn">{texts.removed}</p>}
+      {status !== 'ONLINE' && lastErrorMessage !== null && <p class="notice bad">{lastErrorMessage}</p>}
+      {paused && (
+        <p class="notice warn">
+          {texts.pausedSince} {pausedAt !== null && <Age at={pausedAt} />}
+          {pausedBy !== null && texts.by(pausedBy)}. {texts.pausedHint}
+        </p>
+      )}
+      <Facts cluster={cluster} />
+      <h2>{texts.nodes.title}</h2>
+      <Nodes nodes={cluster.nodes} />
+      <h2>{texts.storages.title}</h2>
+      {cluster.storages.length === 0 ? (
+        <p class="empty">{texts.noStorages}</p>
+      ) : (
+        <Storages storages={cluster.storages} />
+      )}
+      <Links clusterId={clusterId} />
+      {looseGuests.length > 0 && <LeftoverGuests guests={looseGuests} />}
+      {canActAs('OPERATOR') && configured && <Findings clusterId={clusterId} />}
+    </>
+  );
+}
+
+function Facts({ cluster }: { cluster: ClusterView }) {
+  const { host, port, pveName, version, quorate, status, statusSince, lastScanAt, templateCount } = cluster;
+  const { certificateExpiresAt } = cluster;
+  const quorum = quorate === null ? 'unknown' : quorate ? 'yes' : 'no';
+  return (
+    <dl class="facts">
+      <Fact name={texts.state}>
+        {statusSince === null ? (
+          clusterStatusLabels[status]
+        ) : (
+          <>
+            {texts.lasting(clusterStatusLabels[status])} <Duration from={statusSince} to={null} />
+          </>
+        )}
+      </Fact>
+      <Fact name={clustersTexts.columns.scanned}>
+        {lastScanAt === null ? clustersTexts.never : <Age at={lastScanAt} />}
+      </Fact>
+      <Fact name={texts.address}>
+        <a href={`https://${host.includes(':') ? `[${host}]` : host}:${port}/`} rel="noreferrer">
+          {host}:{port}
+        </a>
+      </Fact>
+      {pveName !== null && <Fact name={texts.ownName}>{pveName}</Fact>}
+      {version !== null && <Fact name={clustersTexts.columns.version}>{version}</Fact>}
+      <Fact name={texts.quorum}>{texts.quorate[quorum]}</Fact>
+      {certificateExpiresAt !== null && (
+        <Fact name={texts.certificate}>
+          <Certificate end={certificateExpiresAt} />
+        </Fact>
+      )}
+      <Fact name={texts.templates}>
+        <a href={`/templates?cluster=${encodeURIComponent(cluster.clusterId)}`}>{templateCount}</a>
+      </Fact>
+    </dl>
+  );
+}
+
+/** How long a certificate is still valid; the doctor speaks of it from the same day on. */
+function Certificate({ end }: { end: string }) {
+  const left = Date.parse(end) - now.value;
+  return (
+    <span
+      class={left < 0 ? 'tag bad' : left < 30 * 86_400_000 ? 'tag warn' : ''}
+      title={formatDateTime(Date.parse(end))}
+    >
+      {left < 0 ? texts.expired : texts.valid(formatDuration(left))}
+    </span>
+  );
+}
+
+function Nodes({ nodes }: Pick<ClusterView, 'nodes'>) {
+  const names = texts.nodes;
+  return (
+    <Table
+      label={names.title}
+      rows={nodes}
+      getKey={({ id }) => id}
+      columns={[
+        [names.name, ({ name }) => name],
+        [
+          names.state,
+          ({ state, lastErrorMessage }) => (
+            <span>
+              <span class={`tag ${{ ONLINE: 'good', OFFLINE: 'bad', UNKNOWN: '' }[state]}`}>
+                {texts.nodeStates[state]}
+              </span>{' '}
+              {lastErrorMessage}
+            </span>
+          ),
+        ],
+        [clustersTexts.columns.version, ({ version }) => version],
+        [names.guests, ({ guests }) => guests],
+        [names.cpus, ({ cpus }) => cpus],
+        [
+          names.memory,
+          ({ memoryUsed, memoryTotal }) =>
+            memoryUsed !== null &&
+            memoryTotal !== null &&
+            texts.of(formatBytes(memoryUsed), formatBytes(memoryTotal)),
+        ],
+        [names.seen, ({ lastSeenAt }) => lastSeenAt !== null && <Age at={lastSeenAt} />],
+      ]}
+    />
+  );
+}
+
+/** Storages of a cluster; one that nodes share is there once. */
+function Storages({ storages }: Pick<ClusterView, 'storages'>) {
+  const names = texts.storages;
+  const groups = Map.groupBy(storages, ({ node, name, shared }) => (shared ? name : `${node} ${name}`));
+  const rows = [...groups.values()].flatMap(([first, ...others]) =>
+    first ? { ...first, node: [first, ...others].map(({ node }) => node).join(', ') } : [],
+  );
+  return (
+    <Table
+      label={names.title}
+      rows={rows}
+      getKey={({ node, name }) => `${node} ${name}`}
+      columns={[
+        [names.name, ({ name }) => name],
+        [names.node, ({ node }) => node],
+        [names.type, ({ type, shared }) => (shared ? `${type}, ${texts.shared}` : type)],
+        [
+          names.free,
+          ({ availableBytes, totalBytes }) =>
+            availableBytes !== null &&
+            totalBytes !== null &&
+            texts.of(formatBytes(availableBytes), formatBytes(totalBytes)),
+        ],
+        [
+          names.full,
+          ({ node, name, availableBytes, totalBytes }) =>
+            Number(totalBytes) > 0 && (
+              <progress
+                max={Number(totalBytes)}
+                value={Number(totalBytes) - Number(availableBytes)}
+                aria-label={`${names.full}: ${name}, ${node}`}
+              />
+            ),
+        ],
+        [names.state, ({ active }) => (active ? texts.active : texts.inactive)],
+      ]}
+    />
+  );
+}
+
+function LeftoverGuests({ guests }: { guests: ClusterView['looseGuests'] }) {
+  const names = texts.loose;
+  return (
+    <>
+      <h2>{names.title}</h2>
+      <p>{names.hint}</p>
+      <Table
+        label={names.title}
+        rows={guests}
+        getKey={({ vmid }) => vmid}
+        columns={[
+          [names.name, ({ name, vmid }) => `${name} (${vmid})`],
+          [names.node, ({ node }) => node],
+          [names.made, ({ role }) => texts.leftoverRoles[role]],
+          [names.since, ({ since }) => <Age at={since} />],
+          [names.reason, ({ reason }) => reason ?? texts.leaving],
+        ]}
+      />
+    </>
   );
 }

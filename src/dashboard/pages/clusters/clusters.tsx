@@ -1,13 +1,13 @@
 import { graphql } from '../../live/graphql.ts';
-import { clusterFields } from '../../live/rows.ts';
-import { useAnswer } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { ClusterTags } from '../../parts/cluster-tags.tsx';
-import { usePageTitle } from '../../parts/page-title.ts';
-import { Table } from '../../parts/table.tsx';
-import { Age } from '../../parts/time.tsx';
+import { clusterFields } from '../../live/fragments.ts';
+import { useQuery } from '../../live/queries.ts';
+import { QueryResult } from '../../components/query-result.tsx';
+import { ClusterTags } from '../../components/cluster-tags.tsx';
+import { usePageTitle } from '../../components/hooks.ts';
+import { Table } from '../../components/table.tsx';
+import { Age } from '../../components/time.tsx';
 import { clustersTexts as texts } from '../../texts/clusters.ts';
-import { sumPlaces } from '../overview/coverage.ts';
+import { sumPlacements } from '../overview/coverage.ts';
 import { FirstSteps } from '../overview/first-steps.tsx';
 
 const clustersDocument = graphql(
@@ -32,10 +32,10 @@ const clustersDocument = graphql(
 /** Every cluster and how it is. */
 export function ClustersPage() {
   usePageTitle(texts.title);
-  const answer = useAnswer(clustersDocument, {}, { kinds: ['clusters', 'templates'] });
+  const answer = useQuery(clustersDocument, {}, { kinds: ['clusters', 'templates'] });
   const names = texts.columns;
   return (
-    <Answered answer={answer}>
+    <QueryResult answer={answer}>
       {({ clusters, placementCounts, server }) =>
         clusters.length === 0 ? (
           <FirstSteps />
@@ -45,7 +45,7 @@ export function ClustersPage() {
             <Table
               label={texts.title}
               rows={clusters}
-              keyOf={({ id }) => id}
+              getKey={({ id }) => id}
               columns={[
                 [
                   names.name,
@@ -69,7 +69,7 @@ export function ClustersPage() {
                   names.covered,
                   (cluster) => {
                     const own = placementCounts.filter(({ clusterId }) => clusterId === cluster.clusterId);
-                    const { covered, wanted } = sumPlaces(own);
+                    const { covered, wanted } = sumPlacements(own);
                     return texts.of(covered, wanted);
                   },
                 ],
@@ -84,6 +84,6 @@ export function ClustersPage() {
           </>
         )
       }
-    </Answered>
+    </QueryResult>
   );
 }

@@ -1,12 +1,11 @@
 import { useState } from 'preact/hooks';
-import { ActButton } from '../../actions/act-button.tsx';
-import { userErrorFields } from '../../actions/user-errors.tsx';
+import { ActionButton, userErrorFields } from '../../actions/action.tsx';
 import { send } from '../../live/client.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { Snippet } from '../../parts/copy.tsx';
+import { Snippet } from '../../components/snippet.tsx';
 import { findingsTexts as texts } from '../../texts/clusters.ts';
 
-const examineDocument = graphql(
+const diagnoseDocument = graphql(
   `
     mutation Examine($input: ExamineClusterInput!) {
       examineCluster(input: $input) {
@@ -25,15 +24,15 @@ const examineDocument = graphql(
   [userErrorFields],
 );
 
-type Finding = ResultOf<typeof examineDocument>['examineCluster']['findings'][number];
+type Finding = ResultOf<typeof diagnoseDocument>['examineCluster']['findings'][number];
 
-const looks = { OK: 'good', WARNING: 'warn', FAILURE: 'bad' };
+const levelClasses = { OK: 'good', WARNING: 'warn', FAILURE: 'bad' };
 
 /** What `hub doctor` finds of a cluster, on demand: what is to mend first, with the commands that do it. */
 export function Findings({ clusterId }: { clusterId: string }) {
   const [findings, setFindings] = useState<readonly Finding[]>();
   const examine = async () => {
-    const { examineCluster } = await send(examineDocument, { input: { clusterId } });
+    const { examineCluster } = await send(diagnoseDocument, { input: { clusterId } });
     if (examineCluster.userErrors.length === 0) setFindings(examineCluster.findings);
     return examineCluster.userErrors;
   };
@@ -44,19 +43,19 @@ export function Findings({ clusterId }: { clusterId: string }) {
       <h2>{texts.title}</h2>
       <p>{texts.hint}</p>
       <div class="actions above">
-        <ActButton act={examine}>{texts.start}</ActButton>
+        <ActionButton act={examine}>{texts.start}</ActionButton>
       </div>
       <div aria-live="polite">
         {bad
           .toSorted((one, other) => one.level.localeCompare(other.level))
           .map((finding) => (
-            <FindingShown key={`${finding.subject} ${finding.message}`} finding={finding} />
+            <FindingNotice key={`${finding.subject} ${finding.message}`} finding={finding} />
           ))}
         {good.length > 0 && (
           <details>
             <summary>{texts.good(good.length)}</summary>
             {good.map((finding) => (
-              <FindingShown key={`${finding.subject} ${finding.message}`} finding={finding} />
+              <FindingNotice key={`${finding.subject} ${finding.message}`} finding={finding} />
             ))}
           </details>
         )}
@@ -65,10 +64,10 @@ export function Findings({ clusterId }: { clusterId: string }) {
   );
 }
 
-function FindingShown({ finding }: { finding: Finding }) {
+function FindingNotice({ finding }: { finding: Finding }) {
   const { level, subject, message, commands } = finding;
   return (
-    <div class={`notice ${looks[level]}`}>
+    <div class={`notice ${levelClasses[level]}`}>
       <p>
         <strong>
           {subject}: {texts.levels[level]}.

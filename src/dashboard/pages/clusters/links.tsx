@@ -1,10 +1,18 @@
 import { useState } from 'preact/hooks';
+import { userErrorFields, UserErrors } from '../../actions/action.tsx';
+import { usePreview } from '../../actions/use-preview.ts';
+import { send } from '../../live/client.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { may } from '../../live/session.ts';
-import { useAnswer } from '../../live/use-answer.ts';
-import { Table } from '../../parts/table.tsx';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
+import { formatBytes } from '../../components/format.ts';
+import { Lines } from '../../components/plan-lines.tsx';
+import { Sheet } from '../../components/sheet.tsx';
+import { Advice } from '../../components/snippet.tsx';
+import { Table } from '../../components/table.tsx';
 import { linksTexts as texts } from '../../texts/clusters.ts';
-import { LinkSheet } from './link-sheet.tsx';
+import { planTexts } from '../../texts/plan.ts';
+import { policyTexts } from '../../texts/policy.ts';
 
 const linksDocument = graphql(`
   query Links {
@@ -38,7 +46,7 @@ type Link = ResultOf<typeof linksDocument>['links'][number];
 
 /** What brings templates to a cluster from others, or from it to others; nothing where nothing does. */
 export function Links({ clusterId }: { clusterId: string }) {
-  const { data } = useAnswer(linksDocument, {}, { kinds: ['clusters', 'runs', 'templates'] });
+  const { data } = useQuery(linksDocument, {}, { kinds: ['clusters', 'runs', 'templates'] });
   const [opened, setOpened] = useState<Link>();
   const links =
     data?.links.filter((link) => [link.fromClusterId, link.toClusterId].includes(clusterId)) ?? [];
@@ -50,16 +58,16 @@ export function Links({ clusterId }: { clusterId: string }) {
       <Table
         label={texts.title}
         rows={links}
-        keyOf={(link) => `${link.fromClusterId} ${link.toClusterId}`}
+        getKey={(link) => `${link.fromClusterId} ${link.toClusterId}`}
         columns={[
           [names.link, (link) => texts.link(link.fromClusterId, link.toClusterId)],
-          [names.templates, tellSelection],
+          [names.templates, formatSelection],
           [names.copies, ({ copies }) => copies.length],
-          [names.transfers, tellTransfers],
+          [names.transfers, renderTransfers],
           [
             names.next,
             (link) =>
-              may('OPERATOR') && (
+              canActAs('OPERATOR') && (
                 <button type="button" onClick={() => setOpened(link)}>
                   {texts.plan}
                 </button>
@@ -72,12 +80,12 @@ export function Links({ clusterId }: { clusterId: string }) {
   );
 }
 
-function tellSelection({ templates: { include } }: Link): string {
+function formatSelection({ templates: { include } }: Link): string {
   if (!include) return texts.all;
   return [...include.names, ...include.tags, ...include.pools, ...include.vmids].join(', ');
 }
 
-function tellTransfers({ transfers }: Link) {
+function renderTransfers({ transfers }: Link) {
   if (transfers.length === 0) return null;
   return (
     <ul class="lines">
@@ -88,4 +96,68 @@ function tellTransfers({ transfers }: Link) {
       ))}
     </ul>
   );
+}
+
+const planLinksDocument = graphql(
+  `
+    mutation PlanLinks($input: PlanLinksInput!) {
+      planLinks(input: $input) {
+        plans {
+          errorMessage
+          lines {
+            sourceName
+            bytes
+            reason
+          }
+        }
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+/** The clusters that a link is between. */
+interface LinkClusters {
+  readonly fromClusterId: string;
+  readonly toClusterId: string;
+}
+
+/** What the next run would send over a link, and why not more: both clusters are asked. */
+export function LinkSheet({ link, onClose }: { link: LinkClusters; onClose: () => void }) {
+  const { fromClusterId, toClusterId } = link;
+  const { plan, errors, isLoading } = usePreview({ fromClusterId, toClusterId }, { ask: fetchPlan, delay: 0 });
+  const sent = plan?.lines.filter(({ bytes }) => bytes !== null) ?? [];
+  const hindered = plan?.lines.filter(({ bytes, reason }) => bytes === null && reason !== null) ?? [];
+  return (
+    <Sheet title={texts.link(fromClusterId, toClusterId)} onClose={onClose}>
+      {isLoading && <p class="loading">{policyTexts.asking}</p>}
+      <UserErrors errors={errors} />
+      {plan && plan.errorMessage !== null && (
+        <div class="notice bad">
+          <Advice message={plan.errorMessage} />
+        </div>
+      )}
+      {plan && plan.errorMessage === null && (
+        <>
+          {sent.length === 0 && <p>{planTexts.nothing}</p>}
+          <Lines
+            items={sent.map(({ sourceName, bytes }) =>
+              planTexts.copy(sourceName, toClusterId, formatBytes(bytes ?? 0)),
+            )}
+          />
+          <Lines
+            items={hindered.map(({ sourceName, reason }) => planTexts.place(sourceName, toClusterId, reason))}
+          />
+        </>
+      )}
+    </Sheet>
+  );
+}
+
+async function fetchPlan(input: LinkClusters) {
+  const { plans, userErrors } = (await send(planLinksDocument, { input })).planLinks;
+  return { plan: plans[0] ?? null, errors: userErrors };
 }

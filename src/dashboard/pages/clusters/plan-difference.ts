@@ -1,17 +1,17 @@
-import type { Plan } from './policy.ts';
+import type { Plan } from './policy-form.ts';
 
 type Line = Plan['lines'][number];
 type Removal = Plan['remove'][number];
 
 /** What is the case at a place in a plan: its state, or that it is copied. */
-export type PlanWord = Line['state'] | 'COPIED';
+export type PlanState = Line['state'] | 'COPIED';
 
 /** What another policy would make of a plan. */
 export interface PlanDifference {
   readonly places: readonly {
     readonly line: Line;
-    readonly before: PlanWord | null;
-    readonly after: PlanWord;
+    readonly before: PlanState | null;
+    readonly after: PlanState;
   }[];
   /** Replicas that would go and did not before. */
   readonly removed: readonly Removal[];
@@ -21,26 +21,26 @@ export interface PlanDifference {
 
 /** Compares what two policies would lead to. */
 export function comparePlans(before: Plan, after: Plan): PlanDifference {
-  const words = new Map(before.lines.map((line) => [keyOf(line), tellWord(line)]));
+  const words = new Map(before.lines.map((line) => [placementKey(line), getPlanState(line)]));
   const places = after.lines
-    .map((line) => ({ line, before: words.get(keyOf(line)) ?? null, after: tellWord(line) }))
+    .map((line) => ({ line, before: words.get(placementKey(line)) ?? null, after: getPlanState(line) }))
     .filter((place) => place.before !== place.after);
   return {
     places,
-    removed: findOthers(after.remove, before.remove),
-    spared: findOthers(before.remove, after.remove),
+    removed: subtractRemovals(after.remove, before.remove),
+    spared: subtractRemovals(before.remove, after.remove),
   };
 }
 
-function keyOf({ sourceVmid, targetNode }: Line): string {
+function placementKey({ sourceVmid, targetNode }: Line): string {
   return `${sourceVmid} ${targetNode}`;
 }
 
-function tellWord({ way, state }: Line): PlanWord {
+function getPlanState({ way, state }: Line): PlanState {
   return way === null ? state : 'COPIED';
 }
 
-function findOthers(some: readonly Removal[], others: readonly Removal[]): Removal[] {
+function subtractRemovals(some: readonly Removal[], others: readonly Removal[]): Removal[] {
   const known = new Set(others.map(({ vmid }) => vmid));
   return some.filter(({ vmid }) => !known.has(vmid));
 }

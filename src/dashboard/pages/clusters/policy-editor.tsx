@@ -1,40 +1,41 @@
 import { useState } from 'preact/hooks';
-import { ActButton } from '../../actions/act-button.tsx';
-import { Complaints } from '../../actions/fields.tsx';
-import { FormSheet } from '../../actions/form-sheet.tsx';
-import { usePreview } from '../../actions/use-preview.ts';
+import { ActionButton, UserErrors, type FieldError } from '../../actions/action.tsx';
+import { FieldErrorsContext, findFieldErrors } from '../../actions/fields.tsx';
+import { FormSheet } from '../../actions/sheets.tsx';
+import { usePreview, type Preview } from '../../actions/use-preview.ts';
+import { Lines, PlanLines } from '../../components/plan-lines.tsx';
+import { Snippet } from '../../components/snippet.tsx';
 import { send } from '../../live/client.ts';
-import { may } from '../../live/session.ts';
-import { Snippet } from '../../parts/copy.tsx';
-import { policyTexts as texts } from '../../texts/policy.ts';
-import type { ClusterShown } from './cluster-document.ts';
-import { PlanPreview } from './plan-preview.tsx';
+import { canActAs } from '../../live/session.ts';
+import { planTexts } from '../../texts/plan.ts';
+import { policyFieldTexts, policyTexts as texts } from '../../texts/policy.ts';
+import type { ClusterView } from './documents.ts';
+import { comparePlans, type PlanDifference } from './plan-difference.ts';
 import { PolicyFields } from './policy-fields.tsx';
-import { toFile, toForm, toInput, type PolicyForm } from './policy-form.ts';
-import { resetPolicyDocument, setPolicyDocument, type Policy, type PolicyInput } from './policy.ts';
+import { resetPolicyDocument, setPolicyDocument, toFile, toForm, toInput, type Plan, type Policy, type PolicyForm, type PolicyInput } from './policy-form.ts';
 
 interface PolicyEditorProps {
-  readonly cluster: Pick<ClusterShown, 'clusterId' | 'nodes' | 'storages'>;
+  readonly cluster: Pick<ClusterView, 'clusterId' | 'nodes' | 'storages'>;
   readonly policy: Policy;
   /** Brings the policy that holds now. */
   onSaved(): Promise<void>;
 }
 
 /** Milliseconds without a key before the plan is asked for. */
-const typingPause = 600;
+const debounceMs = 600;
 
 /** The policy of a cluster as a form, with what each change would lead to beside it. */
 export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
   const { clusterId } = cluster;
   const [edited, setEdited] = useState<{ form: PolicyForm; of: Policy }>();
   const [isResetting, setResetting] = useState(false);
-  const mayEdit = may('ADMIN');
+  const mayEdit = canActAs('ADMIN');
   const saved = toInput(toForm(policy));
   const input = edited ? toInput(edited.form) : saved;
   const isChanged = JSON.stringify(input) !== JSON.stringify(saved);
-  const ask = (asked: PolicyInput) => askPlan(clusterId, asked);
+  const ask = (asked: PolicyInput) => fetchPlan(clusterId, asked);
   const before = usePreview(mayEdit ? saved : undefined, { ask, delay: 0 });
-  const after = usePreview(isChanged ? input : undefined, { ask, delay: typingPause });
+  const after = usePreview(isChanged ? input : undefined, { ask, delay: debounceMs });
 
   const finish = async () => {
     await onSaved();
@@ -56,7 +57,7 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
     <div class="beside">
       <div>
         <p>{texts.sources[policy.source]}</p>
-        <Complaints.Provider value={after.errors}>
+        <FieldErrorsContext.Provider value={after.errors}>
           <fieldset disabled={!mayEdit}>
             <PolicyFields
               cluster={cluster}
@@ -64,7 +65,7 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
               change={(form) => setEdited({ form, of: edited?.of ?? policy })}
             />
           </fieldset>
-        </Complaints.Provider>
+        </FieldErrorsContext.Provider>
         <details>
           <summary>{texts.json}</summary>
           <Snippet text={toFile(input)} label={texts.json} />
@@ -75,9 +76,9 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
           <PlanPreview before={before} after={after} isChanged={isChanged} />
           {edited && edited.of.storedAt !== policy.storedAt && <p class="notice warn">{texts.meanwhile}</p>}
           <div class="actions">
-            <ActButton act={save} isPrimary isDisabled={!isChanged || after.errors.length > 0}>
+            <ActionButton act={save} isPrimary isDisabled={!isChanged || after.errors.length > 0}>
               {texts.save}
-            </ActButton>
+            </ActionButton>
             {isChanged && (
               <button type="button" onClick={() => setEdited(undefined)}>
                 {texts.undo}
@@ -100,8 +101,67 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
   );
 }
 
-async function askPlan(clusterId: string, policy: PolicyInput) {
+async function fetchPlan(clusterId: string, policy: PolicyInput) {
   const input = { clusterId, policy, dryRun: true };
   const { plan, userErrors } = (await send(setPolicyDocument, { input })).setReplicationPolicy;
   return { plan, errors: userErrors };
+}
+
+interface PlanPreviewProps {
+  /** Of the policy that holds. */
+  readonly before: Preview<Plan>;
+  /** Of what was typed. */
+  readonly after: Preview<Plan>;
+  readonly isChanged: boolean;
+}
+
+/** What would follow from a policy before it is saved: against the one that holds, and as a whole. */
+export function PlanPreview({ before, after, isChanged }: PlanPreviewProps) {
+  const shown = isChanged ? after : before;
+  return (
+    <section aria-live="polite">
+      <h2>{texts.plan}</h2>
+      {shown.isLoading && <p class="loading">{texts.asking}</p>}
+      <UserErrors errors={shown.errors.map(prefixFieldLabel)} />
+      {!isChanged && <p>{texts.unchanged}</p>}
+      {isChanged && before.plan && after.plan && (
+        <Difference difference={comparePlans(before.plan, after.plan)} />
+      )}
+      {shown.plan && (
+        <details>
+          <summary>{texts.whole}</summary>
+          <PlanLines plan={shown.plan} />
+        </details>
+      )}
+    </section>
+  );
+}
+
+/** What is wrong, with the name of its field: the field may be far from here. */
+function prefixFieldLabel(complaint: FieldError): FieldError {
+  const found = Object.entries(policyFieldTexts).find(
+    ([name]) => findFieldErrors([complaint], name).length > 0,
+  );
+  return found ? { ...complaint, message: `${found[1][0]}: ${complaint.message}` } : complaint;
+}
+
+function Difference({ difference }: { difference: PlanDifference }) {
+  const { places, removed, spared } = difference;
+  if (places.length + removed.length + spared.length === 0) return <p>{texts.same}</p>;
+  const tell = ({ name, node, vmid }: (typeof removed)[number]) => planTexts.replica(name, node, vmid);
+  return (
+    <>
+      {places.length > 0 && <p>{texts.places(places.length)}</p>}
+      <Lines
+        items={places.map(({ line, before, after }) => {
+          const words = [before ? texts.words[before] : texts.unknown, texts.words[after]] as const;
+          return texts.place(line.sourceName, line.targetNode, words);
+        })}
+      />
+      {removed.length > 0 && <p class="notice warn">{texts.removed(removed.length)}</p>}
+      <Lines items={removed.map(tell)} />
+      {spared.length > 0 && <p>{texts.spared(spared.length)}</p>}
+      <Lines items={spared.map(tell)} />
+    </>
+  );
 }

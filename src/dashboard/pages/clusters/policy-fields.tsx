@@ -1,12 +1,10 @@
-import { bindForm, CheckField, SelectField, TextField } from '../../actions/fields.tsx';
+import { bindForm, CheckField, FieldGroup, SelectField, TextField, type FieldBinding } from '../../actions/fields.tsx';
 import { policyChoices as choices, policyFieldTexts, policyTexts as texts } from '../../texts/policy.ts';
-import type { ClusterShown } from './cluster-document.ts';
-import type { PolicyForm } from './policy-form.ts';
-import { QuietHoursField } from './quiet-hours-field.tsx';
-import { StorageField } from './storage-field.tsx';
+import type { ClusterView } from './documents.ts';
+import type { Policy, PolicyForm } from './policy-form.ts';
 
 interface PolicyFieldsProps {
-  readonly cluster: Pick<ClusterShown, 'nodes' | 'storages'>;
+  readonly cluster: Pick<ClusterView, 'nodes' | 'storages'>;
   readonly form: PolicyForm;
   change(form: PolicyForm): void;
 }
@@ -78,4 +76,157 @@ export function PolicyFields({ cluster, form, change }: PolicyFieldsProps) {
       </div>
     </>
   );
+}
+
+interface StorageFieldProps extends FieldBinding<PolicyForm['storage']> {
+  readonly cluster: Pick<ClusterView, 'nodes' | 'storages'>;
+}
+
+/** Where replicas lie on each node: a line a node, and one for all others. */
+export function StorageField({ cluster, value, change, ...frame }: StorageFieldProps) {
+  const nodes = new Set(['*', ...cluster.nodes.map(({ name }) => name), ...value.map(({ node }) => node)]);
+  const choose = (node: string, storage: string) => {
+    const place = value.findIndex((choice) => choice.node === node);
+    if (storage === '') change(value.toSpliced(place, 1));
+    else if (place < 0) change([...value, { node, storage }]);
+    else change(value.with(place, { node, storage }));
+  };
+  return (
+    <FieldGroup {...frame}>
+      <div class="columns">
+        {[...nodes].map((node) => {
+          const own = cluster.storages.filter((storage) => node === '*' || storage.node === node);
+          const place = value.findIndex((choice) => choice.node === node);
+          return (
+            <TextField
+              key={node}
+              name={`${frame.name}.${place}`}
+              label={node === '*' ? texts.otherNodes : node}
+              value={value[place]?.storage ?? ''}
+              change={(storage) => choose(node, storage)}
+              choices={[...new Set(own.map(({ name }) => name))]}
+            />
+          );
+        })}
+      </div>
+    </FieldGroup>
+  );
+}
+
+type Hours = PolicyForm['quietHours'];
+
+/** Times at which nothing is begun: a line each, and the week that they make. */
+export function QuietHoursField({ value, change, ...frame }: FieldBinding<Hours>) {
+  const set = (place: number, changed: Partial<Hours[number]>) =>
+    change(value.map((hours, other) => (other === place ? { ...hours, ...changed } : hours)));
+  const add = () => change([...value, { from: '08:00', to: '18:00', days: [1, 2, 3, 4, 5] }]);
+  return (
+    <FieldGroup {...frame}>
+      {value.map((hours, place) => (
+        <div key={place} class="hours" role="group" aria-label={`${frame.label} ${place + 1}`}>
+          <label>
+            {texts.from}{' '}
+            <input
+              type="time"
+              value={hours.from}
+              onInput={({ currentTarget }) => set(place, { from: currentTarget.value })}
+            />
+          </label>
+          <label>
+            {texts.to}{' '}
+            <input
+              type="time"
+              value={hours.to}
+              onInput={({ currentTarget }) => set(place, { to: currentTarget.value })}
+            />
+          </label>
+          {weekDays.map((day) => (
+            <label key={day} class="check" title={texts.weekdays[day]}>
+              <input
+                type="checkbox"
+                aria-label={texts.weekdays[day]}
+                checked={hours.days.includes(day)}
+                onChange={() => set(place, { days: toggle(hours.days, day) })}
+              />
+              {texts.weekdays[day]?.slice(0, 2)}
+            </label>
+          ))}
+          <button type="button" class="plain" onClick={() => change(value.toSpliced(place, 1))}>
+            {texts.removeHours}
+          </button>
+        </div>
+      ))}
+      {value.length > 0 && <Week hours={value} />}
+      <button type="button" onClick={add}>
+        {texts.addHours}
+      </button>
+    </FieldGroup>
+  );
+}
+
+function toggle(days: readonly number[], day: number): number[] {
+  return days.includes(day)
+    ? days.filter((other) => other !== day)
+    : [...days, day].toSorted((one, other) => one - other);
+}
+
+/** A line a day from midnight to midnight, quiet hours filled in. */
+function Week({ hours }: { hours: Hours }) {
+  const week = layOutWeek(hours);
+  const share = (minutes: number) => `${(minutes / 14.4).toFixed(2)}%`;
+  return (
+    <ul class="week" aria-label={texts.week}>
+      {weekDays.map((day, place) => {
+        const stretches = week[place] ?? [];
+        const times = stretches.map(({ from, to }) => `${formatMinutes(from)}–${formatMinutes(to)}`);
+        const name = texts.weekdays[day] ?? '';
+        return (
+          <li key={day} title={texts.quiet(name, times)}>
+            <span aria-hidden="true">{name.slice(0, 2)}</span>
+            <span class="hidden">{texts.quiet(name, times)}</span>
+            <span class="day">
+              {stretches.map(({ from, to }) => (
+                <i key={from} style={{ insetInlineStart: share(from), inlineSize: share(to - from) }} />
+              ))}
+            </span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+function formatMinutes(minutes: number): string {
+  return [Math.floor(minutes / 60), minutes % 60].map((part) => String(part).padStart(2, '0')).join(':');
+}
+
+type QuietHours = Policy['quietHours'][number];
+
+/** A part of a day, minutes from its midnight. */
+export interface TimeRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Days as a week shows them, Monday first; 0 is Sunday. */
+export const weekDays = [1, 2, 3, 4, 5, 6, 0] as const;
+
+const midnight = 24 * 60;
+
+/** What is quiet of each day of `weekDays`. Hours that end no later than they begin go on into the next day. */
+export function layOutWeek(hours: readonly QuietHours[]): TimeRange[][] {
+  return weekDays.map((day) =>
+    hours.flatMap(({ from, to, days }) => {
+      const [begin, end] = [toMinutes(from), toMinutes(to)];
+      const isOver = begin >= end;
+      const today = days.includes(day) ? [{ from: begin, to: isOver ? midnight : end }] : [];
+      const before = isOver && days.includes((day + 6) % 7) ? [{ from: 0, to: end }] : [];
+      return [...before, ...today].filter((stretch) => stretch.from < stretch.to);
+    }),
+  );
+}
+
+function toMinutes(time: string): number {
+  const [hours, minutes] = time.split(':');
+  return Number(hours) * 60 + Number(minutes);
 }

@@ -1,99 +1,160 @@
-import { readList, readRange, readWhole } from '../../actions/typed.ts';
-import type { Policy, PolicyInput } from './policy.ts';
+import { userErrorFields } from '../../actions/action.tsx';
+import { parseList, parseVmidRange, parseInteger } from '../../actions/input-parsers.ts';
+import { planFields } from '../../components/plan-lines.tsx';
+import { graphql, type FragmentOf, type VariablesOf } from '../../live/graphql.ts';
+
+/** All of a policy: what is left out here would be lost when it is saved. */
+export const policyFields = graphql(`
+  fragment Policy on ReplicationPolicy {
+    source
+    storedAt
+    paused
+    mode
+    templates {
+      include {
+        names
+        tags
+        pools
+        vmids
+      }
+      exclude {
+        names
+        tags
+        pools
+        vmids
+      }
+    }
+    nodes {
+      include
+      exclude
+    }
+    storage {
+      node
+      storage
+    }
+    pool
+    namePattern
+    tags {
+      copy
+      add
+      remove
+    }
+    vmidRange {
+      first
+      last
+    }
+    bandwidthLimit
+    limits {
+      perSource
+      perTarget
+      perStorage
+      perCluster
+    }
+    schedule
+    quietHours {
+      from
+      to
+      days
+    }
+    timezone
+    sharedStorage
+    fullCloneOnly
+    overcommit
+    sameName
+    outdated
+    orphans
+  }
+`);
+
+export const setPolicyDocument = graphql(
+  `
+    mutation SetPolicy($input: SetReplicationPolicyInput!) {
+      setReplicationPolicy(input: $input) {
+        plan {
+          ...Plan
+        }
+        remarks
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [planFields, userErrorFields],
+);
+
+export const resetPolicyDocument = graphql(
+  `
+    mutation ResetPolicy($input: ResetReplicationPolicyInput!) {
+      resetReplicationPolicy(input: $input) {
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+/** A policy as it holds, defaults filled in. */
+export type Policy = FragmentOf<typeof policyFields>;
+/** A whole policy as it is set; nothing is left out, so that none of it can be lost. */
+export type PolicyInput = Required<VariablesOf<typeof setPolicyDocument>['input']['policy']>;
+export type Plan = FragmentOf<typeof planFields>;
 
 type Selector = Policy['templates']['exclude'];
-type QuietHours = Policy['quietHours'][number];
 
 /** Whether there is a list of what is taken; without one it is all (of templates none, where the mode is SELECTED). */
-export type Reach = 'ALL' | 'LISTED';
+export type IncludeMode = 'ALL' | 'LISTED';
 
 /** Whether tags stay as they were copied, follow the original's, or are only those that are added. */
 export type TagRule = 'AS_COPIED' | 'FOLLOW' | 'OWN';
 
 /** A policy as fields, each named by its place in the input. Lists and numbers are texts, as they are typed. */
-export interface PolicyForm extends Pick<
-  Policy,
-  | 'paused'
-  | 'mode'
-  | 'namePattern'
-  | 'timezone'
-  | 'sharedStorage'
-  | 'fullCloneOnly'
-  | 'sameName'
-  | 'outdated'
-  | 'orphans'
-> {
-  readonly 'templates.include': Reach;
-  readonly 'templates.include.names': string;
-  readonly 'templates.include.tags': string;
-  readonly 'templates.include.pools': string;
-  readonly 'templates.include.vmids': string;
-  readonly 'templates.exclude.names': string;
-  readonly 'templates.exclude.tags': string;
-  readonly 'templates.exclude.pools': string;
-  readonly 'templates.exclude.vmids': string;
-  readonly 'nodes.include': Reach;
-  readonly 'nodes.include.names': string;
-  readonly 'nodes.exclude': string;
-  readonly storage: readonly { readonly node: string; readonly storage: string }[];
-  readonly pool: string;
-  readonly tags: TagRule;
-  readonly 'tags.add': string;
-  readonly 'tags.remove': string;
-  readonly 'vmidRange.first': string;
-  readonly 'vmidRange.last': string;
-  readonly bandwidthLimit: string;
-  readonly 'limits.perSource': string;
-  readonly 'limits.perTarget': string;
-  readonly 'limits.perStorage': string;
-  readonly 'limits.perCluster': string;
-  readonly schedule: string;
-  readonly quietHours: readonly QuietHours[];
-  readonly overcommit: string;
-}
+export type PolicyForm = ReturnType<typeof toForm>;
 
 /** The fields of a policy. */
-export function toForm(policy: Policy): PolicyForm {
+export function toForm(policy: Policy) {
   const { templates, nodes, tags, vmidRange, limits } = policy;
   const { include, exclude } = templates;
   return {
     paused: policy.paused,
     mode: policy.mode,
     'templates.include': include === null ? 'ALL' : 'LISTED',
-    'templates.include.names': writeList(include?.names),
-    'templates.include.tags': writeList(include?.tags),
-    'templates.include.pools': writeList(include?.pools),
-    'templates.include.vmids': writeList(include?.vmids),
-    'templates.exclude.names': writeList(exclude.names),
-    'templates.exclude.tags': writeList(exclude.tags),
-    'templates.exclude.pools': writeList(exclude.pools),
-    'templates.exclude.vmids': writeList(exclude.vmids),
+    'templates.include.names': formatList(include?.names),
+    'templates.include.tags': formatList(include?.tags),
+    'templates.include.pools': formatList(include?.pools),
+    'templates.include.vmids': formatList(include?.vmids),
+    'templates.exclude.names': formatList(exclude.names),
+    'templates.exclude.tags': formatList(exclude.tags),
+    'templates.exclude.pools': formatList(exclude.pools),
+    'templates.exclude.vmids': formatList(exclude.vmids),
     'nodes.include': nodes.include === null ? 'ALL' : 'LISTED',
-    'nodes.include.names': writeList(nodes.include),
-    'nodes.exclude': writeList(nodes.exclude),
-    storage: policy.storage,
+    'nodes.include.names': formatList(nodes.include),
+    'nodes.exclude': formatList(nodes.exclude),
+    storage: [...policy.storage],
     pool: policy.pool ?? '',
     namePattern: policy.namePattern,
     tags: tags === null ? 'AS_COPIED' : tags.copy ? 'FOLLOW' : 'OWN',
-    'tags.add': writeList(tags?.add),
-    'tags.remove': writeList(tags?.remove),
-    'vmidRange.first': writeNumber(vmidRange?.first),
-    'vmidRange.last': writeNumber(vmidRange?.last),
-    bandwidthLimit: writeNumber(policy.bandwidthLimit),
-    'limits.perSource': writeNumber(limits.perSource),
-    'limits.perTarget': writeNumber(limits.perTarget),
-    'limits.perStorage': writeNumber(limits.perStorage),
-    'limits.perCluster': writeNumber(limits.perCluster),
+    'tags.add': formatList(tags?.add),
+    'tags.remove': formatList(tags?.remove),
+    'vmidRange.first': formatNumber(vmidRange?.first),
+    'vmidRange.last': formatNumber(vmidRange?.last),
+    bandwidthLimit: formatNumber(policy.bandwidthLimit),
+    'limits.perSource': formatNumber(limits.perSource),
+    'limits.perTarget': formatNumber(limits.perTarget),
+    'limits.perStorage': formatNumber(limits.perStorage),
+    'limits.perCluster': formatNumber(limits.perCluster),
     schedule: policy.schedule ?? '',
-    quietHours: policy.quietHours,
+    quietHours: [...policy.quietHours],
     timezone: policy.timezone,
     sharedStorage: policy.sharedStorage,
     fullCloneOnly: policy.fullCloneOnly,
-    overcommit: writeNumber(policy.overcommit),
+    overcommit: formatNumber(policy.overcommit),
     sameName: policy.sameName,
     outdated: policy.outdated,
     orphans: policy.orphans,
-  };
+  } as const;
 }
 
 /** The policy that the fields say. What does not fit goes as it is: the server says what is wrong with it. */
@@ -106,8 +167,8 @@ export function toInput(form: PolicyForm): PolicyInput {
       exclude: readSelector(form, 'templates.exclude'),
     },
     nodes: {
-      include: form['nodes.include'] === 'ALL' ? null : readList(form['nodes.include.names']),
-      exclude: readList(form['nodes.exclude']),
+      include: form['nodes.include'] === 'ALL' ? null : parseList(form['nodes.include.names']),
+      exclude: parseList(form['nodes.exclude']),
     },
     storage: [...form.storage],
     pool: form.pool.trim() || null,
@@ -117,16 +178,16 @@ export function toInput(form: PolicyForm): PolicyInput {
         ? null
         : {
             copy: form.tags === 'FOLLOW',
-            add: readList(form['tags.add']),
-            remove: readList(form['tags.remove']),
+            add: parseList(form['tags.add']),
+            remove: parseList(form['tags.remove']),
           },
-    vmidRange: readRange(form['vmidRange.first'], form['vmidRange.last']),
-    bandwidthLimit: readOptional(form.bandwidthLimit, readWhole),
+    vmidRange: parseVmidRange(form['vmidRange.first'], form['vmidRange.last']),
+    bandwidthLimit: readOptional(form.bandwidthLimit, parseInteger),
     limits: {
-      perSource: readOptional(form['limits.perSource'], readWhole),
-      perTarget: readOptional(form['limits.perTarget'], readWhole),
-      perStorage: readOptional(form['limits.perStorage'], readWhole),
-      perCluster: readOptional(form['limits.perCluster'], readWhole),
+      perSource: readOptional(form['limits.perSource'], parseInteger),
+      perTarget: readOptional(form['limits.perTarget'], parseInteger),
+      perStorage: readOptional(form['limits.perStorage'], parseInteger),
+      perCluster: readOptional(form['limits.perCluster'], parseInteger),
     },
     schedule: form.schedule.trim() || null,
     quietHours: [...form.quietHours],
@@ -140,32 +201,32 @@ export function toInput(form: PolicyForm): PolicyInput {
   };
 }
 
-const rules = new Set(['sharedStorage', 'fullCloneOnly', 'sameName', 'outdated', 'orphans']);
+const lowercaseOptions = new Set(['sharedStorage', 'fullCloneOnly', 'sameName', 'outdated', 'orphans']);
 
 /** The policy as JSON for `replication` of the clusters file, and for `hub replicate policy set --file`. */
 export function toFile({ storage, ...policy }: PolicyInput): string {
   const choices = Object.fromEntries((storage ?? []).map((choice) => [choice.node, choice.storage]));
   const leaveOut = (name: string, value: unknown) => {
     if (value === null) return undefined;
-    return typeof value === 'string' && rules.has(name) ? value.toLowerCase() : value;
+    return typeof value === 'string' && lowercaseOptions.has(name) ? value.toLowerCase() : value;
   };
   return JSON.stringify({ ...policy, storage: choices }, leaveOut, 2);
 }
 
 function readSelector(form: PolicyForm, place: 'templates.include' | 'templates.exclude'): Selector {
   return {
-    names: readList(form[`${place}.names`]),
-    tags: readList(form[`${place}.tags`]),
-    pools: readList(form[`${place}.pools`]),
-    vmids: readList(form[`${place}.vmids`]).map(readWhole),
+    names: parseList(form[`${place}.names`]),
+    tags: parseList(form[`${place}.tags`]),
+    pools: parseList(form[`${place}.pools`]),
+    vmids: parseList(form[`${place}.vmids`]).map(parseInteger),
   };
 }
 
-function writeList(values: readonly (string | number)[] | null | undefined): string {
+function formatList(values: readonly (string | number)[] | null | undefined): string {
   return values?.join(', ') ?? '';
 }
 
-function writeNumber(value: number | null | undefined): string {
+function formatNumber(value: number | null | undefined): string {
   return value?.toString() ?? '';
 }
 

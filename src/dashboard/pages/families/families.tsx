@@ -1,18 +1,18 @@
-import { useAnswer } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { usePageTitle } from '../../parts/page-title.ts';
-import { Table } from '../../parts/table.tsx';
+import { useQuery } from '../../live/queries.ts';
+import { QueryResult } from '../../components/query-result.tsx';
+import { usePageTitle } from '../../components/hooks.ts';
+import { Table } from '../../components/table.tsx';
 import { familiesTexts as texts } from '../../texts/families.ts';
-import { familiesDocument, upkeep } from './family-documents.ts';
+import { familiesDocument, familyRefreshOptions } from './documents.ts';
 
 /** Every family, and where its channels point. */
 export function FamiliesPage() {
   usePageTitle(texts.title);
-  const answer = useAnswer(familiesDocument, {}, upkeep);
+  const answer = useQuery(familiesDocument, {}, familyRefreshOptions);
   return (
     <>
       <h1>{texts.title}</h1>
-      <Answered answer={answer}>
+      <QueryResult answer={answer}>
         {({ families }) =>
           families.length === 0 ? (
             <p class="empty">{texts.none}</p>
@@ -20,7 +20,7 @@ export function FamiliesPage() {
             <Table
               label={texts.title}
               rows={families}
-              keyOf={({ name }) => name}
+              getKey={({ name }) => name}
               columns={[
                 [texts.columns.name, ({ name }) => <a href={`/families/${name}`}>{name}</a>],
                 [
@@ -39,7 +39,7 @@ export function FamiliesPage() {
             />
           )
         }
-      </Answered>
+      </QueryResult>
     </>
   );
 }

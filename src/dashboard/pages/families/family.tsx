@@ -1,17 +1,18 @@
 import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
-import { may } from '../../live/session.ts';
-import { useAnswer } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { Missing } from '../../parts/missing.tsx';
-import { usePageTitle } from '../../parts/page-title.ts';
-import { Table } from '../../parts/table.tsx';
-import { Age } from '../../parts/time.tsx';
-import { familyTexts as texts } from '../../texts/families.ts';
-import { familyDocument, upkeep, type Channel, type Family } from './family-documents.ts';
-import { FamilySheet, type FamilyWork } from './family-sheet.tsx';
-import { Resolved } from './resolved.tsx';
-import { VersionTable } from './version-table.tsx';
+import { bindForm, CheckField, TextField } from '../../actions/fields.tsx';
+import { FormSheet } from '../../actions/sheets.tsx';
+import { send } from '../../live/client.ts';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
+import { usePageTitle } from '../../components/hooks.ts';
+import { NotFound, QueryResult } from '../../components/query-result.tsx';
+import { Table } from '../../components/table.tsx';
+import { Age } from '../../components/time.tsx';
+import { familyTexts as texts, versionStateLabels } from '../../texts/families.ts';
+import { isCovered, isRequired } from '../templates/filter.ts';
+import { familyDocument, familyRefreshOptions, promoteDocument, revokeDocument, rollbackDocument, type Channel, type Family, type FamilyForm, type Version } from './documents.ts';
+import { TemplateResolver } from './resolver.tsx';
 
 /** The channel that moves by itself. */
 const latest = 'latest';
@@ -20,14 +21,14 @@ const latest = 'latest';
 export function FamilyPage() {
   const name = useRoute().params['name'] ?? '';
   usePageTitle(name);
-  const answer = useAnswer(familyDocument, { name }, upkeep);
-  const [work, setWork] = useState<FamilyWork>();
+  const answer = useQuery(familyDocument, { name }, familyRefreshOptions);
+  const [work, setWork] = useState<FamilyAction>();
   const close = () => {
     setWork(undefined);
-    void answer.askAgain();
+    void answer.refetch();
   };
   return (
-    <Answered answer={answer}>
+    <QueryResult answer={answer}>
       {({ family }) =>
         family ? (
           <>
@@ -45,21 +46,21 @@ export function FamilyPage() {
             ) : (
               <VersionTable family={family} start={setWork} />
             )}
-            <Resolved family={family} />
+            <TemplateResolver family={family} />
             {family.moves.length > 0 && <Moves moves={family.moves} />}
             {work && <FamilySheet family={family} work={work} onClose={close} />}
           </>
         ) : (
-          <Missing text={texts.missing} />
+          <NotFound text={texts.missing} />
         )
       }
-    </Answered>
+    </QueryResult>
   );
 }
 
 interface ChannelTableProps {
   readonly channels: readonly Channel[];
-  start(work: FamilyWork): void;
+  start(work: FamilyAction): void;
 }
 
 function ChannelTable({ channels, start }: ChannelTableProps) {
@@ -68,12 +69,12 @@ function ChannelTable({ channels, start }: ChannelTableProps) {
     <Table
       label={texts.channels}
       rows={channels}
-      keyOf={({ name }) => name}
+      getKey={({ name }) => name}
       columns={[
         [names.name, ({ name }) => name],
         [names.version, ({ version }) => version ?? texts.noVersion],
         [names.moved, ({ movedAt }) => <Age at={movedAt} />],
-        ...(may('OPERATOR')
+        ...(canActAs('OPERATOR')
           ? ([
               [
                 names.actions,
@@ -99,15 +100,172 @@ function Moves({ moves }: Pick<Family, 'moves'>) {
       <Table
         label={texts.moves}
         rows={moves}
-        keyOf={({ at, channel, toVersion }) => `${at} ${channel} ${toVersion}`}
+        getKey={({ at, channel, toVersion }) => `${at} ${channel} ${toVersion}`}
         columns={[
           [names.channel, ({ channel }) => channel],
           [names.what, ({ fromVersion, toVersion }) => texts.moved(fromVersion, toVersion)],
           [names.at, ({ at }) => <Age at={at} />],
-          [names.who, ({ who }) => who ?? texts.byItself],
+          [names.who, ({ who }) => who ?? texts.automatic],
           [names.reason, ({ reason }) => reason],
         ]}
       />
     </details>
   );
+}
+
+interface VersionTableProps {
+  readonly family: Family;
+  start(work: FamilyAction): void;
+}
+
+/** The versions of a family: how far each is, where it is, and what points to it. */
+export function VersionTable({ family: { versions, channels }, start }: VersionTableProps) {
+  const names = texts.versionColumns;
+  return (
+    <Table
+      label={texts.versions}
+      rows={versions}
+      getKey={({ name }) => name}
+      columns={[
+        [names.name, ({ name }) => name],
+        [names.state, (version) => <VersionState version={version} />],
+        [
+          names.channels,
+          ({ name }) => {
+            const own = channels.filter(({ version }) => version === name);
+            return own.length > 0 && <Channels channels={own} />;
+          },
+        ],
+        [names.coverage, describeCoverage],
+        [names.originals, ({ originals }) => <Originals originals={originals} />],
+        [names.appeared, ({ appearedAt }) => <Age at={appearedAt} />],
+        ...(canActAs('OPERATOR')
+          ? ([
+              [names.actions, (version: Version) => <VersionButtons version={version} start={start} />],
+            ] as const)
+          : []),
+      ]}
+    />
+  );
+}
+
+function VersionState({ version: { state, revokedReason, clones } }: { version: Version }) {
+  const [word, look] = versionStateLabels[state];
+  return (
+    <>
+      <span class={`tag ${look}`}>{word}</span> {revokedReason}
+      {clones.length > 0 && (
+        <details>
+          <summary>{texts.clones(clones.length)}</summary>
+          {clones.map(({ vmid, name, node }) => texts.clone(vmid, name, node)).join(', ')}
+        </details>
+      )}
+    </>
+  );
+}
+
+function Channels({ channels }: Pick<Family, 'channels'>) {
+  return (
+    <div class="tags">
+      {channels.map(({ name }) => (
+        <span key={name} class="tag good">
+          {name}
+        </span>
+      ))}
+    </div>
+  );
+}
+
+/** Places that have it, of those that should. */
+function describeCoverage({ originals }: Version): string | null {
+  const wanted = originals.flatMap(({ placements }) => placements.filter(isRequired));
+  return wanted.length === 0 ? null : texts.covered(wanted.filter(isCovered).length, wanted.length);
+}
+
+function Originals({ originals }: Pick<Version, 'originals'>) {
+  return (
+    <div class="tags">
+      {originals.map(({ id, vmid, clusterId }) => (
+        <a key={id} href={`/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`}>
+          {texts.original(vmid, clusterId)}
+        </a>
+      ))}
+    </div>
+  );
+}
+
+interface VersionButtonsProps {
+  readonly version: Version;
+  start(work: FamilyAction): void;
+}
+
+/** What can be done with a version as it is: nothing with one that was revoked. */
+function VersionButtons({ version: { name, state }, start }: VersionButtonsProps) {
+  if (state === 'REVOKED') return null;
+  return (
+    <div class="actions">
+      {state !== 'GONE' && (
+        <button type="button" onClick={() => start({ kind: 'promote', subject: name })}>
+          {texts.promote}
+        </button>
+      )}
+      <button type="button" class="danger" onClick={() => start({ kind: 'revoke', subject: name })}>
+        {texts.revoke}
+      </button>
+    </div>
+  );
+}
+
+/** What is to be done, with a version or, to roll it back, with a channel. */
+export interface FamilyAction {
+  readonly kind: 'promote' | 'rollback' | 'revoke';
+  readonly subject: string;
+}
+
+interface FamilySheetProps {
+  readonly family: Family;
+  readonly work: FamilyAction;
+  onClose(): void;
+}
+
+/** Moves a channel, or revokes a version, with the reason that is kept. */
+export function FamilySheet({ family, work: { kind, subject }, onClose }: FamilySheetProps) {
+  const [form, setForm] = useState<FamilyForm>({ channel: 'stable', reason: '', force: false });
+  const bind = bindForm(form, setForm, texts.fields);
+  const isReady = family.versions.find(({ name }) => name === subject)?.state === 'READY';
+  const act = async () => {
+    const order = { family: family.name, reason: form.reason.trim() };
+    return (await request({ kind, subject }, form, order)).answer.userErrors;
+  };
+  return (
+    <FormSheet
+      title={texts.titles[kind](subject)}
+      start={texts[kind]}
+      isDestructive={kind === 'revoke'}
+      act={act}
+      onClose={onClose}
+    >
+      {kind === 'rollback' && <p>{texts.rollbackHint}</p>}
+      {kind === 'revoke' && <p>{texts.revokeHint}</p>}
+      {kind === 'promote' && (
+        <TextField
+          {...bind('channel')}
+          isRequired
+          choices={family.channels.map(({ name }) => name).filter((name) => name !== 'latest')}
+        />
+      )}
+      <TextField {...bind('reason')} isRequired={kind === 'revoke'} />
+      {kind === 'promote' && !isReady && <CheckField {...bind('force')} />}
+    </FormSheet>
+  );
+}
+
+function request(
+  { kind, subject }: FamilyAction,
+  { channel, force }: FamilyForm,
+  order: { readonly family: string; readonly reason: string },
+) {
+  if (kind === 'revoke') return send(revokeDocument, { input: { ...order, version: subject } });
+  if (kind === 'rollback') return send(rollbackDocument, { input: { ...order, channel: subject } });
+  return send(promoteDocument, { input: { ...order, version: subject, channel: channel.trim(), force } });
 }

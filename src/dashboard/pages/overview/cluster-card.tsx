@@ -1,10 +1,14 @@
-import type { ClusterRow } from '../../live/rows.ts';
-import { ClusterTags } from '../../parts/cluster-tags.tsx';
-import { Bar } from '../../parts/progress.tsx';
-import { Age } from '../../parts/time.tsx';
+import { ActionButton } from '../../actions/action.tsx';
+import { send } from '../../live/client.ts';
+import type { ClusterRow } from '../../live/fragments.ts';
+import { canActAs } from '../../live/session.ts';
+import { ClusterTags } from '../../components/cluster-tags.tsx';
+import { ProgressBar } from '../../components/progress.tsx';
+import { Advice } from '../../components/snippet.tsx';
+import { Age } from '../../components/time.tsx';
 import { clusterCardTexts as texts } from '../../texts/overview.ts';
-import { ClusterFaults } from './cluster-faults.tsx';
-import { sumPlaces, type PlacementCount } from './coverage.ts';
+import { resumeDocument, scanDocument } from '../clusters/cluster-actions.tsx';
+import { sumPlacements, type PlacementCount } from './coverage.ts';
 
 interface ClusterCardProps {
   readonly cluster: ClusterRow;
@@ -29,7 +33,7 @@ export function ClusterCard({ cluster, counts, scanInterval }: ClusterCardProps)
         </h3>
         <ClusterTags cluster={cluster} scanInterval={scanInterval} />
       </div>
-      <Share name={name} counts={counts} />
+      <CoverageBar name={name} counts={counts} />
       <p>
         {facts.filter(Boolean).join(', ')}
         <br />
@@ -37,20 +41,54 @@ export function ClusterCard({ cluster, counts, scanInterval }: ClusterCardProps)
           {texts.scanned}: {lastScanAt === null ? texts.never : <Age at={lastScanAt} />}
         </small>
       </p>
-      <ClusterFaults cluster={cluster} />
+      <ClusterProblems cluster={cluster} />
     </article>
   );
 }
 
 /** How much of what a cluster should have is there; of one that was not seen nobody knows. */
-function Share({ name, counts: places }: { name: string; counts: readonly PlacementCount[] }) {
-  const { covered, wanted, counts } = sumPlaces(places);
+function CoverageBar({ name, counts: places }: { name: string; counts: readonly PlacementCount[] }) {
+  const { covered, wanted, counts } = sumPlacements(places);
   if (wanted === 0) return <p class="figures">{texts.noPlaces}</p>;
   if (counts.get('UNKNOWN') === wanted) return <p class="figures">{texts.unknown(wanted)}</p>;
   return (
     <>
-      <Bar percent={(covered / wanted) * 100} label={texts.coverage(name)} />
+      <ProgressBar percent={(covered / wanted) * 100} label={texts.coverage(name)} />
       <p class="figures">{texts.covered(covered, wanted)}</p>
+    </>
+  );
+}
+
+/** What is wrong with a cluster, in words, each with the button or the command that helps. */
+export function ClusterProblems({ cluster }: { cluster: ClusterRow }) {
+  const { clusterId, status, paused, pausedAt, lastErrorMessage, nodes } = cluster;
+  const offline = nodes.filter(({ state }) => state === 'OFFLINE').map(({ name }) => name);
+  const scan = async () => (await send(scanDocument, { input: { clusterId } })).scanCluster.userErrors;
+  const resume = async () =>
+    (await send(resumeDocument, { input: { clusterId } })).resumeReplication.userErrors;
+  return (
+    <>
+      {status !== 'ONLINE' && (
+        <div class={status === 'UNREACHABLE' ? 'notice bad' : 'notice warn'}>
+          {status !== 'UNREACHABLE' && offline.length > 0 && <p>{texts.offline(offline)}</p>}
+          {lastErrorMessage !== null && <Advice message={lastErrorMessage} />}
+          {canActAs('OPERATOR') && <ActionButton act={scan}>{texts.scan}</ActionButton>}
+        </div>
+      )}
+      {paused && (
+        <div class="notice warn">
+          <p>
+            {pausedAt === null ? (
+              texts.paused
+            ) : (
+              <>
+                {texts.pausedSince} <Age at={pausedAt} />
+              </>
+            )}
+          </p>
+          {canActAs('OPERATOR') && <ActionButton act={resume}>{texts.resume}</ActionButton>}
+        </div>
+      )}
     </>
   );
 }

@@ -1,4 +1,4 @@
-import { Snippet } from '../../parts/copy.tsx';
+import { Snippet } from '../../components/snippet.tsx';
 import { firstSteps, firstStepsTexts as texts } from '../../texts/overview.ts';
 
 /** What leads to the first cluster, to be copied. */

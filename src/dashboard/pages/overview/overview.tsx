@@ -1,17 +1,16 @@
 import { activeRuns } from '../../live/active-runs.ts';
-import { changeFields } from '../../live/change-row.ts';
+import { changeFields, clusterFields, type ChangeRow } from '../../live/fragments.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { clusterFields } from '../../live/rows.ts';
-import { useAnswer } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { usePageTitle } from '../../parts/page-title.ts';
-import { RunCards } from '../../parts/run-progress.tsx';
-import { Age } from '../../parts/time.tsx';
+import { useQuery } from '../../live/queries.ts';
+import { ChangeLine } from '../../components/change-line.tsx';
+import { usePageTitle } from '../../components/hooks.ts';
+import { RunCards } from '../../components/progress.tsx';
+import { QueryResult } from '../../components/query-result.tsx';
+import { Age } from '../../components/time.tsx';
 import { overviewTexts as texts } from '../../texts/overview.ts';
 import { ClusterCard } from './cluster-card.tsx';
 import { FirstSteps } from './first-steps.tsx';
-import { LastChanges } from './last-changes.tsx';
-import { Standing } from './standing.tsx';
+import { Summary } from './summary.tsx';
 
 const overviewDocument = graphql(
   `
@@ -43,19 +42,19 @@ type Overview = ResultOf<typeof overviewDocument>;
 /** How everything is, the worst first. */
 export function OverviewPage() {
   usePageTitle(texts.title);
-  const answer = useAnswer(overviewDocument, {}, { kinds: ['clusters', 'templates', 'changes'] });
+  const answer = useQuery(overviewDocument, {}, { kinds: ['clusters', 'templates', 'changes'] });
   return (
-    <Answered answer={answer}>
-      {(overview) => (overview.clusters.length === 0 ? <FirstSteps /> : <Known overview={overview} />)}
-    </Answered>
+    <QueryResult answer={answer}>
+      {(overview) => (overview.clusters.length === 0 ? <FirstSteps /> : <OverviewContent overview={overview} />)}
+    </QueryResult>
   );
 }
 
-function Known({ overview }: { overview: Overview }) {
+function OverviewContent({ overview }: { overview: Overview }) {
   const { clusters, placementCounts, server, templateChanges } = overview;
   return (
     <>
-      <Standing clusters={clusters} counts={placementCounts} />
+      <Summary clusters={clusters} counts={placementCounts} />
       <section aria-labelledby="clusters">
         <h2 id="clusters">{texts.clusters}</h2>
         <div class="cards">
@@ -70,17 +69,17 @@ function Known({ overview }: { overview: Overview }) {
         </div>
       </section>
       <ActiveRuns nextRunAt={server.nextRunAt} />
-      <LastChanges changes={templateChanges.nodes} />
+      <RecentChanges changes={templateChanges.nodes} />
     </>
   );
 }
 
 function ActiveRuns({ nextRunAt }: { nextRunAt: string | null }) {
-  const { answer, askAgain } = activeRuns;
+  const { answer, refetch } = activeRuns;
   return (
     <section aria-labelledby="active">
       <h2 id="active">{texts.active}</h2>
-      <Answered answer={{ ...answer.value, askAgain }}>
+      <QueryResult answer={{ ...answer.value, refetch }}>
         {(runs) =>
           runs.length > 0 ? (
             <RunCards runs={runs} />
@@ -95,7 +94,28 @@ function ActiveRuns({ nextRunAt }: { nextRunAt: string | null }) {
             </p>
           )
         }
-      </Answered>
+      </QueryResult>
+    </section>
+  );
+}
+
+/** What happened to templates last. */
+export function RecentChanges({ changes }: { changes: readonly ChangeRow[] }) {
+  return (
+    <section aria-labelledby="changes">
+      <h2 id="changes">{texts.changes}</h2>
+      {changes.length === 0 && <p>{texts.noChanges}</p>}
+      <ol class="lines timeline">
+        {changes.map((change) => (
+          <li key={change.id}>
+            <Age at={change.at} />
+            <span>
+              <ChangeLine change={change} />
+            </span>
+          </li>
+        ))}
+      </ol>
+      {changes.length > 0 && <a href="/changes">{texts.allChanges}</a>}
     </section>
   );
 }

@@ -1,47 +1,50 @@
 import { useRoute } from 'preact-iso/router';
-import { readWhole } from '../../actions/typed.ts';
-import { useAnswer } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { Fact } from '../../parts/fact.tsx';
-import { formatBytes } from '../../parts/format.ts';
-import { Missing } from '../../parts/missing.tsx';
-import { usePageTitle } from '../../parts/page-title.ts';
-import { RunProgress } from '../../parts/run-progress.tsx';
-import { RunState } from '../../parts/run-state.tsx';
-import { Age, Duration } from '../../parts/time.tsx';
-import { runProgressTexts, runTexts as texts } from '../../texts/runs.ts';
-import { outcomeWords, runKindWords, triggerWords } from '../../texts/states.ts';
-import { RunActions } from './run-actions.tsx';
-import { patchRun, runDocument, type RunStory } from './run-question.ts';
+import { useState } from 'preact/hooks';
+import { userErrorFields } from '../../actions/action.tsx';
+import { parseInteger } from '../../actions/input-parsers.ts';
+import { ActionSheet, type ActionRequest, type ActionResult } from '../../actions/sheets.tsx';
+import { send } from '../../live/client.ts';
+import { graphql } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
+import { Fact } from '../../components/fact.tsx';
+import { formatBytes } from '../../components/format.ts';
+import { usePageTitle } from '../../components/hooks.ts';
+import { RunProgress, RunState } from '../../components/progress.tsx';
+import { NotFound, QueryResult } from '../../components/query-result.tsx';
+import { Age, Duration } from '../../components/time.tsx';
+import { cancelTexts, retryTexts, runProgressTexts, runTexts as texts } from '../../texts/runs.ts';
+import { outcomeLabels, runKindLabels, triggerLabels } from '../../texts/states.ts';
+import { canRetry, countRetryableSteps, patchRun, runDocument, type RunView } from './run-model.ts';
 import { StepTable } from './step-table.tsx';
-import { Strip } from './strip.tsx';
+import { StepTimeline } from './timeline.tsx';
 
 /** One run: what it does, how far it is, and what came of each step. */
 export function RunPage() {
-  const number = readWhole(useRoute().params['id'] ?? '');
-  return number > 0 ? <KnownRun number={number} /> : <NoRun />;
+  const number = parseInteger(useRoute().params['id'] ?? '');
+  return number > 0 ? <RunLoader number={number} /> : <RunNotFound />;
 }
 
-function KnownRun({ number }: { number: number }) {
-  const answer = useAnswer(runDocument, { number }, { kinds: ['runs', 'clusters'], patch: patchRun });
+function RunLoader({ number }: { number: number }) {
+  const answer = useQuery(runDocument, { number }, { kinds: ['runs', 'clusters'], patch: patchRun });
   return (
-    <Answered answer={answer}>
-      {({ replicationRun: run }) => (run === null ? <NoRun /> : <Story run={run} />)}
-    </Answered>
+    <QueryResult answer={answer}>
+      {({ replicationRun: run }) => (run === null ? <RunNotFound /> : <RunDetails run={run} />)}
+    </QueryResult>
   );
 }
 
-function NoRun() {
+function RunNotFound() {
   usePageTitle(texts.missing);
   return (
-    <Missing text={texts.missing}>
+    <NotFound text={texts.missing}>
       <a href="/runs">{texts.all}</a>
-    </Missing>
+    </NotFound>
   );
 }
 
-function Story({ run }: { run: RunStory }) {
-  const title = texts.title(runKindWords[run.kind], run.databaseId);
+function RunDetails({ run }: { run: RunView }) {
+  const title = texts.title(runKindLabels[run.kind], run.databaseId);
   usePageTitle(title);
   return (
     <>
@@ -55,7 +58,7 @@ function Story({ run }: { run: RunStory }) {
       {run.status !== 'FINISHED' && <RunProgress run={run} />}
       {run.errorMessage !== null && <p class="notice bad">{run.errorMessage}</p>}
       <RunFacts run={run} />
-      <Strip run={run} steps={run.steps} />
+      <StepTimeline run={run} steps={run.steps} />
       <section aria-labelledby="steps">
         <h2 id="steps">{texts.steps}</h2>
         {run.steps.length > 0 ? (
@@ -69,9 +72,9 @@ function Story({ run }: { run: RunStory }) {
 }
 
 /** Tells those who do not see the bar how far the run is, at quarters only, and how it ended. */
-function Announcement({ run: { percent, outcome } }: { run: RunStory }) {
+function Announcement({ run: { percent, outcome } }: { run: RunView }) {
   const quarter = Math.floor(percent / 25) * 25;
-  const told = outcome === null ? quarter > 0 && texts.quarter(quarter) : outcomeWords[outcome];
+  const told = outcome === null ? quarter > 0 && texts.quarter(quarter) : outcomeLabels[outcome];
   return (
     <p class="hidden" role="status">
       {told}
@@ -79,7 +82,7 @@ function Announcement({ run: { percent, outcome } }: { run: RunStory }) {
   );
 }
 
-function RunFacts({ run }: { run: RunStory }) {
+function RunFacts({ run }: { run: RunView }) {
   return (
     <dl class="facts">
       <Fact name={texts.cluster}>
@@ -90,7 +93,7 @@ function RunFacts({ run }: { run: RunStory }) {
           <a href={`/classes/${run.class.databaseId}`}>{run.class.name}</a>
         </Fact>
       )}
-      <Fact name={texts.trigger}>{triggerWords[run.trigger]}</Fact>
+      <Fact name={texts.trigger}>{triggerLabels[run.trigger]}</Fact>
       <Fact name={texts.asked}>
         <Age at={run.createdAt} />
       </Fact>
@@ -111,5 +114,99 @@ function RunFacts({ run }: { run: RunStory }) {
         </Fact>
       )}
     </dl>
+  );
+}
+
+const cancelDocument = graphql(
+  `
+    mutation CancelRun($id: ID!) {
+      cancelReplicationRun(input: { runId: $id }) {
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+const retryDocument = graphql(
+  `
+    mutation RetryRun($id: ID!) {
+      retryReplicationRun(input: { runId: $id }) {
+        run {
+          databaseId
+        }
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+/** What can be done about a run: it is cancelled while it is not over, and done again where something was not done. */
+export function RunActions({ run }: { run: RunView }) {
+  const [acting, setActing] = useState<'cancel' | 'retry'>();
+  const close = () => setActing(undefined);
+  const isOpen = run.status !== 'FINISHED';
+  return (
+    <div class="actions">
+      {isOpen && run.cancelRequestedAt === null && canActAs('OPERATOR') && (
+        <button type="button" class="danger" onClick={() => setActing('cancel')}>
+          {texts.cancel}
+        </button>
+      )}
+      {canRetry(run, canActAs) && (
+        <button type="button" onClick={() => setActing('retry')}>
+          {texts.retry}
+        </button>
+      )}
+      {acting === 'cancel' && <CancelSheet run={run} onClose={close} />}
+      {acting === 'retry' && <RetrySheet run={run} onClose={close} />}
+    </div>
+  );
+}
+
+interface RunSheetProps {
+  readonly run: RunView;
+  onClose(): void;
+}
+
+/** Neither has a trial: what they would do follows from the steps on the page. */
+const emptyResult = { userErrors: [], plan: undefined };
+
+function CancelSheet({ run, onClose }: RunSheetProps) {
+  const ask = async ({ dryRun }: ActionRequest): Promise<ActionResult<undefined>> => {
+    if (dryRun) return emptyResult;
+    const { cancelReplicationRun } = await send(cancelDocument, { id: run.id });
+    return { ...emptyResult, ...cancelReplicationRun };
+  };
+  return (
+    <ActionSheet
+      title={cancelTexts.title}
+      start={cancelTexts.start}
+      isDestructive
+      ask={ask}
+      describe={() => <p>{cancelTexts.why(run.stepsTotal - run.stepsDone - run.stepsFailed)}</p>}
+      onClose={onClose}
+    />
+  );
+}
+
+function RetrySheet({ run, onClose }: RunSheetProps) {
+  const ask = async ({ dryRun }: ActionRequest): Promise<ActionResult<undefined>> => {
+    if (dryRun) return emptyResult;
+    const { userErrors, run: next } = (await send(retryDocument, { id: run.id })).retryReplicationRun;
+    return { ...emptyResult, userErrors, runNumber: next?.databaseId };
+  };
+  return (
+    <ActionSheet
+      title={retryTexts.title}
+      ask={ask}
+      describe={() => <p>{retryTexts.why(countRetryableSteps(run.steps))}</p>}
+      onClose={onClose}
+    />
   );
 }

@@ -1,32 +1,36 @@
 import { activeRuns } from '../../live/active-runs.ts';
-import { useQuery } from '../../live/address.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { Choice, ClusterChoice } from '../../parts/choice.tsx';
-import { usePageTitle } from '../../parts/page-title.ts';
-import { RunCards } from '../../parts/run-progress.tsx';
-import { runsTexts as texts, runStateTexts } from '../../texts/runs.ts';
-import { runKindWords } from '../../texts/states.ts';
-import { FinishedRuns } from './finished-runs.tsx';
-import { readRunFilter, matchesRun } from './run-filter.ts';
+import type { Activity } from '../../live/activity.ts';
+import { runFields, type RunRow } from '../../live/fragments.ts';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
+import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
+import { Pager, usePagination } from '../../components/pager.tsx';
+import { RunCards, RunState } from '../../components/progress.tsx';
+import { QueryResult } from '../../components/query-result.tsx';
+import { FilterSelect, ClusterFilter } from '../../components/selectors.tsx';
+import { Table } from '../../components/table.tsx';
+import { Age, Duration } from '../../components/time.tsx';
+import { runProgressTexts, runStateTexts, runsTexts as texts } from '../../texts/runs.ts';
+import { runKindLabels, triggerLabels } from '../../texts/states.ts';
 
 /** What is being done, and what was done. */
 export function RunsPage() {
   usePageTitle(texts.title);
-  const [query, change] = useQuery();
+  const [query, change] = useSearchParams();
   const filter = readRunFilter(query);
   const { cluster, kind, status } = filter;
   return (
     <>
       <h1>{texts.title}</h1>
       <search class="filters">
-        <ClusterChoice value={cluster} change={(cluster) => change({ cluster })} />
-        <Choice
+        <ClusterFilter value={cluster} change={(cluster) => change({ cluster })} />
+        <FilterSelect
           label={texts.filters.kind}
           value={kind}
-          choices={Object.entries(runKindWords)}
+          choices={Object.entries(runKindLabels)}
           change={(kind) => change({ kind })}
         />
-        <Choice
+        <FilterSelect
           label={texts.filters.status}
           value={status}
           choices={Object.entries(runStateTexts)}
@@ -36,15 +40,131 @@ export function RunsPage() {
       {status !== 'FINISHED' && (
         <section aria-labelledby="active">
           <h2 id="active">{texts.active}</h2>
-          <Answered answer={{ ...activeRuns.answer.value, askAgain: activeRuns.askAgain }}>
+          <QueryResult answer={{ ...activeRuns.answer.value, refetch: activeRuns.refetch }}>
             {(runs) => {
               const shown = runs.filter((run) => matchesRun(run, filter));
               return shown.length === 0 ? <p class="empty">{texts.quiet}</p> : <RunCards runs={shown} />;
             }}
-          </Answered>
+          </QueryResult>
         </section>
       )}
       {(status === undefined || status === 'FINISHED') && <FinishedRuns cluster={cluster} kind={kind} />}
     </>
   );
+}
+
+const finishedRunsDocument = graphql(
+  `
+    query FinishedRuns($after: String, $clusterId: String, $kind: RunKind) {
+      replicationRuns(status: FINISHED, first: 25, after: $after, clusterId: $clusterId, kind: $kind) {
+        totalCount
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          ...RunRow
+        }
+      }
+    }
+  `,
+  [runFields],
+);
+
+type FinishedRunsData = ResultOf<typeof finishedRunsDocument>;
+
+/** Runs that are over, the newest first. */
+export function FinishedRuns({ cluster, kind }: Pick<RunFilter, 'cluster' | 'kind'>) {
+  const pagination = usePagination(`${cluster} ${kind}`);
+  const variables = { after: pagination.after, clusterId: cluster ?? null, kind: kind ?? null };
+  const answer = useQuery(finishedRunsDocument, variables, { kinds: ['runs'], patch: patchFinishedRuns });
+  return (
+    <section aria-labelledby="finished">
+      <h2 id="finished">{texts.finished}</h2>
+      <QueryResult answer={answer}>
+        {({ replicationRuns: page }) =>
+          page.totalCount === 0 ? (
+            <p class="empty">{(cluster ?? kind) ? texts.nothing : texts.none}</p>
+          ) : (
+            <>
+              <RunTable runs={page.nodes} />
+              <Pager page={page} pagination={pagination} />
+            </>
+          )
+        }
+      </QueryResult>
+    </section>
+  );
+}
+
+/** How far others are changes nothing here: only one more that is over makes the list old. */
+function patchFinishedRuns(known: FinishedRunsData, { runs }: Activity): FinishedRunsData | undefined {
+  return runs.some(({ status }) => status === 'FINISHED') ? undefined : known;
+}
+
+/** Runs, a line each. */
+export function RunTable({ runs }: { runs: readonly RunRow[] }) {
+  const { columns } = texts;
+  return (
+    <Table
+      label={texts.finished}
+      rows={runs}
+      getKey={({ id }) => id}
+      columns={[
+        [
+          columns.run,
+          ({ kind, databaseId }) => (
+            <span>
+              <a href={`/runs/${databaseId}`}>{runKindLabels[kind]}</a>{' '}
+              <small>{texts.number(databaseId)}</small>
+            </span>
+          ),
+        ],
+        [columns.cluster, ({ clusterId }) => clusterId],
+        [columns.trigger, ({ trigger }) => triggerLabels[trigger]],
+        [columns.begun, ({ startedAt }) => (startedAt === null ? texts.neverStarted : <Age at={startedAt} />)],
+        [
+          columns.took,
+          ({ startedAt, finishedAt }) => startedAt !== null && <Duration from={startedAt} to={finishedAt} />,
+        ],
+        [columns.steps, runProgressTexts.steps],
+        [columns.outcome, (run) => <RunState run={run} />],
+      ]}
+    />
+  );
+}
+
+/** Which runs are shown; what is absent is not narrowed. */
+export interface RunFilter {
+  readonly cluster?: string;
+  readonly kind?: RunRow['kind'];
+  readonly status?: RunRow['status'];
+}
+
+/** What an address says of it; words that nobody knows narrow nothing. */
+export function readRunFilter({ cluster, kind, status }: Readonly<Record<string, string>>): RunFilter {
+  return {
+    cluster: cluster || undefined,
+    kind: isKey(runKindLabels, kind) ? kind : undefined,
+    status: isKey(runStateTexts, status) ? status : undefined,
+  };
+}
+
+/** Whether a run is shown. */
+export function matchesRun(
+  run: Pick<RunRow, 'clusterId' | 'kind' | 'status'>,
+  { cluster, kind, status }: RunFilter,
+): boolean {
+  return (
+    (cluster === undefined || run.clusterId === cluster) &&
+    (kind === undefined || run.kind === kind) &&
+    (status === undefined || run.status === status)
+  );
+}
+
+function isKey<Name extends string>(
+  words: Readonly<Record<Name, string>>,
+  name: string | undefined,
+): name is Name {
+  return name !== undefined && Object.hasOwn(words, name);
 }

@@ -1,14 +1,65 @@
-import type { StepRow } from '../../live/rows.ts';
-import { memo } from '../../parts/memo.tsx';
-import { Bar, Figures } from '../../parts/progress.tsx';
-import { Table } from '../../parts/table.tsx';
-import { Age, Duration } from '../../parts/time.tsx';
-import { useRising } from '../../parts/use-rising.ts';
+import { useState } from 'preact/hooks';
+import type { StepRow } from '../../live/fragments.ts';
+import { graphql } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
+import { useMonotonicPercent } from '../../components/hooks.ts';
+import { memo } from '../../components/memo.tsx';
+import { ProgressBar, TransferStats } from '../../components/progress.tsx';
+import { QueryResult } from '../../components/query-result.tsx';
+import { Snippet } from '../../components/snippet.tsx';
+import { Table } from '../../components/table.tsx';
+import { Age, Duration } from '../../components/time.tsx';
 import { runTexts as texts } from '../../texts/runs.ts';
-import { phaseWords } from '../../texts/states.ts';
-import { StepFault, StepTask } from './step-fault.tsx';
+import { phaseLabels } from '../../texts/states.ts';
 
-const colours: Partial<Record<StepRow['phase'], string>> = {
+const detailDocument = graphql(`
+  query StepDetail($id: ID!) {
+    node(id: $id) {
+      ... on ReplicationStep {
+        errorDetail
+      }
+    }
+  }
+`);
+
+/** Why a step failed last, in a sentence; all that Proxmox said is asked for when somebody wants to read it. */
+export function StepError({ step: { id, errorMessage, phase } }: { step: StepRow }) {
+  const [isOpen, setOpen] = useState(false);
+  if (errorMessage === null) return null;
+  return (
+    <div class={phase === 'FAILED' ? 'notice bad' : 'notice warn'}>
+      {errorMessage}
+      <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+        <summary>{texts.detail}</summary>
+        {isOpen && <ErrorDetail id={id} />}
+      </details>
+    </div>
+  );
+}
+
+function ErrorDetail({ id }: { id: string }) {
+  const answer = useQuery(detailDocument, { id }, { kinds: [] });
+  return (
+    <QueryResult answer={answer}>
+      {({ node }) => {
+        const detail = node && 'errorDetail' in node ? node.errorDetail : null;
+        return detail === null ? <p>{texts.noDetail}</p> : <Snippet text={detail} />;
+      }}
+    </QueryResult>
+  );
+}
+
+/** The task that is under way, by the name that Proxmox knows it by. */
+export function StepTask({ upid }: { upid: string }) {
+  return (
+    <details>
+      <summary>{texts.task}</summary>
+      <Snippet text={upid} label={texts.task} />
+    </details>
+  );
+}
+
+const tagClasses: Partial<Record<StepRow['phase'], string>> = {
   DONE: 'good',
   FAILED: 'bad',
   PLANNED: '',
@@ -22,7 +73,7 @@ export function StepTable({ steps }: { steps: readonly StepRow[] }) {
     <Table
       label={texts.steps}
       rows={steps}
-      keyOf={({ id }) => id}
+      getKey={({ id }) => id}
       columns={[
         [
           columns.guest,
@@ -56,11 +107,11 @@ export function StepTable({ steps }: { steps: readonly StepRow[] }) {
 const StepState = memo(function StepState({ step }: { step: StepRow }) {
   const { id, phase, attempts, notBefore, finishedAt, upid, bytesTotal } = step;
   // Another try begins anew.
-  const percent = useRising(`${id} ${attempts}`, step.percent);
+  const percent = useMonotonicPercent(`${id} ${attempts}`, step.percent);
   const isCopying = finishedAt === null && phase !== 'PLANNED' && Number(bytesTotal) > 0;
   return (
     <div class="step-state">
-      <span class={`tag ${colours[phase] ?? 'busy'}`}>{phaseWords[phase]}</span>
+      <span class={`tag ${tagClasses[phase] ?? 'busy'}`}>{phaseLabels[phase]}</span>
       {phase === 'PLANNED' && notBefore !== null && (
         <small>
           {texts.notBefore} <Age at={notBefore} />
@@ -68,11 +119,11 @@ const StepState = memo(function StepState({ step }: { step: StepRow }) {
       )}
       {isCopying && (
         <>
-          <Bar percent={percent} label={`${step.name}, ${step.targetNode}`} />
-          <Figures {...step} />
+          <ProgressBar percent={percent} label={`${step.name}, ${step.targetNode}`} />
+          <TransferStats {...step} />
         </>
       )}
-      <StepFault step={step} />
+      <StepError step={step} />
       {upid !== null && <StepTask upid={upid} />}
     </div>
   );

@@ -1,23 +1,23 @@
-import { useQuery } from '../../live/address.ts';
-import { useAnswer } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { Snippet } from '../../parts/copy.tsx';
-import { Pager, useTurning } from '../../parts/pager.tsx';
-import { Table } from '../../parts/table.tsx';
-import { Age } from '../../parts/time.tsx';
+import { useSearchParams } from '../../components/hooks.ts';
+import { useQuery } from '../../live/queries.ts';
+import { QueryResult } from '../../components/query-result.tsx';
+import { Snippet } from '../../components/snippet.tsx';
+import { Pager, usePagination } from '../../components/pager.tsx';
+import { Table } from '../../components/table.tsx';
+import { Age } from '../../components/time.tsx';
 import { auditTexts as texts, settingsTexts } from '../../texts/settings.ts';
-import { auditDocument, type AuditEvent } from './settings-documents.ts';
+import { auditDocument, type AuditEvent } from './documents.ts';
 
 const outcomes = ['DONE', 'FAILED', 'REFUSED', 'BEGUN'] as const;
 
 /** Who did what, or was refused it. */
 export function Audit() {
-  const [query, change] = useQuery();
+  const [query, change] = useSearchParams();
   const who = query['who'] || null;
   const outcome = outcomes.find((name) => name === query['outcome']) ?? null;
-  const turning = useTurning(JSON.stringify([who, outcome]));
+  const pagination = usePagination(JSON.stringify([who, outcome]));
   const kinds = ['runs', 'clusters'] as const;
-  const answer = useAnswer(auditDocument, { after: turning.after, who, outcome }, { kinds });
+  const answer = useQuery(auditDocument, { after: pagination.after, who, outcome }, { kinds });
   return (
     <>
       <search class="filters">
@@ -44,18 +44,18 @@ export function Audit() {
           </select>
         </label>
       </search>
-      <Answered answer={answer}>
+      <QueryResult answer={answer}>
         {({ auditEvents }) =>
           auditEvents.totalCount === 0 ? (
             <p class="empty">{texts.none}</p>
           ) : (
             <>
               <AuditTable events={auditEvents.nodes} />
-              <Pager page={auditEvents} turning={turning} />
+              <Pager page={auditEvents} pagination={pagination} />
             </>
           )
         }
-      </Answered>
+      </QueryResult>
     </>
   );
 }
@@ -66,7 +66,7 @@ function AuditTable({ events }: { events: readonly AuditEvent[] }) {
     <Table
       label={settingsTexts.views.audit}
       rows={events}
-      keyOf={({ id }) => id}
+      getKey={({ id }) => id}
       columns={[
         [names.what, ({ what, runId }) => (runId === null ? what : <a href={`/runs/${runId}`}>{what}</a>)],
         [names.who, ({ who, origin }) => texts.from(who, origin)],
@@ -75,7 +75,7 @@ function AuditTable({ events }: { events: readonly AuditEvent[] }) {
           ({ outcome, code, count, input }) => (
             <span>
               <span class={`tag ${texts.outcomes[outcome][1]}`}>{texts.outcomes[outcome][0]}</span>{' '}
-              {[code, input?.includes('"dryRun":true') && texts.onlyAsked, count > 1 && texts.times(count)]
+              {[code, input?.includes('"dryRun":true') && texts.dryRunOnly, count > 1 && texts.times(count)]
                 .filter(Boolean)
                 .join(', ')}
             </span>

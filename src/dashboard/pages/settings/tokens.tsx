@@ -1,51 +1,46 @@
 import { useState } from 'preact/hooks';
-import { FormSheet } from '../../actions/form-sheet.tsx';
+import { bindForm, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
+import { FormSheet } from '../../actions/sheets.tsx';
 import { send } from '../../live/client.ts';
-import { may } from '../../live/session.ts';
-import { stayIn } from '../../live/sign-in.ts';
-import { useAnswer } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { Snippet } from '../../parts/copy.tsx';
-import { Pager, useTurning } from '../../parts/pager.tsx';
-import { Sheet } from '../../parts/sheet.tsx';
-import { Table } from '../../parts/table.tsx';
-import { Age } from '../../parts/time.tsx';
-import { roleWords, tokensTexts as texts } from '../../texts/settings.ts';
-import { NewToken } from './new-token.tsx';
-import {
-  revokeTokenDocument,
-  rotateTokenDocument,
-  tokensDocument,
-  type ApiToken,
-} from './settings-documents.ts';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs, ensureSession } from '../../live/session.ts';
+import { useClusterNames } from '../../live/use-clusters.ts';
+import { Pager, usePagination } from '../../components/pager.tsx';
+import { QueryResult } from '../../components/query-result.tsx';
+import { Sheet } from '../../components/sheet.tsx';
+import { Snippet } from '../../components/snippet.tsx';
+import { Table } from '../../components/table.tsx';
+import { Age } from '../../components/time.tsx';
+import { roleLabels, tokensTexts as texts } from '../../texts/settings.ts';
+import { createTokenDocument, revokeTokenDocument, rotateTokenDocument, tokensDocument, type ApiToken, type TokenForm } from './documents.ts';
 
-type Opened = { readonly kind: 'new' } | { readonly kind: 'rotate' | 'revoke'; readonly token: ApiToken };
+type OpenDialog = { readonly kind: 'new' } | { readonly kind: 'rotate' | 'revoke'; readonly token: ApiToken };
 
 /** Who may come in with what. */
 export function Tokens() {
-  const turning = useTurning('tokens');
-  const answer = useAnswer(tokensDocument, { after: turning.after }, { kinds: [] });
-  const [opened, setOpened] = useState<Opened>();
+  const pagination = usePagination('tokens');
+  const answer = useQuery(tokensDocument, { after: pagination.after }, { kinds: [] });
+  const [opened, setOpened] = useState<OpenDialog>();
   const [secret, setSecret] = useState<string>();
   const close = () => {
     setOpened(undefined);
-    void answer.askAgain();
+    void answer.refetch();
   };
   const show = async (token: string) => {
-    await stayIn(token);
+    await ensureSession(token);
     setSecret(token);
   };
-  const change = async ({ kind, token: { id } }: Extract<Opened, { token: ApiToken }>) => {
+  const change = async ({ kind, token: { id } }: Extract<OpenDialog, { token: ApiToken }>) => {
     if (kind === 'revoke') return (await send(revokeTokenDocument, { input: { id } })).revokeToken.userErrors;
     const { token, userErrors } = (await send(rotateTokenDocument, { input: { id } })).rotateToken;
     if (token !== null) await show(token);
     return userErrors;
   };
   return (
-    <Answered answer={answer}>
+    <QueryResult answer={answer}>
       {({ apiTokens }) => (
         <>
-          {may('ADMIN') && (
+          {canActAs('ADMIN') && (
             <div class="actions above">
               <button type="button" class="primary" onClick={() => setOpened({ kind: 'new' })}>
                 {texts.create}
@@ -57,11 +52,11 @@ export function Tokens() {
           ) : (
             <>
               <TokenTable tokens={apiTokens.nodes} open={setOpened} />
-              <Pager page={apiTokens} turning={turning} />
+              <Pager page={apiTokens} pagination={pagination} />
             </>
           )}
           {opened?.kind === 'new' && (
-            <NewToken isFirst={apiTokens.totalCount === 0} onMade={show} onClose={close} />
+            <NewToken isFirst={apiTokens.totalCount === 0} onCreated={show} onClose={close} />
           )}
           {opened && opened.kind !== 'new' && (
             <FormSheet
@@ -82,20 +77,20 @@ export function Tokens() {
           )}
         </>
       )}
-    </Answered>
+    </QueryResult>
   );
 }
 
-function TokenTable({ tokens, open }: { tokens: readonly ApiToken[]; open: (what: Opened) => void }) {
+function TokenTable({ tokens, open }: { tokens: readonly ApiToken[]; open: (what: OpenDialog) => void }) {
   const names = texts.columns;
   return (
     <Table
       label={names.name}
       rows={tokens}
-      keyOf={({ id }) => id}
+      getKey={({ id }) => id}
       columns={[
         [names.name, ({ name }) => name],
-        [names.role, ({ role }) => roleWords[role].split(':')[0]],
+        [names.role, ({ role }) => roleLabels[role].split(':')[0]],
         [names.clusters, ({ clusterIds }) => clusterIds?.join(', ') ?? texts.all],
         [
           names.state,
@@ -109,7 +104,7 @@ function TokenTable({ tokens, open }: { tokens: readonly ApiToken[]; open: (what
         [
           names.actions,
           (token) =>
-            may('ADMIN') &&
+            canActAs('ADMIN') &&
             token.state !== 'REVOKED' && (
               <div class="actions">
                 <button type="button" onClick={() => open({ kind: 'rotate', token })}>
@@ -123,5 +118,49 @@ function TokenTable({ tokens, open }: { tokens: readonly ApiToken[]; open: (what
         ],
       ]}
     />
+  );
+}
+
+/** Milliseconds that a token is good for unless told. */
+const defaultLifetimeMs = 90 * 86_400_000;
+
+interface NewTokenProps {
+  /** There is none yet. */
+  readonly isFirst: boolean;
+  /** Takes the text of the token: the server shows it once. */
+  onCreated(token: string): Promise<void>;
+  onClose(): void;
+}
+
+/** A form for a new token. */
+export function NewToken({ isFirst, onCreated, onClose }: NewTokenProps) {
+  const clusters = useClusterNames();
+  const [form, setForm] = useState<TokenForm>(() => ({
+    name: '',
+    role: isFirst ? 'ADMIN' : 'VIEWER',
+    expiresAt: new Date(Date.now() + defaultLifetimeMs).toISOString().slice(0, 10),
+    clusterIds: [],
+  }));
+  const bind = bindForm(form, setForm, texts.fields);
+  const create = async () => {
+    const { name, role, expiresAt, clusterIds } = form;
+    const input = {
+      name: name.trim(),
+      role,
+      expiresAt: `${expiresAt}T23:59:59Z`,
+      clusterIds: clusterIds.length > 0 ? [...clusterIds] : null,
+    };
+    const { token, userErrors } = (await send(createTokenDocument, { input })).createToken;
+    if (token !== null) await onCreated(token);
+    return userErrors;
+  };
+  return (
+    <FormSheet title={texts.create} start={texts.create} act={create} onClose={onClose}>
+      {isFirst && <p class="notice warn">{texts.first}</p>}
+      <TextField {...bind('name')} isRequired />
+      <SelectField {...bind('role')} words={roleLabels} />
+      <TextField {...bind('expiresAt')} type="date" isRequired />
+      <ChecksField {...bind('clusterIds')} words={clusters} />
+    </FormSheet>
   );
 }

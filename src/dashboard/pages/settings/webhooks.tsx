@@ -1,43 +1,38 @@
 import { useState } from 'preact/hooks';
-import { ActButton } from '../../actions/act-button.tsx';
-import { FormSheet } from '../../actions/form-sheet.tsx';
+import { ActionButton } from '../../actions/action.tsx';
+import { bindForm, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
+import { FormSheet } from '../../actions/sheets.tsx';
 import { send } from '../../live/client.ts';
-import { may } from '../../live/session.ts';
-import { useAnswer } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { Sheet } from '../../parts/sheet.tsx';
-import { Table } from '../../parts/table.tsx';
-import { Age } from '../../parts/time.tsx';
-import { webhooksTexts as texts } from '../../texts/settings.ts';
-import { Deliveries } from './deliveries.tsx';
-import { NewWebhook } from './new-webhook.tsx';
-import {
-  deleteWebhookDocument,
-  testWebhookDocument,
-  updateWebhookDocument,
-  webhooksDocument,
-  type Webhook,
-} from './settings-documents.ts';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
+import { useClusterNames } from '../../live/use-clusters.ts';
+import { Pager, usePagination } from '../../components/pager.tsx';
+import { QueryResult } from '../../components/query-result.tsx';
+import { Sheet } from '../../components/sheet.tsx';
+import { Table } from '../../components/table.tsx';
+import { Age } from '../../components/time.tsx';
+import { deliveriesTexts, webhooksTexts, webhooksTexts as texts } from '../../texts/settings.ts';
+import { createWebhookDocument, deleteWebhookDocument, deliveriesDocument, testWebhookDocument, updateWebhookDocument, webhooksDocument, type Delivery, type Webhook, type WebhookForm } from './documents.ts';
 
-type Opened =
+type OpenDialog =
   | { readonly kind: 'new' }
   | { readonly kind: 'delete' | 'deliveries'; readonly webhook: Webhook };
 
 /** Who is told of what happens, and whether they took it. */
 export function Webhooks() {
-  const answer = useAnswer(webhooksDocument, {}, { kinds: [] });
-  const [opened, setOpened] = useState<Opened>();
+  const answer = useQuery(webhooksDocument, {}, { kinds: [] });
+  const [opened, setOpened] = useState<OpenDialog>();
   const close = () => {
     setOpened(undefined);
-    void answer.askAgain();
+    void answer.refetch();
   };
   const remove = async (id: string) =>
     (await send(deleteWebhookDocument, { input: { id } })).deleteWebhook.userErrors;
   return (
-    <Answered answer={answer}>
+    <QueryResult answer={answer}>
       {({ webhooks }) => (
         <>
-          {may('ADMIN') && (
+          {canActAs('ADMIN') && (
             <div class="actions above">
               <button type="button" class="primary" onClick={() => setOpened({ kind: 'new' })}>
                 {texts.create}
@@ -47,7 +42,7 @@ export function Webhooks() {
           {webhooks.length === 0 ? (
             <p class="empty">{texts.none}</p>
           ) : (
-            <WebhookTable webhooks={webhooks} open={setOpened} onDone={answer.askAgain} />
+            <WebhookTable webhooks={webhooks} open={setOpened} onDone={answer.refetch} />
           )}
           {opened?.kind === 'new' && <NewWebhook onClose={close} />}
           {opened?.kind === 'deliveries' && (
@@ -68,13 +63,13 @@ export function Webhooks() {
           )}
         </>
       )}
-    </Answered>
+    </QueryResult>
   );
 }
 
 interface WebhookTableProps {
   readonly webhooks: readonly Webhook[];
-  open(what: Opened): void;
+  open(what: OpenDialog): void;
   onDone(): Promise<void>;
 }
 
@@ -84,10 +79,10 @@ function WebhookTable({ webhooks, open, onDone }: WebhookTableProps) {
     <Table
       label={texts.create}
       rows={webhooks}
-      keyOf={({ id }) => id}
+      getKey={({ id }) => id}
       columns={[
         [names.url, ({ url }) => url],
-        [names.about, tellSubject],
+        [names.about, describeSubscriptions],
         [
           names.state,
           ({ active }) => (
@@ -102,8 +97,8 @@ function WebhookTable({ webhooks, open, onDone }: WebhookTableProps) {
               <button type="button" onClick={() => open({ kind: 'deliveries', webhook })}>
                 {texts.deliveries}
               </button>
-              {may('ADMIN') && <WebhookButtons webhook={webhook} onDone={onDone} />}
-              {may('ADMIN') && (
+              {canActAs('ADMIN') && <WebhookButtons webhook={webhook} onDone={onDone} />}
+              {canActAs('ADMIN') && (
                 <button type="button" class="danger" onClick={() => open({ kind: 'delete', webhook })}>
                   {texts.delete}
                 </button>
@@ -125,7 +120,7 @@ function WebhookButtons({ webhook, onDone }: { webhook: Webhook; onDone: () => P
     const { test: result, userErrors } = (await send(testWebhookDocument, { input: { id } })).testWebhook;
     if (result?.delivered) setTaken(texts.tested(result.status));
     const refused = result && !result.delivered;
-    return refused ? [{ message: result.error ?? texts.notTaken, field: null }] : userErrors;
+    return refused ? [{ message: result.error ?? texts.notDelivered, field: null }] : userErrors;
   };
   const turn = async () => {
     const answer = await send(updateWebhookDocument, { input: { id, active: !active } });
@@ -134,18 +129,93 @@ function WebhookButtons({ webhook, onDone }: { webhook: Webhook; onDone: () => P
   };
   return (
     <>
-      <ActButton act={test}>{texts.test}</ActButton>
+      <ActionButton act={test}>{texts.test}</ActionButton>
       {taken !== undefined && (
         <span class="tag good" role="status">
           {taken}
         </span>
       )}
-      <ActButton act={turn}>{active ? texts.switchOff : texts.switchOn}</ActButton>
+      <ActionButton act={turn}>{active ? texts.switchOff : texts.switchOn}</ActionButton>
     </>
   );
 }
 
-function tellSubject({ events, kinds, clusterId }: Webhook): string {
+function describeSubscriptions({ events, kinds, clusterId }: Webhook): string {
   const words = [...events.map((event) => texts.events[event]), ...kinds.map((kind) => texts.kinds[kind])];
   return texts.onlyCluster(words.join(', ') || texts.everything, clusterId);
+}
+
+/** A form for a new webhook. */
+export function NewWebhook({ onClose }: { onClose: () => void }) {
+  const clusters = useClusterNames();
+  const [form, setForm] = useState<WebhookForm>(() => ({
+    url: '',
+    secret: generateSecret(),
+    clusterId: '',
+    events: [],
+    kinds: [],
+  }));
+  const bind = bindForm(form, setForm, texts.fields);
+  const create = async () => {
+    const input = { ...form, url: form.url.trim(), clusterId: form.clusterId || null };
+    return (await send(createWebhookDocument, { input })).createWebhook.userErrors;
+  };
+  return (
+    <FormSheet title={texts.create} start={texts.create} act={create} onClose={onClose}>
+      <TextField {...bind('url')} type="url" isRequired />
+      <TextField {...bind('secret')} isRequired />
+      <SelectField {...bind('clusterId')} words={{ '': texts.allClusters, ...clusters }} />
+      <ChecksField {...bind('events')} words={texts.events} />
+      <ChecksField {...bind('kinds')} words={texts.kinds} />
+    </FormSheet>
+  );
+}
+
+/** Generates a secret in the Standard Webhooks format. */
+function generateSecret(): string {
+  const bytes = crypto.getRandomValues(new Uint8Array(24));
+  return `whsec_${btoa(String.fromCodePoint(...bytes))}`;
+}
+
+/** What a webhook was told, the newest first. */
+export function Deliveries({ id }: { id: string }) {
+  const pagination = usePagination(id);
+  const kinds = ['changes', 'runs', 'clusters'] as const;
+  const answer = useQuery(deliveriesDocument, { id, after: pagination.after }, { kinds });
+  const names = deliveriesTexts.columns;
+  return (
+    <QueryResult answer={answer}>
+      {({ node }) => {
+        const page = node && 'deliveries' in node ? node.deliveries : undefined;
+        if (!page || page.totalCount === 0) return <p class="empty">{deliveriesTexts.none}</p>;
+        return (
+          <>
+            <Table
+              label={webhooksTexts.deliveries}
+              rows={page.nodes}
+              getKey={(delivery) => delivery.id}
+              columns={[
+                [names.what, describeDelivery],
+                [
+                  names.state,
+                  ({ state }) => (
+                    <span class={`tag ${deliveriesTexts.states[state][1]}`}>{deliveriesTexts.states[state][0]}</span>
+                  ),
+                ],
+                [names.attempts, ({ attempts }) => attempts],
+                [names.answer, ({ lastStatus, lastError }) => lastError ?? lastStatus],
+                [names.queued, ({ createdAt }) => <Age at={createdAt} />],
+              ]}
+            />
+            <Pager page={page} pagination={pagination} />
+          </>
+        );
+      }}
+    </QueryResult>
+  );
+}
+
+function describeDelivery({ change, event }: Delivery): string {
+  if (change) return `${change.name}: ${webhooksTexts.kinds[change.kind]}`;
+  return event ? [event.clusterId, webhooksTexts.events[event.kind]].filter(Boolean).join(': ') : deliveriesTexts.gone;
 }

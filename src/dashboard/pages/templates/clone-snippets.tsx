@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
 import { graphql } from '../../live/graphql.ts';
-import type { TemplateRow } from '../../live/rows.ts';
-import { useAnswer } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { Snippet } from '../../parts/copy.tsx';
-import { cloneTexts as texts } from '../../texts/template.ts';
-import { writeSnippets } from './write-snippets.ts';
+import type { TemplateRow } from '../../live/fragments.ts';
+import { useQuery } from '../../live/queries.ts';
+import { QueryResult } from '../../components/query-result.tsx';
+import { Snippet } from '../../components/snippet.tsx';
+import { cloneTexts as texts } from '../../texts/templates.ts';
+import { buildSnippets } from './clone-snippets.ts';
 
 const nearestDocument = graphql(`
   query Nearest($clusterId: String!, $vmid: Int!, $node: String!) {
@@ -23,7 +23,7 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
   const [node, setNode] = useState(template.node ?? nodes[0] ?? '');
   const clusterId = template.clusterId ?? '';
   const variables = { clusterId, vmid: template.vmid, node };
-  const answer = useAnswer(nearestDocument, variables, { kinds: ['templates'] });
+  const answer = useQuery(nearestDocument, variables, { kinds: ['templates'] });
   if (nodes.length === 0) return null;
   return (
     <section class="card">
@@ -36,12 +36,12 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
           ))}
         </select>
       </label>
-      <Answered answer={answer}>
+      <QueryResult answer={answer}>
         {({ nearestTemplate: nearest }) =>
           nearest ? (
             <>
               <p>{texts.nearest(nearest.vmid, nearest.node)}</p>
-              {writeSnippets({ nearest, clusterId, vmid: template.vmid, node, origin: location.origin }).map(
+              {buildSnippets({ nearest, clusterId, vmid: template.vmid, node, origin: location.origin }).map(
                 ({ tool, text }) => (
                   <details key={tool} open={tool === 'shell'}>
                     <summary>{texts.tools[tool]}</summary>
@@ -54,7 +54,7 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
             <p>{texts.none}</p>
           )
         }
-      </Answered>
+      </QueryResult>
     </section>
   );
 }

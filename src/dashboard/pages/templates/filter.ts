@@ -1,5 +1,5 @@
-import type { PlaceLook } from '../../parts/state-icon.tsx';
-import type { Placement, TemplateRow } from '../../live/rows.ts';
+import type { DisplayState } from '../../components/state-icon.tsx';
+import type { Placement, TemplateRow } from '../../live/fragments.ts';
 
 /** By what templates can be narrowed, each a word of the page's address. */
 export const filterNames = ['cluster', 'state', 'node', 'tag', 'pool', 'os', 'storage'] as const;
@@ -9,7 +9,7 @@ export type FilterName = (typeof filterNames)[number];
 export type Filter = Partial<Record<FilterName | 'text', string>>;
 
 /** How a place is shown: the original by itself. */
-export function lookOf({ original, status }: Placement): PlaceLook {
+export function getDisplayState({ original, status }: Placement): DisplayState {
   return original && status === 'PRESENT' ? 'ORIGINAL' : status;
 }
 
@@ -25,7 +25,7 @@ export function findReplica({ original, vmid, status }: Placement): number | und
 }
 
 /** Whether something is wanted on a node, whether it can be there or not. */
-export function isWanted({ status }: Pick<Placement, 'status'>): boolean {
+export function isRequired({ status }: Pick<Placement, 'status'>): boolean {
   return status !== 'NOT_WANTED';
 }
 

@@ -1,21 +1,22 @@
+import { signal } from '@preact/signals';
 import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Placement, TemplateRow } from '../../live/rows.ts';
+import type { Placement, TemplateRow } from '../../live/fragments.ts';
 import { useClusters } from '../../live/use-clusters.ts';
-import { ClusterTags } from '../../parts/cluster-tags.tsx';
-import { Sheet } from '../../parts/sheet.tsx';
-import { isNarrow } from '../../live/screen.ts';
-import { useGrowing } from '../../parts/use-growing.ts';
+import { ClusterTags } from '../../components/cluster-tags.tsx';
+import { useHasBeenVisible, useIncrementalCount } from '../../components/hooks.ts';
+import { memo, useRenderCache } from '../../components/memo.tsx';
+import { Sheet } from '../../components/sheet.tsx';
+import { StateIcon } from '../../components/state-icon.tsx';
+import { placementLabels } from '../../texts/states.ts';
 import { templatesTexts as texts } from '../../texts/templates.ts';
-import { moveInGrid, type GridPlace } from './grid-keys.ts';
-import { MatrixRow } from './matrix-row.tsx';
-import { PlaceList } from './place-list.tsx';
-import { PlaceSheet } from './place-sheet.tsx';
+import { isCovered, isRequired, getDisplayState } from './filter.ts';
+import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
 
 /** Nodes of a cluster from which cells get narrow, and from which a row is told in figures; on narrow screens sooner. */
-const many = { nodes: 24, tooManyNodes: 60, onNarrowScreens: 6 };
+const nodeThresholds = { nodes: 24, tooManyNodes: 60, onNarrowScreens: 6 };
 
 /** Rows that are drawn in one go. */
-const rowsAtOnce = 5;
+const initialRows = 5;
 
 interface MatrixProps {
   readonly rows: readonly TemplateRow[];
@@ -26,9 +27,9 @@ interface MatrixProps {
 
 /** Originals and nodes, a table for each cluster: nodes of other clusters have nothing to do with them. */
 export function Matrix({ rows, ...rest }: MatrixProps) {
-  const shown = useGrowing(rows.length, rowsAtOnce);
+  const shown = useIncrementalCount(rows.length, initialRows);
   const clusters = Map.groupBy(rows.slice(0, shown), ({ clusterId }) => clusterId ?? '');
-  const first = new Set(rows.slice(0, rowsAtOnce).map(({ id }) => id));
+  const first = new Set(rows.slice(0, initialRows).map(({ id }) => id));
   const known = useClusters();
   return (
     <div class="matrices">
@@ -61,18 +62,18 @@ function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatr
   const table = useRef<HTMLTableElement>(null);
   const [opened, setOpened] = useState<{ row: TemplateRow; node?: string }>();
   /** The one place that Tab leads to; arrows lead on from there. */
-  const [active, setActive] = useState<GridPlace>({ row: 0, column: 0 });
+  const [active, setActive] = useState<GridPosition>({ row: 0, column: 0 });
   const isMoving = useRef(false);
-  const openPlace = useCallback((row: TemplateRow, at: GridPlace, place?: Placement) => {
+  const openPlace = useCallback((row: TemplateRow, at: GridPosition, place?: Placement) => {
     setActive(at);
     setOpened({ row, node: place?.node });
   }, []);
   const nodes = rows[0]?.placements.map(({ node }) => node) ?? [];
-  const isCompact = nodes.length > many.nodes;
-  const inFigures = nodes.length > (isNarrow.value ? many.onNarrowScreens : many.tooManyNodes);
-  const widths = measureColumns(rows, { nodes, isCompact, inFigures });
+  const isCompact = nodes.length > nodeThresholds.nodes;
+  const summarized = nodes.length > (isNarrow.value ? nodeThresholds.onNarrowScreens : nodeThresholds.tooManyNodes);
+  const widths = measureColumns(rows, { nodes, isCompact, summarized });
   const move = (event: KeyboardEvent) => {
-    const size = { rows: rows.length, columns: inFigures ? 1 : nodes.length };
+    const size = { rows: rows.length, columns: summarized ? 1 : nodes.length };
     const next = moveInGrid(active, { key: event.key, isControl: event.ctrlKey, size });
     if (!next) return;
     event.preventDefault();
@@ -94,14 +95,14 @@ function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatr
           ref={table}
           role="grid"
           aria-label={clusterId}
-          class={`matrix ${inFigures ? 'figured' : isCompact ? 'compact' : ''}`}
+          class={`matrix ${summarized ? 'figured' : isCompact ? 'compact' : ''}`}
           onKeyDown={move}
           style={widths}
         >
           <thead>
             <tr>
               <th scope="col">{texts.template}</th>
-              {(inFigures ? [texts.onNodes(nodes.length)] : nodes).map((node) => (
+              {(summarized ? [texts.onNodes(nodes.length)] : nodes).map((node) => (
                 <th key={node} scope="col">
                   {node}
                 </th>
@@ -117,7 +118,7 @@ function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatr
                 key={row.id}
                 row={row}
                 index={index}
-                inFigures={inFigures}
+                summarized={summarized}
                 activeColumn={active.row === index ? active.column : undefined}
                 isFirst={first.has(row.id)}
                 isSelected={selected.has(row.id)}
@@ -129,11 +130,11 @@ function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatr
         </table>
       </div>
       {openedNow && place && (
-        <PlaceSheet row={openedNow} place={place} onClose={() => setOpened(undefined)} />
+        <PlacementSheet row={openedNow} place={place} onClose={() => setOpened(undefined)} />
       )}
       {openedNow && !place && (
         <Sheet title={openedNow.name} isAside onClose={() => setOpened(undefined)}>
-          <PlaceList row={openedNow} />
+          <PlacementList row={openedNow} />
         </Sheet>
       )}
     </>
@@ -143,19 +144,164 @@ function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatr
 interface Columns {
   readonly nodes: readonly string[];
   readonly isCompact: boolean;
-  readonly inFigures: boolean;
+  readonly summarized: boolean;
 }
 
 /**
  * How wide the table is, in characters, and which shares of it the outer columns have: the browser then draws each row by
  * itself. Nodes share the rest.
  */
-function measureColumns(rows: readonly TemplateRow[], { nodes, isCompact, inFigures }: Columns) {
+function measureColumns(rows: readonly TemplateRow[], { nodes, isCompact, summarized }: Columns) {
   const longest = (texts: readonly string[]) => Math.max(0, ...texts.map(({ length }) => length));
   const name = Math.min(longest(rows.map((row) => row.name)) + 12, 40);
   const node = isCompact ? 3.5 : Math.max(longest(nodes) + 1.5, 6);
   const covered = 10;
-  const all = name + (inFigures ? 40 : nodes.length * node) + covered;
+  const all = name + (summarized ? 40 : nodes.length * node) + covered;
   const share = (width: number) => `${(100 * width) / all}%`;
   return { inlineSize: `${all}ch`, '--name': share(name), '--covered': share(covered) };
 }
+
+interface MatrixRowProps {
+  readonly row: TemplateRow;
+  /** Which row of the grid it is, from 0. */
+  readonly index: number;
+  /** So many nodes for the width of the page that each would be too narrow: told in figures. */
+  readonly summarized: boolean;
+  /** The column that Tab leads to; undefined in all rows but one. */
+  readonly activeColumn: number | undefined;
+  /** Whether it is among the first, which are drawn at once. */
+  readonly isFirst: boolean;
+  readonly isSelected: boolean;
+  toggle?(row: TemplateRow): void;
+  /** Tells of a place, or of all where none is named. */
+  open(row: TemplateRow, at: GridPosition, place?: Placement): void;
+}
+
+/**
+ * An original: its name, what is the case on each node, and how far it is. Drawn again only when it changed; the places
+ * are not there before the row came near to what is in sight, or the keyboard leads to them.
+ */
+export const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
+  const { row, index, summarized, activeColumn, isFirst, isSelected, toggle, open } = props;
+  const { name, vmid, clusterId, placements } = row;
+  const keep = useRenderCache();
+  const itself = useRef<HTMLTableRowElement>(null);
+  const hasPlaces = useHasBeenVisible(itself, isFirst) || activeColumn !== undefined;
+  const [covered, wanted] = [placements.filter(isCovered).length, placements.filter(isRequired).length];
+  return (
+    <tr ref={itself} aria-selected={toggle && isSelected}>
+      <th scope="row">
+        {toggle && (
+          <input
+            type="checkbox"
+            checked={isSelected}
+            onChange={() => toggle(row)}
+            aria-label={texts.select(name)}
+          />
+        )}
+        <a href={`/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`}>{name}</a> <small>{vmid}</small>
+      </th>
+      {summarized ? (
+        <td>
+          <StateCounts
+            row={row}
+            place={`${index}.0`}
+            isActive={activeColumn === 0}
+            open={() => open(row, { row: index, column: 0 })}
+          />
+        </td>
+      ) : (
+        hasPlaces &&
+        placements.map((place, column) => {
+          const [at, isActive] = [`${index}.${column}`, activeColumn === column];
+          return keep(place, `${name} ${at} ${isActive}`, () => (
+            <MatrixCell
+              key={place.node}
+              name={name}
+              place={place}
+              at={at}
+              isActive={isActive}
+              open={() => open(row, { row: index, column }, place)}
+            />
+          ));
+        })
+      )}
+      <td class={covered < wanted ? 'number short' : 'number'}>{texts.figures(covered, wanted)}</td>
+    </tr>
+  );
+});
+
+interface StateCountsProps {
+  readonly row: TemplateRow;
+  /** Which place of the grid it is. */
+  readonly place: string;
+  readonly isActive: boolean;
+  open(): void;
+}
+
+/** How many nodes are in each state. */
+function StateCounts({ row: { name, placements }, place, isActive, open }: StateCountsProps) {
+  const looks = [...Map.groupBy(placements, getDisplayState)].map(([look, { length }]) => ({ look, length }));
+  const words = looks.map(({ look, length }) => `${length} ${placementLabels[look]}`).join(', ');
+  return (
+    <button
+      type="button"
+      class="place in-figures"
+      data-place={place}
+      tabIndex={isActive ? 0 : -1}
+      aria-label={texts.summarized(name, words)}
+      title={words}
+      onClick={open}
+    >
+      {looks.map(({ look, length }) => (
+        <span key={look} class={`look-${look}`}>
+          <StateIcon look={look} /> {length}
+        </span>
+      ))}
+    </button>
+  );
+}
+
+/** A place of a grid, from 0. */
+export interface GridPosition {
+  readonly row: number;
+  readonly column: number;
+}
+
+interface KeyPress {
+  readonly key: string;
+  /** Whether the control key was held: Home and End then lead to the first and the last place of all. */
+  readonly isControl: boolean;
+  readonly size: { readonly rows: number; readonly columns: number };
+}
+
+/** Where a key leads in a grid, as the ARIA practices have it; undefined for keys that lead nowhere. */
+export function moveInGrid(
+  { row, column }: GridPosition,
+  { key, isControl, size }: KeyPress,
+): GridPosition | undefined {
+  const last = { row: size.rows - 1, column: size.columns - 1 };
+  const places: Readonly<Record<string, GridPosition>> = {
+    ArrowUp: { row: row - 1, column },
+    ArrowDown: { row: row + 1, column },
+    ArrowLeft: { row, column: column - 1 },
+    ArrowRight: { row, column: column + 1 },
+    Home: { row: isControl ? 0 : row, column: 0 },
+    End: { row: isControl ? last.row : row, column: last.column },
+    PageUp: { row: row - 10, column },
+    PageDown: { row: row + 10, column },
+  };
+  const next = places[key];
+  if (!next) return undefined;
+  return { row: clamp(next.row, last.row), column: clamp(next.column, last.column) };
+}
+
+function clamp(value: number, last: number): number {
+  return Math.max(0, Math.min(value, last));
+}
+
+const narrow = matchMedia('(width < 45rem)');
+
+/** Whether the page is too narrow for wide tables; the styles know the same width. */
+export const isNarrow = signal(narrow.matches);
+narrow.addEventListener('change', () => (isNarrow.value = narrow.matches));

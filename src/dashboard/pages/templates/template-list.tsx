@@ -1,11 +1,11 @@
-import { useQuery } from '../../live/address.ts';
+import { useSearchParams } from '../../components/hooks.ts';
 import { graphql } from '../../live/graphql.ts';
-import { useAnswer } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { formatBytes } from '../../parts/format.ts';
-import { Pager, useTurning } from '../../parts/pager.tsx';
-import { Table } from '../../parts/table.tsx';
-import { Age } from '../../parts/time.tsx';
+import { useQuery } from '../../live/queries.ts';
+import { QueryResult } from '../../components/query-result.tsx';
+import { formatBytes } from '../../components/format.ts';
+import { Pager, usePagination } from '../../components/pager.tsx';
+import { Table } from '../../components/table.tsx';
+import { Age } from '../../components/time.tsx';
 import { listTexts as texts, templatesTexts } from '../../texts/templates.ts';
 
 const listDocument = graphql(`
@@ -36,11 +36,11 @@ const listDocument = graphql(`
 
 /** Every template there is, replicas and those of classes among them, found by the server however many there are. */
 export function TemplateList() {
-  const [query, change] = useQuery();
+  const [query, change] = useSearchParams();
   const text = query['text'] ?? '';
-  const turning = useTurning(text);
+  const pagination = usePagination(text);
   const where = text ? { name: { contains: text } } : null;
-  const answer = useAnswer(listDocument, { after: turning.after, where }, { kinds: ['templates'] });
+  const answer = useQuery(listDocument, { after: pagination.after, where }, { kinds: ['templates'] });
   const names = texts.columns;
   return (
     <>
@@ -54,7 +54,7 @@ export function TemplateList() {
           onInput={({ currentTarget }) => change({ text: currentTarget.value })}
         />
       </search>
-      <Answered answer={answer}>
+      <QueryResult answer={answer}>
         {({ templates }) =>
           templates.totalCount === 0 ? (
             <p class="empty">{text ? templatesTexts.nothing : templatesTexts.none}</p>
@@ -63,7 +63,7 @@ export function TemplateList() {
               <Table
                 label={templatesTexts.title}
                 rows={templates.nodes}
-                keyOf={({ id }) => id}
+                getKey={({ id }) => id}
                 columns={[
                   [
                     names.name,
@@ -73,7 +73,7 @@ export function TemplateList() {
                   ],
                   [names.vmid, ({ vmid }) => vmid],
                   [names.place, ({ clusterId, node }) => [clusterId, node].filter(Boolean).join(' / ')],
-                  [names.kind, tellKind],
+                  [names.kind, describeKind],
                   [names.state, ({ state }) => texts.states[state]],
                   [names.size, ({ diskBytes }) => diskBytes !== null && formatBytes(diskBytes)],
                   [
@@ -83,11 +83,11 @@ export function TemplateList() {
                   ],
                 ]}
               />
-              <Pager page={templates} turning={turning} />
+              <Pager page={templates} pagination={pagination} />
             </>
           )
         }
-      </Answered>
+      </QueryResult>
     </>
   );
 }
@@ -99,7 +99,7 @@ interface Role {
   sourceClusterId: string | null;
 }
 
-function tellKind(row: Role): string {
+function describeKind(row: Role): string {
   if (row.isClassTemplate) return texts.classTemplate;
   if (row.sourceClusterId !== null) return texts.cameFrom(row.sourceClusterId, row.sourceVmid);
   return row.isReplica ? texts.replicaOf(row.sourceVmid) : texts.original;

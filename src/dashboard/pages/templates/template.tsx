@@ -1,22 +1,20 @@
 import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
-import { readWhole } from '../../actions/typed.ts';
-import type { ResultOf } from '../../live/graphql.ts';
-import { graphql } from '../../live/graphql.ts';
-import { templateFields } from '../../live/rows.ts';
-import { may } from '../../live/session.ts';
-import { useAnswer } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { Fact } from '../../parts/fact.tsx';
-import { formatBytes } from '../../parts/format.ts';
-import { Missing } from '../../parts/missing.tsx';
-import { usePageTitle } from '../../parts/page-title.ts';
-import { Age } from '../../parts/time.tsx';
-import { changeWords, systemWords } from '../../texts/states.ts';
-import { templateTexts as texts } from '../../texts/template.ts';
+import { parseInteger } from '../../actions/input-parsers.ts';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { templateFields } from '../../live/fragments.ts';
+import { canActAs } from '../../live/session.ts';
+import { useQuery } from '../../live/queries.ts';
+import { NotFound, QueryResult } from '../../components/query-result.tsx';
+import { Fact } from '../../components/fact.tsx';
+import { formatBytes } from '../../components/format.ts';
+import { usePageTitle } from '../../components/hooks.ts';
+import { Age } from '../../components/time.tsx';
+import { changeLabels, osLabels } from '../../texts/states.ts';
+import { templateTexts as texts } from '../../texts/templates.ts';
 import { CloneSnippets } from './clone-snippets.tsx';
-import { PlaceList } from './place-list.tsx';
-import { ReplicateSheet } from './replicate-sheet.tsx';
+import { PlacementList } from './placements.tsx';
+import { ReplicateSheet } from './replica-sheets.tsx';
 
 const templateDocument = graphql(
   `
@@ -63,29 +61,29 @@ const templateDocument = graphql(
   [templateFields],
 );
 
-type Found = ResultOf<typeof templateDocument>;
-type Template = NonNullable<Found['template']>;
+type TemplateData = ResultOf<typeof templateDocument>;
+type Template = NonNullable<TemplateData['template']>;
 
 /** All about one template: what it is, where it is, how to clone it, and what happened to it. */
 export function TemplatePage() {
   const { clusterId = '', vmid = '' } = useRoute().params;
-  const variables = { clusterId, vmid: readWhole(vmid) };
-  const answer = useAnswer(templateDocument, variables, { kinds: ['templates', 'changes', 'runs'] });
+  const variables = { clusterId, vmid: parseInteger(vmid) };
+  const answer = useQuery(templateDocument, variables, { kinds: ['templates', 'changes', 'runs'] });
   usePageTitle(answer.data?.template?.name ?? texts.title(variables.vmid));
   return (
-    <Answered answer={answer}>
+    <QueryResult answer={answer}>
       {(found) =>
         found.template ? (
-          <Story template={found.template} found={found} />
+          <TemplateDetails template={found.template} found={found} />
         ) : (
-          <Missing text={texts.none(variables.vmid, variables.clusterId)} />
+          <NotFound text={texts.none(variables.vmid, variables.clusterId)} />
         )
       }
-    </Answered>
+    </QueryResult>
   );
 }
 
-function Story({ template, found }: { template: Template; found: Found }) {
+function TemplateDetails({ template, found }: { template: Template; found: TemplateData }) {
   const [isReplicating, setReplicating] = useState(false);
   const { name, vmid, clusterId, cluster, kind, isReplica } = template;
   const users = found.classes.filter(
@@ -103,7 +101,7 @@ function Story({ template, found }: { template: Template; found: Found }) {
               {texts.inProxmox}
             </a>
           )}
-          {!isReplica && may('OPERATOR') && (
+          {!isReplica && canActAs('OPERATOR') && (
             <button type="button" class="primary" onClick={() => setReplicating(true)}>
               {texts.replicate}
             </button>
@@ -115,7 +113,7 @@ function Story({ template, found }: { template: Template; found: Found }) {
         {template.placements.length > 0 && (
           <section class="card">
             <h2>{texts.places}</h2>
-            <PlaceList row={template} />
+            <PlacementList row={template} />
           </section>
         )}
         <CloneSnippets template={template} />
@@ -143,7 +141,7 @@ function Facts({ template }: { template: Template }) {
   const origin = template.sourceClusterId ?? clusterId ?? '';
   const facts: readonly (readonly [string, string | null])[] = [
     [texts.kind, texts.kinds[kind]],
-    [texts.system, osType && (systemWords[osType] ?? osType)],
+    [texts.system, osType && (osLabels[osType] ?? osType)],
     [texts.cores, cores === null ? null : String(cores)],
     [texts.memory, memoryBytes === null ? null : formatBytes(memoryBytes)],
     [texts.disks, diskBytes === null ? null : `${formatBytes(diskBytes)} · ${storages.join(', ')}`],
@@ -181,7 +179,7 @@ function Facts({ template }: { template: Template }) {
   );
 }
 
-function History({ changes }: { changes: Found['templateChanges']['nodes'] }) {
+function History({ changes }: { changes: TemplateData['templateChanges']['nodes'] }) {
   return (
     <section class="card">
       <h2>{texts.history}</h2>
@@ -189,7 +187,7 @@ function History({ changes }: { changes: Found['templateChanges']['nodes'] }) {
       <ul class="lines">
         {changes.map(({ id, at, kind, node, detail, runId }) => (
           <li key={id}>
-            {changeWords[kind]} {node !== null && texts.on(node)} <Age at={at} />{' '}
+            {changeLabels[kind]} {node !== null && texts.on(node)} <Age at={at} />{' '}
             {runId !== null && <a href={`/runs/${runId}`}>{texts.run(runId)}</a>}
             {detail !== null && <small> {detail}</small>}
           </li>

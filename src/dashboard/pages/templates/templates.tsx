@@ -1,21 +1,18 @@
 import { useCallback, useState } from 'preact/hooks';
-import { useQuery } from '../../live/address.ts';
-import type { TemplateRow } from '../../live/rows.ts';
-import { may } from '../../live/session.ts';
-import { useQuestion } from '../../live/use-answer.ts';
-import { Answered } from '../../parts/answered.tsx';
-import { usePageTitle } from '../../parts/page-title.ts';
-import { Views } from '../../parts/views.tsx';
+import type { TemplateRow } from '../../live/fragments.ts';
+import { useLiveQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
+import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
+import { QueryResult } from '../../components/query-result.tsx';
+import { ViewSwitcher } from '../../components/selectors.tsx';
+import { StateIcon, type DisplayState } from '../../components/state-icon.tsx';
+import { osLabels, placementLabels } from '../../texts/states.ts';
 import { templatesTexts as texts } from '../../texts/templates.ts';
-import { ByNode } from './by-node.tsx';
-import { findReplica, matches, type Filter } from './filter.ts';
-import { Filters } from './filters.tsx';
-import { Legend } from './legend.tsx';
+import { countChoices, filterNames, findReplica, getDisplayState, matches, type Filter, type FilterName } from './filter.ts';
+import { describePlacement } from './placements.tsx';
 import { Matrix } from './matrix.tsx';
-import { originalsQuestion } from './originals.ts';
-import type { Originals } from './patch-originals.ts';
-import { RemoveSheet } from './remove-sheet.tsx';
-import { ReplicateSheet } from './replicate-sheet.tsx';
+import { originalsQuery, type Originals } from './originals.ts';
+import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
 import { TemplateList } from './template-list.tsx';
 
 const views = ['matrix', 'list', 'nodes'] as const;
@@ -23,14 +20,14 @@ const views = ['matrix', 'list', 'nodes'] as const;
 /** Which template is where: originals and nodes, as a matrix, a list, or node by node. */
 export function TemplatesPage() {
   usePageTitle(texts.title);
-  const [query, change] = useQuery();
-  const { answer, askAgain } = useQuestion(originalsQuestion);
+  const [query, change] = useSearchParams();
+  const { answer, refetch } = useLiveQuery(originalsQuery);
   const view = views.find((name) => name === query['view']) ?? 'matrix';
   return (
     <>
       <div class="heading">
         <h1>{texts.title}</h1>
-        <Views
+        <ViewSwitcher
           label={texts.viewsLabel}
           views={texts.views}
           view={view}
@@ -40,22 +37,22 @@ export function TemplatesPage() {
       {view === 'list' ? (
         <TemplateList />
       ) : (
-        <Answered answer={{ ...answer.value, askAgain }}>
-          {(originals) => <Places originals={originals} view={view} filter={query} change={change} />}
-        </Answered>
+        <QueryResult answer={{ ...answer.value, refetch }}>
+          {(originals) => <Placements originals={originals} view={view} filter={query} change={change} />}
+        </QueryResult>
       )}
     </>
   );
 }
 
-interface PlacesProps {
+interface PlacementsProps {
   readonly originals: Originals;
   readonly view: 'matrix' | 'nodes';
   readonly filter: Filter;
   change(changed: Filter): void;
 }
 
-function Places({ originals, view, filter, change }: PlacesProps) {
+function Placements({ originals, view, filter, change }: PlacementsProps) {
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
   const [acting, setActing] = useState<'replicate' | 'remove'>();
   const toggle = useCallback(({ id }: TemplateRow) => {
@@ -79,7 +76,7 @@ function Places({ originals, view, filter, change }: PlacesProps) {
       )}
       {shown.length === 0 && <p class="empty">{texts.nothing}</p>}
       {view === 'matrix' ? (
-        <Matrix rows={shown} selected={selected} toggle={may('OPERATOR') ? toggle : undefined} />
+        <Matrix rows={shown} selected={selected} toggle={canActAs('OPERATOR') ? toggle : undefined} />
       ) : (
         <ByNode rows={shown} />
       )}
@@ -89,7 +86,7 @@ function Places({ originals, view, filter, change }: PlacesProps) {
           {texts.selected(chosen.length)}
           <div class="actions">
             {/* Removals are asked for cluster by cluster: each is confirmed by its name. */}
-            {clusters.length === 1 && replicas.length > 0 && may('ADMIN') && (
+            {clusters.length === 1 && replicas.length > 0 && canActAs('ADMIN') && (
               <button type="button" class="danger" onClick={() => setActing('remove')}>
                 {texts.remove}
               </button>
@@ -103,5 +100,126 @@ function Places({ originals, view, filter, change }: PlacesProps) {
       {acting === 'replicate' && <ReplicateSheet templates={chosen} onClose={close} />}
       {acting === 'remove' && <RemoveSheet clusterId={clusters[0] ?? ''} vmids={replicas} onClose={close} />}
     </>
+  );
+}
+
+interface FiltersProps {
+  readonly rows: readonly TemplateRow[];
+  readonly filter: Filter;
+  change(changed: Filter): void;
+}
+
+/** Narrows the templates; each choice tells how many it would leave, and stands in the page's address. */
+export function Filters({ rows, filter, change }: FiltersProps) {
+  const isFiltered = Boolean(filter.text) || filterNames.some((name) => filter[name]);
+  const clear = { text: undefined, ...Object.fromEntries(filterNames.map((name) => [name, undefined])) };
+  return (
+    <search class="filters">
+      <label>
+        <span class="hidden">{texts.search}</span>
+        <input
+          type="search"
+          id="search"
+          placeholder={texts.search}
+          value={filter.text ?? ''}
+          onInput={({ currentTarget }) => change({ text: currentTarget.value })}
+        />
+      </label>
+      {filterNames.map((name) => (
+        <FacetSelect
+          key={name}
+          name={name}
+          choices={countChoices(rows, filter, name)}
+          filter={filter}
+          change={change}
+        />
+      ))}
+      {isFiltered && (
+        <button type="button" class="plain" onClick={() => change(clear)}>
+          {texts.clear}
+        </button>
+      )}
+    </search>
+  );
+}
+
+/** Words for choices that are codes. */
+const choiceLabels: Partial<Record<FilterName, Readonly<Record<string, string>>>> = {
+  state: placementLabels,
+  os: osLabels,
+};
+
+interface FacetSelectProps extends Omit<FiltersProps, 'rows'> {
+  readonly name: FilterName;
+  readonly choices: readonly [string, number][];
+}
+
+function FacetSelect({ name, choices, filter, change }: FacetSelectProps) {
+  const chosen = filter[name] ?? '';
+  // One choice narrows nothing.
+  if (choices.length < 2 && !chosen) return null;
+  return (
+    <label>
+      {texts.filters[name]}
+      <select value={chosen} onChange={({ currentTarget }) => change({ [name]: currentTarget.value })}>
+        <option value="">{texts.all}</option>
+        {choices.map(([value, many]) => (
+          <option key={value} value={value}>
+            {choiceLabels[name]?.[value] ?? value} ({many})
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** Node by node what is the case there: for who looks after one machine. */
+export function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
+  const places = rows.flatMap((row) => row.placements.map((place) => ({ row, place })));
+  const nodes = Map.groupBy(places, ({ row, place }) => `${row.clusterId} / ${place.node}`);
+  return (
+    <div class="cards">
+      {[...nodes].map(([name, own]) => (
+        <section key={name} class="card">
+          <h2>{name}</h2>
+          <ul class="lines">
+            {own.map(({ row, place }) => (
+              <li key={row.id}>
+                <StateIcon look={getDisplayState(place)} />{' '}
+                <a href={`/templates/${encodeURIComponent(row.clusterId ?? '')}/${row.vmid}`}>{row.name}</a>{' '}
+                <small>{describePlacement(place)}</small>
+              </li>
+            ))}
+          </ul>
+        </section>
+      ))}
+    </div>
+  );
+}
+
+const legendStates: readonly DisplayState[] = [
+  'ORIGINAL',
+  'PRESENT',
+  'SHARED',
+  'WAITING',
+  'BEING_MADE',
+  'MISSING',
+  'OUTDATED',
+  'FAILED',
+  'NOT_POSSIBLE',
+  'NOT_WANTED',
+  'UNKNOWN',
+];
+
+/** What the signs of the matrix mean. */
+export function Legend() {
+  return (
+    <ul class="legend" aria-label={texts.legend}>
+      {legendStates.map((look) => (
+        <li key={look}>
+          <StateIcon look={look} /> {placementLabels[look]}
+        </li>
+      ))}
+    </ul>
   );
 }

@@ -1,14 +1,13 @@
-import type { GuestKind } from '../../../proxmox/guests/guest.ts';
+import { describeDependentCopies } from '../../../guests/preconditions/dependents.ts';
+import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
-import { isCurrent } from './place.ts';
-import type { PlanInput, PlannedRemoval, PlannedStep } from './plan.ts';
-import { isRequested } from './want.ts';
-import { pairOf, type World } from './world.ts';
-import type { Item, SeenItem } from './item.ts';
+import { formatPlacementKey, type ClusterModel, type ObservedPlanTemplate, type PlanTemplate } from './cluster-model.ts';
+import { isCurrentReplica, isRequested } from './placement-rules.ts';
+import type { DeferredOriginalRemoval, PlanInput, PlannedRemoval, PlannedStep } from './types.ts';
 
 interface RemovalInput {
   input: PlanInput;
-  world: World;
+  model: ClusterModel;
   policy: ReplicationPolicy;
 }
 
@@ -24,34 +23,34 @@ export interface PlannedRemovals {
  * own marker says that Template Hub made them, and only on nodes that are online. What stands in the way of one (a
  * person's protection, linked clones, a lock) is looked at when it is known that it is to go.
  */
-export function planRemovals(removal: RemovalInput, steps: readonly PlannedStep[]): PlannedRemovals {
-  const replicas = [...removal.world.replicas.values()].flat();
-  const planned = new Set(steps.map(({ sourceVmid, targetNode }) => pairOf(sourceVmid, targetNode)));
-  const judged = replicas.map((replica) => judge(replica, removal, planned));
-  const pick = (when: Verdict['when']) =>
+export function planReplicaRemovals(removal: RemovalInput, steps: readonly PlannedStep[]): PlannedRemovals {
+  const replicas = [...removal.model.replicas.values()].flat();
+  const planned = new Set(steps.map(({ sourceVmid, targetNode }) => formatPlacementKey(sourceVmid, targetNode)));
+  const judged = replicas.map((replica) => decideRemoval(replica, removal, planned));
+  const pick = (when: RemovalDecision['when']) =>
     judged
       .flatMap((verdict) => (verdict?.when === when ? [verdict.removal] : []))
       .sort((a, b) => a.vmid - b.vmid);
   return { now: pick('NOW'), later: pick('LATER') };
 }
 
-interface Verdict {
+interface RemovalDecision {
   removal: PlannedRemoval;
   when: 'NOW' | 'LATER';
 }
 
-function judge(
-  replica: Item,
-  { input, world, policy }: RemovalInput,
+function decideRemoval(
+  replica: PlanTemplate,
+  { input, model, policy }: RemovalInput,
   planned: ReadonlySet<string>,
-): Verdict | undefined {
+): RemovalDecision | undefined {
   const { lineage, seen, vmid, name } = replica;
   const { sourceVmid } = lineage;
   const marker = seen?.details.marker;
   if (!lineage.marked || !seen || !marker || sourceVmid === undefined) return undefined;
   const { node, kind: guestKind } = seen;
   if (!isRequested(input.request, { source: { vmid: sourceVmid }, node })) return undefined;
-  if (!world.nodes.some((one) => one.name === node && one.state === 'ONLINE')) return undefined;
+  if (!model.nodes.some((one) => one.name === node && one.state === 'ONLINE')) return undefined;
   // What its marker must say, which may name a source that a later one stands for by now.
   const { source: marked, token: made } = marker;
   const removal = { kind: 'REMOVE', guestKind, vmid, node, name, sourceVmid: marked, made } as const;
@@ -62,18 +61,18 @@ function judge(
     );
     return isConfirmed ? { removal: { ...removal, why: 'ORPHANED' }, when: 'NOW' } : undefined;
   }
-  const source = world.sources.find((one) => one.vmid === sourceVmid);
+  const source = model.sources.find((one) => one.vmid === sourceVmid);
   if (source?.lineage.role === 'original' && input.retired?.has(sourceVmid)) {
-    const isBusy = world.running.has(pairOf(sourceVmid, node));
+    const isBusy = model.running.has(formatPlacementKey(sourceVmid, node));
     return isBusy ? undefined : { removal: { ...removal, why: 'RETIRED' }, when: 'NOW' };
   }
-  if (lineage.renewed && isNamed(vmid, world)) return undefined;
+  if (lineage.renewed && isReferencedByMarker(vmid, model)) return undefined;
   if (source && policy.outdated === 'replace') {
-    const when = judgeOutdated({ ...replica, seen }, { source, world, planned });
+    const when = decideOutdatedRemoval({ ...replica, seen }, { source, model, planned });
     return when && { removal: { ...removal, why: 'REPLACED' }, when };
   }
-  const orphaned = !source && world.gone.has(sourceVmid) && lineage.classId === undefined;
-  if (!orphaned || policy.orphans !== 'remove' || mayReturn(sourceVmid, guestKind, input)) return undefined;
+  const orphaned = !source && model.gone.has(sourceVmid) && lineage.classId === undefined;
+  if (!orphaned || policy.orphans !== 'remove' || maySourceReappear(sourceVmid, guestKind, input)) return undefined;
   return { removal: { ...removal, why: 'ORPHANED' }, when: 'NOW' };
 }
 
@@ -81,7 +80,7 @@ function judge(
  * Whether the guest under a source's id, which is no template, may become that source again: somebody works on it, or
  * builds it anew. One of another kind, or one that was made at another time and has another name, only took its id.
  */
-function mayReturn(sourceVmid: number, kind: GuestKind, { observation, rows }: PlanInput): boolean {
+function maySourceReappear(sourceVmid: number, kind: GuestKind, { observation, rows }: PlanInput): boolean {
   const guest = observation.guests.find(({ vmid }) => vmid === sourceVmid);
   if (guest?.kind !== kind) return false;
   const row = rows.find(({ vmid }) => vmid === sourceVmid);
@@ -93,19 +92,59 @@ function mayReturn(sourceVmid: number, kind: GuestKind, { observation, rows }: P
  * Whether the markers of other replicas name this one. A copy from another cluster goes after those that were made from
  * it: without it nothing would tell what they are replicas of.
  */
-function isNamed(vmid: number, { replicas }: World): boolean {
+function isReferencedByMarker(vmid: number, { replicas }: ClusterModel): boolean {
   return [...replicas.values()].flat().some(({ seen }) => seen?.details.marker?.source === vmid);
 }
 
 /** New before old: something current must be on the node, and no step may be under way there. */
-function judgeOutdated(
-  replica: SeenItem,
-  { source, world, planned }: { source: Item; world: World; planned: ReadonlySet<string> },
-): Verdict['when'] | undefined {
+function decideOutdatedRemoval(
+  replica: ObservedPlanTemplate,
+  { source, model, planned }: { source: PlanTemplate; model: ClusterModel; planned: ReadonlySet<string> },
+): RemovalDecision['when'] | undefined {
   const { node } = replica.seen;
-  const pair = pairOf(source.vmid, node);
-  if (isCurrent(replica, source) || world.running.has(pair)) return undefined;
-  const isThere = world.replicas.get(pair)?.some((other) => isCurrent(other, source));
+  const pair = formatPlacementKey(source.vmid, node);
+  if (isCurrentReplica(replica, source) || model.running.has(pair)) return undefined;
+  const isThere = model.replicas.get(pair)?.some((other) => isCurrentReplica(other, source));
   if (source.node === node || isThere) return 'NOW';
   return planned.has(pair) ? 'LATER' : undefined;
+}
+
+/** Originals that their families give up: those that go now, and those that stay for now. */
+export interface PlannedOriginalRemovals {
+  ready: PlannedRemoval[];
+  deferred: DeferredOriginalRemoval[];
+}
+
+/**
+ * Sorts the originals that their families give up. One that was not seen, lies on a node that is not online, or is no
+ * original is left alone in silence. What is made of one goes before it.
+ */
+export function planOriginalRemovals({ input, model }: { input: PlanInput; model: ClusterModel }): PlannedOriginalRemovals {
+  const planned: PlannedOriginalRemovals = { ready: [], deferred: [] };
+  for (const { vmid, goesAt, stays, tags: _tags, ...original } of input.leaving ?? []) {
+    const source = model.sources.find((one) => one.vmid === vmid);
+    const isOriginal = source?.lineage.role === 'original' && !source.lineage.marked;
+    if (!isOriginal || !source.seen || source.name !== original.name) continue;
+    const { node, kind: guestKind } = source.seen;
+    if (!isRequested(input.request, { source, node })) continue;
+    if (!model.nodes.some(({ name, state }) => name === node && state === 'ONLINE')) continue;
+    const copies = [...[...model.replicas.values()].flat(), ...model.sources].filter(
+      ({ lineage }) => lineage.sourceVmid === vmid,
+    );
+    const reason = stays ?? (copies.length > 0 ? describeDependentCopies(vmid, copies) : undefined);
+    const removal = {
+      kind: 'REMOVE',
+      guestKind,
+      vmid,
+      node,
+      name: source.name,
+      sourceVmid: vmid,
+      why: 'RETIRED_ORIGINAL',
+      original,
+      goesAt,
+    } as const;
+    if (reason) planned.deferred.push({ ...removal, reason });
+    else planned.ready.push(removal);
+  }
+  return planned;
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { parseCron } from './cron.ts';
+import { parseCron } from '../../../lib/cron.ts';
+import { vmidSchema } from '../../../lib/vmid.ts';
 import { replicaTagsSchema } from './replica-tags.ts';
-import { vmidSchema } from './vmid.ts';
 
 const nonEmpty = z.string().trim().min(1, 'must not be empty');
 const glob = nonEmpty.describe('A name; * stands for any characters, ? for one.');
@@ -119,4 +119,16 @@ function isTimezone(zone: string): boolean {
     if (error instanceof RangeError) return false;
     throw error;
   }
+}
+
+/** STORED: set through the API. CLUSTERS_FILE: its `replication`. DEFAULT: nobody says anything. */
+export type PolicySource = 'DEFAULT' | 'CLUSTERS_FILE' | 'STORED';
+
+/** The policy that holds for a cluster. Its `paused` is the policy's own: a cluster can be held besides. */
+export interface EffectivePolicy {
+  clusterId: string;
+  policy: ReplicationPolicy;
+  source: PolicySource;
+  /** When it was stored; of STORED only. */
+  storedAt?: Date;
 }

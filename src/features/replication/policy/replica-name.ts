@@ -8,30 +8,30 @@ export interface NameParts {
   vmid: number;
 }
 
-const longest = 63;
+const maxNameLength = 63;
 
 /**
  * The name of a replica after a pattern such as `<name>-replica`. What Proxmox would refuse becomes hyphens, and of a
  * result of more than 63 characters only the source's name is cut, so that what the pattern adds is never lost.
  */
-export function nameReplica(pattern: string, { name, node, vmid }: NameParts): string {
+export function formatReplicaName(pattern: string, { name, node, vmid }: NameParts): string {
   const filled = pattern.replaceAll('<node>', node).replaceAll('<vmid>', String(vmid));
-  const source = sanitizeName(name);
-  const full = sanitizeName(filled.replaceAll('<name>', source));
-  if (full.length <= longest) return full || `template-${vmid}`;
+  const source = sanitizeGuestName(name);
+  const full = sanitizeGuestName(filled.replaceAll('<name>', source));
+  if (full.length <= maxNameLength) return full || `template-${vmid}`;
   const places = filled.split('<name>').length - 1;
   const room =
     places === 0
       ? 0
-      : Math.max(0, Math.floor((longest - (filled.length - places * '<name>'.length)) / places));
-  return cut(sanitizeName(filled.replaceAll('<name>', source.slice(0, room)))) || `template-${vmid}`;
+      : Math.max(0, Math.floor((maxNameLength - (filled.length - places * '<name>'.length)) / places));
+  return truncateName(sanitizeGuestName(filled.replaceAll('<name>', source.slice(0, room)))) || `template-${vmid}`;
 }
 
 /**
  * A name by Proxmox's rules: labels of letters, digits and hyphens, joined by dots, none of them beginning or ending
  * with a hyphen. Whatever else is there becomes one hyphen, with the hyphens around it. Empty when nothing is left.
  */
-export function sanitizeName(name: string): string {
+export function sanitizeGuestName(name: string): string {
   return name
     .normalize('NFKD')
     .replace(/\p{M}/gu, '')
@@ -42,6 +42,6 @@ export function sanitizeName(name: string): string {
     .join('.');
 }
 
-function cut(name: string): string {
-  return name.slice(0, longest).replace(/[-.]+$/, '');
+function truncateName(name: string): string {
+  return name.slice(0, maxNameLength).replace(/[-.]+$/, '');
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 /** What tags that say where channels of families point begin with. */
-export const channelPrefix = 'channel-';
+export const channelTagPrefix = 'channel-';
 
 /** Tags by Proxmox's rules. */
 const tag = z
@@ -20,8 +20,8 @@ export const replicaTagsSchema = z
     add: z
       .array(
         tag.refine(
-          (name) => !name.toLowerCase().startsWith(channelPrefix),
-          `must not begin with "${channelPrefix}": such tags follow the channels of families`,
+          (name) => !name.toLowerCase().startsWith(channelTagPrefix),
+          `must not begin with "${channelTagPrefix}": such tags follow the channels of families`,
         ),
       )
       .max(50)
@@ -30,9 +30,9 @@ export const replicaTagsSchema = z
     remove: z.array(tag).max(50).default([]),
   })
   .superRefine(({ add, remove }, context) => {
-    const removed = new Set(remove.map(foldTag));
+    const removed = new Set(remove.map(normalizeTag));
     for (const [index, name] of add.entries())
-      if (removed.has(foldTag(name)))
+      if (removed.has(normalizeTag(name)))
         context.addIssue({
           code: 'custom',
           path: ['add', index],
@@ -43,15 +43,15 @@ export const replicaTagsSchema = z
 export type ReplicaTags = z.output<typeof replicaTagsSchema>;
 
 /** Two tags with the same result are one: most datacenters write them in small letters. */
-export function foldTag(name: string): string {
+export function normalizeTag(name: string): string {
   return name.toLowerCase();
 }
 
 /** The tags that a replica should have, by those of its original. Pure. */
-export function wantReplicaTags(
+export function computeReplicaTags(
   { copy, add, remove }: ReplicaTags,
   ofOriginal: readonly string[],
 ): readonly string[] {
-  const removed = new Set(remove.map(foldTag));
-  return [...(copy ? ofOriginal.filter((name) => !removed.has(foldTag(name))) : []), ...add];
+  const removed = new Set(remove.map(normalizeTag));
+  return [...(copy ? ofOriginal.filter((name) => !removed.has(normalizeTag(name))) : []), ...add];
 }

@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest';
 import { openSites } from '../../../features/links/support/two-sites.ts';
 import type { Laboratory } from '../../../features/replication/support/laboratory.ts';
 import { followLinkAdvice } from './advice.ts';
-import { auditLinks, findUnnamed } from './audit-links.ts';
+import { auditLinks, findUnreported } from './audit-links.ts';
 
 let laboratory: Laboratory | undefined;
 afterEach(async () => {
@@ -24,7 +24,7 @@ test('a locked guest that nothing names is told, until root has removed it as he
     'south: guest 520 (VM520) on south1 (create)',
     'south: volume vault:520/vm-520-disk-0.raw on south1',
   ];
-  expect(await findUnnamed(look())).toEqual(told);
+  expect(await findUnreported(look())).toEqual(told);
   expect((await auditLinks(look())).orphans).toEqual(told);
 
   const reason = 'Only root can remove it: run "qm unlock 520 && qm destroy 520 --purge" on south1.';
@@ -33,7 +33,7 @@ test('a locked guest that nothing names is told, until root has removed it as he
   await store.prisma.looseGuest.create({
     data: { ...place, role: 'TRANSFER', state: 'UNKNOWN', reason, since: now, lookedAt: now },
   });
-  expect(await findUnnamed(look())).toEqual([]);
+  expect(await findUnreported(look())).toEqual([]);
   expect(await followLinkAdvice({ store, control, state: () => simulator.state() })).toBe(1);
   expect((await auditLinks(look())).orphans).toEqual([]);
 });

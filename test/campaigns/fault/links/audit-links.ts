@@ -1,8 +1,7 @@
 import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
 import type { ClusterState, GuestState, SimulatorState } from '../../../../src/simulator/state.ts';
 import type { Store } from '../../../../src/store/store.ts';
-import { emptyBooks, findLostOriginals, findStrayVolumes, isOurs, type Books } from '../support/books.ts';
-import { findForgotten } from '../support/forgotten.ts';
+import { emptyViolations, findLostOriginals, findOrphanedVolumes, findUntrackedGuests, isManaged, type Violations } from '../support/audit.ts';
 import { readAdvice } from './advice.ts';
 
 export interface LinkAudit {
@@ -13,7 +12,7 @@ export interface LinkAudit {
 }
 
 /** Holds both clusters against what they were: one copy of each original is to be in the south, and nothing else anywhere. */
-export async function auditLinks({ before, after, store }: LinkAudit): Promise<Books> {
+export async function auditLinks({ before, after, store }: LinkAudit): Promise<Violations> {
   const [north, south] = before.clusters;
   const target = after.clusters[1];
   if (!north || !south || !target) throw new Error('a link needs two clusters');
@@ -21,11 +20,11 @@ export async function auditLinks({ before, after, store }: LinkAudit): Promise<B
   const copies = target.guests.filter(isArrival);
   const counted = originals.map(({ vmid }) => ({
     vmid,
-    count: copies.filter((copy) => sourceOf(copy) === vmid).length,
+    count: copies.filter((copy) => getSourceVmid(copy) === vmid).length,
   }));
   const sent = target.counts.arrivals;
-  const books: Books = {
-    ...emptyBooks(),
+  const books: Violations = {
+    ...emptyViolations(),
     missing: counted.filter(({ count }) => count === 0).map(({ vmid }) => `${vmid} → south`),
     duplicates: [
       ...counted.filter(({ count }) => count > 1).map(({ vmid, count }) => `${vmid} → south (${count})`),
@@ -38,9 +37,9 @@ export async function auditLinks({ before, after, store }: LinkAudit): Promise<B
     if (!last) continue;
     const say = (text: string) => `${first.id}: ${text}`;
     books.orphans.push(...findLeftovers(first, last).map(describe).map(say));
-    books.orphans.push(...findStrayVolumes(last, first).map(say));
+    books.orphans.push(...findOrphanedVolumes(last, first).map(say));
     books.lost.push(...findLostOriginals(first, last).map(say));
-    books.forgotten.push(...(await findForgotten(last, store)).map(say));
+    books.forgotten.push(...(await findUntrackedGuests(last, store)).map(say));
     const gone = first.guests.filter(({ vmid }) => !last.guests.some((guest) => guest.vmid === vmid));
     books.foreignDeleted.push(...gone.map(describe).map(say));
   }
@@ -48,7 +47,7 @@ export async function auditLinks({ before, after, store }: LinkAudit): Promise<B
 }
 
 /** What is locked for good, or volumes without a guest, that nothing names with a command: nobody would ever remove them. */
-export async function findUnnamed({ before, after, store }: LinkAudit): Promise<string[]> {
+export async function findUnreported({ before, after, store }: LinkAudit): Promise<string[]> {
   const advice = await readAdvice(store, after);
   return before.clusters.flatMap((first) => {
     const last = after.clusters.find(({ id }) => id === first.id);
@@ -60,7 +59,7 @@ export async function findUnnamed({ before, after, store }: LinkAudit): Promise<
       .map(({ volid }) => volid);
     return [
       ...locked.filter(({ vmid }) => !named.has(vmid)).map(describe),
-      ...findStrayVolumes(last, first).filter((text) => volumes.some((volid) => text.includes(volid))),
+      ...findOrphanedVolumes(last, first).filter((text) => volumes.some((volid) => text.includes(volid))),
     ].map((text) => `${first.id}: ${text}`);
   });
 }
@@ -69,14 +68,14 @@ export async function findUnnamed({ before, after, store }: LinkAudit): Promise<
 function findLeftovers(first: ClusterState, last: ClusterState): GuestState[] {
   return last.guests
     .filter(({ vmid }) => !first.guests.some((guest) => guest.vmid === vmid))
-    .filter((guest) => !isArrival(guest) && (guest.lock !== undefined || isOurs(guest)));
+    .filter((guest) => !isArrival(guest) && (guest.lock !== undefined || isManaged(guest)));
 }
 
 function isArrival(guest: GuestState): boolean {
   return guest.template && parseMarker(guest.config['description'], guest.vmid)?.kind === 'arrival';
 }
 
-function sourceOf({ config, vmid }: GuestState): number | undefined {
+function getSourceVmid({ config, vmid }: GuestState): number | undefined {
   return parseMarker(config['description'], vmid)?.source;
 }
 
@@ -92,7 +91,7 @@ async function findUnregistered(copies: readonly GuestState[], { prisma }: Store
       (copy) =>
         !rows.some(
           ({ vmid, node, sourceVmid }) =>
-            vmid === copy.vmid && node === copy.node && sourceVmid === sourceOf(copy),
+            vmid === copy.vmid && node === copy.node && sourceVmid === getSourceVmid(copy),
         ),
     )
     .map(({ vmid, node }) => `row of copy ${vmid} on ${node}`);

@@ -1,10 +1,10 @@
 import { createRandom } from '../../../features/replication/support/random.ts';
 import type { PlannedRun, RunPlan } from '../support/plan-runs.ts';
-import { spread } from '../support/spread.ts';
+import { sampleEvenly } from '../support/sampling.ts';
 import type { Break } from './link-run.ts';
 import { runLinks } from './run-links.ts';
 
-const places: readonly Break['at'][] = [
+const breakPoints: readonly Break['at'][] = [
   'opened',
   'sending',
   'imported',
@@ -21,7 +21,7 @@ const causes: readonly Break['by'][] = [
   'network-cut',
   'storage-full',
 ];
-const allBreaks = places.flatMap((at) => causes.map((by): Break => ({ at, by })));
+const allBreaks = breakPoints.flatMap((at) => causes.map((by): Break => ({ at, by })));
 
 /**
  * Plans runs of a link: one for each place at which the product waits, the rest at any point. Two of three have a transfer
@@ -31,8 +31,8 @@ const allBreaks = places.flatMap((at) => causes.map((by): Break => ({ at, by }))
 export async function planLinks(options: { runs: number; seed: number; share: number }): Promise<RunPlan> {
   const { runs, seed, share } = options;
   const random = createRandom(seed);
-  const { sites, points } = await locate(seed);
-  const chosen = spread(sites, runs);
+  const { sites, points } = await findAwaitSites(seed);
+  const chosen = sampleEvenly(sites, runs);
   const anywhere = () => ({ point: 1 + Math.floor(random() * points) });
   const planned = Array.from({ length: runs }, (_, index): PlannedRun => {
     const site = chosen[index];
@@ -60,7 +60,7 @@ interface Site {
 const detour = 400;
 
 /** One run without faults, to see where the product waits. */
-async function locate(seed: number): Promise<{ sites: Site[]; points: number }> {
+async function findAwaitSites(seed: number): Promise<{ sites: Site[]; points: number }> {
   const seen: string[][] = [];
   const { points } = await runLinks({
     seed,

@@ -1,32 +1,31 @@
-import { createClassExtension } from '../../../../src/features/classes/work/class-extension.ts';
 import type { Transport } from '../../../../src/proxmox/http/transport.ts';
 import { northToSouth } from '../../../features/links/support/two-sites.ts';
 import { createLaboratory, type Laboratory, type LabServer } from '../../../features/replication/support/laboratory.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
-import { isClean } from '../support/books.ts';
-import { noticeMs, outwaitTasks, type Verdict } from '../support/run-in-process.ts';
-import { createSpoiler, lies, type Spoiler } from '../support/spoil.ts';
+import { isClean } from '../support/audit.ts';
+import { noticeMs, waitForTasks, type FaultRunResult } from '../support/run-in-process.ts';
+import { createFaultInjector, injectedErrors, type FaultInjector } from '../support/injector.ts';
 import { followLinkAdvice } from './advice.ts';
-import { auditLinks, findUnnamed } from './audit-links.ts';
+import { auditLinks, findUnreported } from './audit-links.ts';
 import type { LinkRun } from './link-run.ts';
 import { buildSites } from './world.ts';
 
 /** After so many passes it is called a failure. */
-const mostPasses = 25;
+const maxRounds = 25;
 /** Between two passes, as the hub's own timer has it. */
 const pauseMs = 30 * 60_000;
 const longestCutMs = 20 * 60_000;
 /** Refusals in these words were made up, and somebody asks again: so a transfer ends that was stopped or cut. */
-const madeUp = [...lies, 'migration aborted'];
+const injectedMessages = [...injectedErrors, 'migration aborted'];
 
 /**
  * One run: servers die while templates go from cluster to cluster, and transfers break. Then nothing fails any more: what
  * is left has to be named, an administrator does what he is told, and the last server brings the rest to its end.
  */
-export async function runLinks(run: LinkRun): Promise<Verdict> {
+export async function runLinks(run: LinkRun): Promise<FaultRunResult> {
   const { seed, killAt, breaks, forgets, observe } = run;
   const random = createRandom(seed);
-  const spoilers: Spoiler[] = [];
+  const spoilers: FaultInjector[] = [];
   let isPeace = false;
   const cutOff = countDown(run.apartAfter, async () => {
     const { control } = laboratory.simulator;
@@ -42,17 +41,16 @@ export async function runLinks(run: LinkRun): Promise<Verdict> {
     // Nothing is copied within a cluster.
     policy: { mode: 'SELECTED' },
     links: [northToSouth()],
-    extensions: (clock) => [createClassExtension({ clock })],
     observe,
     onRequest: cutOff,
     spoil: (transport) => {
       // Links connect anew for each look.
       if (isPeace) return transport;
       const made = ['north', 'south'].map((cluster) =>
-        createSpoiler({ ...run, random, cluster, control: (step) => laboratory.simulator.control(step) }),
+        createFaultInjector({ ...run, random, cluster, control: (step) => laboratory.simulator.control(step) }),
       );
       spoilers.push(...made);
-      return spoilBoth(made, transport);
+      return injectIntoBoth(made, transport);
     },
   });
   const { simulator } = laboratory;
@@ -66,7 +64,7 @@ export async function runLinks(run: LinkRun): Promise<Verdict> {
       });
     const lives: LabServer[] = [];
     for (const point of killAt) {
-      lives.push(await live(laboratory, point));
+      lives.push(await runUntilKilled(laboratory, point));
       if (forgets && lives.length === 1) await laboratory.forgetDatabase();
     }
     const last = laboratory.boot();
@@ -75,13 +73,13 @@ export async function runLinks(run: LinkRun): Promise<Verdict> {
     for (const spoiler of spoilers) spoiler.stop();
     for (const cluster of ['north', 'south']) await simulator.control({ do: 'fault-off', cluster });
     await laboratory.drive(laboratory.clock.sleep(noticeMs));
-    await ask(laboratory, last);
+    await runRound(laboratory, last);
     const { store } = laboratory;
-    const findNow = () => findUnnamed({ before, after: simulator.state(), store });
+    const findNow = () => findUnreported({ before, after: simulator.state(), store });
     let unnamed = await findNow();
     if (unnamed.length > 0) {
       // What that pass itself has left is named by the next one.
-      await ask(laboratory, last);
+      await runRound(laboratory, last);
       const still = await findNow();
       unnamed = unnamed.filter((leftover) => still.includes(leftover));
     }
@@ -93,14 +91,14 @@ export async function runLinks(run: LinkRun): Promise<Verdict> {
     let passes = 1;
     let advised = 0;
     const isDone = () => isClean({ ...books, unnamed: [] });
-    for (; !isDone() && passes < mostPasses; passes += 1) {
+    for (; !isDone() && passes < maxRounds; passes += 1) {
       advised += await followLinkAdvice({
         store,
         control: simulator.control,
         state: () => simulator.state(),
       });
       await laboratory.drive(laboratory.clock.sleep(pauseMs));
-      await ask(laboratory, last);
+      await runRound(laboratory, last);
       books = await look();
     }
     const reasons = books.missing.length > 0 ? await readReasons(laboratory, last) : [];
@@ -121,7 +119,7 @@ export async function runLinks(run: LinkRun): Promise<Verdict> {
 }
 
 /** A server that dies at a point, if it comes there. */
-async function live(laboratory: Laboratory, killAt: LinkRun['killAt'][number]): Promise<LabServer> {
+async function runUntilKilled(laboratory: Laboratory, killAt: LinkRun['killAt'][number]): Promise<LabServer> {
   const server = laboratory.boot({ killAt });
   await laboratory.settle(server);
   if (!server.life.killed) await laboratory.drive(server.replicator.stop(), () => server.life.killed);
@@ -129,13 +127,13 @@ async function live(laboratory: Laboratory, killAt: LinkRun['killAt'][number]): 
 }
 
 /** One pass over both clusters. What was refused in made-up words is asked for again: nothing would change by itself. */
-async function ask(laboratory: Laboratory, { replicator, links }: LabServer): Promise<void> {
+async function runRound(laboratory: Laboratory, { replicator, links }: LabServer): Promise<void> {
   const work = async (): Promise<void> => {
     const plans = (await links?.plan({})) ?? [];
     const refused = plans
       .flatMap(({ plan }) => plan.lines)
       .filter(({ reason }) => reason?.code === 'REFUSED_BEFORE')
-      .filter(({ reason }) => madeUp.some((lie) => reason?.message.includes(lie)));
+      .filter(({ reason }) => injectedMessages.some((lie) => reason?.message.includes(lie)));
     const runs = await replicator.request({ trigger: 'TIMER' });
     const vmids = refused.map(({ sourceVmid }) => sourceVmid);
     if (vmids.length > 0)
@@ -145,7 +143,7 @@ async function ask(laboratory: Laboratory, { replicator, links }: LabServer): Pr
     for (const { id } of runs) await replicator.finished(id);
   };
   await laboratory.drive(work());
-  await outwaitTasks(laboratory);
+  await waitForTasks(laboratory);
 }
 
 /** Why templates are not sent, by the product's own words. */
@@ -159,7 +157,7 @@ async function readReasons(laboratory: Laboratory, { links }: LabServer): Promis
 }
 
 /** Faults of tasks are arranged with the cluster that a request is for. */
-function spoilBoth([north, south]: readonly Spoiler[], transport: Transport): Transport {
+function injectIntoBoth([north, south]: readonly FaultInjector[], transport: Transport): Transport {
   const here = north?.wrap(transport) ?? transport;
   const there = south?.wrap(transport) ?? transport;
   return (request) => (request.path.includes('/nodes/south') ? there : here)(request);

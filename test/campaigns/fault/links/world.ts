@@ -1,4 +1,4 @@
-import type { WorldInput } from '../../../../src/simulator/world.ts';
+import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import { readSites } from '../../../features/links/support/two-sites.ts';
 import { machine } from '../../../features/replication/support/small-world.ts';
 

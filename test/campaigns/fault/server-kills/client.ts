@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import type { AckBook } from './ack-book.ts';
+import type { AckTracker } from './ack-tracker.ts';
 
 const payloadSchema = z.looseObject({ userErrors: z.array(z.unknown()).max(0) });
-const answerSchema = z.object({ errors: z.never().optional(), data: z.record(z.string(), payloadSchema) });
+const responseSchema = z.object({ errors: z.never().optional(), data: z.record(z.string(), payloadSchema) });
 
 /** What a mutation answered that was done. */
 export type Payload = z.output<typeof payloadSchema>;
@@ -23,11 +23,11 @@ export interface Client {
   write(write: Write): Promise<Payload>;
   /** A mutation whose answer says which thing there is from now on. */
   ask(write: Pick<Write, 'mutation' | 'input' | 'fields'>): Promise<Payload>;
-  readonly book: AckBook;
+  readonly book: AckTracker;
 }
 
 /** Connects to a server; `token` is an administrator's. */
-export function connectClient({ url, token, book }: { url: string; token: string; book: AckBook }): Client {
+export function connectClient({ url, token, book }: { url: string; token: string; book: AckTracker }): Client {
   const ask: Client['ask'] = async ({ mutation, input, fields = '' }) => {
     const type = `${mutation.charAt(0).toUpperCase()}${mutation.slice(1)}Input!`;
     const query = `mutation ($input: ${type}) { ${mutation}(input: $input) { userErrors { code message } ${fields} } }`;
@@ -37,7 +37,7 @@ export function connectClient({ url, token, book }: { url: string; token: string
       body: JSON.stringify({ query, variables: { input } }),
     });
     const text = await response.text();
-    const answer = answerSchema.safeParse(JSON.parse(text)).data?.data[mutation];
+    const answer = responseSchema.safeParse(JSON.parse(text)).data?.data[mutation];
     if (!answer) throw new RangeError(`${mutation} was not done: ${text.slice(0, 500)}`);
     return answer;
   };

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Random } from '../../../../src/lib/clock.ts';
-import { makeFolder, type RunningHub } from '../../../cli/support.ts';
+import { createTempFolder, type RunningHub } from '../../../cli/support.ts';
 import { clusterId } from '../../../features/replication/support/small-world.ts';
-import { AckBook } from './ack-book.ts';
+import { AckTracker } from './ack-tracker.ts';
 import { connectClient, type Client } from './client.ts';
 import { end, serve, startServer, startSimulated, token } from './processes.ts';
 import { readStore } from './read-store.ts';
@@ -31,18 +31,18 @@ export interface KillReport {
 }
 
 /** Writes that a server answers at most, and milliseconds until it dies after the last of them. */
-const longestLife = { writes: 50, thenMs: 100 };
+const maxLifetime = { writes: 50, thenMs: 100 };
 /** Of so many starts one is cut short, within so many milliseconds. */
-const cutStarts = { share: 0.1, withinMs: 3000 };
+const interruptedStarts = { share: 0.1, withinMs: 3000 };
 
 /**
  * Starts the server as users do, on a SQLite file and a simulated cluster whose templates it replicates, lets five
  * clients write and kills it at any moment, again and again. The next one has to have all that clients were told is done.
  */
 export async function killServers({ kills, random, tell }: KillOptions): Promise<KillReport> {
-  const place = makeFolder();
+  const place = createTempFolder();
   const simulator = await startSimulated(place.folder);
-  const book = new AckBook();
+  const book = new AckTracker();
   const report: KillReport = {
     kills: 0,
     killedStarts: 0,
@@ -54,13 +54,13 @@ export async function killServers({ kills, random, tell }: KillOptions): Promise
   try {
     await prepare(place.folder, book);
     for (let life = 0; life <= kills; life += 1) {
-      if (random() < cutStarts.share) await cutStart();
+      if (random() < interruptedStarts.share) await cutStart();
       const { hub, url } = await startServer(place.folder);
       try {
         look();
         // The last one is there to be looked at.
         if (life === kills) break;
-        await writeAndDie(connectClient({ url, token, book }), { hub, life, random });
+        await writeUntilKilled(connectClient({ url, token, book }), { hub, life, random });
         report.kills += 1;
       } finally {
         await end(hub, 'SIGKILL');
@@ -75,7 +75,7 @@ export async function killServers({ kills, random, tell }: KillOptions): Promise
 
   async function cutStart(): Promise<void> {
     const hub = serve(place.folder);
-    await delay(random() * cutStarts.withinMs);
+    await delay(random() * interruptedStarts.withinMs);
     await end(hub, 'SIGKILL');
     report.killedStarts += 1;
   }
@@ -92,7 +92,7 @@ export async function killServers({ kills, random, tell }: KillOptions): Promise
 }
 
 /** Classes are made of templates that were seen. A server that ends in order leaves the compiled program for others. */
-async function prepare(folder: string, book: AckBook): Promise<void> {
+async function prepare(folder: string, book: AckTracker): Promise<void> {
   const { hub, url } = await startServer(folder);
   try {
     await connectClient({ url, token, book }).ask({ mutation: 'scanCluster', input: { clusterId } });
@@ -108,7 +108,7 @@ interface Life {
 }
 
 /** All clients write until the server dies, which is why their last write is not answered. */
-async function writeAndDie(client: Client, { hub, life, random }: Life): Promise<void> {
+async function writeUntilKilled(client: Client, { hub, life, random }: Life): Promise<void> {
   const killing = new AbortController();
   const { signal: killed } = killing;
   const writeOn = async (write: Writer): Promise<void> => {
@@ -119,10 +119,10 @@ async function writeAndDie(client: Client, { hub, life, random }: Life): Promise
     }
   };
   const writing = Promise.all(writers.map(writeOn));
-  const last = client.book.acknowledged + Math.floor(random() * longestLife.writes);
+  const last = client.book.acknowledged + Math.floor(random() * maxLifetime.writes);
   const enough = async (): Promise<void> => {
     while (!killed.aborted && client.book.acknowledged < last) await delay(5);
-    await delay(random() * longestLife.thenMs);
+    await delay(random() * maxLifetime.thenMs);
   };
   try {
     await Promise.race([writing, enough()]);

@@ -1,7 +1,7 @@
 import Database from 'better-sqlite3';
 
 /** A store as it is after a server was killed and another one has started on it. */
-export interface StoreLook {
+export interface DatabaseSnapshot {
   /** What SQLite finds damaged; empty when it is sound. */
   readonly damages: readonly string[];
   /** The state of each thing that clients write, by the names that `writers.ts` gives them. */
@@ -19,7 +19,7 @@ const states = `
   UNION ALL SELECT 'run ' || id, 'THERE' FROM replication_runs`;
 
 /** Reads a SQLite file beside the server that uses it. */
-export function readStore(file: string): StoreLook {
+export function readStore(file: string): DatabaseSnapshot {
   const database = new Database(file, { readonly: true, timeout: 20_000 });
   try {
     const faults = database.pragma('integrity_check', { simple: true });

@@ -8,9 +8,9 @@ export type Writer = (client: Client, name: string) => Promise<void>;
 const numbered = z.object({ databaseId: z.int() });
 
 /** A client for each: they write at the same time, each about things of its own. */
-export const writers: readonly Writer[] = [makeToken, makeWebhook, changePolicy, makeClass, steerReplication];
+export const writers: readonly Writer[] = [writeToken, writeWebhook, changePolicy, writeClass, controlReplication];
 
-async function makeToken(client: Client, name: string): Promise<void> {
+async function writeToken(client: Client, name: string): Promise<void> {
   const thing = `token ${name}`;
   const input = { name, role: 'VIEWER', expiresAt: '2999-01-01T00:00:00Z' };
   const fields = 'apiToken { databaseId }';
@@ -19,7 +19,7 @@ async function makeToken(client: Client, name: string): Promise<void> {
   await client.write({ thing, state: 'REVOKED', mutation: 'revokeToken', input: { id } });
 }
 
-async function makeWebhook(client: Client, name: string): Promise<void> {
+async function writeWebhook(client: Client, name: string): Promise<void> {
   // Nobody listens there, and templates do not move here.
   const url = `http://127.0.0.1:9/${name}`;
   const thing = `webhook ${url}`;
@@ -39,13 +39,13 @@ async function changePolicy(client: Client, name: string): Promise<void> {
   await client.write({ thing, state: String(bandwidthLimit), mutation: 'setReplicationPolicy', input });
 }
 
-async function makeClass(client: Client, name: string): Promise<void> {
+async function writeClass(client: Client, name: string): Promise<void> {
   const input = { clusterId, name, sourceVmid: 9000 };
   await client.write({ thing: `class ${name}`, state: 'THERE', mutation: 'createClass', input });
 }
 
 /** Held for a moment, and asked for many times then: it is to get on, too. */
-async function steerReplication(client: Client): Promise<void> {
+async function controlReplication(client: Client): Promise<void> {
   const common = { thing: `replication of ${clusterId}`, input: { clusterId } };
   await client.write({ ...common, state: 'PAUSED', mutation: 'pauseReplication' });
   await client.write({ ...common, state: 'RUNNING', mutation: 'resumeReplication' });

@@ -3,7 +3,7 @@ import { createRandom } from '../../../features/replication/support/random.ts';
 import { findScenario } from '../scenarios.ts';
 import type { LinkRun } from '../links/link-run.ts';
 import { runInProcess } from './run-in-process.ts';
-import { spread } from './spread.ts';
+import { sampleEvenly } from './sampling.ts';
 
 /** One run as it is given to a worker and printed when it fails. */
 export type PlannedRun =
@@ -27,7 +27,7 @@ export interface PlanOptions {
 }
 
 /** Of 500 runs 50 are of real processes; of fewer, a tenth. */
-const mostProcesses = 50;
+const maxProcesses = 50;
 /** Real milliseconds in which a server of its own process does its work. */
 const processLifeMs = 4_000;
 
@@ -37,9 +37,9 @@ const processLifeMs = 4_000;
  */
 export async function planRuns({ scenario, runs, seed, share }: PlanOptions): Promise<RunPlan> {
   const random = createRandom(seed);
-  const { sites, points } = await locate(scenario, seed);
-  const processes = Math.min(mostProcesses, Math.ceil(runs / 10));
-  const chosen = spread(sites, runs - processes);
+  const { sites, points } = await findAwaitSites(scenario, seed);
+  const processes = Math.min(maxProcesses, Math.ceil(runs / 10));
+  const chosen = sampleEvenly(sites, runs - processes);
   const planned = Array.from({ length: runs }, (_, index): PlannedRun => {
     const common = { scenario, share, seed: seed * 100_000 + index };
     if (index < processes) {
@@ -67,7 +67,7 @@ export function planTwoServers({ scenario, runs, seed }: Omit<PlanOptions, 'shar
 }
 
 /** One run without faults, to see where the product waits. */
-async function locate(scenario: string, seed: number): Promise<{ sites: string[]; points: number }> {
+async function findAwaitSites(scenario: string, seed: number): Promise<{ sites: string[]; points: number }> {
   const seen: string[][] = [];
   const { points } = await runInProcess({
     scenario: findScenario(scenario),

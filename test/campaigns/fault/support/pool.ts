@@ -1,14 +1,14 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { emptyBooks } from './books.ts';
+import { emptyViolations } from './audit.ts';
 import type { RunReport } from './execute-run.ts';
 import type { PlannedRun } from './plan-runs.ts';
 
 const program = join(import.meta.dirname, '..', 'pool-worker.ts');
 
 /** Real time after which a run is given up. */
-const mostMinutes = 5;
+const timeoutMinutes = 5;
 
 /** Executes runs in `workers` processes and tells of each as it ends. */
 export async function executeInPool(
@@ -40,8 +40,8 @@ async function execute(worker: ChildProcess, run: PlannedRun): Promise<RunReport
     return await Promise.race([
       once(worker, 'message', { signal }).then(([report]) => report),
       once(worker, 'exit', { signal }).then(() => fail('the worker ended')),
-      once(AbortSignal.timeout(mostMinutes * 60_000), 'abort', { signal }).then(() =>
-        fail(`it had no end after ${mostMinutes} minutes`),
+      once(AbortSignal.timeout(timeoutMinutes * 60_000), 'abort', { signal }).then(() =>
+        fail(`it had no end after ${timeoutMinutes} minutes`),
       ),
     ]);
   } finally {
@@ -50,5 +50,5 @@ async function execute(worker: ChildProcess, run: PlannedRun): Promise<RunReport
 }
 
 function fail(error: string): RunReport {
-  return { books: emptyBooks(), clean: false, repeated: 0, troubles: [], passes: 0, died: [], error };
+  return { books: emptyViolations(), clean: false, repeated: 0, troubles: [], passes: 0, died: [], error };
 }

@@ -8,11 +8,11 @@ import type { KillPoint } from '../../../features/replication/support/life.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import { clusterId } from '../../../features/replication/support/small-world.ts';
 import { followAdvice } from './administrator.ts';
-import { isClean, type Audit, type Books } from './books.ts';
+import { isClean, type Audit, type Violations } from './audit.ts';
 import type { Scenario } from './scenario.ts';
-import { CopyBook } from './copy-book.ts';
-import { createSpoiler } from './spoil.ts';
-import { TroubleMaker } from './trouble-maker.ts';
+import { CopyTracker } from './copy-tracker.ts';
+import { createFaultInjector } from './injector.ts';
+import { InterferenceInjector } from './interference.ts';
 
 export interface FaultRun {
   scenario: Scenario;
@@ -28,8 +28,8 @@ export interface FaultRun {
 }
 
 /** How a fault run ended. */
-export interface Verdict {
-  books: Books;
+export interface FaultRunResult {
+  books: Violations;
   clean: boolean;
   /** Bytes that were copied again for a refusal that had not changed. */
   repeated: number;
@@ -46,28 +46,27 @@ export interface Verdict {
 }
 
 /** After so many passes it is called a failure. */
-const mostPasses = 25;
+const maxRounds = 25;
 
 /** Until a changed configuration that no list tells of is read again. */
 export const noticeMs = 11 * 60_000;
 
 /** Of so many runs with faults one has people who make trouble. */
-export const troubleShare = 0.4;
+export const interferenceShare = 0.4;
 /** Troubles draw their chances apart, so that they change none of the faults. */
-export const troubleSeed = 0x5eed;
+export const interferenceSeed = 0x5eed;
 
 /** One run: the server is killed, restarted and left alone, until the simulator's books are in order. */
-export async function runInProcess(options: FaultRun): Promise<Verdict> {
+export async function runInProcess(options: FaultRun): Promise<FaultRunResult> {
   const { scenario, seed, share, logger, trace, observe } = options;
   const random = createRandom(seed);
-  const book = new CopyBook(() => laboratory.simulator.state());
+  const book = new CopyTracker(() => laboratory.simulator.state());
   const laboratory = await createLaboratory({
     world: scenario.world,
     seed,
     logger,
     observe,
     policy: scenario.policy,
-    extensions: scenario.extensions,
     spoil: (transport) => spoiler.wrap(transport),
     onRequest: (request, response) => {
       book.note(request, response);
@@ -77,10 +76,10 @@ export async function runInProcess(options: FaultRun): Promise<Verdict> {
   const { simulator } = laboratory;
   const { control } = simulator;
   const onStrike = book.excuse.bind(book);
-  const spoiler = createSpoiler({ random, share, cluster: clusterId, control, trace, onStrike });
-  const troubles = new TroubleMaker({
-    random: createRandom(seed ^ troubleSeed),
-    share: share > 0 ? troubleShare : 0,
+  const spoiler = createFaultInjector({ random, share, cluster: clusterId, control, trace, onStrike });
+  const troubles = new InterferenceInjector({
+    random: createRandom(seed ^ interferenceSeed),
+    share: share > 0 ? interferenceShare : 0,
     cluster: clusterId,
     simulator,
     onChange: () => book.change(),
@@ -88,7 +87,7 @@ export async function runInProcess(options: FaultRun): Promise<Verdict> {
   const before = simulator.state();
   try {
     await troubles.tick();
-    const lives = await liveAndDie(laboratory, options, () => book.excuseAll());
+    const lives = await runUntilKilled(laboratory, options, () => book.excuseAll());
     const last = laboratory.boot();
     await laboratory.settle(last);
     const check = () => inspect(laboratory, { scenario, before, wasConfined: troubles.wasConfined });
@@ -98,7 +97,7 @@ export async function runInProcess(options: FaultRun): Promise<Verdict> {
     let books = await check();
     let passes = 1;
     await passOn();
-    for (; (troubles.stands || !isClean(books)) && passes < mostPasses; passes += 1) {
+    for (; (troubles.stands || !isClean(books)) && passes < maxRounds; passes += 1) {
       await laboratory.drive(scenario.ask(last, laboratory));
       books = await check();
       await passOn();
@@ -120,7 +119,7 @@ export async function runInProcess(options: FaultRun): Promise<Verdict> {
   }
 }
 
-async function liveAndDie(
+async function runUntilKilled(
   laboratory: Laboratory,
   { killAt, scenario }: FaultRun,
   onDeath: () => void,
@@ -142,16 +141,16 @@ async function liveAndDie(
 async function inspect(
   laboratory: Laboratory,
   { scenario, before, wasConfined }: { scenario: Scenario } & Pick<Audit, 'before' | 'wasConfined'>,
-): Promise<Books> {
+): Promise<Violations> {
   const { simulator, store } = laboratory;
   const { control } = simulator;
-  await outwaitTasks(laboratory);
+  await waitForTasks(laboratory);
   await followAdvice({ store, cluster: clusterId, control, state: () => simulator.state() });
   return scenario.audit({ before, after: simulator.state(), store, wasConfined });
 }
 
 /** Until nothing runs in Proxmox any more. */
-export async function outwaitTasks(laboratory: Laboratory): Promise<void> {
+export async function waitForTasks(laboratory: Laboratory): Promise<void> {
   const wait = async (): Promise<void> => {
     while (isBusy(laboratory)) await laboratory.clock.sleep(1_000);
   };

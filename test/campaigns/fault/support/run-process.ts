@@ -4,18 +4,18 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { startSimulator } from '../../../../src/simulator/start.ts';
+import { startSimulator } from '../../../../src/simulator/simulator.ts';
 import { openStore } from '../../../../src/store/store.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import { clusterId } from '../../../features/replication/support/small-world.ts';
 import { findScenario } from '../scenarios.ts';
 import type { ServerMessage, ServerProcessOptions } from '../server-process.ts';
 import { followAdvice } from './administrator.ts';
-import { isClean } from './books.ts';
-import { CopyBook } from './copy-book.ts';
+import { isClean } from './audit.ts';
+import { CopyTracker } from './copy-tracker.ts';
 import { createScaledClock } from '../../../support/scaled-clock.ts';
-import { noticeMs, troubleSeed, troubleShare, type Verdict } from './run-in-process.ts';
-import { TroubleMaker } from './trouble-maker.ts';
+import { noticeMs, interferenceSeed, interferenceShare, type FaultRunResult } from './run-in-process.ts';
+import { InterferenceInjector } from './interference.ts';
 
 export interface ProcessRun {
   scenario: string;
@@ -27,15 +27,15 @@ export interface ProcessRun {
 
 /** How much faster than real time the clocks of such a run go. */
 const speed = 30;
-const mostPasses = 25;
-const longestPassMs = 120_000;
+const maxRounds = 25;
+const roundTimeoutMs = 120_000;
 const program = join(import.meta.dirname, '..', 'server-process.ts');
 
 /** One run over HTTPS: a server in a process of its own gets SIGKILL, another one is started and left alone. */
-export async function runProcess({ scenario: name, seed, share, killAfterMs }: ProcessRun): Promise<Verdict> {
+export async function runProcess({ scenario: name, seed, share, killAfterMs }: ProcessRun): Promise<FaultRunResult> {
   const scenario = findScenario(name);
   const clock = createScaledClock(speed);
-  const book = new CopyBook(() => simulator.state());
+  const book = new CopyTracker(() => simulator.state());
   const { simulator, addresses, close } = await startSimulator({
     world: scenario.world,
     clock,
@@ -45,9 +45,9 @@ export async function runProcess({ scenario: name, seed, share, killAfterMs }: P
       void troubles.tick();
     },
   });
-  const troubles = new TroubleMaker({
-    random: createRandom(seed ^ troubleSeed),
-    share: share > 0 ? troubleShare : 0,
+  const troubles = new InterferenceInjector({
+    random: createRandom(seed ^ interferenceSeed),
+    share: share > 0 ? interferenceShare : 0,
     cluster: clusterId,
     simulator,
     onChange: () => book.change(),
@@ -79,7 +79,7 @@ export async function runProcess({ scenario: name, seed, share, killAfterMs }: P
   };
   try {
     await troubles.tick();
-    const died = killAfterMs === undefined ? 'not killed' : await liveAndDie(start(options), killAfterMs);
+    const died = killAfterMs === undefined ? 'not killed' : await runUntilKilled(start(options), killAfterMs);
     book.excuseAll();
     const last = start({ ...options, seed: seed + 1 });
     await settled(last);
@@ -89,7 +89,7 @@ export async function runProcess({ scenario: name, seed, share, killAfterMs }: P
       if (await troubles.passed()) await clock.sleep(noticeMs);
     };
     await passOn();
-    for (; (troubles.stands || !isClean(books)) && passes < mostPasses; passes += 1) {
+    for (; (troubles.stands || !isClean(books)) && passes < maxRounds; passes += 1) {
       last.send('ask');
       await settled(last);
       books = await check();
@@ -109,7 +109,7 @@ export async function runProcess({ scenario: name, seed, share, killAfterMs }: P
   }
 }
 
-async function liveAndDie(child: ChildProcess, killAfterMs: number): Promise<string> {
+async function runUntilKilled(child: ChildProcess, killAfterMs: number): Promise<string> {
   const ended = once(child, 'exit');
   await Promise.race([delay(killAfterMs), ended]);
   child.kill('SIGKILL');
@@ -122,16 +122,16 @@ function boot(options: ServerProcessOptions): ChildProcess {
 }
 
 /** Waits for the message that the server has come to rest; those about faults come in between. */
-async function saysSettled(child: ChildProcess, signal: AbortSignal): Promise<void> {
+async function waitForSettledMessage(child: ChildProcess, signal: AbortSignal): Promise<void> {
   for await (const [message] of on(child, 'message', { signal })) if (message === 'settled') return;
 }
 
 async function settled(child: ChildProcess): Promise<void> {
   const over = new AbortController();
-  const signal = AbortSignal.any([over.signal, AbortSignal.timeout(longestPassMs)]);
+  const signal = AbortSignal.any([over.signal, AbortSignal.timeout(roundTimeoutMs)]);
   try {
     await Promise.race([
-      saysSettled(child, signal),
+      waitForSettledMessage(child, signal),
       once(child, 'exit', { signal }).then(([code]) => {
         throw new Error(`the server ended by itself with ${String(code)}`);
       }),

@@ -1,8 +1,8 @@
 import { createLaboratory } from '../../../features/replication/support/laboratory.ts';
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
-import type { Verdict } from './run-in-process.ts';
-import { isClean } from './books.ts';
+import type { FaultRunResult } from './run-in-process.ts';
+import { isClean } from './audit.ts';
 import type { Scenario } from './scenario.ts';
 
 export interface TwoServersRun {
@@ -16,14 +16,13 @@ const second = 1_000;
  * Two servers on one store and one cluster, started within the same minute. Their leases are short, and each stands still
  * once for longer than a lease lasts: it is taken for dead in the middle of its work, and wakes up again.
  */
-export async function runTwoServers({ scenario, seed }: TwoServersRun): Promise<Verdict> {
+export async function runTwoServers({ scenario, seed }: TwoServersRun): Promise<FaultRunResult> {
   const random = createRandom(seed);
   const leaseMs = 6 * second;
-  const { world, policy, extensions } = scenario;
+  const { world, policy } = scenario;
   const laboratory = await createLaboratory({
     world,
     policy,
-    extensions,
     seed,
     intervals: { leaseMs, pollMs: 2 * second },
   });

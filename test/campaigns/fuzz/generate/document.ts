@@ -15,7 +15,7 @@ import {
   type GraphQLSchema,
 } from 'graphql';
 import type { Choice } from './choice.ts';
-import { makeInputValue, type InputValue } from './input-value.ts';
+import { generateInputValue, type InputValue } from './input-value.ts';
 
 /** An operation and its variables. */
 export interface GeneratedOperation {
@@ -35,14 +35,14 @@ export interface OperationOptions {
   readonly wrongness?: number;
 }
 
-interface Writing extends OperationOptions {
+interface WriterContext extends OperationOptions {
   readonly choice: Choice;
   readonly variables: Map<string, { readonly type: string; readonly value: InputValue }>;
 }
 
 /** Writes an operation along the schema: valid as long as its arguments are. */
 export function writeOperation(options: OperationOptions, choice: Choice): GeneratedOperation {
-  const writing: Writing = { ...options, choice, variables: new Map() };
+  const writing: WriterContext = { ...options, choice, variables: new Map() };
   const roots = {
     query: options.schema.getQueryType(),
     mutation: options.schema.getMutationType(),
@@ -63,7 +63,7 @@ export function writeOperation(options: OperationOptions, choice: Choice): Gener
 function writeField(
   field: GraphQLField<unknown, unknown>,
   depth: number,
-  writing: Writing,
+  writing: WriterContext,
   alias?: string,
 ): string {
   const { choice, aliases = 0 } = writing;
@@ -76,7 +76,7 @@ function writeField(
   return isCompositeType(type) ? `${call} { ${writeSelection(type, depth - 1, writing)} }` : call;
 }
 
-function writeSelection(type: GraphQLNamedType, depth: number, writing: Writing): string {
+function writeSelection(type: GraphQLNamedType, depth: number, writing: WriterContext): string {
   const { choice, schema } = writing;
   if (isAbstractType(type)) {
     const inner = choice.pick(schema.getPossibleTypes(type));
@@ -89,9 +89,9 @@ function writeSelection(type: GraphQLNamedType, depth: number, writing: Writing)
   return ['__typename', ...chosen.map((field) => writeField(field, depth, writing))].join(' ');
 }
 
-function writeArgument({ name, type }: GraphQLArgument, writing: Writing): string {
+function writeArgument({ name, type }: GraphQLArgument, writing: WriterContext): string {
   const { choice, variables, wrongness } = writing;
-  const value = makeInputValue(type, choice, wrongness);
+  const value = generateInputValue(type, choice, wrongness);
   if (choice.chance(0.6)) return `${name}: ${printInput(value, type)}`;
   const variable = `v${variables.size}`;
   variables.set(variable, { type: String(type), value });

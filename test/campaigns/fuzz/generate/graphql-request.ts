@@ -3,8 +3,8 @@ import type { Choice } from './choice.ts';
 import { writeOperation, type GeneratedOperation } from './document.ts';
 import type { FuzzRequest } from './fuzz-request.ts';
 import { writeHostileDocument } from './hostile-document.ts';
-import { makeWrongValue } from './input-value.ts';
-import { damageText, makeOddText } from './odd-text.ts';
+import { generateInvalidValue } from './input-value.ts';
+import { mutateString, generateUnusualString } from './strings.ts';
 
 /** Makes GraphQL requests along a schema. */
 export function createGraphqlRequests(schema: GraphQLSchema): (choice: Choice) => FuzzRequest {
@@ -85,16 +85,16 @@ function sendSubscription(operation: GeneratedOperation, choice: Choice): FuzzRe
 }
 
 function sendBroken({ query, variables }: GeneratedOperation, choice: Choice): FuzzRequest {
-  const damaged = damageText(query, choice);
+  const damaged = mutateString(query, choice);
   const body = JSON.stringify({ query: damaged, variables });
-  return post(choice.chance(0.8) ? body : damageText(body, choice), { accept: pickAccept(choice) });
+  return post(choice.chance(0.8) ? body : mutateString(body, choice), { accept: pickAccept(choice) });
 }
 
 function sendWrongVariables({ query, variables }: GeneratedOperation, choice: Choice): FuzzRequest {
   const wrong = Object.fromEntries(
-    [...Object.keys(variables), makeOddText(choice)].map((name) => [name, makeWrongValue(choice)]),
+    [...Object.keys(variables), generateUnusualString(choice)].map((name) => [name, generateInvalidValue(choice)]),
   );
-  const body = { query, variables: choice.chance(0.8) ? wrong : makeWrongValue(choice) };
+  const body = { query, variables: choice.chance(0.8) ? wrong : generateInvalidValue(choice) };
   return post(JSON.stringify(body), { accept: pickAccept(choice) });
 }
 
@@ -108,15 +108,15 @@ const contentTypes = [
 
 function sendWrongBody(choice: Choice): FuzzRequest {
   const bodies: (() => string | Buffer)[] = [
-    () => JSON.stringify(makeWrongValue(choice)),
-    () => JSON.stringify({ query: makeWrongValue(choice), operationName: makeWrongValue(choice) }),
+    () => JSON.stringify(generateInvalidValue(choice)),
+    () => JSON.stringify({ query: generateInvalidValue(choice), operationName: generateInvalidValue(choice) }),
     () => JSON.stringify([{ query: '{ __typename }' }]),
-    () => JSON.stringify({ extensions: { persistedQuery: { version: 1, sha256Hash: makeOddText(choice) } } }),
+    () => JSON.stringify({ extensions: { persistedQuery: { version: 1, sha256Hash: generateUnusualString(choice) } } }),
     () =>
       JSON.stringify({
         query: '{ __typename }',
-        operationName: makeOddText(choice),
-        extensions: makeWrongValue(choice),
+        operationName: generateUnusualString(choice),
+        extensions: generateInvalidValue(choice),
       }),
     () => '['.repeat(choice.between(1, 49_000)),
     () => `{"query":"{ __typename }","variables":${'{"a":'.repeat(9000)}1${'}'.repeat(9000)}}`,

@@ -1,5 +1,5 @@
 import type { Choice } from './choice.ts';
-import { makeOddText } from './odd-text.ts';
+import { generateUnusualString } from './strings.ts';
 
 /** Writes documents that are made to cost much: huge, deep, aliased, exploding. */
 export function writeHostileDocument(choice: Choice): string {
@@ -98,7 +98,7 @@ function writeManyDirectives(choice: Choice): string {
 }
 
 function writeOddNames(choice: Choice): string {
-  return `{ ${makeOddText(choice)} stats { ${makeOddText(choice)} totalTemplates } } ${makeOddText(choice)}`;
+  return `{ ${generateUnusualString(choice)} stats { ${generateUnusualString(choice)} totalTemplates } } ${generateUnusualString(choice)}`;
 }
 
 /** Each pair of fields has to be compared: the classic quadratic case of validation. */

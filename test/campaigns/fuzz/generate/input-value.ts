@@ -7,7 +7,7 @@ import {
   type GraphQLInputType,
 } from 'graphql';
 import type { Choice } from './choice.ts';
-import { makeOddText } from './odd-text.ts';
+import { generateUnusualString } from './strings.ts';
 
 /** A value of an argument: plain JSON. */
 export type InputValue = null | boolean | number | string | InputValue[] | { [name: string]: InputValue };
@@ -20,24 +20,24 @@ const edges = [0, -1, 1, 100, 101, 2_147_483_647, -2_147_483_648, 2_147_483_648,
 const trickyNames = ['toString', 'valueOf', 'toJSON', 'then', 'length', 'constructor', '__proto__'] as const;
 
 /** Makes a value that mostly fits a type; `wrongness` is the probability, at each level, that it does not. */
-export function makeInputValue(type: GraphQLInputType, choice: Choice, wrongness = 0.02): InputValue {
-  if (choice.chance(wrongness)) return makeWrongValue(choice);
-  if (type instanceof GraphQLNonNull) return makeInputValue(type.ofType, choice, wrongness);
+export function generateInputValue(type: GraphQLInputType, choice: Choice, wrongness = 0.02): InputValue {
+  if (choice.chance(wrongness)) return generateInvalidValue(choice);
+  if (type instanceof GraphQLNonNull) return generateInputValue(type.ofType, choice, wrongness);
   if (choice.chance(0.05)) return null;
   if (type instanceof GraphQLList)
-    return Array.from({ length: choice.between(0, 3) }, () => makeInputValue(type.ofType, choice, wrongness));
+    return Array.from({ length: choice.between(0, 3) }, () => generateInputValue(type.ofType, choice, wrongness));
   if (type instanceof GraphQLEnumType) return choice.pick(type.getValues()).name;
-  if (type instanceof GraphQLInputObjectType) return makeObject(type, choice, wrongness);
-  return makeScalar(type.name, choice);
+  if (type instanceof GraphQLInputObjectType) return generateObject(type, choice, wrongness);
+  return generateScalar(type.name, choice);
 }
 
-function makeObject(type: GraphQLInputObjectType, choice: Choice, wrongness: number): InputValue {
+function generateObject(type: GraphQLInputObjectType, choice: Choice, wrongness: number): InputValue {
   const fields = Object.values(type.getFields());
   const given = fields.filter((field) => isRequiredInputField(field) || choice.chance(2 / fields.length));
-  return Object.fromEntries(given.map(({ name, type }) => [name, makeInputValue(type, choice, wrongness)]));
+  return Object.fromEntries(given.map(({ name, type }) => [name, generateInputValue(type, choice, wrongness)]));
 }
 
-function makeScalar(name: string, choice: Choice): InputValue {
+function generateScalar(name: string, choice: Choice): InputValue {
   switch (name) {
     case 'Int':
       return choice.chance(0.1) ? choice.pick(edges) : choice.between(1, 220);
@@ -50,21 +50,21 @@ function makeScalar(name: string, choice: Choice): InputValue {
       return new Date(choice.below(4e12)).toISOString();
     case 'ID':
       return encode(
-        `${choice.pick(kinds)}:${choice.chance(0.2) ? makeOddText(choice) : choice.between(0, 40)}`,
+        `${choice.pick(kinds)}:${choice.chance(0.2) ? generateUnusualString(choice) : choice.between(0, 40)}`,
       );
     default:
-      if (choice.chance(0.1)) return makeCursor(choice);
-      return choice.chance(0.2) ? makeOddText(choice) : choice.pick(texts);
+      if (choice.chance(0.1)) return generateCursor(choice);
+      return choice.chance(0.2) ? generateUnusualString(choice) : choice.pick(texts);
   }
 }
 
-const places = ['cluster1', 'PRESENT', '0000-01-01T00:00:00.000Z', '2026-01-01T00:00:00.000Z', null] as const;
+const cursorValues = ['cluster1', 'PRESENT', '0000-01-01T00:00:00.000Z', '2026-01-01T00:00:00.000Z', null] as const;
 
 /** Something like a cursor of a list, by its id alone or by another column as well. */
-function makeCursor(choice: Choice): string {
+function generateCursor(choice: Choice): string {
   const id = choice.between(1, 40);
   if (choice.chance(0.3)) return encode(`[${id}]`);
-  const place = choice.chance(0.3) ? makeOddText(choice) : choice.pick(places);
+  const place = choice.chance(0.3) ? generateUnusualString(choice) : choice.pick(cursorValues);
   const column = choice.pick(['name', 'state', 'createdAt', 'lastVerifiedAt', 'diskBytes']);
   return encode(`${column} ${JSON.stringify([place, id])}`);
 }
@@ -74,17 +74,17 @@ function encode(text: string): string {
 }
 
 /** A value of any type at all. */
-export function makeWrongValue(choice: Choice): InputValue {
+export function generateInvalidValue(choice: Choice): InputValue {
   const ways: (() => InputValue)[] = [
     () => null,
     () => choice.chance(0.5),
     () => choice.pick(edges),
-    () => makeOddText(choice),
+    () => generateUnusualString(choice),
     () => 'x'.repeat(choice.between(1, 3000)),
     () => [],
     () => Array.from({ length: choice.between(1, 50) }, () => choice.below(300)),
-    () => ({ [makeOddText(choice)]: makeWrongValue(choice) }),
-    () => ({ [choice.pick(trickyNames)]: makeWrongValue(choice) }),
+    () => ({ [generateUnusualString(choice)]: generateInvalidValue(choice) }),
+    () => ({ [choice.pick(trickyNames)]: generateInvalidValue(choice) }),
     () => ({ AND: [{ OR: [{ NOT: { AND: [] } }] }] }),
   ];
   return choice.pick(ways)();

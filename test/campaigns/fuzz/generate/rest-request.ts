@@ -1,6 +1,6 @@
 import type { Choice } from './choice.ts';
 import type { FuzzRequest } from './fuzz-request.ts';
-import { makeOddText } from './odd-text.ts';
+import { generateUnusualString } from './strings.ts';
 
 const names = [
   'cluster_ip',
@@ -53,36 +53,36 @@ const templates = [
 ] as const;
 
 /** Makes a request to the REST routes and the other paths. */
-export function makeRestRequest(choice: Choice): FuzzRequest {
-  const headers = choice.chance(0.1) ? makeOddHeaders(choice) : {};
-  const path = `${makePath(choice)}${makeQuery(choice)}`;
+export function generateRestRequest(choice: Choice): FuzzRequest {
+  const headers = choice.chance(0.1) ? generateHeaders(choice) : {};
+  const path = `${generatePath(choice)}${generateQuery(choice)}`;
   return { kind: 'REST', method: choice.pick(methods), path, headers };
 }
 
-function makePath(choice: Choice): string {
+function generatePath(choice: Choice): string {
   const ways = [
     () => '/api/templates',
     () => '/api/templates',
     () => '/api/templates/nodes',
     () => '/api/templates/stats',
     () => `/api/templates/by-name/${encodeURIComponent(choice.pick(templates))}`,
-    () => `/api/templates/by-name/${encode(makeOddText(choice), choice)}`,
+    () => `/api/templates/by-name/${encode(generateUnusualString(choice), choice)}`,
     () => `/api/templates/by-name/${'x'.repeat(choice.between(1, 4000))}`,
     () =>
       `/${choice.pick(['openapi.json', 'health', 'health/live', 'metrics', 'api', 'api/', 'constructor', '__proto__'])}`,
-    () => `/${encode(makeOddText(choice), choice)}`,
+    () => `/${encode(generateUnusualString(choice), choice)}`,
     () => '/api/templates/../../etc/passwd',
   ];
   return choice.pick(ways)();
 }
 
-function makeQuery(choice: Choice): string {
+function generateQuery(choice: Choice): string {
   const count = choice.chance(0.02) ? choice.between(50, 500) : choice.between(0, 4);
   const pairs = Array.from({ length: count }, () => {
-    const name = choice.chance(0.9) ? choice.pick(names) : encode(makeOddText(choice), choice);
+    const name = choice.chance(0.9) ? choice.pick(names) : encode(generateUnusualString(choice), choice);
     const value = choice.chance(0.8)
       ? encodeURIComponent(choice.pick(values))
-      : encode(makeOddText(choice), choice);
+      : encode(generateUnusualString(choice), choice);
     return choice.chance(0.95) ? `${name}=${value}` : name;
   });
   return pairs.length > 0 ? `?${pairs.join('&')}` : '';
@@ -96,7 +96,7 @@ function encode(text: string, choice: Choice): string {
   );
 }
 
-function makeOddHeaders(choice: Choice): Record<string, string> {
+function generateHeaders(choice: Choice): Record<string, string> {
   return choice.pick<Record<string, string>>([
     { accept: 'text/html;q=nonsense, */*;q=0' },
     { 'if-none-match': '*' },

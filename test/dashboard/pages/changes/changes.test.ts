@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { ChangeRow } from '../../../../src/dashboard/live/change-row.ts';
-import { readChangeFilter } from '../../../../src/dashboard/pages/changes/change-filter.ts';
-import { groupByDay } from '../../../../src/dashboard/pages/changes/group-by-day.ts';
-import { writers } from '../../../../src/dashboard/pages/changes/write-changes.ts';
+import type { ChangeRow } from '../../../../src/dashboard/live/fragments.ts';
+import { readChangeFilter } from '../../../../src/dashboard/pages/changes/query.ts';
+import { groupByDay } from '../../../../src/dashboard/pages/changes/history.ts';
+import { exporters } from '../../../../src/dashboard/pages/changes/export.ts';
 
 const change: ChangeRow = {
   id: 'a',
@@ -39,8 +39,8 @@ test('days are those of whoever looks', () => {
 });
 
 test('a file has the changes as they are', () => {
-  const [head, line] = writers.csv([change]).split('\r\n');
+  const [head, line] = exporters.csv([change]).split('\r\n');
   expect(head).toBe('at,kind,name,vmid,clusterId,node,fromNode,detail,runId');
   expect(line).toBe('2026-12-18T10:00:00.000Z,RENAMED,debian-12,9000,lab,lab1,,"was ""old"", before",');
-  expect(JSON.parse(writers.json([change]))).toMatchObject([{ vmid: 9000, detail: change.detail }]);
+  expect(JSON.parse(exporters.json([change]))).toMatchObject([{ vmid: 9000, detail: change.detail }]);
 });

@@ -2,9 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSchema, getNamedType, isInputObjectType, type GraphQLInputObjectType } from 'graphql';
 import { describe, expect, it } from 'vitest';
-import { toFile, toForm, toInput } from '../../../../src/dashboard/pages/clusters/policy-form.ts';
-import type { Policy } from '../../../../src/dashboard/pages/clusters/policy.ts';
-import { checkPolicy } from '../../../../src/features/replication/policy/check-policy.ts';
+import { toFile, toForm, toInput, type Policy } from '../../../../src/dashboard/pages/clusters/policy-form.ts';
+import { validatePolicy } from '../../../../src/features/replication/policy/validation.ts';
 
 const schema = buildSchema(readFileSync(join(import.meta.dirname, '../../../../schema.graphql'), 'utf8'));
 
@@ -94,7 +93,7 @@ describe('the policy as a form', () => {
   });
 
   it('writes JSON that the clusters file takes, with the same meaning', () => {
-    const written = checkPolicy(JSON.parse(toFile(toInput(toForm(policy)))));
+    const written = validatePolicy(JSON.parse(toFile(toInput(toForm(policy)))));
     expect(written).toEqual({
       ...withoutOrigin(policy),
       storage: { '*': 'local-zfs', pve3: 'fast' },
@@ -104,7 +103,7 @@ describe('the policy as a form', () => {
       outdated: 'keep',
       orphans: 'remove',
     });
-    expect(checkPolicy(JSON.parse(toFile(toInput(toForm(defaults)))))).not.toHaveProperty('vmidRange');
+    expect(validatePolicy(JSON.parse(toFile(toInput(toForm(defaults)))))).not.toHaveProperty('vmidRange');
   });
 });
 

@@ -1,4 +1,4 @@
-import type { WorldInput } from '../../../../src/simulator/world.ts';
+import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 
 const gibibyte = 1024 ** 3;
 
@@ -19,7 +19,7 @@ export const password = 'correct horse';
 /** The original that classes are made from. */
 export const original = 9000;
 /** A machine of somebody else's. */
-export const stranger = 200;
+export const unmanagedVmid = 200;
 
 /** One cluster `lab` of pve1, pve2, … with the original 9000 and a machine of somebody else's, 200, both on pve1. */
 export function buildClassWorld({
@@ -44,8 +44,8 @@ export function buildClassWorld({
         users: [{ id: user, password }],
         acl: [{ path: '/', type: 'user', id: user, role: 'Administrator' }],
         guests: [
-          { ...makeGuest(original, { storage, bytes }), name: 'debian-12', template: true },
-          { ...makeGuest(stranger, { storage: 'data', bytes: gibibyte / 4 }), name: 'somebodys' },
+          { ...createGuestInput(original, { storage, bytes }), name: 'debian-12', template: true },
+          { ...createGuestInput(unmanagedVmid, { storage: 'data', bytes: gibibyte / 4 }), name: 'somebodys' },
         ],
       },
     ],
@@ -53,7 +53,7 @@ export function buildClassWorld({
 }
 
 /** A machine on pve1 as it is written in a world. */
-export function makeGuest(vmid: number, { storage, bytes }: { storage: string; bytes: number }): GuestInput {
+export function createGuestInput(vmid: number, { storage, bytes }: { storage: string; bytes: number }): GuestInput {
   const format = storage === 'data' || storage === 'nas' ? 'qcow2' : 'raw';
   const uuid = `00000000-0000-4000-8000-${String(vmid).padStart(12, '0')}`;
   return {

@@ -1,6 +1,6 @@
 import { formatMarker } from '../../../../src/inventory/lineage/marker.ts';
 import type { ProxmoxClient } from '../../../../src/proxmox/client.ts';
-import { clientOn } from '../../../proxmox/recorded.ts';
+import { createTestClient } from '../../../proxmox/support/recorded.ts';
 
 /** A cluster of one guest, 200 on pve1, with this configuration and the marker of a student's machine of a class. */
 export function connectToStudent({
@@ -17,7 +17,7 @@ export function connectToStudent({
     '/status/current': guest,
     '/access/permissions': {},
   };
-  return clientOn(async ({ path }) => {
+  return createTestClient(async ({ path }) => {
     const data = Object.entries(answers).find(([part]) => path.includes(part))?.[1] ?? [];
     return { status: 200, reason: 'OK', body: JSON.stringify({ data }) };
   }).client;

@@ -1,19 +1,19 @@
-import type { ClassFacts, NodeFacts, StorageFacts } from '../../../../src/features/classes/facts/class-facts.ts';
-import type { GuestPlan, PlannedGuest } from '../../../../src/features/classes/plan/class-plan.ts';
+import type { ClassFacts, NodeFacts, StorageFacts } from '../../../../src/features/classes/plan/facts.ts';
+import type { GuestPlan, PlannedGuest } from '../../../../src/features/classes/plan/types.ts';
 
 export const gib = 1024 ** 3;
 export const generation = '0123456789abcdef';
 
-export function makeStorage(change: Partial<StorageFacts> = {}): StorageFacts {
+export function createStorageFacts(change: Partial<StorageFacts> = {}): StorageFacts {
   return { name: 'local-lvm', type: 'lvmthin', shared: false, usable: true, available: 500 * gib, ...change };
 }
 
-export function makeNode(name: string, change: Partial<NodeFacts> = {}): NodeFacts {
-  return { name, online: true, freeMemory: 64 * gib, storages: [makeStorage()], obstacles: [], ...change };
+export function createNodeFacts(name: string, change: Partial<NodeFacts> = {}): NodeFacts {
+  return { name, online: true, freeMemory: 64 * gib, storages: [createStorageFacts()], startBlockers: [], ...change };
 }
 
 /** A class of one original (9000 on pve1) on three nodes with local thin storage, without any machine. */
-export function makeFacts(change: Partial<ClassFacts> = {}): ClassFacts {
+export function createClassFacts(change: Partial<ClassFacts> = {}): ClassFacts {
   return {
     order: {
       classId: 7,
@@ -40,7 +40,7 @@ export function makeFacts(change: Partial<ClassFacts> = {}): ClassFacts {
       replicas: [],
       gone: false,
     },
-    nodes: [makeNode('pve1'), makeNode('pve2'), makeNode('pve3')],
+    nodes: [createNodeFacts('pve1'), createNodeFacts('pve2'), createNodeFacts('pve3')],
     taken: new Set([9000]),
     teacherPresent: false,
     bases: [],
@@ -52,7 +52,7 @@ export function makeFacts(change: Partial<ClassFacts> = {}): ClassFacts {
 
 /** The same on storage that all nodes share. */
 export function shareStorage(facts: ClassFacts): ClassFacts {
-  const storages = [makeStorage({ name: 'ceph', type: 'rbd', shared: true })];
+  const storages = [createStorageFacts({ name: 'ceph', type: 'rbd', shared: true })];
   return {
     ...facts,
     source: { ...facts.source, drives: [{ drive: 'scsi0', use: 'DISK', storage: 'ceph' }] },
@@ -78,7 +78,7 @@ export function applyPlan(facts: ClassFacts, plan: GuestPlan): ClassFacts {
         vmid: vmids.get(key) ?? 0,
         node,
         name,
-        madeFrom: facts.source.generation,
+        sourceGeneration: facts.source.generation,
         removable: true,
       })),
     ],

@@ -1,7 +1,5 @@
-import { findWorld, readWorld } from '../../../../src/simulator/read-world.ts';
-import type { WorldInput } from '../../../../src/simulator/world.ts';
-import type { Link } from '../../../../src/features/links/link.ts';
-import { linkRulesSchema } from '../../../../src/features/links/link-rules.ts';
+import { findWorld, readWorld, type WorldInput } from '../../../../src/simulator/world/schema.ts';
+import { linkRulesSchema, type Link } from '../../../../src/features/links/link.ts';
 import {
   createLaboratory,
   type Laboratory,

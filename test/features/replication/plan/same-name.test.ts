@@ -1,6 +1,6 @@
 /** The same template, made by hand on each node. */
 import { describe, expect, it } from 'vitest';
-import { planReplication } from '../../../../src/features/replication/plan/plan-replication.ts';
+import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
 import type { ReplicationPolicyInput } from '../../../../src/features/replication/policy/policy.ts';
 import { cluster, input, template } from './support/observed.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { checkPolicy, InvalidPolicyError } from '../../../../src/features/replication/policy/check-policy.ts';
-import { wantReplicaTags } from '../../../../src/features/replication/policy/replica-tags.ts';
+import { validatePolicy, InvalidPolicyError } from '../../../../src/features/replication/policy/validation.ts';
+import { computeReplicaTags } from '../../../../src/features/replication/policy/replica-tags.ts';
 
 function findFaults(tags: object): string[] {
   try {
-    checkPolicy({ tags });
+    validatePolicy({ tags });
     return [];
   } catch (error) {
     if (!(error instanceof InvalidPolicyError)) throw error;
@@ -14,8 +14,8 @@ function findFaults(tags: object): string[] {
 
 describe('tags of replicas', () => {
   it('are not spoken of unless somebody does, and then follow the original', () => {
-    expect(checkPolicy({}).tags).toBeUndefined();
-    expect(checkPolicy({ tags: {} }).tags).toEqual({ copy: true, add: [], remove: [] });
+    expect(validatePolicy({}).tags).toBeUndefined();
+    expect(validatePolicy({ tags: {} }).tags).toEqual({ copy: true, add: [], remove: [] });
   });
 
   it.each([
@@ -24,7 +24,7 @@ describe('tags of replicas', () => {
     [{ copy: false, add: ['copy'], remove: [] }, ['copy']],
     [{ copy: false, add: [], remove: ['gold'] }, []],
   ])('%o', (policy, expected) => {
-    expect(wantReplicaTags(policy, ['Linux', 'gold'])).toEqual(expected);
+    expect(computeReplicaTags(policy, ['Linux', 'gold'])).toEqual(expected);
   });
 
   it.each([

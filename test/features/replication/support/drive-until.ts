@@ -1,4 +1,4 @@
-import type { DrivenClock } from '../../../../src/lib/driven-clock.ts';
+import type { ManualClock } from '../../../../src/lib/manual-clock.ts';
 import type { Life } from './life.ts';
 
 const mostHours = 72;
@@ -10,7 +10,7 @@ const mostIdle = 100_000;
  * store, so that a slow machine changes nothing.
  */
 export async function driveUntil<Result>(
-  clock: DrivenClock,
+  clock: ManualClock,
   lives: readonly Life[],
   { promise, over = () => false }: { promise: Promise<Result>; over?: () => boolean },
 ): Promise<Result | undefined> {

@@ -1,36 +1,32 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createLinks, type LinkService } from '../../../../src/features/links/create-links.ts';
+import type { LinkService } from '../../../../src/features/links/service.ts';
 import type { Link } from '../../../../src/features/links/link.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../../../../src/proxmox/client.ts';
 import type { Transport } from '../../../../src/proxmox/http/transport.ts';
-import { createReplicator } from '../../../../src/features/replication/create-replicator.ts';
-import type { StepExtension } from '../../../../src/features/replication/order.ts';
-import type { Retention } from '../../../../src/features/replication/retention.ts';
-import type {
-  ReplicationLogger,
-  Replicator,
-  ReplicatorOptions,
-} from '../../../../src/features/replication/replicator.ts';
+import type { Replicator } from '../../../../src/features/replication/types.ts';
 import { createSimulator, type Simulator, type SimulatorOptions } from '../../../../src/simulator/simulator.ts';
-import type { WorldInput } from '../../../../src/simulator/world.ts';
+import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import { openStore, type Store } from '../../../../src/store/store.ts';
 import type { Clock, Random } from '../../../../src/lib/clock.ts';
-import { DrivenClock } from '../../../../src/lib/driven-clock.ts';
-import { createSimulatorTransport } from '../../../proxmox/simulator-transport.ts';
-import { placeStore, secretKeys } from '../../../support/place-store.ts';
+import { ManualClock } from '../../../../src/lib/manual-clock.ts';
+import { createSimulatorTransport } from '../../../proxmox/support/simulator-transport.ts';
+import { createTestDatabase, secretKeys } from '../../../support/database.ts';
 import { driveUntil } from './drive-until.ts';
 import { Life, type KillPoint, type Stall } from './life.ts';
 import { createRandom } from './random.ts';
 import { password, user } from './small-world.ts';
+import type { JobLogger } from '../../../../src/jobs/runtime.ts';
+import type { ReplicationHooks, ReplicatorOptions } from '../../../../src/features/replication/runtime.ts';
+import { createJobServices } from '../../../../src/app/job-services.ts';
 
 export interface LaboratoryOptions {
   world: WorldInput;
   seed?: number;
   /** Stands between the servers and the simulator, for instance to break answers. */
   spoil?: (transport: Transport) => Transport;
-  logger?: ReplicationLogger;
+  logger?: JobLogger;
   attempts?: number;
   intervals?: ReplicatorOptions['intervals'];
   policy?: unknown;
@@ -39,9 +35,7 @@ export interface LaboratoryOptions {
   /** Told of each server that boots. */
   observe?: (server: LabServer, laboratory: Laboratory) => void;
   /** Made anew for each server, on its own clock. */
-  extensions?: (clock: Clock) => readonly StepExtension[];
-  /** The same. */
-  retention?: (tools: Pick<LabServer, 'store' | 'clock'>) => Retention;
+  scanListeners?: (clock: Clock) => ReplicationHooks['scanListeners'];
   /** Between the clusters of the world, by the addresses of its nodes. */
   links?: readonly Link[];
 }
@@ -59,7 +53,7 @@ export interface LabServer {
 
 /** A simulator, a database and any number of servers on them, all on one driven clock. */
 export interface Laboratory {
-  clock: DrivenClock;
+  clock: ManualClock;
   simulator: Simulator;
   random: Random;
   /** A new server on the same database and simulator. */
@@ -76,12 +70,12 @@ export interface Laboratory {
 
 const silent = () => undefined;
 /** Says nothing. */
-export const silentLogger: ReplicationLogger = { debug: silent, info: silent, warn: silent, error: silent };
+export const silentLogger: JobLogger = { debug: silent, info: silent, warn: silent, error: silent };
 
 export async function createLaboratory(options: LaboratoryOptions): Promise<Laboratory> {
   const { world, seed = 1, spoil = (transport) => transport, logger = silentLogger } = options;
   const random = createRandom(seed);
-  const clock = new DrivenClock();
+  const clock = new ManualClock();
   const { onRequest } = options;
   const clusterIds = world.clusters.map(({ id }) => id);
   const simulator = createSimulator({ world, clock, random, ...(onRequest ? { onRequest } : {}) });
@@ -118,13 +112,17 @@ export async function createLaboratory(options: LaboratoryOptions): Promise<Labo
         return createProxmoxClient({ connection, clock: lived, random, transport, attempts: 1 });
       };
       const tools = { store, clients, clock: lived, random, logger };
-      const retention = options.retention?.({ store, clock: lived });
-      const linked = createLinks({ ...tools, retention, links: options.links ?? [], connect: enter });
-      const extensions = [...(options.extensions?.(lived) ?? []), linked.extension];
-      const named = { owner, attempts, extensions, retention, ways: linked.ways };
-      const base = { ...tools, policies, ...named };
-      const replicator = createReplicator({ ...base, intervals: { runMs: 0, ...intervals } });
-      const server = { life, replicator, store, clients, links: linked.service, clock: lived };
+      const services = createJobServices({
+        ...tools,
+        policies,
+        owner,
+        attempts,
+        intervals: { runMs: 0, ...intervals },
+        links: options.links,
+        connect: enter,
+        scanListeners: options.scanListeners?.(lived),
+      });
+      const server = { ...services, life, store, clients, clock: lived };
       options.observe?.(server, laboratory);
       return server;
     },
@@ -157,7 +155,7 @@ function hostOf(clusterId: string): string {
 
 async function openFresh(folder: string, number: number, clusterIds: readonly string[]): Promise<Store> {
   const file = join(folder, `hub-${number}.db`);
-  const store = await openStore({ url: await placeStore(file), secretKeys });
+  const store = await openStore({ url: await createTestDatabase(file), secretKeys });
   for (const id of clusterIds)
     await store.prisma.cluster.create({ data: { id, name: id, host: hostOf(id) } });
   return store;

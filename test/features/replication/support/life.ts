@@ -159,7 +159,7 @@ function describeSite(name: string): string {
   Error.stackTraceLimit = 60;
   const stack = new Error('where').stack ?? '';
   Error.stackTraceLimit = limit;
-  const lines = stack.matchAll(/\/src\/((?:replication|inventory|classes|families|links)\/[\w/.-]+:\d+)/g);
+  const lines = stack.matchAll(/\/src\/((?:jobs|guests|features|inventory)\/[\w/.-]+:\d+)/g);
   return [kindOf(name), ...[...lines].map(([, line]) => line)].join(' < ');
 }
 

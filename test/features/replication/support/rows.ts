@@ -1,11 +1,10 @@
-import { formatRecipe } from '../../../../src/features/replication/step-state.ts';
-import { makeRecipeSchema, type MakeRecipeInput } from '../../../../src/features/replication/recipe.ts';
-import type { RunRow, StepRow } from '../../../../src/features/replication/rows.ts';
+import { cloneOptionsSchema, formatInitialState, type CloneOptionsInput } from '../../../../src/guests/step-state.ts';
+import type { RunRow, StepRow } from '../../../../src/jobs/rows.ts';
 
 const at = new Date(Date.UTC(2026, 0, 1));
 
 /** A step's row; only what matters to a test need be given. */
-export function makeStep(given: Partial<StepRow> = {}, recipe: MakeRecipeInput = {}): StepRow {
+export function buildStep(given: Partial<StepRow> = {}, recipe: CloneOptionsInput = {}): StepRow {
   return {
     id: 1,
     runId: 1,
@@ -31,7 +30,7 @@ export function makeStep(given: Partial<StepRow> = {}, recipe: MakeRecipeInput =
     remoteVmid: null,
     remoteUpid: null,
     replacesVmid: null,
-    parameters: formatRecipe(makeRecipeSchema.parse(recipe)),
+    parameters: formatInitialState(cloneOptionsSchema.parse(recipe)),
     basis: null,
     refusedAt: null,
     attempts: 0,
@@ -51,7 +50,7 @@ export function makeStep(given: Partial<StepRow> = {}, recipe: MakeRecipeInput =
   };
 }
 
-export function makeRun(given: Partial<RunRow> = {}): RunRow {
+export function buildRun(given: Partial<RunRow> = {}): RunRow {
   return {
     id: 1,
     kind: 'REPLICATION',

@@ -1,4 +1,4 @@
-import type { WorldInput } from '../../../../src/simulator/world.ts';
+import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 
 const gibibyte = 1024 ** 3;
 

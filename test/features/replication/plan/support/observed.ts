@@ -5,10 +5,10 @@ import type {
   ObservedStorage,
   ObservedTemplate,
   TemplateDetails,
-} from '../../../../../src/inventory/observe/observation.ts';
+} from '../../../../../src/inventory/observation.ts';
 import { parseDisks } from '../../../../../src/proxmox/guests/disks.ts';
-import { describeTemplate } from '../../../../../src/inventory/observe/read-guest.ts';
-import type { PlanInput, PlanRow } from '../../../../../src/features/replication/plan/plan.ts';
+import { toTemplateDetails } from '../../../../../src/inventory/scan/guests.ts';
+import type { PlanInput, PlanRow } from '../../../../../src/features/replication/plan/types.ts';
 import {
   replicationPolicySchema,
   type ReplicationPolicyInput,
@@ -66,7 +66,7 @@ export function template({
     protection: options['protection'] === '1',
     options,
   };
-  const details: TemplateDetails = describeTemplate(
+  const details: TemplateDetails = toTemplateDetails(
     { ...written, disks: parseDisks(options) },
     { kind, vmid, readAt: 0 },
   );

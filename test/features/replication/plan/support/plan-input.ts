@@ -1,7 +1,7 @@
 import fc from 'fast-check';
-import type { ClusterFacts } from '../../../../../src/inventory/observe/cluster-facts.ts';
-import type { ClusterObservation, ObservedTemplate } from '../../../../../src/inventory/observe/observation.ts';
-import type { PlanInput } from '../../../../../src/features/replication/plan/plan.ts';
+import type { ClusterFacts } from '../../../../../src/inventory/cluster-facts.ts';
+import type { ClusterObservation, ObservedTemplate } from '../../../../../src/inventory/observation.ts';
+import type { PlanInput } from '../../../../../src/features/replication/plan/types.ts';
 import { replicationPolicySchema } from '../../../../../src/features/replication/policy/policy.ts';
 import { gibibyte, node, observe, row, storage, template } from './observed.ts';
 
@@ -88,15 +88,15 @@ const facts: fc.Arbitrary<ClusterFacts> = fc
       perhaps('pve1/local', new Set(['local:snippets/hook.pl'])),
       perhaps('pve3/local', new Set<string>()),
     ),
-    lostStorages: fc.constantFrom(new Set<string>(), new Set(['oldnfs'])),
+    missingStorages: fc.constantFrom(new Set<string>(), new Set(['oldnfs'])),
     mappings: someNodes.chain((list) => perhaps('pci/gpu', new Set(list))),
-    rights: fc
+    privileges: fc
       .tuple(
         fc.constantFrom('Mapping.Use', 'Mapping.Audit'),
         fc.constantFrom('Sys.Console', 'Sys.Audit'),
         fc.boolean(),
       )
-      .map(([mapping, root, known]): ClusterFacts['rights'] =>
+      .map(([mapping, root, known]): ClusterFacts['privileges'] =>
         known
           ? new Map([
               ['/mapping/pci/gpu', new Set<string>([mapping])],

@@ -1,0 +1,100 @@
+/** The import rules of `src/`. They apply to static, dynamic and type imports, and to re-exports. */
+import { posix } from 'node:path';
+import { parseSync } from 'vite';
+
+const base = ['telemetry', 'lib'];
+const core = ['inventory', 'store', 'proxmox', ...base];
+const engine = ['guests', 'jobs', ...core];
+const services = ['features', 'access', 'webhooks', ...engine];
+
+/** The modules that each module may import. The most specific entry applies. Anything else is forbidden. */
+const allowedImports: Readonly<Record<string, readonly string[]>> = {
+  'index.ts': ['app', 'config', ...services],
+  'cli/commands/demo': ['simulator', 'cli', 'app', 'server', 'graphql', 'config', ...services],
+  cli: ['app', 'server', 'graphql', 'config', ...services],
+  app: ['server', 'graphql', 'config', ...services],
+  server: ['rest', 'graphql', 'access', 'config', 'store', ...base],
+  rest: ['graphql', ...base],
+  graphql: services,
+  'features/classes': ['features/replication', ...engine],
+  'features/families': ['features/replication', ...engine],
+  'features/links': ['features/replication', ...engine],
+  'features/doctor': ['features/replication', 'config', ...engine],
+  'features/legacy-import': ['inventory', 'config', 'store', 'lib'],
+  'features/replication': engine,
+  guests: ['jobs', ...core],
+  jobs: core,
+  inventory: ['store', 'proxmox', ...base],
+  access: ['store', ...base],
+  webhooks: ['store', ...base],
+  config: ['lib'],
+  store: ['lib'],
+  proxmox: base,
+  telemetry: ['lib'],
+  lib: [],
+  dashboard: [],
+  simulator: ['lib'],
+};
+
+/** Paths outside `src/` that every module except the dashboard may import. */
+const sharedPaths = ['../prisma/generated', '../package.json', '../bin'];
+
+export interface ImportViolation {
+  readonly code: 'UNKNOWN_MODULE' | 'NOT_ALLOWED' | 'PRIVATE_FILE' | 'IMPURE_PLAN' | 'CYCLE';
+  readonly message: string;
+}
+
+/** Returns every violation in `sources`, which maps POSIX paths relative to `src/` to source code. */
+export function findImportViolations(sources: ReadonlyMap<string, string>): ImportViolation[] {
+  const graph = new Map([...sources].map(([file, source]) => [file, listImports(file, source)]));
+  return [...[...graph].flatMap(([file, targets]) => checkFile(file, targets)), ...findCycles(graph)];
+}
+
+function checkFile(file: string, targets: readonly string[]): ImportViolation[] {
+  const [entry] = Object.entries(allowedImports)
+    .filter(([name]) => isWithin(file, name))
+    .toSorted(([a], [b]) => b.length - a.length);
+  if (!entry) return [{ code: 'UNKNOWN_MODULE', message: `${file}: add its module to the allow list` }];
+  const [module, dependencies] = entry;
+  const allowed = [module, ...dependencies, ...(module === 'dashboard' ? [] : sharedPaths)];
+
+  return targets.flatMap((target): ImportViolation[] => {
+    const prefix = `${file} imports ${target}`;
+    if (!allowed.some((path) => isWithin(target, path)))
+      return [{ code: 'NOT_ALLOWED', message: `${prefix}, which is not on the allow list of ${module}` }];
+    const owner = /^(features\/[^/]+|jobs|guests)\//.exec(target)?.[1];
+    if (owner && owner !== module && target !== `${owner}/index.ts`)
+      return [{ code: 'PRIVATE_FILE', message: `${prefix}: import ${owner}/index.ts instead` }];
+    if (isWithin(file, `${module}/plan`) && /\/(handlers|service)[/.]/.test(target))
+      return [{ code: 'IMPURE_PLAN', message: `${prefix}: plans must not depend on handlers or services` }];
+    return [];
+  });
+}
+
+function findCycles(graph: ReadonlyMap<string, readonly string[]>): ImportViolation[] {
+  const cycles: ImportViolation[] = [];
+  const visited = new Set<string>();
+  const visit = (file: string, path: readonly string[]): void => {
+    if (path.includes(file))
+      cycles.push({ code: 'CYCLE', message: [...path.slice(path.indexOf(file)), file].join(' > ') });
+    if (visited.has(file)) return;
+    visited.add(file);
+    for (const target of graph.get(file) ?? []) visit(target, [...path, file]);
+  };
+  for (const file of graph.keys()) visit(file, []);
+  return cycles;
+}
+
+/** Resolves the relative imports of a file. Packages are ignored. */
+function listImports(file: string, source: string): string[] {
+  const { staticImports, staticExports, dynamicImports } = parseSync(file, source).module;
+  const targets = [...staticImports, ...staticExports.flatMap(({ entries }) => entries), ...dynamicImports]
+    .flatMap(({ moduleRequest: literal }) => (literal ? source.slice(literal.start + 1, literal.end - 1) : []))
+    .filter((specifier) => specifier.startsWith('.'))
+    .map((specifier) => posix.join(posix.dirname(file), specifier));
+  return [...new Set(targets)];
+}
+
+function isWithin(file: string, path: string): boolean {
+  return file === path || file.startsWith(`${path}/`);
+}

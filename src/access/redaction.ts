@@ -1,0 +1,51 @@
+import { z } from 'zod';
+
+/** Characters of one text, and of a whole input, that are kept. */
+const maxStringLength = 500;
+const maxInputLength = 4000;
+
+const secretKeyPattern = /secret|password|token|passphrase|authorization/i;
+const recordSchema = z.record(z.string(), z.unknown());
+
+/** Writes an input as JSON for the books: without secrets, and not longer than people read. */
+export function redactInput(input: unknown): string {
+  const text = JSON.stringify(redact(input)) ?? 'null';
+  return text.length <= maxInputLength ? text : JSON.stringify(`${text.slice(0, maxInputLength)}…`);
+}
+
+function redact(value: unknown): unknown {
+  if (typeof value === 'string') return truncate(hideCredentials(value));
+  if (typeof value === 'bigint') return String(value);
+  if (Array.isArray(value)) return value.map(redact);
+  if (typeof value !== 'object' || value === null || value instanceof Date) return value;
+  const entries = Object.entries(recordSchema.parse({ ...value }));
+  return Object.fromEntries(entries.map(([key, inner]) => [key, redactProperty(key, inner)]));
+}
+
+function redactProperty(key: string, value: unknown): unknown {
+  if (secretKeyPattern.test(key)) return '***';
+  return /url$/i.test(key) && typeof value === 'string' ? redactUrl(value) : redact(value);
+}
+
+/** Keeps only the origin: the path or query of a webhook URL is often its credential. */
+function redactUrl(text: string): string {
+  // With an "@", the parser may mistake part of a malformed password for the host.
+  const url = text.includes('@') ? null : URL.parse(text);
+  return url && /^https?:$/.test(url.protocol) ? `${truncate(url.origin)}/***` : '***';
+}
+
+function truncate(text: string): string {
+  return text.length <= maxStringLength ? text : `${text.slice(0, maxStringLength)}…`;
+}
+
+/**
+ * Hides what may be the password of a URL: everything between the first colon and the last "@". What is refused is
+ * written as well, so the URL may be misspelt, and its password may hold any character.
+ */
+function hideCredentials(text: string): string {
+  const colon = text.indexOf(':');
+  const end = text.lastIndexOf('@');
+  if (colon === -1 || end < colon) return text;
+  const start = colon + (text.startsWith('://', colon) ? 3 : 1);
+  return `${text.slice(0, start)}***${text.slice(end)}`;
+}

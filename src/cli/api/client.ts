@@ -1,0 +1,83 @@
+import { Kind, type DocumentNode, type SelectionSetNode } from '@0no-co/graphql.web';
+import type { TadaDocumentNode } from 'gql.tada';
+import { z } from 'zod';
+import { CommandFailed } from '../errors.ts';
+
+/** Template Hub as commands see it: its GraphQL API, in this process or at a running server. */
+export interface ApiClient {
+  /**
+   * Executes an operation and returns its data.
+   *
+   * @throws {CommandFailed} when there is no answer or it holds errors.
+   */
+  ask<Data, Input extends Variables>(
+    document: TadaDocumentNode<Data, Input>,
+    variables: NoInfer<Input>,
+  ): Promise<Data>;
+  close(): Promise<void>;
+}
+
+type Variables = Readonly<Record<string, unknown>>;
+
+const resultSchema = z.object({
+  data: z.record(z.string(), z.unknown()).nullish(),
+  errors: z
+    .array(
+      z.object({
+        message: z.string(),
+        extensions: z.looseObject({ code: z.string().optional() }).optional(),
+      }),
+    )
+    .optional(),
+});
+
+/**
+ * Returns the data of a GraphQL response.
+ *
+ * @throws {CommandFailed} with the first error's code, or SERVER_ANSWER if a selected field is missing.
+ */
+export function readResult<Data, Input>(result: unknown, document: TadaDocumentNode<Data, Input>): Data {
+  const parsed = resultSchema.safeParse(result);
+  const { data, errors = [] } = parsed.data ?? {};
+  const [first] = errors;
+  if (first) {
+    throw new CommandFailed(
+      first.extensions?.code ?? 'GRAPHQL',
+      errors.map((error) => error.message).join('\n'),
+    );
+  }
+  const missing = new Set(findMissingFields(document, data ?? {}));
+  if (missing.size > 0) {
+    const message = `The response is missing fields (${[...missing].join(', ')}). Check that the server and the CLI have the same version.`;
+    throw new CommandFailed('SERVER_ANSWER', message, { cause: parsed.error });
+  }
+  // Scalar values are not validated: the server serializes them according to its schema.
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+  return data as Data;
+}
+
+/** Lists the selected fields that `data` lacks. Assumes unconditional selections: no `@skip`, no unions. */
+function findMissingFields({ definitions }: DocumentNode, data: object): string[] {
+  const fragments = definitions.filter((node) => node.kind === Kind.FRAGMENT_DEFINITION);
+  const visit = (node: { selectionSet?: SelectionSetNode } | undefined, value: unknown): string[] => {
+    if (!node?.selectionSet || value === null) return [];
+    if (Array.isArray(value)) return value.flatMap((item) => visit(node, item));
+    return node.selectionSet.selections.flatMap((selection) => {
+      if (selection.kind === Kind.INLINE_FRAGMENT) return visit(selection, value);
+      if (selection.kind === Kind.FRAGMENT_SPREAD) {
+        const fragment = fragments.find(({ name }) => name.value === selection.name.value);
+        return visit(fragment, value);
+      }
+      const key = (selection.alias ?? selection.name).value;
+      return typeof value === 'object' && key in value ? visit(selection, Reflect.get(value, key)) : [key];
+    });
+  };
+  const operation = definitions.find((node) => node.kind === Kind.OPERATION_DEFINITION);
+  return visit(operation, data);
+}
+
+/** Fails with the first of a payload's errors. */
+export function throwOnUserErrors(errors: readonly { code: string; message: string }[]): void {
+  const [first] = errors;
+  if (first) throw new CommandFailed(first.code, errors.map((error) => error.message).join('\n'));
+}

@@ -1,0 +1,55 @@
+import { randomUUID } from 'node:crypto';
+import { print } from '@0no-co/graphql.web';
+import { graphql } from 'graphql';
+import { createAuditLog } from '../../access/audit-log.ts';
+import { systemCaller } from '../../access/caller.ts';
+import { createContext } from '../../graphql/context.ts';
+import { createSchema } from '../../graphql/schema/index.ts';
+import type { Services } from '../../graphql/services.ts';
+import { createServerState } from '../../graphql/server-state.ts';
+import type { Store } from '../../store/store.ts';
+import type { Clock } from '../../lib/clock.ts';
+import { parseResponse } from './graphql.ts';
+import { readResult, type ApiClient } from './client.ts';
+
+/** The API on a store of this process, without limits of pages, cost and time. */
+export function createLocalApi(options: {
+  store: Store;
+  services: Services;
+  clock: Clock;
+  close: () => Promise<void>;
+}): ApiClient {
+  const { store, services, clock, close } = options;
+  const schema = createSchema();
+  const server = createServerState({ store, clock });
+  const audit = createAuditLog({ store, clock, logger: silentLogger });
+  return {
+    ask: async (document, variableValues) => {
+      const contextValue = createContext({
+        store,
+        services,
+        clock,
+        server,
+        caller: systemCaller,
+        origin: null,
+        audit,
+        unlimited: true,
+        trigger: 'COMMAND',
+        requestId: randomUUID(),
+      });
+      const result = await graphql({ schema, source: print(document), variableValues, contextValue });
+      return readResult(toJson(result), document);
+    },
+    close,
+  };
+}
+
+/** The rows are in the store; a command's output is its own. */
+const silentLogger = { info: () => undefined, warn: () => undefined };
+
+/** Converts a result to the values that a remote server would return. */
+function toJson(result: unknown): unknown {
+  return parseResponse(
+    JSON.stringify(result, (_key, value: unknown) => (typeof value === 'bigint' ? String(value) : value)),
+  );
+}

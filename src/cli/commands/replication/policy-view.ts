@@ -1,0 +1,129 @@
+import { isDeepStrictEqual } from 'node:util';
+import { stringify } from 'yaml';
+import { z } from 'zod';
+import { graphql, type ResultOf } from '../../api/graphql.ts';
+import { validatePolicy } from '../../../features/replication/policy/validation.ts';
+import { defaultPolicy, replicationPolicySchema, type ReplicationPolicy } from '../../../features/replication/policy/policy.ts';
+import type { ApiClient } from '../../api/client.ts';
+import type { Block } from '../../output/writer.ts';
+import { styled } from '../../output/text.ts';
+import { formatEnum, formatRelative } from '../../output/format.ts';
+
+// The options are hidden from gql.tada, which needs a literal type. `toPolicyView` validates them with zod.
+// oxlint-disable-next-line typescript/no-unsafe-type-assertion
+const optionSelection = selectFields(replicationPolicySchema.omit({ storage: true })) as '';
+
+/** Selects every option of the policy schema. `storage` is a map in that schema but a list in the API. */
+export const policyFields = graphql(
+  `fragment PolicyFields on ReplicationPolicy { source storedAt storage { node storage } ${optionSelection} }` as const,
+);
+
+/** Returns the GraphQL selection for all fields of a schema, or an empty string for a scalar. */
+function selectFields(schema: unknown): string {
+  if (schema instanceof z.ZodDefault || schema instanceof z.ZodOptional || schema instanceof z.ZodArray)
+    return selectFields(schema.unwrap());
+  if (!(schema instanceof z.ZodObject)) return '';
+  const fields = Object.entries(schema.shape).map(([name, field]) => {
+    const nested = selectFields(field);
+    return nested ? `${name} { ${nested} }` : name;
+  });
+  return fields.join(' ');
+}
+
+/** A policy in force, in the form of the clusters file, as commands print it with `--json`. */
+export interface PolicyView {
+  readonly clusterId: string;
+  readonly source: string;
+  readonly storedAt: string | null;
+  readonly policy: ReplicationPolicy;
+}
+
+const policiesDocument = graphql(
+  `
+    query {
+      clusters {
+        clusterId
+        replicationPolicy {
+          ...PolicyFields
+        }
+      }
+    }
+  `,
+  [policyFields],
+);
+
+/** The policies in force, one a cluster; without those that the server does not know, since it runs offline. */
+export async function listPolicies(api: ApiClient): Promise<PolicyView[]> {
+  const { clusters } = await api.ask(policiesDocument, {});
+  return clusters.flatMap(({ clusterId, replicationPolicy }) =>
+    replicationPolicy ? [toPolicyView(clusterId, replicationPolicy)] : [],
+  );
+}
+
+/** A policy of the API in the form of the clusters file. */
+export function toPolicyView(clusterId: string, told: ResultOf<typeof policyFields>): PolicyView {
+  const { source, storedAt, storage, ...rest } = told;
+  const written = {
+    ...Object.fromEntries(Object.entries(rest).map(([name, value]) => [name, fromEnumValue(name, value)])),
+    storage: Object.fromEntries(storage.map((choice) => [choice.node, choice.storage])),
+  };
+  return { clusterId, source, storedAt, policy: validatePolicy(dropNulls(written)) };
+}
+
+/** A policy in the form of the clusters file as input of the API. */
+export function toPolicyInput(policy: ReplicationPolicy) {
+  return {
+    ...policy,
+    storage: Object.entries(policy.storage).map(([node, storage]) => ({ node, storage })),
+    sharedStorage: toEnumValue(policy.sharedStorage),
+    fullCloneOnly: toEnumValue(policy.fullCloneOnly),
+    sameName: toEnumValue(policy.sameName),
+    outdated: toEnumValue(policy.outdated),
+    orphans: toEnumValue(policy.orphans),
+  };
+}
+
+/** Converts a rule from the clusters file (lowercase) to its GraphQL enum value. */
+function toEnumValue<Rule extends string>(rule: Rule): Uppercase<Rule> {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- toUpperCase() is declared to return string.
+  return rule.toUpperCase() as Uppercase<Rule>;
+}
+
+/** Converts the value of an enum option to its spelling in the clusters file. Other values are unchanged. */
+function fromEnumValue(name: string, value: unknown): unknown {
+  const shape: z.ZodRawShape = replicationPolicySchema.shape;
+  const field = shape[name];
+  const type = field instanceof z.ZodDefault || field instanceof z.ZodOptional ? field.unwrap() : field;
+  if (!(type instanceof z.ZodEnum)) return value;
+  return type.options.find((option) => String(option).toUpperCase() === value) ?? value;
+}
+
+/** In the API what is absent is null; in the clusters file there is no null. */
+function dropNulls(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(dropNulls);
+  if (typeof value !== 'object' || value === null) return value;
+  const entries = Object.entries(value).filter(([, part]) => part !== null);
+  return Object.fromEntries(entries.map(([key, part]) => [key, dropNulls(part)]));
+}
+
+const sourceLabels: Readonly<Record<string, string>> = {
+  DEFAULT: 'as by default',
+  CLUSTERS_FILE: 'of the clusters file',
+  STORED: 'set',
+};
+
+/** A policy for people, in the form of the clusters file; without `all` only what is not as by default. */
+export function describePolicy(shown: PolicyView, { all, now }: { all: boolean; now: number }): Block[] {
+  const { clusterId, source, storedAt, policy } = shown;
+  const when = storedAt === null ? '' : ` ${formatRelative(new Date(storedAt), now)}`;
+  const entries = Object.entries(policy).filter(([key, value]) => all || !isDefault(key, value));
+  const lines = entries.length > 0 ? stringify(Object.fromEntries(entries)).trimEnd().split('\n') : [];
+  return [
+    [styled('bold', clusterId), `: ${sourceLabels[source] ?? formatEnum(source)}${when}`],
+    ...lines.map((line) => `  ${line}`),
+  ];
+}
+
+function isDefault(key: string, value: unknown): boolean {
+  return isDeepStrictEqual(value, Object.entries(defaultPolicy).find(([name]) => name === key)?.[1]);
+}

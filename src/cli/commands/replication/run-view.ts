@@ -1,0 +1,175 @@
+import { graphql, type ResultOf } from '../../api/graphql.ts';
+import type { ApiClient } from '../../api/client.ts';
+import type { Block } from '../../output/writer.ts';
+import { createNote, styled } from '../../output/text.ts';
+import { createTable, toDateCell, type Cell } from '../../output/table.ts';
+import { formatBytes, formatEnum, formatState, pluralize } from '../../output/format.ts';
+import { formatStepTarget } from '../../output/progress.ts';
+import { CommandFailed } from '../../errors.ts';
+
+export const runFields = graphql(`
+  fragment RunFields on ReplicationRun {
+    databaseId
+    clusterId
+    kind
+    trigger
+    status
+    outcome
+    stepsTotal
+    stepsDone
+    stepsFailed
+    percent
+    bytesDone
+    bytesTotal
+    bytesPerSecond
+    estimatedEndAt
+    errorCode
+    errorMessage
+    createdAt
+    startedAt
+    finishedAt
+    waitingFor {
+      reason
+      since
+      until
+      message
+    }
+  }
+`);
+
+export type RunView = ResultOf<typeof runFields>;
+export type RunDetails = RunView & { steps: RunStep[] };
+type ApiStep = NonNullable<ResultOf<typeof runDocument>['replicationRun']>['steps'][number];
+type RunStep = Omit<ApiStep, 'remoteClusterId' | 'remoteNode'>;
+
+const runsDocument = graphql(
+  `
+    query ($clusterId: String, $first: Int) {
+      replicationRuns(clusterId: $clusterId, first: $first) {
+        nodes {
+          ...RunFields
+        }
+      }
+    }
+  `,
+  [runFields],
+);
+const runDocument = graphql(
+  `
+    query ($id: ID!) {
+      replicationRun(id: $id) {
+        ...RunFields
+        steps {
+          databaseId
+          kind
+          phase
+          name
+          sourceVmid
+          sourceNode
+          targetNode
+          targetStorage
+          vmid
+          way
+          percent
+          bytesDone
+          bytesTotal
+          bytesPerSecond
+          attempts
+          errorCode
+          errorMessage
+          errorDetail
+          remoteClusterId
+          remoteNode
+        }
+      }
+    }
+  `,
+  [runFields],
+);
+
+/** The API's id of a run of this number. */
+export function encodeRunId(runId: number): string {
+  return Buffer.from(`ReplicationRun:${runId}`).toString('base64');
+}
+
+/** The latest runs, newest first. */
+export async function listRuns(
+  api: ApiClient,
+  filter: { clusterId?: string; first: number },
+): Promise<RunView[]> {
+  return (await api.ask(runsDocument, filter)).replicationRuns.nodes;
+}
+
+/** Fetches a run with its steps. @throws {CommandFailed} `RUN_NOT_FOUND` */
+export async function fetchRun(api: ApiClient, runId: number): Promise<RunDetails> {
+  const { replicationRun: run } = await api.ask(runDocument, { id: encodeRunId(runId) });
+  if (!run) throw new CommandFailed('RUN_NOT_FOUND', `There is no run ${runId}. See: hub replicate status`);
+  const steps = run.steps.map(({ remoteClusterId, remoteNode, targetNode, ...step }) => ({
+    ...step,
+    targetNode: formatStepTarget({ remoteClusterId, remoteNode, targetNode }),
+  }));
+  return { ...run, steps };
+}
+
+/** Runs for people: a table, and what holds those that wait. */
+export function describeRuns(runs: readonly RunView[]): Block[] {
+  if (runs.length === 0) return ['There are no runs yet.'];
+  return [
+    createTable(
+      ['run', 'cluster', 'for', 'by', 'status', 'steps', 'failed', 'copied', 'asked for'],
+      runs.map(runRow),
+    ),
+    ...runs.flatMap(({ databaseId, waitingFor }) =>
+      waitingFor ? [createNote(styled('yellow', '!'), `run ${databaseId} waits: ${waitingFor.message}`)] : [],
+    ),
+  ];
+}
+
+function runRow(run: RunView): Cell[] {
+  return [
+    run.databaseId,
+    run.clusterId,
+    formatEnum(run.kind),
+    formatEnum(run.trigger),
+    formatState(run.outcome ?? run.status),
+    `${run.stepsDone}/${run.stepsTotal}`,
+    run.stepsFailed || null,
+    run.bytesDone > 0n ? formatBytes(run.bytesDone) : null,
+    toDateCell(run.createdAt),
+  ];
+}
+
+/** A run with its steps: a table, what failed with the reasons, a line each, and sums. */
+export function describeRunDetails(run: RunDetails): Block[] {
+  if (run.steps.length === 0) return describeRuns([run]);
+  const bytes = run.steps.reduce((sum, step) => sum + step.bytesDone, 0n);
+  return [
+    ...describeRuns([run]),
+    '',
+    createTable(['step', 'name', 'source', 'to', 'vmid', 'phase', '%', 'size'], run.steps.map(stepRow)),
+    `${pluralize(run.steps.length, 'step')}, ${formatBytes(bytes)} copied`,
+    ...describeFailures(run.steps),
+  ];
+}
+
+function stepRow(step: RunStep): Cell[] {
+  return [
+    step.databaseId,
+    step.name,
+    step.sourceVmid,
+    step.targetNode,
+    step.vmid,
+    formatState(step.phase),
+    Math.round(step.percent),
+    step.bytesTotal > 0n ? formatBytes(step.bytesTotal) : null,
+  ];
+}
+
+/** Why steps failed or are tried again, a line each. */
+function describeFailures(steps: readonly RunStep[]): Block[] {
+  return steps.flatMap(({ name, targetNode, errorMessage, phase }): Block[] => {
+    if (errorMessage === null || phase === 'DONE') return [];
+    const mark = phase === 'FAILED' ? styled('red', '✗') : styled('yellow', '!');
+    return [createNote(mark, `${name} → ${targetNode}: ${errorMessage}`)];
+  });
+}

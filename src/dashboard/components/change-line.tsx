@@ -1,0 +1,21 @@
+import type { ChangeRow } from '../live/fragments.ts';
+import { changeTexts as texts } from '../texts/changes.ts';
+
+/** "debian-12 was copied to alpha3", with what more is known of it. */
+export function ChangeLine({ change }: { change: ChangeRow }) {
+  const { name, vmid, clusterId, detail, runId, template } = change;
+  const path = clusterId !== null && template && `/templates/${encodeURIComponent(clusterId)}/${vmid}`;
+  return (
+    <>
+      {path ? <a href={path}>{name}</a> : name} {texts.sentences[change.kind](change)}{' '}
+      <small>
+        {[vmid, clusterId, detail].filter(Boolean).join(', ')}
+        {runId !== null && (
+          <>
+            , <a href={`/runs/${runId}`}>{texts.run(runId)}</a>
+          </>
+        )}
+      </small>
+    </>
+  );
+}

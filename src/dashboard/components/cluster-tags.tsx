@@ -1,0 +1,29 @@
+import { now } from '../live/connection.ts';
+import type { ClusterRow } from '../live/fragments.ts';
+import { Age } from './time.tsx';
+import { clusterStatusLabels, clustersTexts as texts } from '../texts/clusters.ts';
+
+type ClusterSummary = Pick<ClusterRow, 'status' | 'paused' | 'quorate' | 'lastScanAt'>;
+
+const statusClasses = { ONLINE: 'good', DEGRADED: 'warn', UNREACHABLE: 'bad', NEVER_SCANNED: '' };
+
+/** Whether what is known of a cluster is older than two scans should leave it. `interval` is in seconds, null without any. */
+function isStale(lastScanAt: string | null, interval: number | null, time: number): boolean {
+  return lastScanAt !== null && interval !== null && time - Date.parse(lastScanAt) > 2 * interval * 1000;
+}
+
+/** How a cluster is, in words: whether it answers, and what is out of the ordinary. */
+export function ClusterTags({ cluster, scanInterval }: { cluster: ClusterSummary; scanInterval: number | null }) {
+  return (
+    <span class="tags">
+      <span class={`tag ${statusClasses[cluster.status]}`}>{clusterStatusLabels[cluster.status]}</span>
+      {cluster.paused && <span class="tag warn">{texts.paused}</span>}
+      {cluster.quorate === false && <span class="tag bad">{texts.noQuorum}</span>}
+      {isStale(cluster.lastScanAt, scanInterval, now.value) && (
+        <span class="tag warn" title={texts.oldHint}>
+          {texts.old} {cluster.lastScanAt !== null && <Age at={cluster.lastScanAt} />}
+        </span>
+      )}
+    </span>
+  );
+}

@@ -1,0 +1,52 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect, useId, useRef } from 'preact/hooks';
+import { sheetTexts as texts } from '../texts/common.ts';
+
+interface SheetProps {
+  readonly title: string;
+  readonly children: ComponentChildren;
+  /** Buttons besides the one that closes. */
+  readonly actions?: ComponentChildren;
+  /** On the right side of the page, beside what it is about. */
+  readonly isAside?: boolean;
+  /** Called when it was closed; where it is left out, it stays until it is taken away. */
+  onClose?(): void;
+}
+
+/** Something over the page, until it is closed: the browser keeps the focus in it, and Escape ends it. */
+export function Sheet({ title, children, actions, isAside = false, onClose }: SheetProps) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const heading = useId();
+  useEffect(() => dialog.current?.showModal(), []);
+  const closeOutside = (event: MouseEvent) => {
+    if (onClose && event.target === dialog.current) dialog.current?.close();
+  };
+  const keepOpen = (event: Event) => {
+    if (!onClose) event.preventDefault();
+  };
+  return (
+    <dialog
+      ref={dialog}
+      class={isAside ? 'sheet aside' : 'sheet'}
+      aria-labelledby={heading}
+      onClose={onClose}
+      onCancel={keepOpen}
+      onClick={closeOutside}
+    >
+      <div class="sheet-body">
+        <h2 id={heading}>{title}</h2>
+        {children}
+        {(onClose || actions) && (
+          <footer>
+            {onClose && (
+              <button type="button" onClick={() => dialog.current?.close()}>
+                {texts.close}
+              </button>
+            )}
+            {actions}
+          </footer>
+        )}
+      </div>
+    </dialog>
+  );
+}

@@ -1,0 +1,147 @@
+import type { ComponentChildren } from 'preact';
+import { useLocation } from 'preact-iso/router';
+import { useEffect, useRef } from 'preact/hooks';
+import icon from '../icon.svg';
+import { activeRuns } from '../live/active-runs.ts';
+import { connectionStatus, dataUpdatedAt } from '../live/connection.ts';
+import { printMainQuery } from '../live/queries.ts';
+import type { RunRow } from '../live/fragments.ts';
+import { scheme, type ColorScheme } from './color-scheme.ts';
+import { hasGraphiql, isReadOnly, session, signOut } from '../live/session.ts';
+import { formatDateTime, formatRate } from '../components/format.ts';
+import { layoutTexts as texts } from '../texts/layout.ts';
+import { KeyboardShortcuts, overlay } from './shortcuts.tsx';
+import { pages } from './pages.ts';
+
+/** What stands around every page: where one is, what runs, and how current it is. */
+export function Layout({ children }: { children: ComponentChildren }) {
+  const { path } = useLocation();
+  const isHere = (page: string) => (page === '/' ? path === '/' : path.startsWith(page));
+  const content = useRef<HTMLElement>(null);
+  const shown = useRef(path);
+  useEffect(() => {
+    // Who reads by ear or keyboard is led to the new page, too.
+    if (shown.current !== path) content.current?.focus({ preventScroll: true });
+    shown.current = path;
+    document.querySelector('nav [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [path]);
+  // Asked as soon as there is a frame: who looks, and which server it is.
+  void session.answer.value;
+  return (
+    <>
+      <a class="skip" href="#content">
+        {texts.skip}
+      </a>
+      <header class="top">
+        <a class="brand" href="/">
+          <img src={icon} alt="" width="22" height="22" />
+          <span>Template Hub</span>
+        </a>
+        <nav aria-label={texts.pages}>
+          {pages.slice(0, -1).map(({ path: page, name }) => (
+            <a key={page} href={page} aria-current={isHere(page) ? 'page' : undefined}>
+              {name}
+            </a>
+          ))}
+        </nav>
+        <div class="status">
+          <ActiveRunsLink />
+          <button type="button" title={texts.findHint} onClick={() => (overlay.value = 'finder')}>
+            {texts.find}
+          </button>
+          {isReadOnly.value && (
+            <span class="tag" title={texts.readOnlyHint}>
+              {texts.readOnly}
+            </span>
+          )}
+          <ConnectionIndicator />
+          <UserMenu />
+        </div>
+      </header>
+      <main id="content" ref={content} tabIndex={-1}>
+        {children}
+      </main>
+      <footer class="foot">
+        {hasGraphiql.value && <GraphiqlLink />}
+        <button type="button" class="plain" onClick={() => (overlay.value = 'keys')}>
+          {texts.keys}
+        </button>
+      </footer>
+      <KeyboardShortcuts />
+    </>
+  );
+}
+
+/** What runs now, on every page. */
+export function ActiveRunsLink() {
+  const runs = activeRuns.answer.value.data?.filter(({ status }) => status === 'RUNNING') ?? [];
+  if (runs.length === 0) return null;
+  const sum = (read: (run: RunRow) => number) => runs.reduce((all, run) => all + read(run), 0);
+  const rate = sum(({ bytesPerSecond }) => bytesPerSecond ?? 0);
+  const left = sum(({ stepsTotal, stepsDone, stepsFailed }) => stepsTotal - stepsDone - stepsFailed);
+  return (
+    <a class="running" href="/runs">
+      {texts.running(runs.length, left)}
+      {rate > 0 && <span>, {formatRate(rate)}</span>}
+    </a>
+  );
+}
+
+/** Whether what is shown is true now, in a word; where it is not, since when. */
+export function ConnectionIndicator() {
+  const state = connectionStatus.value;
+  document.documentElement.classList.toggle('stale', state === 'offline');
+  return (
+    <span class={`currency is-${state}`} title={texts.connectionHints[state]} role="status">
+      {texts.currency[state]}
+      {state === 'offline' && `, ${formatDateTime(dataUpdatedAt.value)}`}
+    </span>
+  );
+}
+
+const schemes: readonly ColorScheme[] = ['system', 'light', 'dark'];
+
+/** Who looks at the page, and what they choose for themselves. */
+export function UserMenu() {
+  const { data } = session.answer.value;
+  return (
+    <>
+      <button type="button" class="plain" popovertarget="you" title={texts.yours}>
+        {data?.viewer.name ?? '…'}
+      </button>
+      <div id="you" popover="auto" class="menu">
+        <fieldset>
+          <legend>{texts.schemeLabel}</legend>
+          {schemes.map((name) => (
+            <label key={name}>
+              <input
+                type="radio"
+                name="scheme"
+                checked={scheme.value === name}
+                onChange={() => (scheme.value = name)}
+              />
+              {texts.scheme[name]}
+            </label>
+          ))}
+        </fieldset>
+        <a href="/settings">{texts.settings}</a>
+        {hasGraphiql.value && <a href="/graphql">{texts.api}</a>}
+        <button type="button" class="plain" onClick={() => void signOut()}>
+          {texts.signOut}
+        </button>
+      </div>
+    </>
+  );
+}
+
+/** Leads to GraphiQL with what the page asks. It is written when somebody is about to follow the link. */
+export function GraphiqlLink() {
+  const aim = ({ currentTarget }: { readonly currentTarget: HTMLAnchorElement }) => {
+    currentTarget.href = `/graphiql?${new URLSearchParams({ query: printMainQuery() })}`;
+  };
+  return (
+    <a href="/graphiql" title={texts.graphiqlHint} onPointerDown={aim} onFocus={aim}>
+      {texts.question}
+    </a>
+  );
+}

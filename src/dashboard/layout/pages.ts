@@ -1,0 +1,13 @@
+import { layoutTexts as texts } from '../texts/layout.ts';
+
+/** The pages of the frame, each with the letter that leads there after `g`. */
+export const pages = [
+  { path: '/', name: texts.overview, letter: 'o' },
+  { path: '/templates', name: texts.templates, letter: 't' },
+  { path: '/runs', name: texts.runs, letter: 'r' },
+  { path: '/clusters', name: texts.clusters, letter: 'c' },
+  { path: '/families', name: texts.families, letter: 'f' },
+  { path: '/classes', name: texts.classes, letter: 'l' },
+  { path: '/changes', name: texts.changes, letter: 'h' },
+  { path: '/settings', name: texts.settings, letter: 's' },
+] as const;

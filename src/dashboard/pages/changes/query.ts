@@ -1,0 +1,68 @@
+import { collectPages, send } from '../../live/client.ts';
+import { changeFields, type ChangeRow } from '../../live/fragments.ts';
+import { graphql, type VariablesOf } from '../../live/graphql.ts';
+import { changeLabels } from '../../texts/states.ts';
+
+export const changesDocument = graphql(
+  `
+    query Changes(
+      $first: Int!
+      $after: String
+      $kinds: [ChangeKind!]
+      $clusterId: String
+      $vmid: Int
+      $since: DateTime
+    ) {
+      templateChanges(
+        first: $first
+        after: $after
+        kinds: $kinds
+        clusterId: $clusterId
+        vmid: $vmid
+        since: $since
+      ) {
+        totalCount
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          ...ChangeRow
+        }
+      }
+    }
+  `,
+  [changeFields],
+);
+
+/** Which changes are asked for. */
+export type ChangeFilter = Omit<VariablesOf<typeof changesDocument>, 'first' | 'after'>;
+
+/** The most changes that a file is written of: more would keep server and browser busy for long. */
+const maxExportRows = 10_000;
+
+/** Asks for all changes that fit, the newest first, up to `maxExportRows`. */
+export function collectChanges(filter: ChangeFilter): Promise<{ rows: ChangeRow[]; isComplete: boolean }> {
+  return collectPages(async (after) => {
+    const { templateChanges } = await send(changesDocument, { ...filter, first: 100, after });
+    return templateChanges;
+  }, maxExportRows);
+}
+
+/** What the page's address says of it; `visit` is the end of the visit before, epoch milliseconds. */
+export function readChangeFilter(
+  { kind, cluster, vmid, since }: Readonly<Record<string, string>>,
+  visit: number | undefined,
+): ChangeFilter {
+  const number = Number(vmid);
+  return {
+    kinds: isKind(kind) ? [kind] : null,
+    clusterId: cluster || null,
+    vmid: Number.isSafeInteger(number) && number > 0 ? number : null,
+    since: since === 'visit' && visit !== undefined ? new Date(visit).toISOString() : null,
+  };
+}
+
+function isKind(kind: string | undefined): kind is ChangeRow['kind'] {
+  return kind !== undefined && Object.hasOwn(changeLabels, kind);
+}

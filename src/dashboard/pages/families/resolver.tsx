@@ -1,0 +1,102 @@
+import { useState } from 'preact/hooks';
+import { useQuery } from '../../live/queries.ts';
+import { QueryResult } from '../../components/query-result.tsx';
+import { Snippet } from '../../components/snippet.tsx';
+import { resolveTexts as texts } from '../../texts/families.ts';
+import { resolveDocument, familyRefreshOptions, type Family } from './documents.ts';
+
+/** What a clone on a node is made of, as commands that ask each time. */
+export function TemplateResolver({ family: { name: family, channels, versions } }: { family: Family }) {
+  const places = new Map<string, Pick<ResolveVariables, 'clusterId' | 'node'>>(
+    versions.flatMap(({ originals }) =>
+      originals.flatMap(({ clusterId, placements }) =>
+        placements.map(({ node }) => [`${clusterId}/${node}`, { clusterId: clusterId ?? '', node }] as const),
+      ),
+    ),
+  );
+  const [channel, setChannel] = useState('latest');
+  const [chosen, setPlace] = useState('');
+  const [first] = places.keys();
+  const place = places.get(chosen) ?? places.get(first ?? '');
+  if (!place) return null;
+  return (
+    <section class="card above">
+      <h2>{texts.title}</h2>
+      <div class="filters">
+        <Select
+          label={texts.channel}
+          value={channel}
+          choices={[...channels, ...versions].map(({ name }) => name)}
+          change={setChannel}
+        />
+        <Select
+          label={texts.node}
+          value={`${place.clusterId}/${place.node}`}
+          choices={[...places.keys()].sort()}
+          change={setPlace}
+        />
+      </div>
+      <Commands family={family} channel={channel} {...place} />
+    </section>
+  );
+}
+
+interface SelectProps {
+  readonly label: string;
+  readonly value: string;
+  readonly choices: readonly string[];
+  change(value: string): void;
+}
+
+function Select({ label, value, choices, change }: SelectProps) {
+  return (
+    <label>
+      {label}
+      <select value={value} onChange={({ currentTarget }) => change(currentTarget.value)}>
+        {choices.map((choice) => (
+          <option key={choice}>{choice}</option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+interface ResolveVariables {
+  readonly family: string;
+  readonly channel: string;
+  readonly clusterId: string;
+  readonly node: string;
+}
+
+function Commands(wish: ResolveVariables) {
+  const { family, channel, clusterId, node } = wish;
+  const answer = useQuery(resolveDocument, wish, familyRefreshOptions);
+  const query = new URLSearchParams({ cluster_id: clusterId, node }).toString();
+  const url = `${location.origin}/api/families/${family}/channels/${channel}?${query}`;
+  return (
+    <QueryResult answer={answer}>
+      {({ resolveTemplate: { vmid, version, reason, template } }) =>
+        vmid === null ? (
+          <p class="notice warn">{reason}</p>
+        ) : (
+          <>
+            <p>
+              <strong>{texts.found(vmid, version)}</strong>
+            </p>
+            <h3>{texts.always}</h3>
+            <Snippet
+              text={`hub template resolve ${family}@${channel} --cluster ${clusterId} --node ${node}`}
+              label="hub"
+            />
+            <Snippet text={`curl -H 'Accept: text/plain' '${url}'`} label="curl" />
+            <h3>{texts.now}</h3>
+            <Snippet
+              text={`${template?.kind === 'LXC' ? 'pct' : 'qm'} clone ${vmid} $(pvesh get /cluster/nextid)`}
+              label={texts.now}
+            />
+          </>
+        )
+      }
+    </QueryResult>
+  );
+}

@@ -1,0 +1,226 @@
+import { userErrorFields } from '../../actions/action.tsx';
+import { graphql, type FragmentOf, type ResultOf } from '../../live/graphql.ts';
+
+export const webhooksDocument = graphql(`
+  query Webhooks {
+    webhooks {
+      id
+      url
+      active
+      clusterId
+      events
+      kinds
+      createdAt
+    }
+  }
+`);
+
+export const deliveriesDocument = graphql(`
+  query Deliveries($id: ID!, $after: String) {
+    node(id: $id) {
+      ... on Webhook {
+        deliveries(first: 20, after: $after) {
+          totalCount
+          pageInfo {
+            hasNextPage
+            endCursor
+          }
+          nodes {
+            id
+            state
+            attempts
+            lastStatus
+            lastError
+            createdAt
+            change {
+              kind
+              name
+              clusterId
+            }
+            event {
+              kind
+              clusterId
+            }
+          }
+        }
+      }
+    }
+  }
+`);
+
+export const createWebhookDocument = graphql(
+  `
+    mutation CreateWebhook($input: CreateWebhookInput!) {
+      createWebhook(input: $input) {
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+export const updateWebhookDocument = graphql(
+  `
+    mutation UpdateWebhook($input: UpdateWebhookInput!) {
+      updateWebhook(input: $input) {
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+export const deleteWebhookDocument = graphql(
+  `
+    mutation DeleteWebhook($input: DeleteWebhookInput!) {
+      deleteWebhook(input: $input) {
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+export const testWebhookDocument = graphql(
+  `
+    mutation TestWebhook($input: TestWebhookInput!) {
+      testWebhook(input: $input) {
+        test {
+          delivered
+          status
+          error
+        }
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+const tokenFields = graphql(`
+  fragment TokenRow on ApiToken {
+    id
+    name
+    role
+    clusterIds
+    state
+    expiresAt
+    lastUsedAt
+  }
+`);
+
+export const tokensDocument = graphql(
+  `
+    query Tokens($after: String) {
+      apiTokens(first: 50, after: $after) {
+        totalCount
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          ...TokenRow
+        }
+      }
+    }
+  `,
+  [tokenFields],
+);
+
+export const createTokenDocument = graphql(
+  `
+    mutation CreateToken($input: CreateTokenInput!) {
+      createToken(input: $input) {
+        token
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+export const rotateTokenDocument = graphql(
+  `
+    mutation RotateToken($input: RotateTokenInput!) {
+      rotateToken(input: $input) {
+        token
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+export const revokeTokenDocument = graphql(
+  `
+    mutation RevokeToken($input: RevokeTokenInput!) {
+      revokeToken(input: $input) {
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+export const auditDocument = graphql(`
+  query Audit($after: String, $who: String, $outcome: AuditOutcome) {
+    auditEvents(first: 50, after: $after, who: $who, outcome: $outcome) {
+      totalCount
+      pageInfo {
+        hasNextPage
+        endCursor
+      }
+      nodes {
+        id
+        at
+        who
+        what
+        origin
+        outcome
+        code
+        count
+        input
+        runId
+      }
+    }
+  }
+`);
+
+export type Webhook = ResultOf<typeof webhooksDocument>['webhooks'][number];
+type WebhookNode = Extract<NonNullable<ResultOf<typeof deliveriesDocument>['node']>, { deliveries: unknown }>;
+export type Delivery = WebhookNode['deliveries']['nodes'][number];
+export type ApiToken = FragmentOf<typeof tokenFields>;
+export type AuditEvent = ResultOf<typeof auditDocument>['auditEvents']['nodes'][number];
+
+/** A webhook as it is typed. */
+export interface WebhookForm {
+  readonly url: string;
+  readonly secret: string;
+  /** Empty for all clusters. */
+  readonly clusterId: string;
+  readonly events: Webhook['events'];
+  readonly kinds: Webhook['kinds'];
+}
+
+/** A token as it is typed. */
+export interface TokenForm {
+  readonly name: string;
+  readonly role: ApiToken['role'];
+  /** The last day on which it is good, such as 2026-12-31. */
+  readonly expiresAt: string;
+  readonly clusterIds: readonly string[];
+}

@@ -1,1 +1,0 @@
-export const choiceTexts = { all: 'all', cluster: 'Cluster' };

@@ -1,1 +1,0 @@
-export const copyTexts = { copy: 'Copy', copied: 'Copied' };

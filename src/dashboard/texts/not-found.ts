@@ -1,1 +1,0 @@
-export const notFoundTexts = { title: 'There is no such page.', back: 'To the overview' };

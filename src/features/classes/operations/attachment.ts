@@ -1,0 +1,72 @@
+import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
+import { getGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
+import type { Database } from '../../../store/database.ts';
+import { deleteLeftoverRecord, type GuestKey } from '../leftover-guests.ts';
+import { findClass, getRetryingClient, type ClassContext } from '../context.ts';
+import { ClassError } from '../errors.ts';
+import { attachMachineSchema, parseClassInput, type AttachMachineInput } from '../input.ts';
+import type { MachineRow } from '../model.ts';
+
+/** Books a machine for a class that is kept for somebody: whoever made it, Template Hub never removes it. */
+export async function attachMachine(context: ClassContext, input: AttachMachineInput): Promise<MachineRow> {
+  const { classId, vmid, role, assignedTo } = parseClassInput(attachMachineSchema, input);
+  const { prisma } = context.store;
+  const { clusterId } = await findClass(prisma, classId);
+  const client = getRetryingClient(context, clusterId);
+  const { guests } = await listClusterResources(client, { type: 'vm' });
+  const guest = guests.find((other) => other.vmid === vmid);
+  if (guest === undefined) {
+    const message = `There is no guest ${vmid} in cluster "${client.clusterId}".`;
+    throw new ClassError('GUEST_NOT_FOUND', message, { field: ['vmid'] });
+  }
+  const { kind, node } = guest;
+  const { name, template } = await getGuestConfig(client, { kind, node, vmid });
+  if (template) {
+    const message = `Guest ${vmid} is a template, no machine. Register it as a base of the class instead.`;
+    throw new ClassError('INVALID_INPUT', message, { field: ['vmid'] });
+  }
+  return context.store.transaction(async (database) => {
+    const booked = { clusterId: client.clusterId, vmid };
+    await assertUnassigned(database, booked);
+    await assertNotBeingRemoved(database, booked);
+    await deleteLeftoverRecord(database, booked);
+    const number = role === 'STUDENT' ? await nextNumber(database, classId) : null;
+    return database.classMachine.create({
+      data: {
+        classId,
+        clusterId,
+        role,
+        number,
+        vmid,
+        node,
+        name,
+        assignedTo,
+        state: 'PRESENT',
+        madeHere: false,
+      },
+    });
+  });
+}
+
+/** @throws ClassError BELONGS_TO_ANOTHER_CLASS */
+async function assertUnassigned(database: Database, { clusterId, vmid }: GuestKey): Promise<void> {
+  const booked = await database.classMachine.findFirst({ where: { clusterId, vmid } });
+  if (booked === null) return;
+  const message = `Guest ${vmid} is a machine of class ${booked.classId} already.`;
+  throw new ClassError('BELONGS_TO_ANOTHER_CLASS', message, { field: ['vmid'] });
+}
+
+/** What is being deleted at this moment cannot be kept. @throws ClassError CLASS_BUSY */
+async function assertNotBeingRemoved(database: Database, { clusterId, vmid }: GuestKey): Promise<void> {
+  const removal = await database.replicationStep.findFirst({
+    where: { clusterId, vmid, kind: 'REMOVE', phase: 'REMOVING' },
+  });
+  if (removal === null) return;
+  const message = `Guest ${vmid} is being removed by run ${removal.runId}.`;
+  throw new ClassError('CLASS_BUSY', message, { field: ['vmid'] });
+}
+
+async function nextNumber(database: Database, classId: number): Promise<number> {
+  const { _max } = await database.classMachine.aggregate({ where: { classId }, _max: { number: true } });
+  return (_max.number ?? 0) + 1;
+}

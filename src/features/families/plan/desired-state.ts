@@ -1,0 +1,125 @@
+import { compareStrings } from '../../../lib/compare.ts';
+import type { Assignment } from './membership.ts';
+import { isValidVersion, type VersionFacts } from './versions.ts';
+import { validateVersionPattern, type FamilySpec } from '../spec.ts';
+import { findLatest, latestChannel } from './channels.ts';
+import { findRetired } from './retention.ts';
+import type { Coverage } from '../coverage.ts';
+import type { StoredFamily, StoredOriginal } from '../repository.ts';
+
+/** A version as it is to be written. */
+export interface DesiredVersion extends VersionFacts {
+  /** Undefined: it has no row yet. */
+  readonly id: number | undefined;
+}
+
+/** What a family is to be after a scan. */
+export interface DesiredFamily {
+  readonly family: StoredFamily;
+  readonly versions: readonly DesiredVersion[];
+  /** The version that `latest` points to. */
+  readonly latest: string | undefined;
+  readonly remarks: readonly string[];
+}
+
+interface DesiredFamilyInput {
+  readonly members: readonly Assignment<StoredOriginal>[];
+  readonly coverage: Coverage;
+  /** Epoch milliseconds. */
+  readonly now: number;
+}
+
+/** So many sentences are kept of a family; the others say the same of other originals. */
+const maxWarnings = 20;
+
+/** Works out what a family is by the originals that belong to it. */
+export function computeDesiredFamily(family: StoredFamily, { members, coverage, now }: DesiredFamilyInput): DesiredFamily {
+  const { spec, channels } = family;
+  const versions = listVersions(family, { members, coverage, now });
+  const nameOf = (id: number | null) => family.versions.find((version) => version.id === id)?.name;
+  const current = nameOf(channels.find(({ name }) => name === latestChannel)?.versionId ?? null);
+  const search = { family: spec, current, now };
+  // Before `latest` has no version at all it gets one back that retention had given up.
+  const latest =
+    findLatest({ ...search, versions }) ??
+    findLatest({ ...search, versions: versions.map((version) => ({ ...version, retiredAt: null })) });
+  const byHand = channels.flatMap(({ name, versionId }) =>
+    name === latestChannel ? [] : (nameOf(versionId) ?? []),
+  );
+  const pointedTo = new Set([...byHand, ...(latest === undefined ? [] : [latest])]);
+  const retired = findRetired({ family: spec, versions, pointedTo, now });
+  return {
+    family,
+    latest,
+    versions: versions
+      .map((version): DesiredVersion => {
+        const retiredAt = retired.has(version.name) ? (version.retiredAt ?? new Date(now)) : null;
+        return { ...version, retiredAt };
+      })
+      // A revocation is remembered: the version may come back.
+      .filter(({ hasOriginal, name, revokedFrom }) => hasOriginal || revokedFrom !== null || pointedTo.has(name)),
+    remarks: [
+      ...describeInvalidPattern(spec),
+      ...members.flatMap((member) => listMemberWarnings(member, spec)),
+    ].slice(0, maxWarnings),
+  };
+}
+
+function listVersions(
+  family: StoredFamily,
+  { members, coverage, now }: DesiredFamilyInput,
+): (VersionFacts & { readonly id: number | undefined })[] {
+  const originals = Map.groupBy(
+    members.filter(({ version }) => version !== undefined),
+    ({ version }) => version ?? '',
+  );
+  const known = new Map(family.versions.map((version) => [version.name, version]));
+  const names = [...new Set([...known.keys(), ...[...originals.keys()].toSorted(compareStrings)])];
+  return names.map((name) => {
+    const ids = originals.get(name)?.map(({ original }) => original.id) ?? [];
+    const before = known.get(name);
+    const readySince = computeReadySince(ids, coverage, before?.readySince ?? null);
+    return {
+      id: before?.id,
+      name,
+      appearedAt: before?.appearedAt ?? new Date(now),
+      readySince: readySince === 'NOW' ? new Date(now) : readySince,
+      retiredAt: before?.retiredAt ?? null,
+      revokedFrom: before?.revokedFrom ?? null,
+      hasOriginal: ids.length > 0,
+    };
+  });
+}
+
+/** Where nobody knows, it stays as it was. */
+function computeReadySince(
+  ids: readonly number[],
+  { lacking, unknown }: Coverage,
+  before: Date | null,
+): Date | null | 'NOW' {
+  if (ids.length === 0 || ids.some((id) => lacking.has(id))) return null;
+  return before ?? (ids.some((id) => unknown.has(id)) ? null : 'NOW');
+}
+
+function describeInvalidPattern({ version: { from, pattern = '' } }: FamilySpec): string[] {
+  const error = from === 'CREATED' ? undefined : validateVersionPattern(pattern);
+  if (error === undefined) return [];
+  return [
+    `version.pattern ${error}. The family has no versions and retires nothing until the pattern is corrected`,
+  ];
+}
+
+function listMemberWarnings(
+  { original, family, version, others }: Assignment<StoredOriginal>,
+  { version: { order } }: FamilySpec,
+): string[] {
+  const name = `${original.name} (${original.vmid} in ${original.clusterId})`;
+  const claimed =
+    others.length === 0 ? [] : [`${name} is claimed by ${others.join(', ')} as well; ${family} keeps it`];
+  if (version === undefined) return [...claimed, `${name} has no version that its pattern finds`];
+  if (isValidVersion(order, version)) return claimed;
+  return [
+    ...claimed,
+    `${name} has no version in ${order} format: "${version}" is never retired and latest does not move to it. Correct the version, version.pattern or version.order`,
+  ];
+}

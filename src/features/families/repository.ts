@@ -1,0 +1,151 @@
+import { splitNames } from '../../proxmox/lenient-schemas.ts';
+import type { FamilyChannel, FamilyVersion } from '../../../prisma/generated/sqlite/client.ts';
+import { didYouMean } from '../../lib/suggestions.ts';
+import type { Database } from '../../store/database.ts';
+import { FamilyError } from './errors.ts';
+import type { Original } from './plan/membership.ts';
+import { parseStoredFamily, type FamilySpec } from './spec.ts';
+import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
+import { createAssigner } from './plan/membership.ts';
+import { isValidVersion } from './plan/versions.ts';
+
+/** A family as the store has it. */
+export interface StoredFamily {
+  readonly id: number;
+  readonly name: string;
+  readonly spec: FamilySpec;
+  readonly fromFile: boolean;
+  /** Sentences as a JSON list. */
+  readonly remarks: string;
+  readonly versions: readonly FamilyVersion[];
+  readonly channels: readonly FamilyChannel[];
+}
+
+/** All families in the order in which they claim originals, or those with some names. */
+export async function readFamilies(
+  database: Pick<Database, 'family'>,
+  names?: readonly string[],
+): Promise<StoredFamily[]> {
+  const rows = await database.family.findMany({
+    where: { dormant: false, name: names && { in: [...names] } },
+    orderBy: [{ place: 'asc' }, { id: 'asc' }],
+    include: { versions: { orderBy: { id: 'asc' } }, channels: { orderBy: { name: 'asc' } } },
+  });
+  return rows.map(({ spec, ...row }) => ({ ...row, spec: parseStoredFamily(spec) }));
+}
+
+/** @throws {FamilyError} FAMILY_NOT_FOUND */
+export async function findFamily(database: Pick<Database, 'family'>, name: string): Promise<StoredFamily> {
+  const [family] = await readFamilies(database, [name]);
+  if (family) return family;
+  const known = (await readFamilies(database)).map((one) => one.name);
+  throw new FamilyError('FAMILY_NOT_FOUND', `There is no family ${name}${didYouMean(name, known) || '.'}`, [
+    'family',
+  ]);
+}
+
+/** @throws {FamilyError} VERSION_NOT_FOUND */
+export function findVersion(
+  { name, versions }: StoredFamily,
+  version: string,
+): StoredFamily['versions'][number] {
+  const found = versions.find((one) => one.name === version);
+  if (found) return found;
+  const known = didYouMean(
+    version,
+    versions.map((one) => one.name),
+  );
+  throw new FamilyError('VERSION_NOT_FOUND', `${name} has no version ${version}${known || '.'}`, ['version']);
+}
+
+/** An original of the store. */
+export interface StoredOriginal extends Original {
+  readonly id: number;
+  /** The version that it was written down as. */
+  readonly versionId: number | null;
+  /** What it is made of; null where nobody could read it. */
+  readonly generation: string | null;
+}
+
+/** All originals of configured clusters that are there, as far as anybody knows. */
+export async function readOriginals(database: Pick<Database, 'template'>): Promise<StoredOriginal[]> {
+  const rows = await database.template.findMany({
+    where: {
+      isReplica: false,
+      isClassTemplate: false,
+      state: { not: 'MISSING' },
+      cluster: { configured: true },
+    },
+    select: {
+      id: true,
+      vmid: true,
+      name: true,
+      tags: true,
+      pool: true,
+      clusterId: true,
+      builtAt: true,
+      createdAt: true,
+      versionId: true,
+      generation: true,
+    },
+    orderBy: { id: 'asc' },
+  });
+  return rows.flatMap(({ tags, pool, clusterId, builtAt, createdAt, ...row }) =>
+    clusterId === null
+      ? []
+      : [
+          {
+            ...row,
+            clusterId,
+            tags: splitNames(tags),
+            pool: pool ?? undefined,
+            builtAt: builtAt ?? createdAt,
+          },
+        ],
+  );
+}
+
+const lockName = 'families';
+
+/**
+ * Writes before anything is read, so that whoever else writes families waits until this transaction ends: SQLite gives the
+ * lock to one process at a time only so, and on PostgreSQL servers take turns at this row.
+ *
+ * @returns how often that was done: where it is one more than `countLocks` said, nobody wrote families in between.
+ */
+export async function lockFamilies(database: Pick<Database, 'lease'>): Promise<number> {
+  const free = { owner: '', expiresAt: new Date(0) };
+  const { fence } = await database.lease.upsert({
+    where: { name: lockName },
+    create: { name: lockName, ...free, fence: 1 },
+    update: { fence: { increment: 1 } },
+  });
+  return fence;
+}
+
+/** How often families were locked. */
+export async function countLocks(database: Pick<Database, 'lease'>): Promise<number> {
+  return (await database.lease.findUnique({ where: { name: lockName } }))?.fence ?? 0;
+}
+
+/** Returns a function that finds the family of a template in this cluster. */
+export async function loadFamilyLookup(
+  database: Pick<Database, 'family'>,
+  clusterId: string,
+): Promise<FamilyLookup> {
+  const rows = await database.family.findMany({
+    where: { dormant: false },
+    orderBy: [{ place: 'asc' }, { id: 'asc' }],
+    select: { spec: true },
+  });
+  const specs = rows.map(({ spec }) => parseStoredFamily(spec));
+  let assign: ReturnType<typeof createAssigner> | undefined;
+  return (template) => {
+    // Most scans need no lookup, so the patterns are compiled on first use.
+    assign ??= createAssigner(specs);
+    // The build time does not affect membership.
+    const { family, version } = assign({ clusterId, ...template, builtAt: new Date(0) }) ?? {};
+    const spec = specs.find(({ name }) => name === family);
+    return spec && version !== undefined && isValidVersion(spec.version.order, version) ? family : undefined;
+  };
+}

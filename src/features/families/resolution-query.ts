@@ -1,0 +1,186 @@
+import { z } from 'zod';
+import { isNodeOf, isReplicaOf } from '../../inventory/lineage/sql.ts';
+import { asList, decodeColumn, encodeColumns } from '../../store/sql/json-codec.ts';
+import { RowRef, type SqlTarget } from '../../store/sql/row-ref.ts';
+import { all, sql, type Sql, type SqlValue } from '../../store/sql/sql.ts';
+import type { Store } from '../../store/store.ts';
+import type { VersionInstance, ResolutionFacts, ResolutionRequest } from './plan/resolution.ts';
+
+/** What a request asks for, with values or with parameters in their place. */
+export type ResolutionValues = { readonly [Name in keyof ResolutionRequest]: SqlValue | null | undefined };
+
+/** One thing that is known of what a request leads to. */
+export type ResolutionFact =
+  | { readonly kind: 'POINTER'; readonly pointer: ResolutionFacts['pointer'] }
+  | { readonly kind: 'CLUSTER'; readonly id: string }
+  | (FoundInstance & { readonly kind: 'INSTANCE' });
+
+interface FoundInstance extends VersionInstance {
+  /** Its node is there in a configured cluster, and in no other where none is named: nothing else has to be known. */
+  readonly isCertain: boolean;
+}
+
+const text = z.string().nullable();
+const sqlBoolean = z.union([z.boolean(), z.literal([0, 1])]).transform(Boolean);
+const time = z
+  .union([z.string(), z.number()])
+  .transform((written) => z.date().parse(decodeColumn({ type: 'DateTime' }, written)))
+  .nullable();
+
+const factSchemas = {
+  INSTANCE: z
+    .tuple([z.int(), z.int(), z.string(), z.string(), z.string(), sqlBoolean, sqlBoolean, z.literal('INSTANCE')])
+    .transform(([id, vmid, name, clusterId, node, isReplica, isCertain, kind]) => ({
+      kind,
+      id,
+      vmid,
+      name,
+      clusterId,
+      node,
+      isReplica,
+      isCertain,
+    })),
+  CLUSTER: z.tuple([z.string(), z.literal('CLUSTER')]).transform(([id, kind]) => ({ kind, id })),
+  POINTER: z
+    .tuple([time, text, text, sqlBoolean, sqlBoolean, z.literal('POINTER')])
+    .transform(([revokedFrom, revokedReason, version, isChannel, isSeen, kind]) => ({
+      kind,
+      pointer: isSeen ? { revokedFrom, revokedReason, version, isChannel } : undefined,
+    })),
+};
+const factKind = z.enum(['INSTANCE', 'CLUSTER', 'POINTER']);
+
+/** Reads a fact of `selectResolvedVersion`, or of a cluster, parsed as JSON already. Its kind stands last. */
+export function parseResolutionFact(written: unknown): ResolutionFact {
+  return factSchemas[factKind.parse(asList(written).at(-1))].parse(written);
+}
+
+/** Puts the facts in their places. */
+export function collectResolutionFacts(
+  told: readonly ResolutionFact[],
+): ResolutionFacts & { readonly instances: readonly FoundInstance[] } {
+  const instances: FoundInstance[] = [];
+  const clusterIds: string[] = [];
+  let pointer: ResolutionFacts['pointer'];
+  for (const one of told) {
+    if (one.kind === 'INSTANCE') instances.push(one);
+    else if (one.kind === 'CLUSTER') clusterIds.push(one.id);
+    else pointer = one.pointer;
+  }
+  return { pointer, clusterIds: clusterIds.sort(), instances: instances.sort((a, b) => a.vmid - b.vmid) };
+}
+
+const factRows = z.array(z.object({ facts: z.string() }));
+
+/** Reads by one statement what there is for the caller of what a request leads to. */
+export async function readResolutionFacts(store: Store, request: ResolutionRequest): Promise<ResolutionFacts> {
+  const version = selectResolvedVersion(request, store, () => sql`''`);
+  const statement = sql`${version} UNION ALL ${selectClusters(store, request)}`;
+  const rows = factRows.parse(await store.prisma.$queryRaw(statement));
+  return collectResolutionFacts(rows.map(({ facts }) => parseResolutionFact(JSON.parse(facts))));
+}
+
+/**
+ * Writes the SELECT of what a channel points to, and where that is, with what `write` makes of each template. It is the
+ * same for every node.
+ */
+export function selectResolvedVersion(
+  request: ResolutionValues,
+  target: SqlTarget,
+  write: (template: RowRef) => Sql,
+): Sql {
+  const version = new RowRef(target, 'FamilyVersion', 'v');
+  const original = new RowRef(target, 'Template', 't');
+  const replica = new RowRef(target, 'Template', 'r');
+  const isVersion = sql`${original.column('versionId')} = pointed.version
+    AND NOT ${original.column('isReplica')} AND ${original.column('state')} <> 'MISSING'`;
+  const instance = (row: RowRef) =>
+    encodeColumns(
+      row,
+      ['id', 'vmid', 'name', 'clusterId', 'node', 'isReplica'],
+      [isUnambiguous(row, request), sql`CAST('INSTANCE' AS TEXT)`],
+    );
+  const pointer = encodeColumns(
+    version,
+    ['revokedFrom', 'revokedReason', 'name'],
+    [sql`pointed.channel IS NOT NULL`, isFamilyVisible(target), sql`CAST('POINTER' AS TEXT)`],
+  );
+  return sql`WITH pointed AS (${selectChannelTarget(target, request)})
+    SELECT ${pointer} AS facts, '' AS written
+      FROM pointed LEFT JOIN ${version.from} ON ${version.column('id')} = pointed.version AND ${isVersionVisible(version)}
+    UNION ALL SELECT ${instance(original)}, ${write(original)}
+      FROM pointed JOIN ${original.from} ON ${isVersion} AND NOT ${isBeingRemoved(original)}
+    UNION ALL SELECT ${instance(replica)}, ${write(replica)}
+      FROM pointed JOIN ${original.from} ON ${isVersion}
+      JOIN ${replica.from} ON ${isReplicaOf(replica, original)} AND ${replica.column('state')} = 'PRESENT'
+        AND ${replica.column('isClassTemplate')} = FALSE AND NOT ${isBeingRemoved(replica)}`;
+}
+
+function isUnambiguous(template: RowRef, { clusterId }: ResolutionValues): Sql {
+  const [cluster, node] = [template.beside('Cluster'), template.beside('Node')];
+  const isConfigured = sql`${cluster.column('id')} = ${template.column('clusterId')} AND ${cluster.column('configured')} = TRUE`;
+  const elsewhere = node.exists(
+    sql`${node.column('name')} = ${template.column('node')} AND ${node.column('clusterId')} <> ${template.column('clusterId')}`,
+  );
+  return all([
+    cluster.exists(isConfigured),
+    node.exists(isNodeOf(node, template)),
+    ...(isProvided(clusterId) ? [] : [sql`NOT ${elsewhere}`]),
+  ]);
+}
+
+/** Its row goes when Proxmox has removed it; nobody is to clone from it any more before. */
+function isBeingRemoved(template: RowRef): Sql {
+  const step = template.beside('ReplicationStep');
+  return step.exists(
+    all([
+      sql`${step.column('clusterId')} = ${template.column('clusterId')}`,
+      sql`${step.column('phase')} = 'REMOVING'`,
+      sql`${step.column('vmid')} = ${template.column('vmid')}`,
+    ]),
+  );
+}
+
+/** A channel of the name goes before a version. */
+function selectChannelTarget(target: SqlTarget, { family: name, channel: wanted }: ResolutionValues): Sql {
+  const family = new RowRef(target, 'Family', 'f');
+  const channel = new RowRef(target, 'FamilyChannel', 'c');
+  const version = new RowRef(target, 'FamilyVersion', 'w');
+  return sql`SELECT ${family.column('id')} AS family, ${channel.column('id')} AS channel,
+      CASE WHEN ${channel.column('id')} IS NULL THEN ${version.column('id')} ELSE ${channel.column('versionId')} END AS version
+    FROM ${family.from}
+    LEFT JOIN ${channel.from} ON ${channel.column('familyId')} = ${family.column('id')} AND ${channel.column('name')} = ${wanted}
+    LEFT JOIN ${version.from} ON ${version.column('familyId')} = ${family.column('id')} AND ${version.column('name')} = ${wanted}
+    WHERE ${family.column('name')} = ${name}`;
+}
+
+/** A caller who is restricted to some clusters sees only the versions that have an original there. */
+function isVersionVisible(version: RowRef): Sql {
+  if (!version.target.scope?.clusters) return sql`TRUE`;
+  const template = version.beside('Template');
+  return template.exists(sql`${template.column('versionId')} = ${version.column('id')}`);
+}
+
+/** Whoever sees some clusters only knows of a family by its originals there. */
+function isFamilyVisible(target: SqlTarget): Sql {
+  if ((target.scope?.clusters ?? null) === null) return sql`TRUE`;
+  const version = new RowRef(target, 'FamilyVersion', 's');
+  const template = version.beside('Template');
+  return sql`EXISTS (SELECT 1 FROM ${version.from} JOIN ${template.from}
+    ON ${template.column('versionId')} = ${version.column('id')} WHERE ${version.column('familyId')} = pointed.family)`;
+}
+
+/** The clusters that have the node, or the cluster itself where no node is named. */
+function selectClusters(target: SqlTarget, { node: name, clusterId }: ResolutionValues): Sql {
+  const cluster = new RowRef(target, 'Cluster', 'k');
+  const node = cluster.beside('Node');
+  const isCluster = isProvided(clusterId) ? [sql`${cluster.column('id')} = ${clusterId}`] : [];
+  const isNode = sql`${node.column('clusterId')} = ${cluster.column('id')} AND ${node.column('name')} = ${name ?? null}`;
+  const hasNode = isProvided(name) ? [node.exists(isNode)] : [];
+  return sql`SELECT ${encodeColumns(cluster, ['id'], [sql`CAST('CLUSTER' AS TEXT)`])}, '' FROM ${cluster.from}
+    WHERE ${all([sql`${cluster.column('configured')} = TRUE`, ...isCluster, ...hasNode])}`;
+}
+
+function isProvided(value: SqlValue | null | undefined): value is SqlValue {
+  return value !== null && value !== undefined;
+}

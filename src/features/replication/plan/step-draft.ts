@@ -1,0 +1,219 @@
+import { findHostBlocker, findPrivilegeBlocker, findStartBlockers, getFileAvailability } from '../../../guests/preconditions/blockers.ts';
+import { blockedBy, type Reason, type Warning } from '../../../guests/preconditions/reasons.ts';
+import { resolveCopySource } from '../../../guests/preconditions/source-disks.ts';
+import { getStorageKey } from '../../../guests/preconditions/storage.ts';
+import { isCopiedDisk } from '../../../inventory/lineage/generation.ts';
+import { unknownFacts } from '../../../inventory/cluster-facts.ts';
+import type { ReplicationPolicy } from '../policy/policy.ts';
+import { formatReplicaName } from '../policy/replica-name.ts';
+import { getTargetStorage } from '../policy/selection.ts';
+import { computeBasis } from './rejections.ts';
+import type { ClusterModel, ObservedPlanTemplate } from './cluster-model.ts';
+import { findRoute, type CopyRoute, type RouteResult } from './routes.ts';
+import type { CopyMethod, CopyPreparation, PlannedStep } from './types.ts';
+
+export interface DraftRequest {
+  source: ObservedPlanTemplate;
+  /** Guests whose bytes are the source's: itself first, then current replicas. */
+  copies: readonly ObservedPlanTemplate[];
+  target: string;
+  policy: ReplicationPolicy;
+  model: ClusterModel;
+  replacesVmid?: number;
+}
+
+/** A step, the route it takes, and what deserves a look. */
+export interface StepDraft {
+  step: PlannedStep;
+  route: CopyRoute;
+  warnings: Warning[];
+}
+
+/** From the cheapest, which copies nothing over the network, to the dearest. */
+const methodsByCost: readonly CopyMethod[] = ['SHARED_TARGET', 'LOCAL_MIGRATE', 'LOCAL_MIGRATE_STORAGE', 'CONVERTING_CLONE'];
+
+/** The cheapest step that brings a source to a node, or why there is none. */
+export function draftStep(request: DraftRequest): StepDraft | { reason: Reason } {
+  const results = request.copies.map((copy) => ({ copy, result: routeFrom(copy, request) }));
+  const routes = results.flatMap(({ copy, result }) =>
+    'route' in result ? [{ copy, route: result.route }] : [],
+  );
+  const best = routes.sort(
+    (a, b) =>
+      getRouteCost(a.route) - getRouteCost(b.route) || request.copies.indexOf(a.copy) - request.copies.indexOf(b.copy),
+  )[0];
+  if (best) return buildDraft(request, best);
+  const [refusal] = results.flatMap(({ result }) => ('reason' in result ? [result] : []));
+  return refusal ?? blockedBy('SOURCE_NOT_SEEN', 'Nothing can be copied from');
+}
+
+/** The bytes that pass through the source's node come first, then how the step is done. */
+function getRouteCost(route: CopyRoute): number {
+  return (route.temporary.length > 0 ? methodsByCost.length : 0) + methodsByCost.indexOf(route.way);
+}
+
+function routeFrom(copy: ObservedPlanTemplate, { target, policy, model }: DraftRequest): RouteResult {
+  const { kind, node, details } = copy.seen;
+  const described = resolveCopySource({ kind, node, disks: details.disks }, model.storages);
+  if ('reason' in described) return described;
+  const result = findRoute({
+    source: described.source,
+    target,
+    wanted: getTargetStorage(policy, target),
+    storages: model.storages,
+    fullCloneOnly: policy.fullCloneOnly === 'replicate',
+  });
+  if ('reason' in result) return result;
+  const { facts = unknownFacts } = model;
+  const migrates = result.route.migrate !== undefined;
+  const reason =
+    findPrivilegeBlocker(facts, policy) ??
+    findHostBlocker({ vmid: copy.vmid, guest: details, node, target, migrates, facts });
+  return reason ? { reason } : result;
+}
+
+interface SelectedRoute {
+  copy: ObservedPlanTemplate;
+  route: CopyRoute;
+}
+
+function buildDraft(request: DraftRequest, { copy, route }: SelectedRoute): StepDraft {
+  const { source, target, policy, model } = request;
+  const { prepare, warnings } = planPreparation(copy, { target, route, model });
+  const step = buildStep(request, { copy, route, prepare });
+  const { facts, storages } = model;
+  const basis = computeBasis({ step, source, copy, policy, storages, facts });
+  return {
+    step: { ...step, basis },
+    route,
+    warnings: [...warnings, ...listHostWarnings(copy, { target, route, prepare, model })],
+  };
+}
+
+function buildStep(
+  { source, target, policy, model, replacesVmid }: DraftRequest,
+  { copy, route, prepare }: SelectedRoute & { prepare: CopyPreparation },
+): Omit<PlannedStep, 'basis'> {
+  const { vmid, name, seen, lineage } = source;
+  return {
+    kind: 'REPLICA',
+    guestKind: seen.kind,
+    way: route.way,
+    sourceVmid: vmid,
+    sourceNode: seen.node,
+    sourceGeneration: seen.details.generation,
+    sourceDescription: seen.details.description,
+    copyVmid: copy.vmid,
+    copyNode: copy.seen.node,
+    targetNode: target,
+    targetStorage: route.targetStorage,
+    clone: route.clone,
+    migrate: route.migrate,
+    prepare,
+    name: formatReplicaName(policy.namePattern, { name, node: target, vmid }),
+    bytes: copy.seen.details.diskBytes,
+    bandwidthLimit: policy.bandwidthLimit,
+    storages: [
+      ...new Set([...listSourceStorageKeys(copy, model), ...route.temporary.map(toKey), ...route.permanent.map(toKey)]),
+    ].sort(),
+    replacesVmid,
+    classId: lineage.classId,
+  };
+}
+
+function listSourceStorageKeys({ seen }: ObservedPlanTemplate, model: ClusterModel): string[] {
+  return seen.details.disks.flatMap(({ storage, cdrom, unused }) => {
+    const found =
+      storage === undefined || cdrom || unused ? undefined : model.storages.find(seen.node, storage);
+    return found ? [getStorageKey(found)] : [];
+  });
+}
+
+function toKey({ key }: { key: string }): string {
+  return key;
+}
+
+/** What the copy's configuration loses on its way, and what is worth telling of it. */
+export function planPreparation(
+  { seen, vmid }: ObservedPlanTemplate,
+  { target, route, model }: { target: string; route: CopyRoute; model: ClusterModel },
+): { prepare: CopyPreparation; warnings: Warning[] } {
+  const { disks, protection, onboot, needs } = seen.details;
+  const { facts = unknownFacts, storages } = model;
+  const isShared = (storage: string) => {
+    const there = storages.find(target, storage);
+    return there?.shared === true && there.active;
+  };
+  const detached = disks.filter(({ cdrom, storage, hostDrive }) =>
+    storage === undefined ? hostDrive && route.migrate !== undefined : cdrom && !isShared(storage),
+  );
+  const script = needs.files.find(({ key }) => key === 'hookscript');
+  // Only root's own login may change it; for all others the copy keeps what the template has.
+  const drop =
+    script !== undefined &&
+    facts.isRoot &&
+    getFileAvailability(script, { node: target, facts, storages }) === 'MISSING';
+  const remove = [protection && 'protection', onboot && 'onboot', drop && 'hookscript'];
+  return {
+    prepare: {
+      detach: detached.map(({ drive }) => drive),
+      remove: remove.filter((key) => key !== false),
+    },
+    warnings: [
+      ...detached.map(({ drive, volume }): Warning => ({
+        code: 'CD_EMPTIED',
+        message: `CD drive ${drive} of the replica on node ${target} is empty: ${volume ?? "the host's drive"} of template ${vmid} cannot be taken there`,
+      })),
+      ...(drop
+        ? [
+            {
+              code: 'HOOK_SCRIPT_REMOVED' as const,
+              message: `The replica on node ${target} has no hook script: ${script.volume} is not there`,
+            },
+          ]
+        : []),
+    ],
+  };
+}
+
+interface HostWarningInput {
+  target: string;
+  route: CopyRoute;
+  prepare: CopyPreparation;
+  model: ClusterModel;
+}
+
+/** What a replica has of its host, or misses there: it is made all the same. */
+export function listHostWarnings({ seen, vmid }: ObservedPlanTemplate, step: HostWarningInput): Warning[] {
+  const { target, route, prepare, model } = step;
+  const { needs, disks } = seen.details;
+  const { facts = unknownFacts, storages } = model;
+  const files = needs.files.filter(({ key }) => !prepare.remove.includes(key));
+  const missing = findStartBlockers({
+    guest: { disks, needs: { ...needs, files } },
+    node: target,
+    facts,
+    storages,
+  });
+  const local = route.migrate === undefined ? needs.devices.filter((device) => device.local) : [];
+  return [
+    ...missing.map(({ code, message }) => ({
+      code,
+      message: `${message}: machines like template ${vmid} do not start there`,
+    })),
+    ...local.map(({ key }): Warning => ({
+      code: 'HOST_DEVICE',
+      message: `${key} of the replica is a device of whatever node it is on`,
+    })),
+    ...listDiskWarnings({ disks, vmid }),
+  ];
+}
+
+function listDiskWarnings({
+  disks,
+  vmid,
+}: Pick<ObservedPlanTemplate['seen']['details'], 'disks'> & { vmid: number }): Warning[] {
+  if (disks.some(isCopiedDisk)) return [];
+  const message = `Template ${vmid} has no disk: what is made of it is empty`;
+  return [{ code: 'NO_DISK', message }];
+}

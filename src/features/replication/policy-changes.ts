@@ -1,0 +1,120 @@
+import { runIdempotent } from '../../jobs/submission.ts';
+import { previewPlan } from './plan-preview.ts';
+import { applyPause, readPolicies } from './effective-policy.ts';
+import { getCluster, wakeWorker, type EngineCluster, type JobRuntime } from '../../jobs/runtime.ts';
+import type { EffectivePolicy, ReplicationPolicy } from './policy/policy.ts';
+import { findUnknownPolicyNames, validatePolicy } from './policy/validation.ts';
+import type { PolicyChange, PolicyChangeResult } from './types.ts';
+import type { ReplicationRuntime } from './runtime.ts';
+
+/**
+ * Stores the policy of a cluster: from the next plan on it stands over the clusters file's, as a whole. A dry run stores
+ * nothing and answers the plan that it would lead to.
+ * @throws InvalidPolicyError
+ * @throws ReplicationError CLUSTER_NOT_FOUND, IDEMPOTENCY_CONFLICT
+ */
+export async function setPolicy(engine: ReplicationRuntime, change: PolicyChange): Promise<PolicyChangeResult> {
+  const { clusterId, idempotencyKey, dryRun = false } = change;
+  const cluster = getCluster(engine, clusterId);
+  const policy = validatePolicy(change.policy);
+  if (dryRun) return previewPolicy(engine, clusterId, policy);
+  const storedAt = await storePolicy(engine, { clusterId, policy, idempotencyKey });
+  requestPlanRefresh(engine, cluster);
+  return {
+    clusterId,
+    policy,
+    source: 'STORED',
+    storedAt,
+    remarks: await checkPolicyNames(engine, clusterId, policy),
+  };
+}
+
+/** Whoever works on the cluster makes a plan soon, so that placements are told by the new policy. */
+function requestPlanRefresh(engine: ReplicationRuntime, cluster: EngineCluster): void {
+  cluster.hasNewPolicy = true;
+  void wakeWorker(engine, cluster.id);
+}
+
+async function previewPolicy(
+  engine: ReplicationRuntime,
+  clusterId: string,
+  policy: ReplicationPolicy,
+): Promise<PolicyChangeResult> {
+  const wanted = await applyPause(engine, clusterId, policy);
+  const [plan] = await previewPlan(engine, { clusterId }, wanted);
+  return { clusterId, policy, source: 'STORED', plan, remarks: plan?.remarks };
+}
+
+/** What the policy names and the last scan did not see. */
+async function checkPolicyNames(
+  { store: { prisma } }: ReplicationRuntime,
+  clusterId: string,
+  policy: ReplicationPolicy,
+): Promise<string[]> {
+  const where = { where: { clusterId }, select: { name: true } } as const;
+  const [nodes, storages] = await Promise.all([prisma.node.findMany(where), prisma.storage.findMany(where)]);
+  const listNames = (rows: readonly { name: string }[]) => [...new Set(rows.map(({ name }) => name))];
+  const originals = {
+    clusterId,
+    isReplica: false,
+    isClassTemplate: false,
+    state: { not: 'MISSING' },
+  } as const;
+  const templates = await prisma.template.findMany({ where: originals, select: { vmid: true, name: true } });
+  return findUnknownPolicyNames(policy, { nodes: listNames(nodes), storages: listNames(storages), templates });
+}
+
+async function storePolicy(
+  engine: ReplicationRuntime,
+  { clusterId, policy, idempotencyKey }: PolicyChange & { policy: ReplicationPolicy },
+): Promise<Date> {
+  const options = { key: idempotencyKey, mutation: 'setReplicationPolicy', input: { clusterId, policy } };
+  const [storedAt] = await runIdempotent(engine, options, async (database) => {
+    const now = engine.clock.now();
+    const data = { policy: JSON.stringify(policy), updatedAt: new Date(now) };
+    await database.replicationPolicy.upsert({
+      where: { clusterId },
+      create: { clusterId, ...data },
+      update: data,
+    });
+    engine.logger.info({ clusterId, policy }, 'replication policy stored');
+    // What a repeat is answered: the moment of the first time.
+    return [now];
+  });
+  return new Date(storedAt ?? engine.clock.now());
+}
+
+/**
+ * Takes a stored policy away: the clusters file's holds again. Nothing happens where none is stored.
+ * @throws ReplicationError CLUSTER_NOT_FOUND
+ */
+export async function resetPolicy(engine: ReplicationRuntime, clusterId: string): Promise<EffectivePolicy> {
+  const cluster = getCluster(engine, clusterId);
+  const { count } = await engine.store.prisma.replicationPolicy.deleteMany({ where: { clusterId } });
+  if (count > 0) engine.logger.info({ clusterId }, 'stored replication policy taken away');
+  requestPlanRefresh(engine, cluster);
+  const inForce = (await readPolicies(engine, [clusterId])).get(clusterId);
+  if (inForce !== undefined) return inForce;
+  throw new TypeError(`the configured cluster ${clusterId} has no policy`);
+}
+
+/** Holds a cluster's replication, or goes on with it: null. @throws ReplicationError CLUSTER_NOT_FOUND */
+export async function setPaused(
+  engine: JobRuntime,
+  clusterId: string,
+  pause: { readonly by?: string } | null,
+): Promise<void> {
+  getCluster(engine, clusterId);
+  const paused = pause !== null;
+  // One that is held already is held since then, by who did it.
+  await engine.store.prisma.cluster.updateMany({
+    where: { id: clusterId, paused: !paused },
+    data: {
+      paused,
+      pausedAt: paused ? new Date(engine.clock.now()) : null,
+      pausedBy: pause?.by ?? null,
+    },
+  });
+  engine.logger.info({ clusterId, paused }, paused ? 'replication paused' : 'replication resumed');
+  await wakeWorker(engine, clusterId);
+}

@@ -1,0 +1,114 @@
+import { cancelRun, retryRun, waitForRun, waitUntilSettled } from '../../jobs/run-control.ts';
+import { requestReplication } from './requests.ts';
+import { resetPolicy, setPaused, setPolicy } from './policy-changes.ts';
+import { previewPlan } from './plan-preview.ts';
+import { removeReplicas } from './removals.ts';
+import { submitRun } from '../../jobs/submission.ts';
+import { getCluster } from '../../jobs/runtime.ts';
+import { readRunWaits, type RunWait } from './run-waits.ts';
+import { readProgress } from '../../jobs/progress.ts';
+import { isPausedOrQuiet, readPolicies, readPolicy } from './effective-policy.ts';
+import { readSchedule, runTimers } from './timers.ts';
+import type { Replicator, ScanReport } from './types.ts';
+import { refreshPlan, scanOnce } from './scan.ts';
+import { withClusterLease } from '../../jobs/heartbeat.ts';
+import { Stopped, type ClusterScheduler, type Engine, type JobHandlers } from '../../jobs/handlers.ts';
+import type { ReplicationRuntime } from './runtime.ts';
+import { toNewStep } from '../../guests/step-spec.ts';
+import { startWorkers } from '../../jobs/worker.ts';
+
+/** Makes a replicator; nothing happens until it is started. */
+export function createReplicator(runtime: ReplicationRuntime, handlers: JobHandlers): Replicator {
+  const engine = { ...runtime, handlers, scheduler: createScheduler(runtime) };
+  const life = createLifecycle(engine);
+  return {
+    events: engine.events,
+    start: life.start,
+    stop: life.stop,
+    scan: (clusterId) => scanClusters(engine, clusterId),
+    request: (request) => requestReplication(engine, request),
+    plan: (request) => previewPlan(engine, request),
+    cancel: (runId) => cancelRun(engine, runId),
+    retry: (runId, trigger) => retryRun(engine, runId, trigger),
+    pause: (clusterId, by) => setPaused(engine, clusterId, { by }),
+    resume: (clusterId) => setPaused(engine, clusterId, null),
+    withLease: (request, work) => withClusterLease(engine, request, work),
+    readPolicies: (clusterIds) => readPolicies(engine, clusterIds),
+    readSchedule: (clusterIds) => readSchedule(engine, clusterIds),
+    setPolicy: (change) => setPolicy(engine, change),
+    resetPolicy: (clusterId) => resetPolicy(engine, clusterId),
+    removeReplicas: (request) => removeReplicas(engine, request),
+    submit: async (run) => submitRun(engine, { ...run, steps: run.steps.map(toNewStep) }),
+    progress: (runId) => readProgress(engine, runId),
+    findHolds: (runIds) => findRunWaits(engine, runIds),
+    finished: (runId, waiting) => waitForRun(engine, runId, waiting),
+    steps: (runId) =>
+      engine.store.prisma.replicationStep.findMany({ where: { runId }, orderBy: { id: 'asc' } }),
+    settled: (waiting) => waitUntilSettled(engine, waiting),
+  };
+}
+
+function createScheduler(engine: ReplicationRuntime): ClusterScheduler {
+  return {
+    isPaused: (clusterId) => isPausedOrQuiet(engine, clusterId),
+    readLimits: async (clusterId) => (await readPolicy(engine, clusterId)).limits,
+    runTimers: (cluster, signal) => runTimers(engine, cluster, signal),
+    onPolicyChanged: (context) => refreshPlan({ ...context, engine }),
+  };
+}
+
+function findRunWaits(engine: ReplicationRuntime, runIds: readonly number[]): Promise<Map<number, RunWait>> {
+  const { store, clock, owner } = engine;
+  const worker = { owner, readPolicies: (ids: readonly string[]) => readPolicies(engine, ids) };
+  return readRunWaits({ store, clock, worker }, runIds);
+}
+
+/** A store that is away now keeps nobody from working once it is back. */
+async function requestAtStart(engine: ReplicationRuntime): Promise<void> {
+  try {
+    await requestReplication(engine, { trigger: 'BOOT' });
+  } catch (error) {
+    engine.logger.error(
+      { err: error },
+      'the run at the start could not be asked for: ask for one, or wait for the timer',
+    );
+  }
+}
+
+function createLifecycle(engine: Engine & ReplicationRuntime): Pick<Replicator, 'start' | 'stop'> {
+  const stopping = new AbortController();
+  const { runAtStart } = engine;
+  let joinWorkers: (() => Promise<void>) | undefined;
+  return {
+    start: async ({ shares = false } = {}) => {
+      if (joinWorkers !== undefined) return;
+      const clusters = [...engine.clusters.keys()];
+      engine.logger.info({ clusters, trigger: 'BOOT', runAtStart }, 'Template replication startup');
+      if (runAtStart) await requestAtStart(engine);
+      joinWorkers = await startWorkers(engine, { shares, signal: stopping.signal });
+    },
+    stop: async () => {
+      stopping.abort(new Stopped('the server stops'));
+      await joinWorkers?.();
+    },
+  };
+}
+
+function scanClusters(engine: ReplicationRuntime, clusterId?: string): Promise<ScanReport[]> {
+  const clusters = clusterId === undefined ? [...engine.clusters.values()] : [getCluster(engine, clusterId)];
+  return Promise.all(
+    clusters.map(async (cluster) => {
+      const { observation, summary } = await scanOnce({ engine, cluster });
+      const count = (kind: string) => summary.changes.filter((change) => change.kind === kind).length;
+      return {
+        clusterId: cluster.id,
+        reached: observation.reachable && !observation.guestsHidden,
+        templates: observation.templates.length,
+        appeared: count('APPEARED'),
+        missing: count('VANISHED'),
+        errorCode: observation.failure?.code,
+        errorMessage: observation.failure?.message,
+      };
+    }),
+  );
+}

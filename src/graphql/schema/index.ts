@@ -1,0 +1,37 @@
+import type { GraphQLSchema } from 'graphql';
+import { builder } from './builder.ts';
+import './access/mutations.ts';
+import './access/types.ts';
+import './classes/mutations.ts';
+import './classes/plan.ts';
+import './classes/types.ts';
+import './clusters/mutations.ts';
+import './clusters/types.ts';
+import './families/mutations.ts';
+import './families/resolution.ts';
+import './families/types.ts';
+import './links/mutations.ts';
+import './links/plan.ts';
+import './links/types.ts';
+import './replication/mutations.ts';
+import './replication/placements.ts';
+import './replication/plan.ts';
+import './replication/policy-mutations.ts';
+import './replication/policy.ts';
+import './runs/mutations.ts';
+import './runs/progress.ts';
+import './runs/types.ts';
+import './server/activity.ts';
+import './server/types.ts';
+import './templates/changes.ts';
+import './templates/filters.ts';
+import './templates/queries.ts';
+import './templates/stats.ts';
+import './templates/types.ts';
+import './webhooks/mutations.ts';
+import './webhooks/types.ts';
+
+/** Builds the schema. It is pure: what its resolvers need comes with the context. */
+export function createSchema(): GraphQLSchema {
+  return builder.toSchema();
+}

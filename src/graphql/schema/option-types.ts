@@ -1,0 +1,113 @@
+/** Derives matching GraphQL output and input types from the zod schema of a group of options. */
+import type { InputFieldBuilder, InputRef, ObjectFieldBuilder, OutputRef } from '@pothos/core';
+import { z } from 'zod';
+import { builder } from './builder.ts';
+
+type Types = typeof builder.$inferSchemaTypes;
+type Values = Readonly<Record<string, unknown>>;
+
+/** The parts of a field that its zod schema does not provide. */
+interface OptionField {
+  /** Required unless the option is a scalar or a list of scalars. */
+  readonly type?: { readonly output: OutputRef; readonly input: InputRef };
+  readonly description: string;
+  /** Replaces `description` in the input type. */
+  readonly inputDescription?: string;
+  /** Appended to the description of the output field. */
+  readonly outputNote?: string;
+  /** Appended to the description of the input field. If omitted, a scalar or enum option states its default. */
+  readonly inputNote?: string;
+}
+
+/** One entry per option, so that an option without a GraphQL field fails to compile. */
+export type OptionFields<Shape> = Readonly<Record<keyof Shape, OptionField>>;
+
+/** Defines the object type `name` and the input type `<name>Input`. */
+export function defineOptionTypes<Shape extends z.ZodRawShape>(
+  name: string,
+  { shape }: { readonly shape: Shape },
+  { description, inputDescription = description, fields }: { description: string; inputDescription?: string; fields: OptionFields<NoInfer<Shape>> },
+) {
+  return {
+    output: builder.objectRef<Values>(name).implement({
+      description,
+      fields: (t) => deriveOutputFields(t, { shape, fields }, (values) => values),
+    }),
+    input: builder.inputType(`${name}Input`, {
+      description: inputDescription,
+      fields: (t) => deriveInputFields(t, { shape, fields }),
+    }),
+  };
+}
+
+/** Defines an enum from a description of each value. The GraphQL names are the values in upper case. */
+export function defineOptionEnum<Value extends string>(
+  name: string,
+  { description, values }: { description: string; values: Record<Value, string> },
+) {
+  const entries = Object.entries<string>(values).map(([value, text]) => [value.toUpperCase(), { value, description: text }] as const);
+  const ref = builder.enumType(name, { description, values: Object.fromEntries(entries) });
+  return { output: ref, input: ref };
+}
+
+interface OptionGroup {
+  readonly shape: z.ZodRawShape;
+  readonly fields: OptionFields<z.ZodRawShape>;
+}
+
+/** Returns an output field per option. A field is nullable if its option is optional and has no default. */
+export function deriveOutputFields<Parent>(t: ObjectFieldBuilder<Types, Parent>, group: OptionGroup, getValues: (parent: Parent) => Values) {
+  return mapOptions(group, ({ name, type, isList, isOptional, description, outputNote }) =>
+    t.field({
+      type: isList ? [type.output] : type.output,
+      nullable: isOptional,
+      description: outputNote ? `${description} ${outputNote}` : description,
+      resolve: (parent) => getValues(parent)[name],
+    }),
+  );
+}
+
+/** Returns an input field per option. The zod schema, not GraphQL, applies the defaults. */
+export function deriveInputFields(t: InputFieldBuilder<Types, 'InputObject'>, group: OptionGroup) {
+  return mapOptions(group, ({ type, isList, isRequired, description, inputDescription = description, inputNote }) =>
+    t.field({
+      type: isList ? [type.input] : type.input,
+      required: isRequired,
+      description: inputNote ? `${inputDescription} ${inputNote}` : inputDescription,
+    }),
+  );
+}
+
+function mapOptions<Field>({ shape, fields }: OptionGroup, createField: (option: ReturnType<typeof inspectOption>) => Field): Record<string, Field> {
+  return Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, createField(inspectOption(name, shape[name], field))]));
+}
+
+function inspectOption(name: string, schema: unknown, field: OptionField) {
+  const isOptional = schema instanceof z.ZodOptional;
+  const hasDefault = schema instanceof z.ZodDefault;
+  const value = isOptional || hasDefault ? schema.unwrap() : schema;
+  const isList = value instanceof z.ZodArray;
+  const scalar = () => toScalar(name, isList ? value.element : value);
+  return {
+    ...field,
+    name,
+    type: field.type ?? { output: scalar(), input: scalar() },
+    inputNote: field.inputNote ?? (hasDefault ? describeDefault(schema.parse(undefined), value) : undefined),
+    isList,
+    isOptional,
+    isRequired: !isOptional && !hasDefault,
+  };
+}
+
+function toScalar(name: string, schema: unknown): 'Boolean' | 'Float' | 'Int' | 'String' {
+  if (schema instanceof z.ZodString) return 'String';
+  if (schema instanceof z.ZodBoolean) return 'Boolean';
+  if (schema instanceof z.ZodNumber) return z.toJSONSchema(schema).type === 'integer' ? 'Int' : 'Float';
+  throw new TypeError(`Cannot derive a GraphQL type for the option "${name}": it is not a scalar. Set its type.`);
+}
+
+function describeDefault(value: unknown, schema: unknown): string | undefined {
+  if (typeof value === 'object') return undefined;
+  const text = typeof value === 'string' ? value : JSON.stringify(value);
+  return `Default ${schema instanceof z.ZodEnum ? text.toUpperCase() : text}.`;
+}

@@ -1,0 +1,103 @@
+import { hash } from 'node:crypto';
+import SchemaBuilder, { BasePlugin, type PothosOutputFieldConfig, type SchemaTypes } from '@pothos/core';
+import { defaultFieldResolver, type GraphQLFieldResolver } from 'graphql';
+import { z } from 'zod';
+import type { AuditResult } from '../../access/audit-log.ts';
+import { isValidIdempotencyKey } from '../../store/idempotency.ts';
+import type { GraphqlContext } from '../context.ts';
+import { RequestError } from '../errors.ts';
+import { exposesColumn } from '../sql/descriptors.ts';
+
+/** The parts of a mutation payload that the audit log records. */
+const payload = z.object({
+  result: z.unknown(),
+  userErrors: z.array(z.object({ code: z.string() })),
+});
+const run = z.object({ id: z.int(), trigger: z.string() });
+const withRun = z.union([
+  run.transform(({ id }) => id),
+  z.object({ runs: z.array(run) }).transform(({ runs }) => runs[0]?.id),
+  z.object({ run: run.nullish() }).transform(({ run: one }) => one?.id),
+]);
+
+type Resolver<Types extends SchemaTypes> = GraphQLFieldResolver<unknown, Types['Context'], object>;
+
+declare global {
+  namespace PothosSchemaTypes {
+    interface Plugins<Types extends SchemaTypes> {
+      audit: AuditPlugin<Types>;
+      columns: ColumnsPlugin<Types>;
+      idempotency: IdempotencyPlugin<Types>;
+    }
+  }
+}
+
+/** Records every mutation in the audit log, whether it arrives over HTTP or from the CLI. */
+class AuditPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
+  override wrapResolve(resolve: Resolver<Types>, field: PothosOutputFieldConfig<Types>): Resolver<Types> {
+    if (field.kind !== 'Mutation') return resolve;
+    return (parent, args, context, info) => {
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Plugins are generic, but only our builder uses this one.
+      const { audit, caller, origin } = context as GraphqlContext;
+      const input = 'input' in args ? args.input : undefined;
+      const work = async (): Promise<unknown> => resolve(parent, args, context, info);
+      return audit ? audit.follow({ caller, origin, what: field.name, input }, work, toOutcome) : work();
+    };
+  }
+}
+
+export const auditPlugin = 'audit';
+SchemaBuilder.registerPlugin(auditPlugin, AuditPlugin);
+
+function toOutcome(ended: { readonly result: unknown } | { readonly error: unknown }): AuditResult {
+  if ('error' in ended) return toErrorOutcome(ended.error);
+  const { result, userErrors } = payload.parse(ended.result);
+  const [error] = userErrors;
+  if (error) return { outcome: 'FAILED', code: error.code };
+  return { outcome: 'DONE', runId: withRun.safeParse(result).data };
+}
+
+function toErrorOutcome(error: unknown): AuditResult {
+  const code = error instanceof RequestError ? String(error.extensions['code']) : 'INTERNAL_SERVER_ERROR';
+  return { outcome: code === 'FORBIDDEN' ? 'REFUSED' : 'FAILED', code };
+}
+
+const keyedArguments = z.object({ input: z.looseObject({ idempotencyKey: z.string().refine(isValidIdempotencyKey) }) });
+
+/**
+ * Replaces the `idempotencyKey` of every mutation with a hash of the caller and the key, so that a caller cannot replay or
+ * block another caller's request. An invalid key is passed on unchanged for the service to reject.
+ */
+class IdempotencyPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
+  override wrapResolve(resolve: Resolver<Types>, field: PothosOutputFieldConfig<Types>): Resolver<Types> {
+    if (field.kind !== 'Mutation') return resolve;
+    return (parent, args, context, info) => {
+      const input = keyedArguments.safeParse(args).data?.input;
+      if (!input) return resolve(parent, args, context, info);
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Plugins are generic, but only our builder uses this one.
+      const { tokenId, name } = (context as GraphqlContext).caller;
+      const idempotencyKey = hash('sha256', JSON.stringify([tokenId ?? name, input.idempotencyKey]));
+      return resolve(parent, { ...args, input: { ...input, idempotencyKey } }, context, info);
+    };
+  }
+}
+
+export const idempotencyPlugin = 'idempotency';
+SchemaBuilder.registerPlugin(idempotencyPlugin, IdempotencyPlugin);
+
+/**
+ * Tells the SQL planner that a Prisma field with the default resolver reads the column of the same name. A field with
+ * another name declares its column with `exposesColumn`.
+ */
+class ColumnsPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
+  override onOutputFieldConfig(field: PothosOutputFieldConfig<Types>): PothosOutputFieldConfig<Types> {
+    if (field.kind !== 'PrismaObject' || field.resolve !== defaultFieldResolver) return field;
+    // The planner does not check scopes, so protected fields are left to their resolvers.
+    const type = this.buildCache.getTypeConfig(field.parentType, 'Object');
+    if (field.pothosOptions.authScopes || type.pothosOptions.authScopes) return field;
+    return { ...field, extensions: { ...exposesColumn(field.name), ...field.extensions } };
+  }
+}
+
+export const columnsPlugin = 'columns';
+SchemaBuilder.registerPlugin(columnsPlugin, ColumnsPlugin);

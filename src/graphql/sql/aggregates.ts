@@ -1,0 +1,87 @@
+import { z } from 'zod';
+import { asList, decodeColumn, encodeColumns, type ColumnValue } from '../../store/sql/json-codec.ts';
+import { RowRef, type SqlTarget } from '../../store/sql/row-ref.ts';
+import { raw, sql, type Sql } from '../../store/sql/sql.ts';
+import type { Store } from '../../store/store.ts';
+import type { AggregateRead } from './descriptors.ts';
+import type { RowList } from './rows.ts';
+
+/** How rows of a list are read and arranged, by id. */
+interface AggregateOptions<Args, Values, Row, Source> {
+  /** Columns that are read of each row, by Prisma's names. */
+  readonly columns: readonly (keyof Row & string)[];
+  /** What else is known of each row, true or false, by the names that it is put under. */
+  readonly conditions?: Readonly<Record<string, (row: RowRef, values: Values) => Sql>>;
+  /** @throws {RequestError} BAD_USER_INPUT */
+  read(args: Args): Values;
+  needsResolver?(rows: readonly Row[], values: Values): boolean;
+  arrange(rows: readonly Row[], values: Values): Source | null;
+}
+
+/** Describes something that is arranged from columns of the rows of a list. */
+export function defineAggregate<Args, Values, Row extends { readonly id: number }, Source>(
+  list: RowList<Values>,
+  { columns, conditions = {}, read, needsResolver, arrange }: AggregateOptions<Args, Values, Row, Source>,
+): AggregateRead<Args, Values, Row, Source> {
+  const names = [...columns, ...Object.keys(conditions)];
+  return {
+    kind: 'aggregate',
+    read,
+    needsResolver,
+    select: (values, target, { write }) => {
+      const row = new RowRef(target, list.model, 't');
+      const known = Object.values(conditions).map((condition) => condition(row, values));
+      return sql`SELECT ${encodeColumns(row, columns, known)} AS facts, ${write(row)} AS written
+        FROM ${row.from} WHERE ${list.where(values, row)}`;
+    },
+    parse: (facts, { tables }) => {
+      const table = tables.get(list.model);
+      const row: Record<string, ColumnValue> = {};
+      for (const [place, value] of asList(facts).entries()) {
+        const name = names[place] ?? '';
+        row[name] = decodeColumn(table?.columns.get(name) ?? { type: 'Boolean' }, value);
+      }
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the columns and conditions are the keys of Row
+      return row as Row;
+    },
+    // Sorted here: SQLite takes longer to make ready for that than for all else.
+    arrange: (rows, values) => arrange(rows.toSorted(byId), values),
+  };
+}
+
+function byId(left: { readonly id: number }, right: { readonly id: number }): number {
+  return left.id - right.id;
+}
+
+export const aggregateResultSchema = z.tuple([z.object({ facts: z.string(), written: z.string().nullable() })]);
+
+const everyField = { selects: () => true, write: () => sql`''` };
+
+/** Reads the facts of many rows by one statement, and arranges them. */
+export async function resolveAggregate<Args, Values, Row, Source>(
+  read: AggregateRead<Args, Values, Row, Source>,
+  args: Args,
+  store: Store,
+): Promise<Source | null> {
+  const values = read.read(args);
+  const statement = collectRows(read.select(values, store, everyField));
+  const [{ facts }] = aggregateResultSchema.parse(await store.prisma.$queryRaw(statement));
+  return read.arrange(parseAggregateRows(read, facts, store), values);
+}
+
+/** Reads the facts of all rows from what `collectRows` gave. */
+export function parseAggregateRows<Row>(
+  read: Pick<AggregateRead<never, unknown, Row>, 'parse'>,
+  facts: string,
+  target: SqlTarget,
+): Row[] {
+  return asList(JSON.parse(facts)).map((one) => read.parse(one, target));
+}
+
+/** Stands between the texts of two rows; JSON has no such character. */
+export const rowSeparator = '\u0003';
+
+/** Collects what a SELECT gives in one row: all facts as a JSON list, all texts between marks. */
+export function collectRows(select: Sql): Sql {
+  return sql`SELECT concat('[', string_agg(facts, ','), ']') AS facts, string_agg(written, '${raw(rowSeparator)}') AS written FROM (${select}) AS found`;
+}

@@ -1,0 +1,109 @@
+import { getNamedType, isObjectType, type GraphQLSchema } from 'graphql';
+import { z } from 'zod';
+import { RowRef, type SqlTarget } from '../../../store/sql/row-ref.ts';
+import { sql, type SqlValue } from '../../../store/sql/sql.ts';
+import type { RootRead, RowsRead } from '../descriptors.ts';
+import { parseGlobalId, parseRowId } from '../../ids.ts';
+import { parsePageRequest, type PageRequest, type PageReader } from '../pagination.ts';
+import { collectSubfields } from './selections.ts';
+import { joinParts, ResolverFallback } from './json-parts.ts';
+import { planAggregate } from './aggregate-plan.ts';
+import { planPage } from './page-plan.ts';
+import type { RootField, RootPlan, RootRequest } from './types.ts';
+import { writeFirst, writeList, writeRow } from './row-json.ts';
+
+/** The arguments of a field, as GraphQL has checked them against its definition. */
+export type Arguments = Readonly<Record<string, unknown>>;
+
+/**
+ * Reads what a field of Query is asked.
+ *
+ * @throws {RequestError | LeaveAlone} where the resolver would tell of an error.
+ */
+export function parseRootRequest(
+  read: RootRead,
+  args: Arguments,
+  { schema, ...reader }: PageReader & { schema: GraphQLSchema },
+): RootRequest {
+  switch (read.kind) {
+    case 'page':
+      return parsePageRequest(read.list, args, reader);
+    case 'node':
+      return parseNodeRequest(args['id'], schema, reader.target);
+    default:
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- GraphQL validated the arguments
+      return { form: null, values: read.read(args as never) };
+  }
+}
+
+/** Plans a field of Query. undefined when it is left alone. */
+export function planRoot(read: RootRead, field: RootField): RootPlan | undefined {
+  switch (read.kind) {
+    case 'page':
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- parseRootRequest returns this type for a page
+      return planPage(read, { ...field, request: field.request as PageRequest<unknown> });
+    case 'node':
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- parseRootRequest returns this type for a node
+      return planNode({ ...field, request: field.request as NodeRequest });
+    case 'aggregate':
+      return planAggregate(read, field);
+    default:
+      return planRows(read, field);
+  }
+}
+
+/** What `node` is asked: an object of a type that rows of a table are shown as, and which of them. */
+export type NodeRequest = RootRequest<{ readonly type: string; readonly model: string }, { readonly id: SqlValue }>;
+
+/**
+ * Reads which object a global id means.
+ *
+ * @throws {LeaveAlone} for what is no id of a row.
+ */
+export function parseNodeRequest(id: unknown, schema: GraphQLSchema, { tables }: SqlTarget): NodeRequest {
+  const decoded = parseGlobalId(String(id));
+  const model = readModel(schema.getType(decoded.typename));
+  const column = model === undefined ? undefined : tables.get(model)?.columns.get('id');
+  if (model === undefined || !column) throw new ResolverFallback();
+  const key = column.type === 'Int' ? parseRowId(decoded.id) : decoded.id;
+  return { form: { type: decoded.typename, model }, values: { id: key } };
+}
+
+/** Returns the Prisma model behind a Node type. */
+function readModel(type: unknown): string | undefined {
+  if (!isObjectType(type) || !type.getInterfaces().some(({ name }) => name === 'Node')) return undefined;
+  return type.extensions.model;
+}
+
+/** Plans `node`. */
+export function planNode(field: RootField<NodeRequest['form'], NodeRequest['values']>): RootPlan | undefined {
+  const { type, model } = field.request.form;
+  const list: RowsRead['list'] = {
+    model,
+    orders: [],
+    where: (_values, row) => sql`${row.column('id')} = ${field.request.values.id}`,
+    limit: 1,
+  };
+  const shown = field.scope.selectionContext.schema.getType(type);
+  return isObjectType(shown) ? planRows({ kind: 'one', list }, { ...field, type: shown }) : undefined;
+}
+
+const jsonResultSchema = z.tuple([z.object({ json: z.string() })]);
+
+/** Plans a field that shows one row, or all rows, of a list: the statement writes the whole answer. */
+export function planRows(
+  { kind, list }: Pick<RowsRead, 'kind' | 'list'>,
+  { type, selected, request, scope }: RootField,
+): RootPlan | undefined {
+  const shown = getNamedType(type);
+  if (!isObjectType(shown)) return undefined;
+  const row = new RowRef(scope.target, list.model, 't');
+  const one = writeRow(
+    { type: shown, fields: collectSubfields(shown, selected, scope.selectionContext), row },
+    scope,
+  );
+  if (!one) return undefined;
+  const rows = { row, where: list.where(request.values, row), orders: list.orders, limit: list.limit };
+  const json = joinParts(kind === 'list' ? writeList(rows, one) : writeFirst(rows, one, ['null']));
+  return { statement: sql`SELECT ${json} AS json`, write: (found) => jsonResultSchema.parse(found)[0].json };
+}

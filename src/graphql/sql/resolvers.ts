@@ -1,0 +1,95 @@
+import { queryFromInfo } from '@pothos/plugin-prisma';
+import type { GraphQLResolveInfo } from 'graphql';
+import { z } from 'zod';
+import { sql } from '../../store/sql/sql.ts';
+import type { Store } from '../../store/store.ts';
+import type { GraphqlContext } from '../context.ts';
+import { writeCursor, writePosition } from './cursors.ts';
+import type { RowsRead } from './descriptors.ts';
+import { toPage, queryPage, parsePageRequest, type PageRequest, type PageArguments, type PagedList } from './pagination.ts';
+import { loadKeyed, loadList, writeCount, writeRowQuery, type KeyedRow, type RowsToLoad } from './rows.ts';
+
+/** A request for rows, as a resolver gets it. */
+interface RowsRequest<Args, Key> {
+  readonly args: Args;
+  readonly store: Store;
+  /** What the rows are known by. */
+  readonly keys: z.ZodType<Key>;
+}
+
+/** Loads all rows that arguments ask for. */
+export async function resolveList<Args, Values, Key, Row extends KeyedRow<Key>>(
+  { list, read }: RowsRead<Args, Values>,
+  { args, store, keys }: RowsRequest<Args, Key>,
+  load: (rows: RowsToLoad<Key>) => Promise<Row[]>,
+): Promise<Row[]> {
+  return loadList(list, { values: read(args), store, keys }, load);
+}
+
+/** Loads the row that arguments ask for; null when there is none. */
+export async function resolveOne<Args, Values, Key, Row extends KeyedRow<Key>>(
+  read: RowsRead<Args, Values>,
+  request: RowsRequest<Args, Key>,
+  load: (rows: RowsToLoad<Key>) => Promise<Row[]>,
+): Promise<Row | null> {
+  return (await resolveList(read, request, load))[0] ?? null;
+}
+
+/** One request to a connection, as a resolver gets it. */
+interface ConnectionRequest<Args> {
+  readonly args: Args;
+  readonly context: GraphqlContext;
+  readonly info: GraphQLResolveInfo;
+}
+
+/** Answers a connection: one statement finds the rows, Prisma loads what is selected of them and of their relations. */
+export async function resolvePage<Args extends PageArguments, Values, Row extends KeyedRow<number>>(
+  list: PagedList<Args, Values>,
+  { args, context, info }: ConnectionRequest<Args>,
+  load: (rows: RowsToLoad<number> & { select: { id: true } }) => Promise<Row[]>,
+) {
+  const { store, unlimited } = context;
+  const asked = parsePageRequest(list, args, { target: store, unlimited });
+  const { rows: keys, ...more } = toPage(await findKeys(list, asked, store), asked);
+  const query = queryFromInfo({ context, info, select: { id: true }, paths });
+  const rows = await loadKeyed(keys, (wanted) => load({ ...query, ...wanted }));
+  const edges = keys.flatMap(({ id, position }) => {
+    const node = rows.get(id);
+    return node ? [{ cursor: writeCursor(position), node }] : [];
+  });
+  return {
+    edges,
+    pageInfo: { ...more, startCursor: edges[0]?.cursor ?? null, endCursor: edges.at(-1)?.cursor ?? null },
+    totalCount: () => countRows(list, asked, store),
+  };
+}
+
+/** Where rows are selected in a connection. */
+const paths = [['nodes'], ['edges', 'node']];
+
+const keyList = z.array(z.object({ id: z.number(), position: z.string() }));
+
+async function findKeys<Args extends PageArguments, Values>(
+  list: PagedList<Args, Values>,
+  asked: PageRequest<Values>,
+  store: Store,
+) {
+  const statement = writeRowQuery(
+    queryPage(list, asked),
+    store,
+    (row) => sql`${row.column('id')} AS id, ${writePosition(asked.form.orders, row)} AS position`,
+  );
+  return keyList.parse(await store.prisma.$queryRaw(statement));
+}
+
+const countList = z.tuple([z.object({ count: z.coerce.number() })]);
+
+async function countRows<Args extends PageArguments, Values>(
+  { model, where }: PagedList<Args, Values>,
+  { values }: PageRequest<Values>,
+  store: Store,
+): Promise<number> {
+  const counted = writeCount({ model, where: (row) => where(values.list, row) }, store);
+  const [{ count }] = countList.parse(await store.prisma.$queryRaw(sql`SELECT (${counted}) AS count`));
+  return count;
+}

@@ -1,0 +1,65 @@
+import { migrateGuest, type MigrateParameters } from '../../proxmox/endpoints/guest-tasks.ts';
+import type { TaskResult } from '../../proxmox/tasks/polling.ts';
+import { countCloned } from '../copy-progress.ts';
+import type { StepRow } from '../../jobs/rows.ts';
+import { awaitTask, describeTaskFailure, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
+import type { StepContext } from '../../jobs/handlers.ts';
+import { findUnreferencedVolumes, addVolumeAdvice } from '../volumes.ts';
+import type { PresentGuest } from '../inspection.ts';
+import { formatCloneState, nextPhase, readCloneState } from '../step-state.ts';
+import { findOwnGuest } from '../ownership.ts';
+
+/** MIGRATING: brings the guest to its node, unless it is there. Where it is decides, not how the task ended. */
+export async function migratePhase(context: StepContext, step: StepRow): Promise<StepRow> {
+  const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
+  const guest = await findOwnGuest(context, step, ['qmigrate', 'vzmigrate']);
+  if (guest === undefined) return step;
+  if (guest.address.node === step.targetNode) return finishMigration(context, step, result);
+  // The migration undid itself, or did nothing.
+  if (result !== undefined)
+    failWithoutEffect(result, { missing: `guest ${guest.address.vmid} is still on ${guest.address.node}` });
+  return (await adoptMigration(context, step, guest)) ?? startMigration(context, step, guest);
+}
+
+/** The guest has moved; whether everything that belongs to moving was done, the former node's storages tell. */
+async function finishMigration(context: StepContext, step: StepRow, result: TaskResult | undefined): Promise<StepRow> {
+  if (result !== undefined && !isSuccess(result)) {
+    const { message } = describeTaskFailure(result);
+    context.logger.warn({ stepId: step.id, vmid: step.vmid }, `arrived in spite of: ${message}`);
+  }
+  const state = readCloneState(step);
+  const loose = state.recipe.cloneTarget ? [] : await findUnreferencedVolumes(context, step);
+  const parameters = formatCloneState(addVolumeAdvice(state, loose));
+  const phase = nextPhase('MIGRATING', state.recipe);
+  const change = { phase, upid: null, attempts: 0, bytesDone: step.bytesTotal };
+  return context.journal.writeStep(step, { ...change, parameters });
+}
+
+/** A migration that an earlier process began and that has not locked the guest yet. */
+async function adoptMigration(
+  context: StepContext,
+  step: StepRow,
+  { address }: PresentGuest,
+): Promise<StepRow | undefined> {
+  const { client, signal, journal } = context;
+  const type = address.kind === 'qemu' ? 'qmigrate' : 'vzmigrate';
+  const [running] = await findRunningTasks(client, { node: address.node, type, vmid: address.vmid, signal });
+  return running && journal.writeStep(step, { upid: running.upid });
+}
+
+async function startMigration(context: StepContext, step: StepRow, { address }: PresentGuest): Promise<StepRow> {
+  const { client, journal, signal } = context;
+  const bytesDone = countCloned(step);
+  const upid = await migrateGuest(client, address, { ...describeMigration(step), signal });
+  return journal.writeStep(step, { upid, bytesDone });
+}
+
+/** The migration as the step's recipe has it. */
+export function describeMigration(step: StepRow): MigrateParameters {
+  const { recipe } = readCloneState(step);
+  return {
+    target: step.targetNode,
+    targetStorage: recipe.migrateStorage,
+    bwlimit: recipe.bandwidthLimit,
+  };
+}

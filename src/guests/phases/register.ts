@@ -1,0 +1,80 @@
+import { readCloneState, requireVmid } from '../step-state.ts';
+import type { PhaseHandler, StepContext } from '../../jobs/handlers.ts';
+import { readClusterAddress } from '../../inventory/template-rows.ts';
+import type { StepRow } from '../../jobs/rows.ts';
+import type { Database } from '../../store/database.ts';
+
+/** Records the result of a step, in the transaction that marks it DONE. Must be idempotent. */
+export type ResultWriter = (database: Database, step: StepRow, now: Date) => Promise<void>;
+
+/** Creates the REGISTERING phase, which records the new guest and finishes the step in one transaction. */
+export function createRegisterPhase(write: ResultWriter): PhaseHandler {
+  return (context, step) => completeStep(context, step, { advice: readCloneState(step).advice, write });
+}
+
+/** Marks a step DONE. `advice` is reported as a warning about unreferenced volumes. */
+export function completeStep(
+  { clock, journal }: StepContext,
+  step: StepRow,
+  { advice, write }: { advice: string | undefined; write: ResultWriter },
+): Promise<StepRow> {
+  const now = new Date(clock.now());
+  const done = {
+    phase: 'DONE',
+    upid: null,
+    bytesDone: step.bytesTotal,
+    finishedAt: now,
+    errorCode: advice === undefined ? null : 'LOOSE_VOLUMES',
+    errorMessage: advice ?? null,
+    errorDetail: null,
+  } as const;
+  return journal.writeStep(step, done, (database, written) => write(database, written, now));
+}
+
+/** What is written of a template besides what its step says. */
+export interface CreatedTemplate {
+  readonly now: Date;
+  /** Whether it is the base of the step's class. */
+  readonly isClassTemplate?: true;
+  /** Told with the change. */
+  readonly detail?: string;
+}
+
+/** Writes the row of a template that a step has made, as the next scan would find it: nobody has to wait for that. */
+export async function recordCreatedTemplate(
+  database: Database,
+  step: StepRow,
+  { now, isClassTemplate, detail }: CreatedTemplate,
+): Promise<void> {
+  const vmid = requireVmid(step);
+  const { clusterId, classId, runId, name, targetNode: node } = step;
+  const data = {
+    name,
+    node,
+    kind: step.guestKind,
+    state: 'PRESENT',
+    isReplica: true,
+    sourceVmid: step.sourceVmid,
+    sourceNode: step.sourceNode,
+    sourceGeneration: step.sourceGeneration,
+    isClassTemplate: isClassTemplate ?? false,
+    classId,
+    // An id that was used before says nothing about this guest; the next scan fills it in.
+    generation: null,
+    versionId: null,
+    sourceClusterId: null,
+    configDigest: null,
+    lastVerifiedAt: now,
+    missingSince: null,
+    reopenedAt: null,
+    copiedAt: step.startedAt ?? now,
+  } as const;
+  const known = await database.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
+  const template = known
+    ? await database.template.update({ where: { id: known.id }, data })
+    : await database.template.create({
+        data: { ...data, vmid, clusterId, clusterIp: await readClusterAddress(database, clusterId) },
+      });
+  const change = { at: now, templateId: template.id, clusterId, vmid, name, node, runId } as const;
+  await database.templateChange.create({ data: { ...change, kind: 'REPLICATED', detail } });
+}

@@ -1,0 +1,55 @@
+import { createSnapshot, startGuest } from '../../proxmox/endpoints/guest-tasks.ts';
+import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
+import { isProxmoxError } from '../../proxmox/errors.ts';
+import { parseUpid } from '../../proxmox/tasks/upid.ts';
+import type { TaskResult } from '../../proxmox/tasks/polling.ts';
+import type { StepRow } from '../../jobs/rows.ts';
+import { awaitTask, failWithoutEffect, isSuccess } from '../tasks.ts';
+import type { StepContext } from '../../jobs/handlers.ts';
+import type { PresentGuest } from '../inspection.ts';
+import { findOwnGuest } from '../ownership.ts';
+import { readCloneState } from '../step-state.ts';
+
+const startTypes = ['qmsnapshot', 'vzsnapshot', 'qmstart', 'vzstart'];
+
+/** STARTING: a snapshot and a start, where the recipe asks for them. */
+export async function startPhase(context: StepContext, step: StepRow): Promise<StepRow> {
+  const { recipe } = readCloneState(step);
+  const { journal, signal, client } = context;
+  if (recipe.snapshot === undefined && !recipe.start)
+    return journal.writeStep(step, { phase: 'REGISTERING' });
+  const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
+  const guest = await findOwnGuest(context, step, startTypes);
+  if (guest === undefined) return step;
+  const { address, config } = guest;
+  if (recipe.snapshot !== undefined && config.parent !== recipe.snapshot) {
+    if (result !== undefined)
+      failWithoutEffect(result, { missing: `guest ${address.vmid} has no snapshot ${recipe.snapshot}` });
+    const snapname = recipe.snapshot;
+    return startTask(context, step, () => createSnapshot(client, address, { snapname, signal }));
+  }
+  if (recipe.start && !wasStarted(result) && !(await isRunning(context, guest))) {
+    if (result !== undefined && !isSuccess(result)) failWithoutEffect(result, { missing: 'it does not run' });
+    return startTask(context, step, () => startGuest(client, address, { signal }));
+  }
+  return journal.writeStep(step, { phase: 'REGISTERING', upid: null, attempts: 0 });
+}
+
+/** A guest that was started and is down again has a fault of its own; starting it over and over heals nothing. */
+function wasStarted(result: TaskResult | undefined): boolean {
+  return result !== undefined && isSuccess(result) && parseUpid(result.upid).type.endsWith('start');
+}
+
+async function startTask(context: StepContext, step: StepRow, begin: () => Promise<string>): Promise<StepRow> {
+  try {
+    return await context.journal.writeStep(step, { upid: await begin() });
+  } catch (error) {
+    if (!isProxmoxError(error, 'ALREADY_RUNNING')) throw error;
+    return context.journal.writeStep(step, { phase: 'REGISTERING', upid: null, attempts: 0 });
+  }
+}
+
+async function isRunning({ client, signal }: StepContext, { address }: PresentGuest): Promise<boolean> {
+  const { status } = await getGuestStatus(client, address, { signal });
+  return status === 'running';
+}

@@ -1,0 +1,136 @@
+import type { Clock, Random } from '../lib/clock.ts';
+import type { ProxmoxClient } from '../proxmox/client.ts';
+import type { Database } from '../store/database.ts';
+import type { Store } from '../store/store.ts';
+import type { Tracing } from '../telemetry/tracing.ts';
+import type { Journal, ProgressTracker, StepChange } from './journal.ts';
+import type { Lease } from './lease.ts';
+import type { StepKind, RunKind, StepRow, StepPhase, RunRow, ManualTrigger } from './rows.ts';
+import type { EngineCluster, JobLogger, JobRuntime, StepSettings } from './runtime.ts';
+import type { StepFailure } from './step-failure.ts';
+
+/** One handler for each step kind and each run kind. A missing handler is a compile error. */
+export interface JobHandlers {
+  readonly steps: Readonly<Record<StepKind, StepHandler>>;
+  readonly runs: Readonly<Record<RunKind, RunHandler>>;
+}
+
+/**
+ * Advances a step and returns its updated row. The engine calls the handler of the stored phase, also after a crash, so a
+ * handler must observe Proxmox before it acts and must record its intent before each call.
+ *
+ * @throws {StepFailure} Its `action` determines whether the engine retries, rolls back or fails the step.
+ */
+export type PhaseHandler = (context: StepContext, step: StepRow) => Promise<StepRow>;
+
+/** Defines how the engine executes one kind of step. */
+export interface StepHandler {
+  /** The phases in execution order. A step that is cancelled while it has a VMID enters TAKING_BACK. */
+  readonly phases: Readonly<Partial<Record<StepPhase, PhaseHandler>> & Record<'PLANNED' | 'TAKING_BACK', PhaseHandler>>;
+  /** Phases that cancellation does not interrupt, in addition to TAKING_BACK. */
+  readonly uninterruptible: readonly StepPhase[];
+  /** Whether the step creates the guest at its VMID. If so, a permanent failure also leads to TAKING_BACK. */
+  readonly createsGuest: boolean;
+  /** Returns the group whose limits apply to the step in its current phase. */
+  concurrencyGroup(step: StepRow): ConcurrencyGroup;
+  /** Applies an additional limit, given the other active steps of the same kind. */
+  canStart?(step: StepRow, active: readonly StepRow[]): boolean;
+  /** Whether the step only waits for a long task, so that other runs may use the cluster in the meantime. */
+  isDetached?(step: StepRow): boolean;
+  /** Resets the handler's state before a failed step returns to PLANNED. The step fails if `rounds` exceeds the limit. */
+  restart?(step: StepRow, failure: StepFailure): { rounds: number; change: StepChange };
+  /** Returns the columns that record a permanent rejection by Proxmox. By default, only the time is recorded. */
+  describeRejection?(context: StepContext, step: StepRow): Promise<RejectionRecord>;
+}
+
+/** Selects which ready steps start now. Steps whose handlers return the same function share its limits. */
+export type ConcurrencyGroup = (steps: {
+  ready: readonly StepRow[];
+  running: readonly StepRow[];
+  limits: ConcurrencyLimits;
+}) => readonly StepRow[];
+
+/** Maximum numbers of concurrent steps in a group. */
+export interface ConcurrencyLimits {
+  readonly perCluster: number;
+  readonly perSource: number;
+  readonly perTarget: number;
+  readonly perStorage: number;
+}
+
+/** Defines how the engine executes one kind of run. */
+export interface RunHandler {
+  /** Whether the run starts no new steps while its cluster is paused. */
+  readonly pausable: boolean;
+  /** Creates the steps of a run that has none, in one transaction. Omitted if runs are submitted with their steps. */
+  plan?(context: RunContext, run: RunRow): Promise<PlanFailure | undefined>;
+  /** Adds the steps that completed steps have made possible, and returns their number. */
+  followUp?(context: RunContext, run: RunRow): Promise<number>;
+  /** Queues a retry. By default, the failed and cancelled steps move to a new run. */
+  retry?(run: RunRow, trigger: ManualTrigger): Promise<RunRow>;
+  /** Runs in the transaction that finishes the run. Must be idempotent. */
+  onFinished?(database: Database, run: RunRow): Promise<void>;
+}
+
+/** Supplies the per-cluster settings and timers that govern when work starts. */
+export interface ClusterScheduler {
+  isPaused(clusterId: string): Promise<boolean>;
+  readLimits(clusterId: string): Promise<ConcurrencyLimits>;
+  /** Starts periodic work that is due. Returns the next due time in epoch milliseconds, or Infinity. */
+  runTimers(cluster: EngineCluster, signal: AbortSignal): Promise<number>;
+  /** Runs under the cluster's lease after `hasNewPolicy` was set. */
+  onPolicyChanged(context: RunContext): Promise<void>;
+}
+
+/** Everything needed to execute runs. */
+export interface Engine extends JobRuntime {
+  readonly handlers: JobHandlers;
+  readonly scheduler: ClusterScheduler;
+}
+
+/** What the work on one cluster's runs needs, while we hold its lease. */
+export interface RunContext {
+  engine: Engine;
+  cluster: EngineCluster;
+  lease: Lease;
+  journal: Journal;
+  progress: ProgressTracker;
+  /** Aborted when this server stops or has lost the lease. */
+  signal: AbortSignal;
+}
+
+/** A failed look at the cluster; nothing was planned. */
+export interface PlanFailure {
+  code: string;
+  message: string;
+  /** Looking again would show the same: somebody has to do something first. */
+  final?: boolean;
+}
+
+/** What is written of a refusal, so that the next run does not copy for it again. */
+export interface RejectionRecord {
+  refusedAt?: Date;
+  basis?: string;
+}
+
+/** What a phase needs to do its work. */
+export interface StepContext {
+  client: ProxmoxClient;
+  store: Store;
+  journal: Journal;
+  progress: ProgressTracker;
+  lease: Lease;
+  clock: Clock;
+  random: Random;
+  logger: JobLogger;
+  tracing: Tracing;
+  settings: StepSettings;
+  /** Aborted when this server stops or has lost the lease; in phases that can be cancelled, by that too. */
+  signal: AbortSignal;
+}
+
+/** The signal's reason when somebody cancelled the run. */
+export class Cancelled extends Error {}
+
+/** The signal's reason when this server stops: what is under way in Proxmox goes on and is adopted later. */
+export class Stopped extends Error {}

@@ -1,0 +1,56 @@
+import { z } from 'zod';
+import type { StepRow } from './rows.ts';
+import type { StepContext } from './handlers.ts';
+
+/** What follows once a half-made guest has been taken back. */
+const rollbackOutcomeSchema = z.enum(['RETRY', 'FAIL', 'CANCEL']);
+
+export type RollbackOutcome = z.output<typeof rollbackOutcomeSchema>;
+
+/** The keys of a step's `parameters` JSON that the engine writes. It preserves all other keys for the step's handler. */
+export const rollbackStateSchema = z.looseObject({
+  verdict: rollbackOutcomeSchema.optional(),
+  /** The failure that caused the rollback. Errors during the rollback do not replace it. */
+  because: z
+    .object({ errorCode: z.string(), errorMessage: z.string(), errorDetail: z.string().nullish() })
+    .optional(),
+  /** Number of times the step was rolled back and restarted. */
+  rounds: z.int().default(0),
+});
+
+type RollbackState = z.output<typeof rollbackStateSchema>;
+
+/** @throws {ZodError} If the stored JSON is invalid. */
+export function readRollbackState(step: Pick<StepRow, 'parameters'>): RollbackState {
+  return rollbackStateSchema.parse(JSON.parse(step.parameters));
+}
+
+/** Returns the step's `parameters` with the change applied. */
+export function updateRollbackState(step: StepRow, change: Partial<RollbackState>): string {
+  return JSON.stringify({ ...readRollbackState(step), ...change });
+}
+
+const dependenciesSchema = z.object({
+  recipe: z.object({ after: z.array(z.string()).default([]), sourceStep: z.string().optional() }).prefault({}),
+});
+
+/** Returns the tokens of the steps that must finish before this step starts. */
+export function readPredecessors({ parameters = '{}' }: { parameters?: string }): readonly string[] {
+  const { after, sourceStep } = dependenciesSchema.parse(JSON.parse(parameters)).recipe;
+  return sourceStep === undefined ? after : [...after, sourceStep];
+}
+
+/** Returns the error message of the first predecessor that did not succeed, if any. */
+export async function findPredecessorError({ store }: StepContext, step: StepRow): Promise<string | undefined> {
+  const tokens = readPredecessors(step);
+  if (tokens.length === 0) return undefined;
+  const found = await store.prisma.replicationStep.findMany({ where: { token: { in: [...tokens] } } });
+  const failed = tokens.find((token) => found.find((row) => row.token === token)?.phase !== 'DONE');
+  if (failed === undefined) return undefined;
+  return found.find((row) => row.token === failed)?.errorMessage ?? 'it was not done';
+}
+
+/** Returns the columns to write when a step leaves PLANNED. */
+export function startedColumns(context: StepContext, step: StepRow): { startedAt: Date; notBefore: null } {
+  return { startedAt: step.startedAt ?? new Date(context.clock.now()), notBefore: null };
+}

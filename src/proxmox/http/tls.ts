@@ -1,0 +1,193 @@
+import { X509Certificate } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { Agent, type AgentOptions } from 'node:https';
+import { isIP, Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { connect, type ConnectionOptions, type PeerCertificate, type TLSSocket } from 'node:tls';
+import { parseFingerprint } from '../../lib/fingerprint.ts';
+import { describeError } from '../../lib/hub-error.ts';
+import { defaultPort, type TlsTrust } from './connection.ts';
+import { TransportError } from './transport.ts';
+
+export interface TrustedAgentOptions {
+  host: string;
+  port: number;
+  tls: TlsTrust;
+  connectMs: number;
+  maxSockets: number;
+  /** Told of each new connection when the certificate ends that the server showed. */
+  onCertificate?: (end: number | undefined) => void;
+}
+
+type ConnectionCallback = (error: Error | null, socket: Duplex) => void;
+
+/** Proxmox drops idle connections after 5 s without a word; ours are gone before. */
+const idleMs = 4_000;
+
+/**
+ * Keeps connections to one server. A socket is handed out only after the server has shown a certificate that we trust,
+ * so nothing, above all no credential, is ever sent to another one.
+ */
+export class TrustedAgent extends Agent {
+  readonly #trust: TrustedAgentOptions;
+  #authority: string | undefined;
+
+  constructor(trust: TrustedAgentOptions) {
+    // Without cached TLS sessions every connection shows its certificate.
+    const options: AgentOptions = { keepAlive: true, timeout: idleMs, maxCachedSessions: 0 };
+    super({ ...options, maxSockets: trust.maxSockets });
+    this.#trust = trust;
+  }
+
+  override createConnection(_options: object, handOut?: ConnectionCallback): null {
+    void this.#connect(handOut);
+    return null;
+  }
+
+  async #connect(handOut: ConnectionCallback = ignore): Promise<void> {
+    try {
+      handOut(null, await this.#open());
+    } catch (error) {
+      // Node looks at the error alone; the type wants a socket beside it.
+      handOut(error instanceof Error ? error : new Error(describeError(error)), new Socket());
+    }
+  }
+
+  async #open(): Promise<TLSSocket> {
+    const { host, port, tls, connectMs, onCertificate } = this.#trust;
+    const socket = connect({ host, port, servername: getServerName(host), ...(await this.#trustOptions()) });
+    await waitForHandshake(socket, connectMs);
+    if (tls.mode === 'fingerprint') checkOrDestroy(socket, tls.sha256);
+    onCertificate?.(getCertificateExpiry(socket.getPeerCertificate()));
+    return socket;
+  }
+
+  async #trustOptions(): Promise<ConnectionOptions> {
+    const { tls } = this.#trust;
+    if (tls.mode === 'fingerprint' || tls.mode === 'insecure') return { rejectUnauthorized: false };
+    if (tls.mode === 'system') return { rejectUnauthorized: true };
+    this.#authority ??= 'ca' in tls ? tls.ca : await readCaFile(tls.caFile);
+    return { rejectUnauthorized: true, ca: this.#authority };
+  }
+}
+
+function checkOrDestroy(socket: TLSSocket, sha256: string | readonly string[]): void {
+  try {
+    checkFingerprint(socket.getPeerCertificate(), sha256);
+  } catch (error) {
+    socket.destroy();
+    throw error;
+  }
+}
+
+async function readCaFile(file: string): Promise<string> {
+  try {
+    return await readFile(file, 'utf8');
+  } catch (error) {
+    const message = `the CA file cannot be read: ${describeError(error)}`;
+    throw new TransportError({ phase: 'connect', code: 'CERT_AUTHORITY_UNREADABLE', message });
+  }
+}
+
+function ignore(): void {}
+
+/** What a server shows of itself before anything is sent to it. */
+export interface ServerCertificate {
+  /** SHA-256 fingerprint in hexadecimal with colons, as Proxmox shows it. */
+  sha256: string;
+  pem: string;
+  subject: string;
+  issuer: string;
+  /** As the certificate writes them, `Nov 23 00:00:00 2026 GMT`. */
+  validFrom: string;
+  validTo: string;
+}
+
+/**
+ * Fetches a server's certificate to show or pin it. Only the TLS handshake takes place: nothing is sent, nothing is
+ * trusted. Throws a TransportError when the server cannot be reached.
+ */
+export async function fetchServerCertificate({
+  host,
+  port = defaultPort,
+  timeoutMs = 10_000,
+  signal,
+}: {
+  host: string;
+  port?: number;
+  timeoutMs?: number;
+  signal?: AbortSignal;
+}): Promise<ServerCertificate> {
+  signal?.throwIfAborted();
+  const options = { host, port, servername: getServerName(host), rejectUnauthorized: false };
+  const socket = connect(options);
+  const giveUp = () => socket.destroy(new Error('aborted'));
+  signal?.addEventListener('abort', giveUp);
+  try {
+    await waitForHandshake(socket, timeoutMs);
+    return describeCertificate(new X509Certificate(socket.getPeerCertificate().raw));
+  } finally {
+    signal?.removeEventListener('abort', giveUp);
+    socket.destroy();
+    signal?.throwIfAborted();
+  }
+}
+
+/** Resolves when the handshake is over; rejects with a TransportError of the phase `connect`. */
+export function waitForHandshake(socket: TLSSocket, timeoutMs: number): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const fail = (code: string, message: string) => {
+      socket.destroy();
+      reject(new TransportError({ phase: 'connect', code, message }));
+    };
+    const onTimeout = () => fail('ETIMEDOUT', `no TLS connection within ${timeoutMs / 1000} s`);
+    const onError = (error: NodeJS.ErrnoException) => fail(error.code ?? 'ECONNRESET', error.message);
+    const onClose = () => fail('ECONNRESET', 'the server closed the connection before TLS was ready');
+    socket.setTimeout(timeoutMs, onTimeout);
+    socket.once('error', onError).once('close', onClose);
+    socket.once('secureConnect', () => {
+      socket.setTimeout(0);
+      socket.off('timeout', onTimeout).off('error', onError).off('close', onClose);
+      resolve();
+    });
+  });
+}
+
+/** Throws a TransportError with code FINGERPRINT_MISMATCH when the certificate is none of the pinned ones. */
+export function checkFingerprint(certificate: PeerCertificate, pinned: string | readonly string[]): void {
+  const shown = parseFingerprint(certificate.fingerprint256);
+  const expected = [pinned].flat().map((one) => parseFingerprint(one) ?? one);
+  if (shown !== undefined && expected.includes(shown)) return;
+  throw new TransportError({
+    phase: 'connect',
+    code: 'FINGERPRINT_MISMATCH',
+    message: `the server shows a certificate with SHA-256 fingerprint ${shown}, pinned is ${expected.join(' or ')}`,
+  });
+}
+
+/** The last moment of a certificate, epoch milliseconds; undefined where it names none. */
+export function getCertificateExpiry({ valid_to }: Pick<PeerCertificate, 'valid_to'>): number | undefined {
+  return Date.parse(valid_to) || undefined;
+}
+
+/** The name for SNI: an address is none. */
+export function getServerName(host: string): string {
+  return isIP(host) === 0 ? host : '';
+}
+
+function describeCertificate(certificate: X509Certificate): ServerCertificate {
+  const { fingerprint256, subject, issuer, validFrom, validTo } = certificate;
+  const pem = certificate.toString();
+  return {
+    sha256: fingerprint256,
+    pem,
+    subject: oneLine(subject),
+    issuer: oneLine(issuer),
+    validFrom,
+    validTo,
+  };
+}
+
+function oneLine(name: string): string {
+  return name.split('\n').join(', ');
+}

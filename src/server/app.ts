@@ -1,0 +1,196 @@
+import { randomUUID } from 'node:crypto';
+import type { Server, ServerOptions } from 'node:http';
+import { Server as SecureServer } from 'node:https';
+import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';
+import { LRUCache } from 'lru-cache';
+import { Registry } from 'prom-client';
+import { getAccessScope, isHubAdmin, type Caller } from '../access/caller.ts';
+import { defaultLimits, type ServerTlsConfig } from '../config/config.ts';
+import { createContext } from '../graphql/context.ts';
+import { createExecutor } from '../graphql/execution/executor.ts';
+import { createPlanner } from '../graphql/sql/planner/planner.ts';
+import { createSchema } from '../graphql/schema/index.ts';
+import { createServerState } from '../graphql/server-state.ts';
+import { createMigrationCheck } from '../store/migrations.ts';
+import { createScopedStore } from '../store/scoped-store.ts';
+import type { Store } from '../store/store.ts';
+import { noTracing } from '../telemetry/tracing.ts';
+import { installAuthentication } from './auth/hooks.ts';
+import { createStreamGuard } from './auth/stream-guard.ts';
+import { installCacheHooks } from './cache/hooks.ts';
+import { createResponseCache, type ResponseCache } from './cache/response-cache.ts';
+import { createTickCache } from './cache/tick-cache.ts';
+import { handleClientError, handleFrameworkError, installErrorHandlers } from './error-handlers.ts';
+import { validatePersistedOperations } from './graphql/persisted-operations.ts';
+import { createHubYoga } from './graphql/yoga.ts';
+import { createRateLimiter, createStreamLimiter } from './limits.ts';
+import { createServerMetrics } from './metrics/server-metrics.ts';
+import { createStoreMetrics } from './metrics/store-metrics.ts';
+import type { HubServerOptions } from './options.ts';
+import { authRoutes } from './routes/auth.ts';
+import { dashboardRoute, findDashboard } from './routes/dashboard.ts';
+import { graphiqlRoute } from './routes/graphiql.ts';
+import { graphqlRoute } from './routes/graphql.ts';
+import { healthRoutes, probeRoutes } from './routes/health.ts';
+import { metricsRoute } from './routes/metrics.ts';
+import { openapiRoute, restRoutes } from './routes/rest.ts';
+import { traceRequests } from './tracing.ts';
+
+const defaultCacheBytes = 8_000_000;
+/** Largest body, bytes. */
+const bodyLimit = 100_000;
+/** Longest parameter in a path, characters, before it is decoded: a name, percent-encoded. */
+const maxParamLength = 8000;
+
+/** What listens, and what it keeps. */
+export interface HttpApp {
+  readonly app: FastifyInstance;
+  readonly cache: ResponseCache;
+}
+
+/**
+ * Makes the application: what every request goes through, in this order, and the routes. `closing` ends streams when the
+ * server closes.
+ */
+export function createHttpApp(options: HubServerOptions, closing: AbortSignal): HttpApp {
+  const { settings, store, services, logger, clock } = options;
+  const app = createFastify(settings);
+  const revision = createTickCache(() => store.revision.current());
+  app.addHook('onRequest', (_request, _reply, done) => {
+    revision.takeIn();
+    done();
+  });
+  const cache = createResponseCache({
+    revision,
+    tables: store.tables,
+    maxBytes: settings.cacheBytes ?? defaultCacheBytes,
+  });
+  const registry = options.registry ?? new Registry();
+  const storeMetrics = createStoreMetrics({ store, clock, logger, registry });
+  const metrics = createServerMetrics(registry, storeMetrics.refresh);
+  const probes = { store, services, clock, scanInterval: settings.scanInterval ?? 0, checkMigrations: createMigrationCheck(store) };
+  installRawBodyParser(app);
+  installErrorHandlers(app, logger);
+  metrics.install(app);
+  traceRequests(app, options.tracing ?? noTracing);
+  const limits = settings.perMinute ?? defaultLimits.perMinute;
+  const mutations = createRateLimiter(limits.mutations, clock);
+  const requests = createRateLimiter(limits.requests, clock);
+  const { authenticate, audit, sessions, oidc } = installAuthentication(app, options, { revision, requests });
+  installCacheHooks(app, cache, metrics);
+
+  const schema = createSchema();
+  validatePersistedOperations(schema, settings.persistedOperations);
+  const executor = createExecutor({
+    schema,
+    introspection: settings.introspection ?? true,
+    logger,
+    clock,
+    planner: (settings.sqlPlanner ?? true) ? createPlanner(schema, store) : undefined,
+  });
+  const graphiql = settings.graphiql ?? true;
+  const server = createServerState({ store, clock, graphiql, settings: settings.shown });
+  const storeFor = createScopedStoreCache(store);
+  const createContextFor = (unlimited: boolean) => (request: FastifyRequest, signal: AbortSignal) => {
+    const { caller, id: requestId, ip: origin } = request;
+    const asked = { caller, origin, audit, unlimited, trigger: 'MUTATION', requestId, signal } as const;
+    return createContext({ ...asked, store: storeFor(caller), services, clock, server });
+  };
+  const shared = { cache, clock };
+  const yoga = createHubYoga({
+    executor,
+    persistedOperations: settings.persistedOperations,
+    logger,
+    mutations,
+  });
+  void app.register(graphqlRoute, {
+    ...shared,
+    yoga,
+    closing,
+    createContext: createContextFor(false),
+    streamGuard: createStreamGuard({ clock, authenticate }),
+    streamLimiter: createStreamLimiter(settings.streams ?? defaultLimits.streams),
+    graphiql,
+  });
+  void app.register(restRoutes, { ...shared, executor, createContext: createContextFor(true) });
+  void app.register(healthRoutes, probes);
+  void app.register(probeRoutes, probes);
+  void app.register(metricsRoute, { metrics });
+  void app.register(openapiRoute);
+  void app.register(authRoutes, { sessions, oidc, vault: store.vault, audit, mutations, clock, logger });
+  if (graphiql) void app.register(graphiqlRoute, { storeFor });
+  const dashboard = (settings.dashboard ?? true) ? findDashboard() : undefined;
+  if (dashboard !== undefined) void app.register(dashboardRoute, { folder: dashboard });
+  else app.get('/', (_request, reply) => reply.redirect('/graphql'));
+  return { app, cache };
+}
+
+/** Fastify with the limits of this server; it has no routes yet. */
+function createFastify(settings: HubServerOptions['settings']): FastifyInstance {
+  const app = fastify({
+    bodyLimit,
+    requestTimeout: 30_000,
+    keepAliveTimeout: 10_000,
+    // A connection without a byte in either direction: who does not read an answer that was sent whole is dropped. Nothing
+    // that is asked takes as long, and streams have signs of life.
+    connectionTimeout: 120_000,
+    forceCloseConnections: 'idle',
+    // Node looks at its connections every 30 s unless told.
+    ...transportOptions(settings.certificate, { headersTimeout: 10_000, connectionsCheckingInterval: 1000 }),
+    trustProxy: settings.trustProxy?.length ? [...settings.trustProxy] : false,
+    genReqId: createRequestIdGenerator(),
+    // Routes read their queries themselves: a known answer needs none of it.
+    routerOptions: { maxParamLength, querystringParser: () => ({}) },
+    frameworkErrors: handleFrameworkError,
+    clientErrorHandler: handleClientError,
+  });
+  app.server.maxConnections = settings.connections ?? defaultLimits.connections;
+  return app;
+}
+
+/** Names requests: a number of this server's life, which is named at random. */
+function createRequestIdGenerator(): () => string {
+  const life = randomUUID().slice(0, 8);
+  let count = 0;
+  return () => `${life}-${(count += 1)}`;
+}
+
+/** Bodies are read whole and left as they are: what they mean is the route's business. */
+function installRawBodyParser(app: FastifyInstance): void {
+  app.removeAllContentTypeParsers();
+  // What is named is found faster than what falls under the star.
+  const types = ['application/json', '*'];
+  app.addContentTypeParser(types, { parseAs: 'buffer' }, (_request, body, done) => done(null, body));
+}
+
+/** Node's options for a server: plain HTTP, or HTTPS with a certificate. */
+export function transportOptions(
+  certificate: ServerTlsConfig | undefined,
+  times: ServerOptions,
+): { http: ServerOptions } | { https: ServerOptions & { cert: string; key: string } } {
+  if (!certificate) return { http: times };
+  const { cert, key } = certificate;
+  return { https: { ...times, cert, key: key.reveal() } };
+}
+
+/** Has a listening server show another certificate; connections that are open go on. */
+export function replaceCertificate({ server }: FastifyInstance, { cert, key }: ServerTlsConfig): void {
+  const listening: Server | SecureServer = server;
+  if (listening instanceof SecureServer) listening.setSecureContext({ cert, key: key.reveal() });
+}
+
+/** Stores that are kept for callers who see different things. */
+const maxScopedStores = 100;
+
+/** Makes the function that gives each caller the store as it is for them. */
+export function createScopedStoreCache(store: Store): (caller: Caller) => Store {
+  const cut = new LRUCache<string, Store>({ max: maxScopedStores });
+  return (caller) => {
+    if (isHubAdmin(caller)) return store;
+    const scope = getAccessScope(caller);
+    const key = JSON.stringify(scope);
+    let known = cut.get(key);
+    if (!known) cut.set(key, (known = createScopedStore(store, scope)));
+    return known;
+  };
+}

@@ -1,0 +1,77 @@
+import {
+  defaultExtractPersistedOperationId,
+  usePersistedOperations,
+} from '@graphql-yoga/plugin-persisted-operations';
+import { GraphQLError, parse, validate, type GraphQLSchema } from 'graphql';
+import type { GraphQLParams, Plugin } from 'graphql-yoga';
+import type { PersistedOperations } from '../../config/config.ts';
+import { HubError } from '../../lib/hub-error.ts';
+import { badRequestError } from './request-validation.ts';
+
+/**
+ * Lets clients send the ID of a persisted operation, as `documentId` or Apollo's `extensions.persistedQuery`. With
+ * `only`, other operations are rejected, but the full text of a persisted operation is still accepted.
+ */
+export function createPersistedOperationPlugins(persisted: PersistedOperations | undefined): Plugin[] {
+  const idsByText = new Map([...(persisted?.documents ?? [])].map(([id, text]) => [text, id]));
+  const replaceTextWithId: Plugin = {
+    onParams({ params, setParams }) {
+      const byId = { ...params, query: undefined, documentId: idsByText.get(params.query ?? '') };
+      if (byId.documentId !== undefined) setParams(byId);
+    },
+  };
+  const http = { spec: true, status: 400 };
+  const lookUpId = usePersistedOperations({
+    allowArbitraryOperations: !persisted?.only,
+    getPersistedOperation: (id) => persisted?.documents.get(id) ?? null,
+    extractPersistedOperationId: (params, request, context) =>
+      readDocumentId(params, request) ?? defaultExtractPersistedOperationId(params, request, context),
+    customErrors: {
+      keyNotFound: () => badRequestError(400, 'The request has no operation. Send "query" or "documentId".'),
+      notFound: {
+        message: 'No persisted operation has this ID.',
+        extensions: { code: 'PERSISTED_QUERY_NOT_FOUND', http },
+      },
+      persistedQueryOnly: {
+        message: 'This server executes only persisted operations. Send "documentId".',
+        extensions: { code: 'PERSISTED_QUERY_ONLY', http },
+      },
+    },
+  });
+  return persisted?.only ? [replaceTextWithId, lookUpId] : [lookUpId];
+}
+
+function readDocumentId(params: GraphQLParams, { method, url }: Request): string | null {
+  if ('documentId' in params && typeof params.documentId === 'string') return params.documentId;
+  return method === 'GET' ? new URL(url).searchParams.get('documentId') : null;
+}
+
+/** Persisted operations that nobody could execute: the file is of another schema, or mistyped. */
+class PersistedOperationsError extends HubError {
+  constructor(faults: readonly string[]) {
+    super(
+      'PERSISTED_OPERATIONS_INVALID',
+      `PERSISTED_OPERATIONS does not fit the schema (schema.graphql):\n${faults.map((fault) => `  ${fault}`).join('\n')}`,
+    );
+  }
+}
+
+/** Checks every document against the schema. @throws PersistedOperationsError with all faults at once */
+export function validatePersistedOperations(
+  schema: GraphQLSchema,
+  persisted: PersistedOperations | undefined,
+): void {
+  const faults = [...(persisted?.documents ?? [])].flatMap(([name, document]) =>
+    listValidationErrors(schema, document).map((fault) => `${name}: ${fault}`),
+  );
+  if (faults.length > 0) throw new PersistedOperationsError(faults);
+}
+
+function listValidationErrors(schema: GraphQLSchema, document: string): string[] {
+  try {
+    return validate(schema, parse(document)).map(({ message }) => message);
+  } catch (error) {
+    if (error instanceof GraphQLError) return [error.message];
+    throw error;
+  }
+}

@@ -1,0 +1,335 @@
+import type { Clock } from '../../lib/clock.ts';
+import { ManualClock } from '../../lib/manual-clock.ts';
+import { describeUnknownCluster } from '../../lib/suggestions.ts';
+import type { ControlReport, ControlStep } from './schema.ts';
+import { drive } from '../drive.ts';
+import type { Cluster } from '../engine/cluster.ts';
+import { changeDrive, formatDrive, listConfigVolumes, parseDrive, parseVolumeId } from '../engine/drives.ts';
+import type { Guest } from '../engine/guests.ts';
+import { broadcast } from '../engine/statistics.ts';
+import type { Volume } from '../engine/volumes.ts';
+import { ControlError } from '../errors.ts';
+import { setRunning } from '../guests/power.ts';
+import { forgetGuest, removeGuest } from '../guests/destroy.ts';
+import { recordSnapshot } from '../guests/snapshot.ts';
+import { addGuest, addTask, completeToken, expandCluster } from '../world/builder.ts';
+import { formatSize } from '../world/schema.ts';
+
+/** What a step works on. */
+export interface ControlContext {
+  readonly clusters: readonly Cluster[];
+  readonly clock: Clock;
+}
+
+/** Carries out one checked step. Raises ControlError when it does not fit the present world. */
+export async function runStep(context: ControlContext, step: ControlStep): Promise<ControlReport> {
+  switch (step.do) {
+    case 'pause':
+      await advanceUntilSettled(context.clock, context.clock.sleep(step.ms));
+      return {};
+    case 'wait-all-tasks':
+      for (const cluster of context.clusters) {
+        for (const task of cluster.tasks.running()) await advanceUntilSettled(context.clock, task.ended);
+      }
+      return {};
+    default:
+      return runClusterStep(context, findCluster(context, step.cluster), step);
+  }
+}
+
+type ClusterStep = Exclude<ControlStep, { do: 'pause' | 'wait-all-tasks' }>;
+
+async function runClusterStep(
+  { clock }: ControlContext,
+  cluster: Cluster,
+  step: ClusterStep,
+): Promise<ControlReport> {
+  switch (step.do) {
+    case 'wait-task':
+      await advanceUntilSettled(clock, findTask(cluster, step.upid).ended);
+      return {};
+    case 'kill-worker': {
+      const task = findTask(cluster, step.upid);
+      task.stop('kill');
+      await advanceUntilSettled(clock, task.ended);
+      return {};
+    }
+    case 'broadcast':
+      broadcast(cluster, clock.now());
+      return {};
+    case 'add-task':
+      return { upid: addTask(cluster, step.task) };
+    case 'fault-on':
+      return { fault: enableFault(cluster, step) };
+    case 'fault-off':
+      disableFault(cluster, step);
+      return {};
+    case 'set-node':
+      setNode(cluster, step);
+      return {};
+    case 'expire-tickets':
+      cluster.tickets.expireAll();
+      return {};
+    default:
+      return runGuestStep(cluster, step) ?? runAccessStep(cluster, step);
+  }
+}
+
+function setNode(cluster: Cluster, step: Extract<ControlStep, { do: 'set-node' }>): void {
+  const node = cluster.nodes.get(step.node);
+  if (!node) throw new ControlError(`cluster '${cluster.id}' has no node '${step.node}'`);
+  node.maintenance = step.maintenance ?? node.maintenance;
+  node.bridges = step.bridges ?? node.bridges;
+}
+
+/** Moves a driven clock until the promise is settled; waits for it otherwise. */
+async function advanceUntilSettled(clock: Clock, promise: Promise<void>): Promise<void> {
+  await (clock instanceof ManualClock ? drive(clock, promise) : promise);
+}
+
+function findCluster({ clusters }: ControlContext, id: string | undefined): Cluster {
+  const found = id === undefined ? clusters[0] : clusters.find((cluster) => cluster.id === id);
+  if (found) return found;
+  const known = clusters.map((cluster) => cluster.id);
+  throw new ControlError(describeUnknownCluster(id ?? '', known));
+}
+
+function findTask(cluster: Cluster, upid: string) {
+  const task = cluster.tasks.find(upid);
+  if (!task) throw new ControlError(`cluster '${cluster.id}' has no task ${upid}`);
+  return task;
+}
+
+type StepByAction<D extends ControlStep['do']> = Extract<ControlStep, { do: D }>;
+
+/** Steps about guests, disks and volumes; undefined when it is none of them. */
+export function runGuestStep(cluster: Cluster, step: ControlStep): ControlReport | undefined {
+  switch (step.do) {
+    case 'write-data':
+      findDisk(cluster, step).volume.data = step.bytes;
+      return {};
+    case 'set-guest':
+      return setGuest(cluster, step);
+    case 'add-guest':
+      return runAddGuest(cluster, step);
+    case 'remove-guest':
+      return runRemoveGuest(cluster, step);
+    case 'snapshot-guest':
+      return snapshotGuest(cluster, step);
+    case 'resize-disk':
+      return resizeDisk(cluster, step);
+    case 'add-volume':
+      cluster.volumes.add({
+        ...step.volume,
+        node: step.volume.node,
+        vmid: step.volume.vmid,
+        parent: step.volume.parent,
+      });
+      return {};
+    case 'remove-volume': {
+      const volume = cluster.volumes.find(step.storage, step.name, step.node);
+      if (!volume) throw new ControlError(`there is no volume '${step.storage}:${step.name}'`);
+      cluster.volumes.remove(volume);
+      return {};
+    }
+    default:
+      return undefined;
+  }
+}
+
+function setGuest(cluster: Cluster, step: StepByAction<'set-guest'>): ControlReport {
+  const guest = requireGuest(cluster, step.vmid);
+  cluster.guests.change(guest, ({ config }) => {
+    for (const [key, value] of Object.entries(step.config)) {
+      if (value === null) config.delete(key);
+      else config.set(key, value);
+    }
+    guest.node = step.node ?? guest.node;
+    if (step.ha !== undefined) guest.ha = step.ha ?? undefined;
+  });
+  if (step.running !== undefined) setRunning(cluster, guest, step.running, step.uptime);
+  return {};
+}
+
+function runAddGuest(cluster: Cluster, { guest }: StepByAction<'add-guest'>): ControlReport {
+  if (!cluster.nodes.has(guest.node))
+    throw new ControlError(`cluster '${cluster.id}' has no node '${guest.node}'`);
+  const long = expandCluster({
+    ...cluster.world,
+    storages: [...cluster.storages.values()],
+    guests: [guest],
+    volumes: [],
+  });
+  for (const volume of long.volumes) {
+    cluster.volumes.add({ ...volume, node: volume.node, vmid: volume.vmid, parent: volume.parent });
+  }
+  for (const one of long.guests) addGuest(cluster, one);
+  return {};
+}
+
+function runRemoveGuest(cluster: Cluster, step: StepByAction<'remove-guest'>): ControlReport {
+  const guest = requireGuest(cluster, step.vmid);
+  if (!step.keepVolumes) {
+    for (const drive of listConfigVolumes(guest.config)) {
+      const id = parseVolumeId(drive.volume);
+      const volume = id && cluster.volumes.find(id.storage, id.name, guest.node);
+      if (volume?.vmid === guest.vmid) cluster.volumes.remove(volume);
+    }
+  }
+  removeGuest(cluster, guest);
+  forgetGuest(cluster, guest.vmid);
+  if (!step.task) return {};
+  const now = cluster.nowSeconds();
+  const type = guest.type === 'qemu' ? 'qmdestroy' : 'vzdestroy';
+  const task = {
+    node: guest.node,
+    type,
+    id: String(guest.vmid),
+    user: 'root@pam',
+    startTime: now,
+    endTime: now,
+  };
+  return { upid: addTask(cluster, { ...task, exitStatus: 'OK', log: ['TASK OK'] }) };
+}
+
+function snapshotGuest(cluster: Cluster, { vmid, name }: StepByAction<'snapshot-guest'>): ControlReport {
+  const guest = requireGuest(cluster, vmid);
+  if (!guest.snapshots.has(name)) recordSnapshot(cluster, guest, { name, description: undefined });
+  return {};
+}
+
+function resizeDisk(cluster: Cluster, step: StepByAction<'resize-disk'>): ControlReport {
+  const { guest, volume } = findDisk(cluster, step);
+  volume.size = step.size;
+  const drive = parseDrive(step.disk, guest.config.get(step.disk) ?? '');
+  const line = formatDrive(changeDrive(drive, drive.volume, { size: formatSize(step.size) }));
+  cluster.guests.change(guest, ({ config }) => config.set(step.disk, line));
+  return {};
+}
+
+function requireGuest(cluster: Cluster, vmid: number): Guest {
+  const guest = cluster.guests.get(vmid);
+  if (!guest) throw new ControlError(`cluster '${cluster.id}' has no guest ${vmid}`);
+  return guest;
+}
+
+function findDisk(
+  cluster: Cluster,
+  { vmid, disk }: { vmid: number; disk: string },
+): { guest: Guest; volume: Volume } {
+  const guest = requireGuest(cluster, vmid);
+  const id = parseVolumeId(parseDrive(disk, guest.config.get(disk) ?? '').volume);
+  const volume = id && cluster.volumes.find(id.storage, id.name, guest.node);
+  if (!volume) throw new ControlError(`guest ${vmid} has no disk '${disk}' with a volume`);
+  return { guest, volume };
+}
+
+type AccessStep = Extract<
+  ControlStep,
+  {
+    do:
+      | 'set-user'
+      | 'remove-user'
+      | 'set-token'
+      | 'remove-token'
+      | 'set-role'
+      | 'set-acl'
+      | 'remove-acl'
+      | 'set-pool'
+      | 'set-storage'
+      | 'set-options';
+  }
+>;
+
+/** Steps about users, rights, pools, storages and options. Others do nothing here. */
+export function runAccessStep(cluster: Cluster, step: ControlStep): ControlReport {
+  if (step.do !== 'set-token') {
+    applyAccessStep(cluster, step);
+    return {};
+  }
+  const token = completeToken(step.token, cluster.random);
+  cluster.access.setToken(token);
+  return { secret: token.secret };
+}
+
+function applyAccessStep(cluster: Cluster, step: AccessStep | ControlStep): void {
+  const { access } = cluster;
+  switch (step.do) {
+    case 'set-user':
+      access.setUser(step.user);
+      break;
+    case 'remove-user':
+      access.removeUser(step.id);
+      break;
+    case 'remove-token':
+      access.removeToken(step.user, step.id);
+      break;
+    case 'set-role':
+      access.setRole(step.role);
+      break;
+    case 'set-acl':
+      access.setAcl(step.acl);
+      break;
+    case 'remove-acl':
+      access.removeAcl(step.acl);
+      break;
+    case 'set-pool': {
+      const { id, comment, guests, storages } = step.pool;
+      cluster.pools.set(id, { id, comment, guests: new Set(guests), storages: new Set(storages) });
+      break;
+    }
+    case 'set-storage':
+      cluster.setStorage(step.storage);
+      break;
+    case 'set-options':
+      for (const [key, value] of Object.entries(step.options)) {
+        if (value === null) cluster.options.delete(key);
+        else cluster.options.set(key, value);
+      }
+      break;
+    default:
+  }
+}
+
+/** Turns a fault on and names it. A locked guest gets its lock at once. */
+export function enableFault(
+  cluster: Cluster,
+  { fault, id }: Extract<ControlStep, { do: 'fault-on' }>,
+): string {
+  if ('node' in fault && fault.node !== undefined && !cluster.nodes.has(fault.node)) {
+    throw new ControlError(`cluster '${cluster.id}' has no node '${fault.node}'`);
+  }
+  const unknown =
+    fault.kind === 'partition' ? fault.nodes.find((node) => !cluster.nodes.has(node)) : undefined;
+  if (unknown !== undefined) throw new ControlError(`cluster '${cluster.id}' has no node '${unknown}'`);
+  if ('storage' in fault && fault.storage !== undefined && !cluster.storages.has(fault.storage)) {
+    throw new ControlError(`cluster '${cluster.id}' has no storage '${fault.storage}'`);
+  }
+  if (fault.kind === 'guest-locked') setLock(cluster, fault.vmid, fault.lock);
+  const name = cluster.faults.enable(fault, id);
+  if (fault.kind === 'node-off') cutPower(cluster, fault.node);
+  return name;
+}
+
+/** Workers and guests of the node die with it. What others see of them stays as it was until it is too old. */
+function cutPower(cluster: Cluster, node: string): void {
+  for (const task of cluster.tasks.running(node)) task.stop('kill');
+  for (const guest of cluster.guests.list()) {
+    if (guest.node === node && guest.running) setRunning(cluster, guest, false);
+  }
+}
+
+/** Turns faults off; guests they locked are unlocked. */
+export function disableFault(cluster: Cluster, which: Extract<ControlStep, { do: 'fault-off' }>): void {
+  for (const fault of cluster.faults.disable({ id: which.id, kind: which.kind })) {
+    if (fault.kind === 'guest-locked') setLock(cluster, fault.vmid, undefined);
+    const node = fault.kind === 'node-off' ? cluster.nodes.get(fault.node) : undefined;
+    if (node) node.bootedAt = cluster.clock.now();
+  }
+}
+
+function setLock(cluster: Cluster, vmid: number, lock: string | undefined): void {
+  const guest = cluster.guests.get(vmid);
+  if (!guest) throw new ControlError(`cluster '${cluster.id}' has no guest ${vmid}`);
+  cluster.guests.setLock(guest, lock);
+}

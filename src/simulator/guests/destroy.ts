@@ -1,0 +1,109 @@
+import { describeError } from '../../lib/hub-error.ts';
+import type { Cluster } from '../engine/cluster.ts';
+import { isCdrom, listConfigVolumes, parseVolumeId } from '../engine/drives.ts';
+import { describeConfigPath, isTemplate, requireUnprotected, type Guest } from '../engine/guests.ts';
+import { describeVolume, type Volume } from '../engine/volumes.ts';
+import { ApiError, serverError } from '../errors.ts';
+import { freeVolume } from '../storage/allocation.ts';
+import { isBaseInUse } from '../storage/volumes.ts';
+import type { StorageCall } from '../storage/storage-lock.ts';
+import { requireUnlocked, withGuestLock } from './guest-lock.ts';
+
+/** What a destroy does besides. */
+export interface DestroyOptions {
+  readonly purge: boolean;
+  /** Looks for volumes of the guest's number on all storages. */
+  readonly unreferenced: boolean;
+  /** A lock in the configuration does not stop it. */
+  readonly skipLock?: boolean;
+}
+
+/** Checks of the request itself; a lock in the configuration is not among them for VMs, but for containers. */
+export function checkDestruction(guest: Guest, { purge }: Pick<DestroyOptions, 'purge'>): void {
+  const kind = guest.type === 'qemu' ? 'VM' : 'CT';
+  requireUnprotected(guest, `can't remove ${kind} ${guest.vmid}`);
+  if (guest.type === 'lxc') requireUnlocked(guest);
+  if (guest.ha !== undefined && !purge) {
+    throw serverError(
+      `unable to remove ${kind} ${guest.vmid} - used in HA resources and purge parameter not set.`,
+    );
+  }
+  if (guest.running && guest.type === 'qemu') throw serverError(`VM ${guest.vmid} is running - destroy failed`);
+}
+
+/** The work of a `qmdestroy` or `vzdestroy` task. */
+export async function destroyGuest(call: StorageCall, guest: Guest, what: DestroyOptions): Promise<void> {
+  const { cluster, worker } = call;
+  await withGuestLock(call, { type: guest.type, vmid: guest.vmid }, async () => {
+    if (!what.skipLock && guest.config.get('lock') !== 'suspended') requireUnlocked(guest);
+    checkDestruction(guest, what);
+    await eraseGuest(call, guest, what.unreferenced);
+    forgetGuest(cluster, guest.vmid);
+    if (what.purge) logPurge(worker, guest);
+    cluster.counts.deletions += 1;
+  });
+}
+
+/** Removes volumes and configuration under a lock that the caller holds; ACLs and pool stay. */
+export async function eraseGuest(call: StorageCall, guest: Guest, unreferenced = false): Promise<void> {
+  const volumes = listOwnVolumes(call, guest);
+  if (guest.type === 'qemu' && isTemplate(guest)) requireNoClones(call, volumes);
+  for (const volume of volumes) await removeVolume(call, guest, volume);
+  if (unreferenced) await removeUnreferenced(call, guest);
+  call.cluster.requireWritable(call.node, describeConfigPath(guest.type, call.node, guest.vmid));
+  removeGuest(call.cluster, guest);
+}
+
+function logPurge(worker: StorageCall['worker'], { type, vmid, ha }: Guest): void {
+  const kind = type === 'qemu' ? 'VM' : 'CT';
+  worker.log(`purging ${kind} ${vmid} from related configurations..`);
+  if (ha !== undefined) worker.log(`NOTE: removed ${kind} ${vmid} from HA resource configuration.`);
+}
+
+function listOwnVolumes({ cluster, node }: StorageCall, guest: Guest): Volume[] {
+  return listConfigVolumes(guest.config)
+    .filter((drive) => !isCdrom(drive) || drive.volume.includes('cloudinit'))
+    .map((drive) => parseVolumeId(drive.volume))
+    .map((id) => id && cluster.volumes.find(id.storage, id.name, node))
+    .filter((volume): volume is Volume => volume !== undefined && volume.vmid === guest.vmid);
+}
+
+function requireNoClones(call: StorageCall, volumes: readonly Volume[]): void {
+  const used = volumes.find((volume) => isBaseInUse(call, volume));
+  if (used) throw serverError(`base volume '${describeVolume(used)}' is still in use by linked cloned`);
+}
+
+/** A VM's disk that cannot be removed is only told; a container's ends the task. */
+async function removeVolume(call: StorageCall, guest: Guest, volume: Volume): Promise<void> {
+  if (guest.type === 'lxc' && isBaseInUse(call, volume)) {
+    throw serverError(`base volume '${describeVolume(volume)}' is still in use by linked clones`);
+  }
+  try {
+    await freeVolume(call, volume);
+  } catch (error) {
+    if (!(error instanceof ApiError) || guest.type === 'lxc') throw error;
+    const text = `Could not remove disk '${describeVolume(volume)}', check manually: ${describeError(error)}`;
+    if (call.cluster.behaviour.destroyWarns) call.worker.warn(text);
+    else call.worker.log(text);
+  }
+}
+
+async function removeUnreferenced(call: StorageCall, guest: Guest): Promise<void> {
+  const { cluster, node } = call;
+  for (const storage of cluster.storages.values()) {
+    const left = cluster.volumes.listOn(storage.id, node).filter((volume) => volume.vmid === guest.vmid);
+    for (const volume of left) await removeVolume(call, guest, volume);
+  }
+}
+
+/** Takes a guest out of the books, with its statistics; ACLs and pool stay. */
+export function removeGuest(cluster: Cluster, guest: Guest): void {
+  cluster.guests.remove(guest.vmid);
+  cluster.statistics.guests.delete(guest.vmid);
+}
+
+/** Takes away what else belongs to the guest: ACL entries on it and its place in a pool. */
+export function forgetGuest(cluster: Cluster, vmid: number): void {
+  cluster.access.clearPath(`/vms/${vmid}`);
+  for (const pool of cluster.pools.values()) pool.guests.delete(vmid);
+}

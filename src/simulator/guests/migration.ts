@@ -1,0 +1,201 @@
+import { describeError } from '../../lib/hub-error.ts';
+import type { Cluster } from '../engine/cluster.ts';
+import { changeDrive, formatDrive } from '../engine/drives.ts';
+import { describeConfigPath, type Guest } from '../engine/guests.ts';
+import { describeVolume, type Volume } from '../engine/volumes.ts';
+import { serverError, WorkerKilled } from '../errors.ts';
+import { allocateVolume, cleanUp, freeVolume } from '../storage/allocation.ts';
+import { measureData } from '../storage/copy.ts';
+import { explainNoTransfer } from '../storage/kinds.ts';
+import type { StorageCall } from '../storage/storage-lock.ts';
+import { translateVolumeName } from '../storage/volume-names.ts';
+import { defaultLockWait, requireUnlocked, withFileLock, withGuestLock } from './guest-lock.ts';
+import { listLocalResources, listMissingMappings } from './host-devices.ts';
+import { MigrationLog } from './migration-log.ts';
+import { checkTargetStorages, scanVolumes, type LocalVolume, type StorageMap } from './migration-volumes.ts';
+import { setRunning } from './power.ts';
+import { sendImage } from './image-transfer.ts';
+
+/** Milliseconds for the last steps. */
+const finishTime = 500;
+
+/** The work of a `qmigrate` or `vzmigrate` task: the guest is locked all the time. */
+export async function migrateGuest(call: StorageCall, migration: Migration): Promise<void> {
+  const { vmid, type } = migration.guest;
+  const path = `/var/lock/pve-manager/pve-migrate-${vmid}`;
+  await withFileLock(call, { path, mode: 'exclusive', timeout: defaultLockWait }, () =>
+    withGuestLock(call, { type, vmid }, () => run(call, migration)),
+  );
+}
+
+async function run(call: StorageCall, migration: Migration): Promise<void> {
+  const { cluster } = call;
+  const { guest, target } = migration;
+  const log = new MigrationLog(call);
+  const copies: CopiedVolume[] = [];
+  try {
+    await prepareMigration(call, migration, log);
+    const kind = guest.type === 'qemu' ? 'VM' : 'CT';
+    log.write(
+      `starting migration of ${kind} ${guest.vmid} to node '${target}' (${cluster.nodes.get(target)?.ip})`,
+    );
+    cluster.requireWritable(call.node, describeConfigPath(guest.type, guest.node, guest.vmid));
+    call.cluster.guests.setLock(guest, 'migrate');
+    await copyOrRollBack(call, { migration, log, copies });
+  } catch (error) {
+    if (error instanceof WorkerKilled) throw error;
+    log.write(`ERROR: migration aborted (duration ${log.duration()}): ${describeError(error)}`);
+    throw serverError('migration aborted');
+  }
+  moveConfig(call, migration, copies);
+  await finish(call, { migration, log, sources: copies.map(({ local }) => local.volume) });
+}
+
+/** A local volume and what was made of it on the target. */
+interface CopiedVolume {
+  readonly local: LocalVolume;
+  readonly copy: Volume;
+}
+
+interface Phase {
+  readonly migration: Migration;
+  readonly log: MigrationLog;
+  readonly copies: CopiedVolume[];
+}
+
+/** Copies what is local; when that fails the source stays as it was. */
+async function copyOrRollBack(call: StorageCall, { migration, log, copies }: Phase): Promise<void> {
+  try {
+    const locals = scanVolumes(call.cluster, migration, log);
+    breakEarly(call, migration);
+    await copyAll(call, { migration, log, locals, onCopy: (copy) => void copies.push(copy) });
+  } catch (error) {
+    if (error instanceof WorkerKilled) throw error;
+    log.write(`ERROR: ${describeError(error)}`);
+    log.write('aborting phase 1 - cleanup resources');
+    await cleanUp(
+      { ...call, node: migration.target },
+      copies.map(({ copy }) => copy),
+    );
+    call.cluster.guests.setLock(migration.guest, undefined);
+    throw error;
+  }
+}
+
+function breakEarly({ cluster }: StorageCall, { guest }: Migration): void {
+  const broken = cluster.faults.strike(
+    'migration-breaks',
+    (fault) => fault.when === 'early' && (fault.vmid === undefined || fault.vmid === guest.vmid),
+  );
+  if (broken) throw serverError(broken.message);
+}
+
+interface CopyOptions {
+  readonly migration: Migration;
+  readonly log: MigrationLog;
+  readonly locals: readonly LocalVolume[];
+  onCopy(copy: CopiedVolume): void;
+}
+
+async function copyAll(call: StorageCall, { migration, log, locals, onCopy }: CopyOptions): Promise<void> {
+  if (locals.length > 0 && migration.guest.type === 'qemu') log.write('copying local disk images');
+  for (const local of locals) {
+    const { volume, to } = local;
+    const reason = explainNoTransfer({ type: local.from.type, format: volume.format }, to.type);
+    if (reason) {
+      throw serverError(
+        `storage migration for '${describeVolume(volume)}' to storage '${to.id}' failed - ${reason}`,
+      );
+    }
+    const there = { ...call, node: migration.target, worker: log.prefix(call.worker) };
+    const wanted = { storage: to.id, vmid: migration.guest.vmid, size: volume.size, format: volume.format };
+    const name = translateVolumeName(volume, { from: local.from.type, to: to.type });
+    const copy = await allocateVolume(there, { ...wanted, ...(name === undefined ? {} : { name }) });
+    onCopy({ local, copy });
+    await sendImage(call, { local, target: migration.target, log });
+    copy.data = measureData(call.cluster, volume);
+    log.write(`successfully imported '${describeVolume(copy)}'`);
+    log.write(`volume '${describeVolume(volume)}' is '${describeVolume(copy)}' on the target`);
+  }
+}
+
+function moveConfig({ cluster }: StorageCall, { guest, target }: Migration, copies: readonly CopiedVolume[]): void {
+  cluster.guests.change(guest, () => {
+    for (const { local, copy } of copies) {
+      guest.config.set(local.drive.key, formatDrive(changeDrive(local.drive, describeVolume(copy))));
+    }
+    guest.node = target;
+  });
+  if (guest.running) setRunning(cluster, guest, true);
+}
+
+/** The guest is on the target now: what fails from here on leaves it there. */
+async function finish(
+  call: StorageCall,
+  { migration, log, sources }: { migration: Migration; log: MigrationLog; sources: readonly Volume[] },
+): Promise<void> {
+  const { cluster, worker } = call;
+  const { guest } = migration;
+  const broken = cluster.faults.strike(
+    'migration-breaks',
+    (fault) => fault.when === 'late' && (fault.vmid === undefined || fault.vmid === guest.vmid),
+  );
+  await worker.sleep(finishTime);
+  if (broken) {
+    log.write(`ERROR: ${broken.message}`);
+    log.write(`ERROR: migration finished with problems (duration ${log.duration()})`);
+    throw serverError('migration problems');
+  }
+  for (const volume of sources) await freeVolume({ ...call, worker: log.prefix(worker) }, volume);
+  call.cluster.guests.setLock(guest, undefined);
+  cluster.counts.migrations += 1;
+  log.write(`migration finished successfully (duration ${log.duration()})`);
+}
+
+/** A guest's way to another node. */
+export interface Migration {
+  readonly guest: Guest;
+  readonly target: string;
+  readonly map: StorageMap;
+  /** Devices of the node do not stop a guest that is off. */
+  readonly force?: boolean | undefined;
+  /** Disks of the node may be copied while the guest runs. */
+  readonly withLocalDisks?: boolean | undefined;
+}
+
+/** Milliseconds for the first connection to the other node. */
+const connectTime = 500;
+
+/** What stops a migration before anything is written: a lock, devices of the node, storages, no connection. */
+export async function prepareMigration(
+  call: StorageCall,
+  migration: Migration,
+  log: MigrationLog,
+): Promise<void> {
+  const { cluster, worker } = call;
+  const { guest, target, map } = migration;
+  requireUnlocked(guest);
+  if (guest.type === 'qemu') checkDevices(cluster, migration, log);
+  checkTargetStorages(cluster, guest, { target, map });
+  await worker.sleep(connectTime);
+  if (!cluster.canReach(call.node, target))
+    throw serverError(`Can't connect to destination address using public key`);
+}
+
+function checkDevices(cluster: Cluster, { guest, target, force }: Migration, log: MigrationLog): void {
+  const { blocking, mapped } = listLocalResources(guest.config, guest.running);
+  if (blocking.length > 0) {
+    if (guest.running || !force)
+      throw serverError(`can't migrate VM which uses local devices: ${blocking.join(', ')}`);
+    log.write('migrating VM which uses local devices');
+  }
+  if (mapped.length === 0) return;
+  const missing = listMissingMappings(cluster, guest.config, target);
+  if (missing.length > 0)
+    throw serverError(`can't migrate to '${target}': missing mapped devices ${missing.join(', ')}`);
+  if (guest.running) {
+    const names = mapped.map(({ key, name }) => `${key}:${name}`).join(', ');
+    throw serverError(`can't live migrate running VM which uses following mapped devices: ${names}`);
+  }
+  log.write('migrating VM which uses mapped local devices');
+}

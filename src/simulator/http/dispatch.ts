@@ -1,0 +1,210 @@
+import { RE2JS } from 're2js';
+import { authenticate } from '../access/authentication.ts';
+import { checkPermissions } from '../access/authorization.ts';
+import type { Identity } from '../access/permissions.ts';
+import type { ApiCall, Handlers, RawParameters } from '../api/call.ts';
+import type { Endpoint, Route, Router } from '../api/schema.ts';
+import { checkParameters } from '../api/validation.ts';
+import type { Cluster } from '../engine/cluster.ts';
+import { refreshStatistics } from '../engine/statistics.ts';
+import { ApiError, HttpError, parameterError, serverError } from '../errors.ts';
+import { findPartition } from '../faults.ts';
+import {
+  type Address,
+  checkBody,
+  checkMethod,
+  checkTransfer,
+  parseAddress,
+  readParameters,
+} from './decode.ts';
+import { type Format, wrapHttpError, wrapApiError, wrapResult } from './envelope.ts';
+import type { SimulatorRequest, SimulatorResponse } from './message.ts';
+
+/** Milliseconds that an answer with status 401 takes at least. */
+const unauthorizedTime = 3000;
+
+/** What serves the requests to one node of a cluster. */
+export interface Server {
+  readonly cluster: Cluster;
+  readonly router: Router;
+  readonly handlers: Handlers;
+}
+
+/** Carries out one request from its head to its answer, as the contacted node. Faults of the connection are not its business. */
+export async function serveRequest(
+  server: Server,
+  request: SimulatorRequest,
+  contacted: string,
+): Promise<SimulatorResponse> {
+  const { cluster } = server;
+  const started = cluster.clock.now();
+  refreshStatistics(cluster);
+  const address = parseAddress(request.path);
+  const format = address?.format === 'extjs' ? 'extjs' : 'json';
+  let response: SimulatorResponse;
+  try {
+    response = wrapResult(await handleRequest(server, { request, address, contacted }), format, cluster.clock.now());
+  } catch (error) {
+    response = wrapError(cluster, error, format);
+  }
+  if (response.status === 401)
+    await cluster.clock.sleep(Math.max(0, started + unauthorizedTime - cluster.clock.now()));
+  return response;
+}
+
+function wrapError(cluster: Cluster, error: unknown, format: Format): SimulatorResponse {
+  const now = cluster.clock.now();
+  if (error instanceof HttpError) return wrapHttpError(error, cluster.behaviour, now);
+  if (error instanceof ApiError) return wrapApiError(error, format, cluster.behaviour, now);
+  throw error;
+}
+
+interface Incoming {
+  readonly request: SimulatorRequest;
+  readonly address: Address | undefined;
+  readonly contacted: string;
+}
+
+async function handleRequest(server: Server, { request, address, contacted }: Incoming): Promise<unknown> {
+  const { cluster, router } = server;
+  checkMethod(request.method);
+  checkTransfer(request);
+  if (!address) return rejectFileRequest(cluster, request);
+  const { format, segments } = address;
+  if (format === undefined) throw new HttpError(501, 'no such uri', 'no such uri');
+  const route = router.find(request.method, segments);
+  const isOpen = route?.endpoint.permissions?.user === 'world';
+  const identity = isOpen ? { user: '' } : authenticate(cluster, request);
+  checkBody(request, cluster.behaviour);
+  if (format !== 'json' && format !== 'extjs') {
+    const text = `no formatter for uri ${address.path}, ${format}`;
+    throw new HttpError(501, text, text);
+  }
+  const sent = await readParameters(request, address, cluster.behaviour);
+  if (!route || !server.handlers[route.endpoint.id]) {
+    throw new ApiError(501, `Method '${request.method} ${address.path}' not implemented`);
+  }
+  return execute(server, { route, identity, sent: mergePath(route, sent), contacted });
+}
+
+/** Nothing lies outside the API. */
+function rejectFileRequest({ behaviour }: Cluster, request: SimulatorRequest): never {
+  checkBody(request, behaviour);
+  const text = `no such file '${request.path.split('?')[0]}'`;
+  throw new HttpError(behaviour.brokenJson.status, text, `${text}\n`);
+}
+
+/** A parameter that repeats one of the path must say the same. */
+function mergePath(route: Route, sent: RawParameters): RawParameters {
+  for (const [name, value] of route.path) {
+    const other = sent.get(name);
+    if (other !== undefined && String(other) !== value) {
+      throw parameterError({
+        [name]: 'duplicate parameter (already defined in URI) with conflicting values!',
+      });
+    }
+  }
+  return new Map([...sent, ...route.path]);
+}
+
+interface AuthorizedCall {
+  readonly route: Route;
+  readonly identity: Identity;
+  readonly sent: RawParameters;
+  readonly contacted: string;
+}
+
+async function execute(server: Server, { route, identity, sent, contacted }: AuthorizedCall): Promise<unknown> {
+  const { cluster } = server;
+  const { endpoint } = route;
+  checkPermissions(endpoint, { cluster, identity, sent });
+  const named = String(sent.get('node') ?? contacted);
+  const isLocal = !endpoint.proxiedToNodeParam || named === 'localhost' || named === contacted;
+  const node = isLocal ? contacted : named;
+  if (!cluster.nodes.has(node)) {
+    throw serverError(
+      `hostname lookup '${node}' failed - failed to get address info for: ${node}: Name or service not known`,
+    );
+  }
+  return forwardCall({ cluster, endpoint, node, contacted, isLocal }, () => {
+    const parameters = checkParameters(endpoint, sent, cluster.behaviour);
+    const call: ApiCall = { cluster, identity, node, contacted, parameters };
+    return server.handlers[endpoint.id]?.(call);
+  });
+}
+
+/** Milliseconds without a byte after which a node gives up on another one. */
+const proxyTimeout = 30_000;
+
+/** Where a call is carried out. */
+export interface Forwarding {
+  readonly cluster: Cluster;
+  readonly endpoint: Endpoint;
+  /** The node that does it, and the one that was asked. */
+  readonly node: string;
+  readonly contacted: string;
+  /** The contacted node does it itself. */
+  readonly isLocal: boolean;
+}
+
+/** Hands a call to its node: the node may be off (595) or its daemon hang (596, and the work is done all the same). */
+export async function forwardCall(where: Forwarding, work: () => unknown): Promise<unknown> {
+  if (!where.isLocal) await requireReachable(where);
+  const isForwarded = !where.isLocal || where.endpoint.runsAsRoot;
+  if (!isForwarded) return work();
+  if (where.endpoint.runsAsRoot) requireDaemon(where);
+  if (isHung(where)) return simulateTimeout(where, work);
+  return withProxyTimeout(where, work);
+}
+
+async function requireReachable({ cluster, node, contacted }: Forwarding): Promise<void> {
+  if (!cluster.isUp(node)) throw new HttpError(595, 'No route to host');
+  const fault =
+    cluster.faults.find('node-unreachable', (one) => one.node === node) ??
+    findPartition(cluster.faults, contacted, node);
+  if (!fault) return;
+  await cluster.clock.sleep(fault.afterMs);
+  throw new HttpError(595, fault.reason);
+}
+
+/** What runs as root is handed on to pvedaemon, on the same node too. */
+function requireDaemon({ cluster, node }: Forwarding): void {
+  const isDown = cluster.faults.find('daemon-down', (one) => one.node === undefined || one.node === node);
+  if (isDown) throw new HttpError(595, 'Connection refused');
+}
+
+function isHung({ cluster, endpoint, node }: Forwarding): boolean {
+  return (
+    cluster.faults.strike(
+      'daemon-hung',
+      (fault) =>
+        fault.node === node &&
+        (fault.method === undefined || fault.method === endpoint.method) &&
+        (fault.path === undefined || RE2JS.compile(fault.path).test(endpoint.path)),
+    ) !== undefined
+  );
+}
+
+async function simulateTimeout({ cluster }: Forwarding, work: () => unknown): Promise<never> {
+  // What the work would have answered, refusals too, reaches nobody.
+  const unheard = Promise.resolve().then(work).then(ignore, ignore);
+  await Promise.all([cluster.clock.sleep(proxyTimeout), unheard]);
+  throw new HttpError(596, 'Connection timed out');
+}
+
+/** A call that is really slow is given up on too, while it goes on. */
+async function withProxyTimeout({ cluster }: Forwarding, work: () => unknown): Promise<unknown> {
+  const result = work();
+  if (!(result instanceof Promise)) return result;
+  const done = new AbortController();
+  const timeout = cluster.clock.sleep(proxyTimeout, done.signal).then(() => {
+    throw new HttpError(596, 'Connection timed out');
+  }, ignore);
+  try {
+    return await Promise.race([result, timeout]);
+  } finally {
+    done.abort();
+  }
+}
+
+function ignore(): void {}

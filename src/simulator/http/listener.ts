@@ -1,0 +1,171 @@
+import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
+import { createServer as createTlsServer } from 'node:tls';
+import { formatEndpoint } from '../../lib/endpoint.ts';
+import type { Cluster } from '../engine/cluster.ts';
+import { type Authority, createAuthority, createNodeCertificate } from './certificates.ts';
+import { idleTime, type Listener, serveConnection } from './connection.ts';
+import type { SimulatorBackend } from './control-routes.ts';
+
+export interface ListenOptions {
+  /** Default 127.0.0.1. */
+  readonly host?: string;
+  /** Of the first cluster; the next one gets the next port. 0 = any free ones. */
+  readonly port?: number;
+}
+
+/** Where a cluster (or one of its nodes) is reached. */
+export interface SimulatorAddress {
+  readonly cluster: string;
+  /** Set when the listener is this node's own. */
+  readonly node: string | undefined;
+  readonly url: string;
+  readonly host: string;
+  readonly port: number;
+  /** SHA-256 of the certificate, colon hex. */
+  readonly fingerprint: string;
+  /** PEM of the cluster's authority. */
+  readonly ca: string;
+}
+
+interface Listening {
+  readonly addresses: readonly SimulatorAddress[];
+  close(): Promise<void>;
+}
+
+interface ListenTarget {
+  readonly cluster: Cluster;
+  readonly node: string | undefined;
+  readonly host: string;
+  readonly port: number;
+}
+
+/** Opens the listeners of all clusters. */
+export async function listenAll(
+  simulator: SimulatorBackend,
+  clusters: readonly Cluster[],
+  { host = '127.0.0.1', port = 0 }: ListenOptions,
+): Promise<Listening> {
+  const addresses: SimulatorAddress[] = [];
+  const servers: OpenServer[] = [];
+  const open = async (place: ListenTarget, authority: Authority): Promise<SimulatorAddress> => {
+    const { server, address } = await openListener(simulator, place, authority);
+    servers.push(server);
+    addresses.push(address);
+    return address;
+  };
+  for (const [index, cluster] of clusters.entries()) {
+    const authority = await createAuthority(cluster);
+    cluster.authority = authority.certificate;
+    const wanted = port === 0 ? 0 : port + index;
+    const own = cluster.world.host ?? host;
+    const first = await open({ cluster, node: undefined, host: own, port: wanted }, authority);
+    for (const node of cluster.nodes.values()) {
+      cluster.fingerprints.set(node.name, first.fingerprint);
+      if (node.host === undefined || node.host === own) continue;
+      const address = await open({ cluster, node: node.name, host: node.host, port: first.port }, authority);
+      cluster.fingerprints.set(node.name, address.fingerprint);
+    }
+  }
+  const close = async (): Promise<void> => {
+    await Promise.all(servers.map((server) => server.close()));
+  };
+  return { addresses, close };
+}
+
+async function openListener(
+  simulator: SimulatorBackend,
+  { cluster, node, host, port }: ListenTarget,
+  authority: Authority,
+): Promise<{ readonly server: OpenServer; readonly address: SimulatorAddress }> {
+  const name = node ?? [...cluster.nodes.keys()][0] ?? 'node';
+  const addresses = [host, ...[...cluster.nodes.values()].map((one) => one.ip)];
+  const { certificate, key, fingerprint } = await createNodeCertificate(authority, { name, addresses });
+  const cert = `${certificate}\n${authority.certificate}`;
+  const server = await openServer({ simulator, cluster, node }, { host, port, cert, key });
+  const address = {
+    cluster: cluster.id,
+    node,
+    url: `https://${formatEndpoint({ host, port: server.port })}`,
+    host,
+    port: server.port,
+    fingerprint,
+    ca: authority.certificate,
+  };
+  return { server, address };
+}
+
+/** A port that is being served. */
+export interface OpenServer {
+  readonly port: number;
+  close(): Promise<void>;
+}
+
+/** Where to listen, and as whom. */
+export interface ServerOptions {
+  readonly host: string;
+  /** 0 = any free one. */
+  readonly port: number;
+  /** PEM, with the authority's behind it. */
+  readonly cert: string;
+  readonly key: string;
+}
+
+/** Listens for HTTPS. Plain HTTP on the same port is told where to go. */
+export async function openServer(
+  listener: Listener,
+  { host, port, cert, key }: ServerOptions,
+): Promise<OpenServer> {
+  const sockets = new Set<Socket>();
+  const watch = (socket: Socket): Socket => {
+    sockets.add(socket);
+    socket.on('close', () => sockets.delete(socket)).on('error', () => socket.destroy());
+    return socket;
+  };
+  const secure = createTlsServer({ cert, key, minVersion: 'TLSv1.2', handshakeTimeout: idleTime });
+  secure.on('secureConnection', (socket) => void serveConnection(listener, watch(socket), true));
+  const server = createServer((socket) => {
+    watch(socket);
+    detectProtocol(socket, {
+      tls: () => void secure.emit('connection', socket),
+      plain: () => void serveConnection(listener, socket, false),
+    });
+  });
+  await listen(server, host, port);
+  const close = async (): Promise<void> => {
+    const closed = new Promise<void>((resolve) => server.close(() => resolve()));
+    for (const socket of sockets) socket.destroy();
+    await closed;
+  };
+  return { port: getPort(server.address()), close };
+}
+
+/** A TLS handshake begins with this byte. */
+const handshake = 0x16;
+
+/** Looks at the first byte that comes in, and hands the connection on as if nobody had. */
+function detectProtocol(socket: Socket, next: { readonly tls: () => void; readonly plain: () => void }): void {
+  const giveUp = (): void => void socket.destroy();
+  socket.setTimeout(idleTime).once('timeout', giveUp);
+  socket.once('readable', () => {
+    const first: unknown = socket.read();
+    if (!Buffer.isBuffer(first)) return giveUp();
+    socket.off('timeout', giveUp).setTimeout(0);
+    socket.unshift(first);
+    if (first[0] === handshake) next.tls();
+    else next.plain();
+  });
+}
+
+function listen(server: Server, host: string, port: number): Promise<void> {
+  return new Promise((resolve, reject) => {
+    server.once('error', reject);
+    server.listen(port, host, () => {
+      server.off('error', reject);
+      resolve();
+    });
+  });
+}
+
+function getPort(address: AddressInfo | string | null): number {
+  return typeof address === 'object' && address !== null ? address.port : 0;
+}

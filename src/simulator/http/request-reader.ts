@@ -1,0 +1,162 @@
+import type { Socket } from 'node:net';
+import { ConnectionDropped, HttpError } from '../errors.ts';
+
+/** The head of a request as it came in. */
+export interface RequestHead {
+  readonly method: string;
+  readonly target: string;
+  /** `HTTP/1.1`: the answer repeats it. */
+  readonly protocol: string;
+  readonly minorVersion: number;
+  /** Names in lower case. */
+  readonly headers: Readonly<Record<string, string | undefined>>;
+}
+
+/** How a head can end: read, refused in this protocol, too large to be answered at all, or cut off. */
+export type HeadResult =
+  | { readonly kind: 'head'; readonly head: RequestHead }
+  | { readonly kind: 'refused'; readonly refusal: HttpError; readonly protocol: string }
+  | { readonly kind: 'too large' }
+  | { readonly kind: 'over' };
+
+/** Counted with the empty line at the end. */
+const maxLines = 64;
+const maxBytes = 8192;
+/** Before the request's own protocol is known, refusals are in the oldest one. */
+const fallbackProtocol = 'HTTP/1.0';
+
+/** The first line of a request; undefined when it is none. */
+function parseRequestLine(
+  line: string,
+):
+  | { readonly method: string; readonly target: string; readonly major: number; readonly minor: number }
+  | undefined {
+  const match = /(\S+) (\S+) HTTP\/(\d+)\.(\d+)/.exec(line);
+  if (!match) return undefined;
+  const [, method = '', target = '', major, minor] = match;
+  return { method, target, major: Number(major), minor: Number(minor) };
+}
+
+/** Reads the header lines that follow a request's first line. */
+export async function readHead(reader: ByteReader, line: string): Promise<HeadResult> {
+  const first = parseRequestLine(line);
+  if (!first) return rejectHead('bad request', 400);
+  const { method, target, major, minor } = first;
+  if (major !== 1) return rejectHead(`http protocol version ${major}.${minor} not supported`, 506);
+  if (/^[^/]*@/.test(target)) return rejectHead('invalid url', 400);
+  const protocol = `HTTP/${major}.${minor}`;
+  const headers = new Map<string, string>();
+  let last: string | undefined;
+  for (let lines = 1, bytes = 0; ; lines += 1) {
+    const text = await reader.readLine();
+    if (text === undefined) return { kind: 'over' };
+    bytes += text.length;
+    if (lines >= maxLines || bytes >= maxBytes) return { kind: 'too large' };
+    if (text === '') break;
+    const field = /^([^:\s]+)\s*:\s*(.*)/.exec(text);
+    const more = field ? undefined : /^\s+(.*)/.exec(text)?.[1];
+    if (field) last = addHeader(headers, field[1] ?? '', field[2] ?? '');
+    else if (more !== undefined) headers.set(last ?? '', `${headers.get(last ?? '') ?? ''} ${more}`);
+    else return rejectHead('unable to parse request header', 506, protocol);
+  }
+  return {
+    kind: 'head',
+    head: { method, target, protocol, minorVersion: minor, headers: Object.fromEntries(headers) },
+  };
+}
+
+/** Whether the client would like to go on with the connection: the old protocol has to say so. */
+export function wantsKeepAlive({ headers, minorVersion }: RequestHead): boolean {
+  const said = headers['connection'];
+  return said === undefined || said === '' ? minorVersion >= 1 : !/close/i.test(said);
+}
+
+/** A header that comes more than once is one list. */
+function addHeader(headers: Map<string, string>, name: string, value: string): string {
+  const key = name.toLowerCase();
+  const before = headers.get(key);
+  headers.set(key, before === undefined ? value : `${before}, ${value}`);
+  return key;
+}
+
+function rejectHead(text: string, status: number, protocol = fallbackProtocol): HeadResult {
+  return { kind: 'refused', refusal: new HttpError(status, text, text), protocol };
+}
+
+/** Milliseconds without a byte after which a body is not waited for any longer. */
+const bodyTimeoutMs = 5000;
+
+/** A body that a head has announced: it is read when somebody wants it, and only once. */
+export class IncomingBody {
+  readonly #reader: ByteReader;
+  readonly #socket: Socket;
+  readonly #length: number;
+  #received: Promise<string> | undefined;
+
+  constructor(reader: ByteReader, socket: Socket, { headers }: RequestHead) {
+    this.#reader = reader;
+    this.#socket = socket;
+    this.#length = Number(headers['content-length'] ?? 0) || 0;
+  }
+
+  receive(): Promise<string> {
+    this.#received ??= this.#read();
+    return this.#received;
+  }
+
+  async #read(): Promise<string> {
+    this.#socket.setTimeout(bodyTimeoutMs);
+    const bytes = await this.#reader.read(this.#length);
+    if (!bytes) throw new ConnectionDropped('ECONNRESET');
+    this.#socket.setTimeout(0);
+    return bytes.toString('utf8');
+  }
+}
+
+/** Reads a socket by lines and by numbers of bytes, one reading after another. */
+export class ByteReader {
+  #buffer: Buffer = Buffer.alloc(0);
+  #isEnded = false;
+  #wake: () => void = () => undefined;
+
+  constructor(socket: Socket) {
+    socket.on('data', (part: Buffer) => {
+      this.#buffer = this.#buffer.length === 0 ? part : Buffer.concat([this.#buffer, part]);
+      this.#wake();
+    });
+    const end = (): void => {
+      this.#isEnded = true;
+      this.#wake();
+    };
+    socket.on('end', end).on('close', end);
+  }
+
+  /** The next line without its end; undefined when the connection is over before. */
+  async readLine(): Promise<string | undefined> {
+    let end = this.#buffer.indexOf('\n');
+    while (end < 0) {
+      const from = this.#buffer.length;
+      if (!(await this.#more())) return undefined;
+      end = this.#buffer.indexOf('\n', from);
+    }
+    const line = this.#buffer.subarray(0, end).toString('latin1');
+    this.#buffer = this.#buffer.subarray(end + 1);
+    return line.endsWith('\r') ? line.slice(0, -1) : line;
+  }
+
+  /** So many bytes; undefined when the connection is over before. */
+  async read(count: number): Promise<Buffer | undefined> {
+    while (this.#buffer.length < count) if (!(await this.#more())) return undefined;
+    const bytes = this.#buffer.subarray(0, count);
+    this.#buffer = this.#buffer.subarray(count);
+    return bytes;
+  }
+
+  /** Waits for more; false when there will be none. */
+  async #more(): Promise<boolean> {
+    if (this.#isEnded) return false;
+    const before = this.#buffer.length;
+    await new Promise<void>((resolve) => (this.#wake = resolve));
+    return this.#buffer.length > before;
+  }
+}

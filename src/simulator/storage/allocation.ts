@@ -1,0 +1,223 @@
+import { describeError } from '../../lib/hub-error.ts';
+import type { Cluster, Storage } from '../engine/cluster.ts';
+import type { Volume } from '../engine/volumes.ts';
+import { serverError } from '../errors.ts';
+import { describePath, measureSpace, requireActive } from './access.ts';
+import { findKind, roundSize } from './kinds.ts';
+import { withStorageLock, type StorageCall } from './storage-lock.ts';
+import { chooseSuffix, formatVolumeName } from './volume-names.ts';
+
+/** Milliseconds that making a volume takes on an idle storage. */
+const allocationTime = 100;
+
+/** A volume that is wanted. */
+export interface VolumeSpec {
+  readonly storage: string;
+  readonly vmid: number;
+  readonly size: number;
+  readonly format: string;
+  /** Default: the next free `disk-<n>`. A name that is given is refused when there is such a volume. */
+  readonly suffix?: string;
+  /** A name to keep, as a migration does; if it is taken, another one is chosen. */
+  readonly name?: string;
+}
+
+/** Makes an empty volume under the storage's lock. */
+export async function allocateVolume(call: StorageCall, wanted: VolumeSpec): Promise<Volume> {
+  const storage = requireActive(call.cluster, wanted.storage, call.node);
+  return withStorageLock(call, storage, async () => {
+    await spendCreationTime(call, storage);
+    const volume = createVolume(call.cluster, storage, { ...wanted, node: call.node });
+    if (wanted.suffix !== undefined) requireFreeName(call, storage, volume.name);
+    if (wanted.name !== undefined && wanted.name !== volume.name)
+      call.worker.log(describeRenaming(storage, wanted.name));
+    requireSpace(call, storage, volume);
+    call.cluster.volumes.add(volume);
+    for (const line of describeCreation(storage, volume)) call.worker.log(line);
+    return volume;
+  });
+}
+
+/** Makes a linked clone of a base volume (or, on btrfs, of a current one) under the storage's lock. */
+export async function linkVolume(call: StorageCall, base: Volume, vmid: number): Promise<Volume> {
+  const { cluster, worker, node } = call;
+  const storage = requireActive(cluster, base.storage, node);
+  return withStorageLock(call, storage, async () => {
+    await spendCreationTime(call, storage);
+    const kind = findKind(storage.type);
+    const format = kind.links === 'overlay' ? 'qcow2' : base.format;
+    const parent = kind.links === 'plain' ? undefined : base.name;
+    const wanted = { storage: storage.id, vmid, size: base.size, format, parent, node };
+    const volume = { ...createVolume(cluster, storage, wanted), data: 0 };
+    cluster.volumes.add(volume);
+    for (const line of describeLink(cluster, storage, { base, volume })) worker.log(line);
+    return volume;
+  });
+}
+
+/** Frees a volume under its storage's lock. */
+export async function freeVolume(call: StorageCall, volume: Volume): Promise<void> {
+  const storage = requireActive(call.cluster, volume.storage, call.node);
+  await withStorageLock(call, storage, async () => {
+    await call.worker.sleep(allocationTime);
+    call.cluster.volumes.remove(volume);
+    const file = volume.name.split('/').at(-1) ?? volume.name;
+    if (isLvm(storage)) call.worker.log(`  Logical volume "${file}" successfully removed.`);
+    if (storage.type === 'rbd') call.worker.log('Removing image: 100% complete...done.');
+  });
+}
+
+/** All volumes of a guest on a storage, as far as the node sees them. */
+export function listGuestVolumes(cluster: Cluster, storage: Storage, vmid: number): Volume[] {
+  return cluster.volumes.list().filter((volume) => volume.storage === storage.id && volume.vmid === vmid);
+}
+
+async function spendCreationTime({ cluster, worker, node }: StorageCall, storage: Storage): Promise<void> {
+  const slow = cluster.faults.find(
+    'slow-volumes',
+    (fault) =>
+      (fault.storage === undefined || fault.storage === storage.id) &&
+      (fault.node === undefined || fault.node === node),
+  );
+  await worker.sleep(allocationTime + (slow?.ms ?? 0));
+}
+
+function createVolume(
+  cluster: Cluster,
+  storage: Storage,
+  wanted: VolumeSpec & { readonly node: string; readonly parent?: string | undefined },
+): Volume {
+  const place = storage.shared ? undefined : wanted.node;
+  const names = cluster.volumes.listOn(storage.id, wanted.node).map((volume) => volume.name);
+  const keepAlive = wanted.name !== undefined && !names.includes(wanted.name);
+  const suffix = wanted.suffix ?? chooseSuffix(wanted.vmid, names);
+  const { vmid, format, parent } = wanted;
+  const name =
+    keepAlive && wanted.name ? wanted.name : formatVolumeName(storage.type, { vmid, suffix, format, parent });
+  return {
+    storage: storage.id,
+    node: place,
+    name,
+    vmid,
+    format,
+    content: format === 'subvol' ? 'rootdir' : 'images',
+    size: roundSize(storage.type, wanted.size),
+    data: 0,
+    parent,
+    createdAt: cluster.nowSeconds(),
+  };
+}
+
+function requireSpace({ cluster, node }: StorageCall, storage: Storage, volume: Volume): void {
+  const { available } = measureSpace(cluster, storage, node);
+  const gibi = 1024 ** 3;
+  if (storage.type === 'lvm' && available < volume.size) {
+    throw serverError(
+      `not enough free space (${(available / gibi).toFixed(2)}g < ${(volume.size / gibi).toFixed(2)}g)`,
+    );
+  }
+  if (available > 0) return;
+  if (storage.type === 'zfspool') {
+    throw serverError(
+      `zfs error: cannot create '${storage.options['pool'] ?? storage.id}/${volume.name}': out of space`,
+    );
+  }
+  const path = describePath(storage, volume.name);
+  throw serverError(`unable to create image: qemu-img: ${path}: Could not resize file: No space left on device`);
+}
+
+function describeCreation(storage: Storage, volume: Volume): string[] {
+  const file = volume.name.split('/').at(-1) ?? volume.name;
+  if (isLvm(storage)) return [`  Logical volume "${file}" created.`];
+  if (findKind(storage.type).layout === 'block' || volume.format === 'subvol') return [];
+  const path = describePath(storage, volume.name);
+  if (volume.format !== 'qcow2')
+    return [`Formatting '${path}', fmt=${volume.format} size=${volume.size} preallocation=off`];
+  return [
+    `Formatting '${path}', fmt=qcow2 cluster_size=65536 extended_l2=off preallocation=metadata compression_type=zlib size=${volume.size} lazy_refcounts=off refcount_bits=16`,
+  ];
+}
+
+function describeLink(
+  cluster: Cluster,
+  storage: Storage,
+  { base, volume }: { readonly base: Volume; readonly volume: Volume },
+): string[] {
+  const file = volume.name.split('/').at(-1) ?? volume.name;
+  if (isLvm(storage)) return [`  Logical volume "${file}" created.`];
+  if (storage.type === 'rbd') return [`clone ${base.name}: ${base.name} snapname __base__ to ${file}`];
+  if (findKind(storage.type).links !== 'overlay') return [];
+  const options = cluster.behaviour.extendedLinkedClones
+    ? 'extended_l2=on preallocation=metadata compression_type=zlib'
+    : 'extended_l2=off compression_type=zlib';
+  const path = describePath(storage, volume.name);
+  return [
+    `clone ${base.name}: images, ${file}, ${volume.vmid} to ${file} (base=../${base.name})`,
+    `Formatting '${path}', fmt=qcow2 cluster_size=65536 ${options} size=${volume.size} backing_file=../${base.name} backing_fmt=${base.format} lazy_refcounts=off refcount_bits=16`,
+  ];
+}
+
+function isLvm(storage: Storage): boolean {
+  return storage.type === 'lvm' || storage.type === 'lvmthin';
+}
+
+/** Refuses to make a volume under a name that is taken, as the storage's own command words it. */
+export function requireFreeName(
+  { cluster, node, worker }: StorageCall,
+  storage: Storage,
+  name: string,
+): void {
+  if (!cluster.volumes.find(storage.id, name, node)) return;
+  if (storage.type === 'rbd') worker.log('rbd: create error: (17) File exists');
+  throw serverError(describeCollision(storage, name));
+}
+
+function describeCollision(storage: Storage, name: string): string {
+  const group = storage.options['vgname'] ?? storage.id;
+  switch (storage.type) {
+    case 'lvm':
+    case 'lvmthin':
+      return `lvcreate '${group}/${name}' error:   Logical Volume "${name}" already exists in volume group "${group}"`;
+    case 'zfspool':
+      return `zfs error: cannot create '${describeDataset(storage, name)}': dataset already exists`;
+    case 'rbd':
+      return `rbd create '${name}' error: rbd: create error: (17) File exists`;
+    default:
+      return `disk image '${describePath(storage, name).replace(/\/disk\.raw$/, '')}' already exists`;
+  }
+}
+
+/** What the import of a volume tells when it takes another name because the wanted one is taken. */
+export function describeRenaming(storage: Storage, name: string): string {
+  switch (storage.type) {
+    case 'lvm':
+    case 'lvmthin':
+      return `volume ${storage.options['vgname'] ?? storage.id}/${name} already exists - importing with a different name`;
+    case 'zfspool':
+      return `volume '${describeDataset(storage, name)}' already exists - importing with a different name`;
+    case 'rbd':
+      return `volume ${name} already exists - importing with a different name`;
+    default:
+      return `file '${describePath(storage, name)}' already exists - importing with a different name`;
+  }
+}
+
+function describeDataset(storage: Storage, name: string): string {
+  return `${storage.options['pool'] ?? storage.id}/${name}`;
+}
+
+/** Frees what a failed worker had made. It goes on although the worker was told to stop, and only logs what fails. */
+export async function cleanUp(call: StorageCall, volumes: readonly Volume[]): Promise<void> {
+  const { cluster, worker } = call;
+  const cleaner = {
+    ...call,
+    worker: { ...worker, signal: undefined, sleep: (ms: number) => cluster.clock.sleep(ms) },
+  };
+  for (const volume of volumes) {
+    try {
+      await freeVolume(cleaner, volume);
+    } catch (error) {
+      worker.log(describeError(error));
+    }
+  }
+}

@@ -1,0 +1,102 @@
+import type { Storage } from '../engine/cluster.ts';
+import { parseVolumeId } from '../engine/drives.ts';
+import type { Volume } from '../engine/volumes.ts';
+import { serverError } from '../errors.ts';
+import { describePath, requireActive } from './access.ts';
+import { findKind, roundSize } from './kinds.ts';
+import { withStorageLock, type StorageCall } from './storage-lock.ts';
+import { formatBaseName, parseVolumeName } from './volume-names.ts';
+
+/** The volume of an id such as `local:iso/debian.iso`, or the refusal of its storage when it is activated. */
+export function requireVolume({ cluster, node }: StorageCall, volid: string): Volume {
+  const id = parseVolumeId(volid);
+  if (!id) throw serverError(`unable to parse volume ID '${volid}'`);
+  const storage = requireActive(cluster, id.storage, node);
+  const volume = cluster.volumes.find(id.storage, id.name, node);
+  if (!volume) throw serverError(describeAbsence(storage, volid, id.name));
+  return volume;
+}
+
+function describeAbsence(storage: Storage, volid: string, name: string): string {
+  const group = storage.options['vgname'] ?? storage.id;
+  switch (storage.type) {
+    case 'lvmthin':
+      return `no such logical volume ${group}/${name}`;
+    case 'lvm':
+      return `can't activate LV '/dev/${group}/${name}':   Failed to find logical volume "${group}/${name}"`;
+    default:
+      return `volume '${volid}' does not exist`;
+  }
+}
+
+/** Turns a volume into a base volume: it is renamed and read-only from then on. */
+export async function convertToBase(call: StorageCall, volume: Volume): Promise<Volume> {
+  const storage = requireActive(call.cluster, volume.storage, call.node);
+  return withStorageLock(call, storage, async () => {
+    await call.worker.sleep(20);
+    const base: Volume = { ...volume, name: formatBaseName(storage.type, volume.name), parent: undefined };
+    call.cluster.volumes.remove(volume);
+    call.cluster.volumes.add(base);
+    if (storage.type === 'lvmthin') {
+      const group = storage.options['vgname'] ?? storage.id;
+      call.worker.log(`  Renamed "${volume.name}" to "${base.name}" in volume group "${group}"`);
+      call.worker.log(`  Logical volume ${group}/${base.name} changed.`);
+    }
+    return base;
+  });
+}
+
+/** Whether linked clones stand on the volume, as far as the storage can tell. */
+export function isBaseInUse(call: Pick<StorageCall, 'cluster'>, volume: Volume): boolean {
+  const storage = call.cluster.storages.get(volume.storage);
+  if (!storage || !findKind(storage.type).reportsClones) return false;
+  return call.cluster.volumes.listChildren(volume).length > 0;
+}
+
+/** A volume that is to be larger. */
+export interface VolumeResize {
+  readonly volume: Volume;
+  /** Bytes. */
+  readonly size: number;
+  /** Its guest runs: then QEMU enlarges an image file by itself. */
+  readonly running: boolean;
+}
+
+/** Enlarges a volume, with what its storage's commands say. A base volume in a file may not be written. */
+export function growVolume({ cluster, worker }: StorageCall, { volume, size, running }: VolumeResize): void {
+  const storage = cluster.requireStorage(volume.storage);
+  const before = volume.size;
+  if (findKind(storage.type).layout === 'file' && !running) {
+    const refusal = explainReadOnly(storage, volume);
+    const path = describePath(storage, volume.name);
+    if (refusal !== undefined) {
+      worker.log(`qemu-img: Could not open '${path}': Could not open '${path}': ${refusal}`);
+      const command = `/usr/bin/qemu-img resize -f ${volume.format} ${path} ${size}`;
+      throw serverError(`command '${command}' failed: exit code 1`);
+    }
+    worker.log('Image resized.');
+  }
+  volume.size = roundSize(storage.type, size);
+  if (storage.type === 'lvm' || storage.type === 'lvmthin')
+    logExtents({ worker }, { storage, volume, before });
+}
+
+/** Base volumes are immutable where the file system can do that, which network ones cannot. */
+function explainReadOnly(storage: Storage, volume: Volume): string | undefined {
+  if (parseVolumeName(storage.type, volume.name)?.isBase !== true) return undefined;
+  if (storage.type === 'btrfs') return 'Read-only file system';
+  return storage.type === 'dir' ? 'Operation not permitted' : undefined;
+}
+
+function logExtents(
+  { worker }: Pick<StorageCall, 'worker'>,
+  { storage, volume, before }: { storage: Storage; volume: Volume; before: number },
+): void {
+  const name = `${storage.options['vgname'] ?? storage.id}/${volume.name}`;
+  const [from, to] = [before, volume.size].map((bytes) => {
+    const gibibytes = (bytes / 1024 ** 3).toFixed(2);
+    return `${gibibytes} GiB (${bytes / (4 * 1024 ** 2)} extents)`;
+  });
+  worker.log(`  Size of logical volume ${name} changed from ${from} to ${to}.`);
+  worker.log(`  Logical volume ${name} successfully resized.`);
+}

@@ -1,0 +1,227 @@
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
+import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
+import type { Clock } from '../lib/clock.ts';
+import { chunk } from './chunk.ts';
+import type { Database } from './database.ts';
+import { raw, sql } from './sql/sql.ts';
+import type { Store } from './store.ts';
+
+/** Retention periods in milliseconds. 0 keeps the rows forever. */
+export interface HistoryRetention {
+  /** Applies to finished runs, their steps, and template changes. */
+  readonly historyMs: number;
+  readonly auditMs: number;
+}
+
+export interface HistoryPrunerOptions extends HistoryRetention {
+  readonly store: Pick<Store, 'prisma'>;
+  readonly clock: Clock;
+  readonly logger: { warn(fields: object, message: string): void };
+}
+
+/** Prunes history at startup and then hourly. Several servers may run a pruner on one database. */
+export interface HistoryPruner {
+  start(): void;
+  /** Resolves after the batch in progress. */
+  stop(): Promise<void>;
+}
+
+const intervalMs = 3_600_000;
+
+/** Creates a pruner. A failed pass is logged and repeated at the next interval. */
+export function createHistoryPruner({
+  store,
+  clock,
+  logger,
+  ...retention
+}: HistoryPrunerOptions): HistoryPruner {
+  const stopping = new AbortController();
+  const { signal } = stopping;
+  let running: Promise<void> | undefined;
+  const run = async () => {
+    while (!signal.aborted) {
+      await pruneHistory(store.prisma, { ...retention, now: clock.now(), signal }).catch((error: unknown) => {
+        if (!signal.aborted) logger.warn({ err: error }, 'Failed to prune history; retrying in an hour');
+      });
+      // Sleeping rejects only when the pruner is stopped.
+      await clock.sleep(intervalMs, signal).catch(() => undefined);
+    }
+  };
+  return {
+    start: () => {
+      if (retention.historyMs > 0 || retention.auditMs > 0) running ??= run();
+    },
+    stop: async () => {
+      stopping.abort();
+      await running;
+    },
+  };
+}
+
+/** Deletes rows that have expired at `now` (epoch milliseconds) and are no longer needed. */
+export async function pruneHistory(
+  database: Database,
+  { historyMs, auditMs, now, signal }: HistoryRetention & { now: number; signal?: AbortSignal },
+): Promise<void> {
+  if (auditMs > 0) await database.auditEvent.deleteMany({ where: { at: { lt: new Date(now - auditMs) } } });
+  if (historyMs === 0) return;
+  const cutoff = new Date(now - historyMs);
+  // Short statements with pauses between them let the server handle requests meanwhile.
+  const pause = () => yieldToEventLoop(undefined, { signal });
+  for (const cluster of await database.cluster.findMany({ select: { id: true } })) {
+    await pause();
+    for (const ids of chunk(await findPrunableRuns(database, cluster.id, cutoff))) {
+      // Steps are deleted with their run.
+      await database.replicationRun.deleteMany({ where: { id: { in: ids } } });
+      await pause();
+    }
+  }
+  while ((await pruneChangeBatch(database, cutoff)) > 0) await pause();
+  await pruneChangeFeed(database);
+}
+
+const stepFields = {
+  runId: true,
+  kind: true,
+  phase: true,
+  clusterId: true,
+  vmid: true,
+  remoteClusterId: true,
+  remoteVmid: true,
+  sourceVmid: true,
+  targetNode: true,
+  refusedAt: true,
+} as const;
+type Step = Prisma.ReplicationStepGetPayload<{ select: typeof stepFields }>;
+
+async function findPrunableRuns(database: Database, clusterId: string, cutoff: Date): Promise<number[]> {
+  const expired = await database.replicationRun.findMany({
+    where: {
+      clusterId,
+      status: 'FINISHED',
+      finishedAt: { lt: cutoff },
+      // A class derives its state and the ownership of its guests from its runs.
+      OR: [{ classId: null }, { class: { state: 'DELETED', looseGuests: { none: {} } } }],
+    },
+    select: { id: true },
+    orderBy: { id: 'asc' },
+  });
+  if (expired.length === 0) return [];
+  const steps = await database.replicationStep.findMany({
+    where: { clusterId },
+    select: stepFields,
+    // A retried step keeps its ID but moves to a later run.
+    orderBy: [{ runId: 'asc' }, { id: 'asc' }],
+  });
+  const clusterIds = new Set([clusterId, ...steps.flatMap((step) => step.remoteClusterId ?? [])]);
+  const guests = await readRecordedGuests(database, [...clusterIds]);
+  const needed = new Set(selectNeededSteps(steps, guests).map(({ runId }) => runId));
+  // The schedule counts from the latest replication run.
+  const latest = await database.replicationRun.aggregate({
+    where: { clusterId, kind: 'REPLICATION' },
+    _max: { id: true },
+  });
+  return expired.map(({ id }) => id).filter((id) => !needed.has(id) && id !== latest._max.id);
+}
+
+/** Returns the key of every recorded guest. Missing templates count, because they may reappear. */
+async function readRecordedGuests(database: Database, clusterIds: string[]): Promise<Set<string>> {
+  const query = {
+    where: { clusterId: { in: clusterIds } },
+    select: { clusterId: true, vmid: true },
+  } as const;
+  const guests = await Promise.all([
+    database.template.findMany(query),
+    database.classMachine.findMany(query),
+    database.looseGuest.findMany(query),
+  ]);
+  return new Set(
+    guests.flat().flatMap(({ clusterId, vmid }) => (vmid === null ? [] : guestKey(clusterId, vmid))),
+  );
+}
+
+/** Selects the steps that later decisions depend on. `steps` must be ordered oldest first. */
+function selectNeededSteps(steps: readonly Step[], guests: ReadonlySet<string>): Step[] {
+  // The latest creation of a guest proves ownership. Its latest removal ends ownership or, if it failed, is pending.
+  const ownership = Map.groupBy(
+    steps.filter((step) => guests.has(targetKey(step))),
+    (step) => `${targetKey(step)}/${step.kind}/${step.phase}`,
+  );
+  // A copy that Proxmox rejected permanently is not repeated, unless a later attempt succeeded.
+  const attempts = Map.groupBy(
+    steps.filter(
+      (step) =>
+        guests.has(guestKey(step.clusterId, step.sourceVmid)) && (step.phase === 'DONE' || isRejected(step)),
+    ),
+    (step) => `${step.kind}/${step.sourceVmid}/${step.remoteClusterId ?? step.targetNode}`,
+  );
+  const rejections = [...attempts.values()].filter((group) => group.some(isRejected));
+  const latest = [...ownership.values(), ...rejections].flatMap((group) => group.slice(-1));
+  return [...steps.filter(hasPendingWork), ...latest];
+}
+
+function hasPendingWork({ kind, phase, vmid }: Step): boolean {
+  // A failed creation keeps its VMID until the incomplete guest has been cleaned up.
+  if (phase === 'FAILED' || phase === 'CANCELLED') return kind !== 'REMOVE' && vmid !== null;
+  return phase !== 'DONE';
+}
+
+function isRejected({ refusedAt }: Step): boolean {
+  return refusedAt !== null;
+}
+
+/** Identifies the guest that a step creates or removes. */
+function targetKey({ clusterId, vmid, remoteClusterId, remoteVmid }: Step): string {
+  return remoteClusterId === null ? guestKey(clusterId, vmid) : guestKey(remoteClusterId, remoteVmid);
+}
+
+function guestKey(clusterId: string | null, vmid: number | null): string {
+  return `${clusterId}/${vmid}`;
+}
+
+/** Deletes a batch of expired template changes and returns its size. */
+async function pruneChangeBatch(database: Database, cutoff: Date): Promise<number> {
+  // Webhooks and subscriptions use the newest ID as their cursor, and `db copy` restarts the sequence from it.
+  const newest = await database.templateChange.aggregate({ _max: { id: true } });
+  // Cursors are read before deliveries: a change that is queued in between is then covered by both.
+  const queued = await database.webhook.aggregate({ where: { active: true }, _min: { cursor: true } });
+  const undelivered = await database.webhookDelivery.aggregate({
+    where: { deliveredAt: null, changeId: { gt: 0 } },
+    _min: { changeId: true },
+  });
+  const firstNeeded = Math.min(
+    newest._max.id ?? 0,
+    (queued._min.cursor ?? Infinity) + 1,
+    undelivered._min.changeId ?? Infinity,
+  );
+  const changes = await database.templateChange.findMany({
+    // The metrics report how long a replica has been outdated.
+    where: {
+      id: { lt: firstNeeded },
+      at: { lt: cutoff },
+      NOT: { kind: 'OUTDATED', template: { state: 'OUTDATED' } },
+    },
+    select: { id: true },
+    take: 500,
+  });
+  if (changes.length > 0)
+    await database.templateChange.deleteMany({ where: { id: { in: changes.map(({ id }) => id) } } });
+  return changes.length;
+}
+
+const historyTables = {
+  ReplicationRun: 'replication_runs',
+  ReplicationStep: 'replication_steps',
+  TemplateChange: 'template_changes',
+};
+
+/** Deletes the change feed's entries for pruned rows. The newest entry stays, because the next position follows from it. */
+async function pruneChangeFeed(database: Database): Promise<void> {
+  for (const [kind, table] of Object.entries(historyTables)) {
+    // CASE keeps PostgreSQL from casting the non-numeric keys of other kinds.
+    await database.$executeRaw(sql`DELETE FROM changed_rows WHERE kind = ${kind}
+      AND position < (SELECT position FROM changed_rows ORDER BY position DESC LIMIT 1)
+      AND NOT EXISTS (SELECT 1 FROM ${raw(table)}
+        WHERE id = CASE WHEN changed_rows.kind = ${kind} THEN CAST(row_key AS INTEGER) END)`);
+  }
+}

@@ -1,0 +1,39 @@
+import { closeSync, mkdirSync, openSync, realpathSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { privateFileMode, privateDirectoryMode, restrictToOwner } from '../../lib/file-permissions.ts';
+import { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
+import { systemClock } from '../../lib/clock.ts';
+import type { StoreBackend } from '../backend.ts';
+import type { Migration } from '../migrations.ts';
+import { createSqliteAdapter } from './adapter.ts';
+import { createSqliteFeed } from './change-feed.ts';
+import { migrateSqlite } from './migrations.ts';
+import { createSqliteRevision } from './revision.ts';
+
+/** Opens a SQLite database that only its owner can access, creating the file and its folder if needed. */
+export async function openSqlite(
+  file: string,
+  migrations: readonly Migration[],
+  warn?: (message: string) => void,
+): Promise<StoreBackend> {
+  mkdirSync(dirname(file), { recursive: true, mode: privateDirectoryMode });
+  // SQLite gives a new WAL the mode of the database.
+  closeSync(openSync(file, 'a', privateFileMode));
+  const appliedMigrations = migrateSqlite(file, migrations);
+  // Earlier versions created world-readable files. The migration has already rejected other programs' databases.
+  for (const suffix of ['', '-wal', '-shm']) restrictToOwner(realpathSync(file) + suffix, warn);
+  const writes = { isRefused: false };
+  const onUnwritable = () => {
+    writes.isRefused = true;
+  };
+  const adapter = createSqliteAdapter({ file, clock: systemClock, onUnwritable });
+  const prisma = new PrismaClient({ adapter, errorFormat: 'minimal' });
+  await prisma.$connect();
+  return {
+    prisma,
+    revision: createSqliteRevision(file),
+    changes: createSqliteFeed(prisma),
+    appliedMigrations,
+    writes,
+  };
+}

@@ -1,0 +1,87 @@
+import { randomUUID } from 'node:crypto';
+import { statSync } from 'node:fs';
+import Database from 'better-sqlite3';
+import { z } from 'zod';
+import { DatabaseError } from '../errors.ts';
+import { appliedMigrationsSchema, createMigrationsTableSql, selectAppliedMigrationsSql, selectPendingMigrations, type AppliedMigration, type Migration } from '../migrations.ts';
+import { dropChangeTracking, installChangeTracking } from './change-feed.ts';
+import { installWriteCounters } from './revision.ts';
+
+/**
+ * Brings a SQLite file up to date and switches it to WAL. Everything pending is one transaction, taken with
+ * `BEGIN IMMEDIATE`, so of several processes that start at once one applies and the others find nothing to do.
+ *
+ * A file of another program is left as it is.
+ *
+ * @throws {DatabaseError | MigrationError} as `assertCompatibleDatabase`
+ * @returns the names of what was applied.
+ */
+export function migrateSqlite(file: string, migrations: readonly Migration[]): string[] {
+  assertCompatibleDatabase(file, migrations);
+  const database = new Database(file);
+  try {
+    database.pragma('busy_timeout = 15000');
+    database.pragma('journal_mode = WAL');
+    return applyPending(database, migrations);
+  } finally {
+    database.close();
+  }
+}
+
+function applyPending(database: Database.Database, migrations: readonly Migration[]): string[] {
+  const apply = database.transaction(() => {
+    database.exec(createMigrationsTableSql);
+    const pending = selectPendingMigrations(migrations, readAppliedMigrations(database));
+    const enter = database.prepare(
+      `INSERT INTO _prisma_migrations (id, checksum, migration_name, finished_at, applied_steps_count)
+       VALUES (?, ?, ?, CURRENT_TIMESTAMP, 1)`,
+    );
+    if (pending.length > 0) dropChangeTracking(database);
+    for (const migration of pending) {
+      database.exec(migration.sql);
+      enter.run(randomUUID(), migration.checksum, migration.name);
+    }
+    installWriteCounters(database);
+    installChangeTracking(database);
+    return pending.map((migration) => migration.name);
+  });
+  database.pragma('foreign_keys = OFF');
+  return apply.immediate();
+}
+
+const tableNamesSchema = z.array(z.string());
+
+/**
+ * Looks at a file before anything is written to it, its journal mode included: one that holds tables and none of our books
+ * belongs to another program, and so does one whose book names other migrations.
+ *
+ * @throws {DatabaseError | MigrationError} DATABASE_FOREIGN, MIGRATION_UNKNOWN, MIGRATION_CHANGED
+ */
+export function assertCompatibleDatabase(file: string, migrations: readonly Migration[]): void {
+  if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) === 0) return;
+  const database = new Database(file, { readonly: true, timeout: 15_000 });
+  try {
+    const names = tableNamesSchema.parse(
+      database.prepare("SELECT name FROM sqlite_schema WHERE type = 'table'").pluck().all(),
+    );
+    if (names.includes('_prisma_migrations')) selectPendingMigrations(migrations, readAppliedMigrations(database));
+    else if (names.length > 0) throw unrecognizedDatabaseError(file, names);
+  } finally {
+    database.close();
+  }
+}
+
+function unrecognizedDatabaseError(file: string, names: readonly string[]): DatabaseError {
+  const some = names.slice(0, 3).join(', ');
+  return new DatabaseError(
+    'DATABASE_FOREIGN',
+    `The database ${file} cannot be opened: it belongs to another program (it has the tables ${some}${names.length > 3 ? ' …' : ''}).
+Name another file. Of the Python system: hub import <file> takes it over.`,
+  );
+}
+
+/** What the book of a database says was applied. */
+export function readAppliedMigrations(database: Database.Database): AppliedMigration[] {
+  const applied = database.prepare(selectAppliedMigrationsSql);
+  return appliedMigrationsSchema.parse(applied.all());
+}

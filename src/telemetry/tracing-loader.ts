@@ -1,0 +1,19 @@
+import { noTracing, type Tracing, type TracingLogger } from './tracing.ts';
+
+
+/** What decides whether there is tracing; the rest of the standard variables is read by OpenTelemetry itself. */
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** Follows what the hub does where the standard variables of OpenTelemetry name a receiver; else nothing of it is loaded. */
+export async function loadTracing(environment: Environment, logger: TracingLogger): Promise<Tracing> {
+  if (!isTracingConfigured(environment)) return noTracing;
+  const { createTracing } = await import('./open-telemetry.ts');
+  return createTracing(environment, logger);
+}
+
+function isTracingConfigured(environment: Environment): boolean {
+  const read = (name: string) => environment[name]?.trim() ?? '';
+  if (read('OTEL_SDK_DISABLED').toLowerCase() === 'true' || read('OTEL_TRACES_EXPORTER') === 'none')
+    return false;
+  return read('OTEL_EXPORTER_OTLP_ENDPOINT') !== '' || read('OTEL_EXPORTER_OTLP_TRACES_ENDPOINT') !== '';
+}

@@ -1,0 +1,175 @@
+/** Several servers whose clusters files are not the same: what any of them names is there, and nothing that people did is lost. */
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { z } from 'zod';
+import type { Config } from '../../src/config/config.ts';
+import { Secret } from '../../src/config/secret.ts';
+import { createSilentLogger } from '../../src/telemetry/logger.ts';
+import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
+import { runConfigSync, recordConfigured } from '../../src/app/config-sync.ts';
+import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
+import { openStore } from '../../src/store/store.ts';
+import { systemClock } from '../../src/lib/clock.ts';
+import { buildWorld, password, user } from '../features/replication/support/small-world.ts';
+import { createTestConfig } from '../support/config.ts';
+import { startPostgres, type PostgresServer } from '../support/postgres.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const servers = new Map<TemplateHub, string>();
+let postgres: PostgresServer;
+let simulator: StartedSimulator;
+let databaseUrl: string;
+let count = 0;
+
+beforeAll(async () => {
+  const [lab] = buildWorld({ nodes: 1, local: 1, shared: 0 }).clusters;
+  if (!lab) throw new Error('the world has no cluster');
+  const clusters = ['new', 'old'].map((id) => ({ ...lab, id, name: id }));
+  simulator = await startSimulator({ world: { clusters } });
+  postgres = await startPostgres();
+});
+beforeEach(async () => {
+  databaseUrl = await postgres.createDatabase(`hub${(count += 1)}`);
+});
+afterEach(async () => {
+  for (const hub of servers.keys()) await stop(hub);
+});
+afterAll(async () => {
+  await simulator.close();
+  await postgres.stop();
+});
+
+const family = {
+  name: 'debian',
+  originals: { names: ['*'] },
+  version: { pattern: '(?<version>.+)' },
+};
+
+/** What a file says that names these clusters, and the family where it names the new one. */
+function configure(...ids: string[]): Config {
+  const addresses = simulator.addresses.filter(({ cluster }) => ids.includes(cluster));
+  return createTestConfig({
+    databaseUrl,
+    clusters: addresses.map(({ cluster: id, host, port }) => {
+      return { id, name: id, host, port, user, password: new Secret(password), tls: { mode: 'insecure' } };
+    }),
+    families: ids.includes('new') ? [family] : [],
+    scanInterval: 60_000,
+  });
+}
+
+async function start(...ids: string[]): Promise<TemplateHub> {
+  const hub = await createTemplateHub({
+    config: configure(...ids),
+    logger: createSilentLogger(),
+  });
+  servers.set(hub, (await hub.start()).url);
+  return hub;
+}
+
+async function stop(hub: TemplateHub): Promise<void> {
+  servers.delete(hub);
+  await hub.stop();
+}
+
+const answer = z.object({
+  data: z.object({
+    clusters: z.array(z.object({ clusterId: z.string(), configured: z.boolean() })),
+    families: z.array(
+      z.object({
+        channels: z.array(z.object({ name: z.string(), version: z.string().nullable() })),
+        versions: z.array(z.object({ name: z.string(), state: z.string() })),
+      }),
+    ),
+  }),
+});
+
+/** What a server answers: the clusters that are configured, and the families. */
+async function look(hub: TemplateHub) {
+  const query =
+    '{ clusters { clusterId configured } families { channels { name version } versions { name state } } }';
+  const response = await fetch(`${servers.get(hub)}/graphql`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ query }),
+  });
+  const { clusters, families } = answer.parse(await response.json()).data;
+  const named = clusters.filter(({ configured }) => configured).map(({ clusterId }) => clusterId);
+  return { clusters: named.toSorted(), families };
+}
+
+/** Somebody lets a channel point to the only version there is, and revokes that. */
+async function decide(hub: TemplateHub) {
+  const version = await vi.waitUntil(async () => (await look(hub)).families[0]?.versions[0]?.name, 20_000);
+  const { families } = hub.services;
+  if (!families) throw new Error('no families');
+  const about = { family: family.name, version, who: 'somebody' };
+  await families.promote({ ...about, channel: 'stable', force: true });
+  await families.revoke({ ...about, reason: 'a hole' });
+  return {
+    channels: [
+      { name: 'latest', version: null },
+      { name: 'stable', version },
+    ],
+    versions: [{ name: version, state: 'REVOKED' }],
+  };
+}
+
+it('a server that starts with an older file takes nothing from the others', async () => {
+  const first = await start('new', 'old');
+  const decided = await decide(first);
+  const late = await start('old');
+  for (const hub of [first, late])
+    expect(await look(hub)).toEqual({ clusters: ['new', 'old'], families: [decided] });
+});
+
+it('a family that is taken out of all files is gone, and comes back with what people decided', async () => {
+  const first = await start('new', 'old');
+  const decided = await decide(first);
+  await first.reload(configure('old'));
+  expect(await look(first)).toEqual({ clusters: ['old'], families: [] });
+  expect(await first.store.prisma.template.count({ where: { versionId: { not: null } } })).toBe(0);
+  await first.reload(configure('new', 'old'));
+  expect(await look(first)).toEqual({ clusters: ['new', 'old'], families: [decided] });
+});
+
+it('a reload writes what the file says, also where this server sees no change', async () => {
+  const hub = await start('new', 'old');
+  const before = await look(hub);
+  await hub.store.prisma.cluster.updateMany({ data: { configured: false } });
+  await hub.store.prisma.family.updateMany({ data: { dormant: true } });
+  expect(await hub.reload(configure('new', 'old'))).toEqual([]);
+  expect(await look(hub)).toMatchObject({ clusters: before.clusters, families: [{}] });
+});
+
+it('what only servers named that have ended goes ten minutes later, and what is named comes back', async () => {
+  const store = await openStore({ url: databaseUrl });
+  const minute = 60_000;
+  const now = Date.now();
+  const [old, fresh] = [configure('new', 'old'), configure('old')];
+  await recordConfigured({ store, clock: systemClock }, old);
+  const row = { owner: 'ended', clusterIds: '["new","old"]', families: '["debian"]' };
+  await store.prisma.server.create({
+    data: { ...row, startedAt: new Date(0), expiresAt: new Date(now) },
+  });
+  /** Looks once, so many minutes later, and tells what is there then. */
+  const lookAfter = async (minutes: number) => {
+    const ending = new AbortController();
+    const clock = { now: () => now + minutes * minute, sleep: async () => ending.abort() };
+    const onChange = vi.fn<() => void>();
+    const tools = { store, clock, logger: createSilentLogger() };
+    await runConfigSync(tools, fresh, { signal: ending.signal, onChange });
+    const named = await store.prisma.cluster.findMany({
+      where: { configured: true },
+      orderBy: { id: 'asc' },
+    });
+    const families = await store.prisma.family.count({ where: { dormant: false } });
+    return { changes: onChange.mock.calls.length, clusters: named.map(({ id }) => id), families };
+  };
+  expect(await lookAfter(9)).toEqual({ changes: 0, clusters: ['new', 'old'], families: 1 });
+  expect(await lookAfter(11)).toEqual({ changes: 1, clusters: ['old'], families: 0 });
+  await store.prisma.cluster.updateMany({ data: { configured: false } });
+  expect(await lookAfter(12)).toEqual({ changes: 1, clusters: ['old'], families: 0 });
+  expect(await lookAfter(13)).toEqual({ changes: 0, clusters: ['old'], families: 0 });
+  await store.close();
+});

@@ -1,0 +1,135 @@
+/** Entries of the clusters file that lead to one real cluster, and such that only look like it: in a whole hub. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Writable } from 'node:stream';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { ClusterConfig } from '../../src/config/config.ts';
+import { Secret } from '../../src/config/secret.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
+import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
+import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
+import { startTcpProxy, type TcpProxy } from '../campaigns/fault/multi-server/tcp-proxy.ts';
+import { buildWorld, password, user } from '../features/replication/support/small-world.ts';
+import { createTestConfig } from '../support/config.ts';
+import { createTestDatabase } from '../support/database.ts';
+
+vi.setConfig({ testTimeout: 60_000 });
+
+const world = buildWorld({ nodes: 2, local: 2, shared: 0, bytes: 1024 ** 2 });
+const host = '127.0.0.1';
+
+let folder: string;
+let databaseUrl: string;
+let simulators: StartedSimulator[];
+let hub: TemplateHub | undefined;
+let log: string;
+
+beforeEach(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'hub-twins-'));
+  databaseUrl = await createTestDatabase(join(folder, 'hub.db'));
+  simulators = [];
+  log = '';
+});
+
+afterEach(async () => {
+  await hub?.stop();
+  for (const simulator of simulators) await simulator.close();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+/** Starts another cluster of the same names and addresses; its port. */
+async function startCluster(): Promise<number> {
+  const simulator = await startSimulator({ world });
+  simulators.push(simulator);
+  return simulator.addresses[0]?.port ?? 0;
+}
+
+/** Starts a hub for the clusters `a`, `b`, … at these ports, which replicates. */
+async function boot(...ports: readonly number[]): Promise<TemplateHub> {
+  const clusters = ports.map((port, index): ClusterConfig => {
+    const id = String.fromCodePoint(97 + index);
+    return { id, name: id, host, port, user, password: new Secret(password), tls: { mode: 'insecure' } };
+  });
+  const config = createTestConfig({
+    databaseUrl,
+    clusters,
+    replicateAtStart: true,
+    scanInterval: 200,
+    log: { level: 'debug', format: 'json' },
+  });
+  const output = new Writable({
+    write: (chunk: Buffer, _encoding, done) => {
+      log += chunk.toString();
+      done();
+    },
+  });
+  hub = await createTemplateHub({ config, logger: createLogger({ ...config.log, output }) });
+  await hub.start();
+  return hub;
+}
+
+/** Waits until each cluster has been scanned or refused, and nothing is left to be done where one can be reached. */
+async function settle({ store, replicator }: TemplateHub): Promise<void> {
+  const waiting = () => store.prisma.cluster.count({ where: { configured: true, status: 'NEVER_SCANNED' } });
+  await expect.poll(waiting, { timeout: 30_000 }).toBe(0);
+  await replicator?.settled();
+}
+
+const countClones = () =>
+  simulators.map((simulator) => simulator.simulator.state().clusters[0]?.counts.clones);
+
+const read = ({ store }: TemplateHub, id: string) =>
+  store.prisma.cluster.findUniqueOrThrow({
+    where: { id },
+    select: {
+      status: true,
+      lastErrorCode: true,
+      lastErrorMessage: true,
+      _count: { select: { templates: true } },
+    },
+  });
+
+it('one cluster under two entries is worked on by the first one alone, and the second one says why', async () => {
+  const port = await startCluster();
+  const road: TcpProxy = await startTcpProxy(port);
+  const first = await boot(road.port, port);
+  await settle(first);
+
+  expect(countClones()).toEqual([2]);
+  expect(await read(first, 'a')).toMatchObject({ status: 'ONLINE', _count: { templates: 4 } });
+  const held = {
+    status: 'UNREACHABLE',
+    lastErrorCode: 'SAME_CLUSTER',
+    lastErrorMessage: expect.stringContaining(
+      `it is the same cluster as "a". Put both addresses into one entry: host: [${host}:${road.port}, ${host}:${port}]`,
+    ),
+    _count: { templates: 0 },
+  };
+  expect(await read(first, 'b')).toMatchObject(held);
+  const findings = await first.services.doctor?.examine('b');
+  expect(findings?.[0]).toMatchObject({ level: 'fail', message: held.lastErrorMessage });
+
+  await first.replicator?.scan('b');
+  await first.replicator?.scan('b');
+  const told = log.split('\n').filter((line) => line.includes('"Cluster is the same as'));
+  expect(told).toHaveLength(1);
+  expect(told[0]).toContain('Put both addresses into one entry');
+
+  // Whoever starts while the first address is away comes to the same answer.
+  await first.stop();
+  await road.die();
+  const second = await boot(road.port, port);
+  await second.replicator?.scan('b');
+  expect(await read(second, 'b')).toMatchObject(held);
+  expect(countClones()).toEqual([2]);
+});
+
+it('two clusters with equal names and addresses behind two ports are both worked on', async () => {
+  const both = await boot(await startCluster(), await startCluster());
+  await settle(both);
+  expect(countClones()).toEqual([2, 2]);
+  const online = { status: 'ONLINE', lastErrorCode: null, _count: { templates: 4 } };
+  expect(await read(both, 'a')).toMatchObject(online);
+  expect(await read(both, 'b')).toMatchObject(online);
+});

@@ -1,7 +1,0 @@
-/** At most `count` of a list, from all over it. */
-export function spread<Item>(list: readonly Item[], count: number): Item[] {
-  if (list.length <= count) return [...list];
-  return Array.from({ length: count }, (_, index) => list[Math.floor((index * list.length) / count)]).filter(
-    (item) => item !== undefined,
-  );
-}

@@ -1,0 +1,75 @@
+/** A family of the clusters file, from a scan to the VMID that a script clones. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { z } from 'zod';
+import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../support.ts';
+
+const place = createTempFolder();
+const user = 'hub@pve';
+const secret = '00000000-0000-4000-8000-000000000001';
+const world = {
+  clusters: [
+    {
+      id: 'lab',
+      name: null,
+      nodes: [{ name: 'pve1' }],
+      storages: [{ id: 'data', type: 'dir' }],
+      users: [{ id: user }],
+      tokens: [{ user, id: 'hub', secret, privsep: false }],
+      acl: [{ path: '/', id: user, role: 'Administrator' }],
+      guests: [
+        { vmid: 9001, node: 'pve1', name: 'debian-12.1', template: true },
+        { vmid: 9002, node: 'pve1', name: 'debian-12.10', template: true },
+        { vmid: 9003, node: 'pve1', name: 'alpine-3', template: true },
+      ],
+    },
+  ],
+};
+let simulator: RunningHub;
+
+beforeAll(async () => {
+  writeFileSync(join(place.folder, 'world.json'), JSON.stringify(world));
+  simulator = startHub(['simulator', '--world', 'world.json', '--json'], place);
+  const [line] = await simulator.waitFor(/^\{"addresses":.*$/);
+  const schema = z.object({ addresses: z.array(z.object({ url: z.string(), fingerprint: z.string() })) });
+  const [address] = schema.parse(JSON.parse(line)).addresses;
+  const { hostname, port } = new URL(address?.url ?? '');
+  const cluster = { id: 'lab', host: hostname, port, token: `${user}!hub=${secret}` };
+  const version = { pattern: 'debian-(?<version>.+)' };
+  const families = [{ name: 'debian', originals: { names: ['debian-*'] }, version }];
+  const clusters = [{ ...cluster, fingerprint: address?.fingerprint }];
+  writeFileSync(join(place.folder, 'clusters.json'), JSON.stringify({ clusters, families }));
+});
+afterAll(async () => {
+  simulator.kill();
+  await simulator.ended;
+  place.remove();
+});
+
+const hub = (...words: string[]) => runHubInProcess(words, place);
+
+test('after a scan its newest version is what is cloned, and a promotion is followed', async () => {
+  expect((await hub('scan')).code).toBe(0);
+  const resolve = (name: string) => hub('template', 'resolve', name, '--node', 'pve1');
+  expect(await resolve('debian')).toMatchObject({ code: 0, stdout: '9002\n' });
+  expect(await resolve('debian@stable')).toMatchObject({ code: 1, stdout: '' });
+  const moved = await hub('family', 'promote', 'debian', '12.1', 'stable', '--reason', 'tested');
+  expect(moved).toMatchObject({ code: 0, stdout: 'debian@stable is 12.1.\n' });
+  expect(await resolve('debian@stable')).toMatchObject({ code: 0, stdout: '9001\n' });
+  expect((await hub('family', 'show', 'debian')).stdout).toMatch(/12\.10 .*latest[^]*12\.1 .*stable/);
+  expect(await hub('family', 'remove', 'debian')).toMatchObject({ code: 1, stdout: '' });
+});
+
+test('a family made by hand is shown before it is stored', async () => {
+  const originals = { names: ['alpine-*'] };
+  const family = { name: 'alpine', originals, version: { from: 'CREATED' }, removeOriginals: true };
+  writeFileSync(join(place.folder, 'alpine.json'), JSON.stringify(family));
+  expect((await hub('family', 'save', 'alpine.json', '--dry-run')).stdout).toMatch(
+    /9003[^]*Originals [^]* are removed[^]*Nothing was stored/,
+  );
+  expect((await hub('family', 'list')).stdout).not.toContain('alpine');
+  expect((await hub('family', 'save', 'alpine.json')).code).toBe(0);
+  expect((await hub('family', 'list')).stdout).toContain('alpine');
+  expect((await hub('family', 'remove', 'alpine')).code).toBe(0);
+});

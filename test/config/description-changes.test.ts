@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import type { Config } from '../../src/config/config.ts';
+import { describeRestartRequired } from '../../src/config/description.ts';
+import { loadConfig } from '../../src/config/loader.ts';
+import { Secret } from '../../src/config/secret.ts';
+
+const config = loadConfig({ environment: { CLUSTERS_FILE: '' }, folder: import.meta.dirname });
+const certificate = { cert: 'a certificate', key: new Secret('a key'), files: [] };
+
+test.each<[string, Partial<Config>]>([
+  ['HOST, PORT', { host: '0.0.0.0' }],
+  ['HTTPS by TLS_CERT_FILE', { certificate }],
+  ['API_TOKEN', { apiToken: new Secret('a new token') }],
+  ['SECRET_KEY', { secretKeys: [new Secret('a new token')] }],
+  ['DATABASE_URL', { databaseUrl: 'postgresql://hub:hunter2@db/hub' }],
+  ['DATABASE_READ_URL', { databaseReadUrl: 'postgresql://hub:hunter2@standby/hub' }],
+])('another %s needs a start, and no secret is told', (name, change) => {
+  const told = `${name}: another from the next start on`;
+  expect(describeRestartRequired(config, { ...config, ...change })).toEqual([told]);
+  expect(describeRestartRequired({ ...config, ...change }, config)).toEqual([told]);
+});
+
+test('what can be read again, and what is the same, waits for nothing', () => {
+  const renewed = { ...config, certificate: { ...certificate, cert: 'a renewed one' } };
+  expect(describeRestartRequired({ ...config, certificate }, renewed)).toEqual([]);
+  expect(describeRestartRequired(config, { ...config, clusters: [] })).toEqual([]);
+});

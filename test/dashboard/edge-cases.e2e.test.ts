@@ -1,0 +1,158 @@
+/** What nobody thought of: clusters of many nodes, odd names and addresses, servers that have or do nothing. */
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { worldSchema, type World, type WorldInput } from '../../src/simulator/world/schema.ts';
+import { buildTemplate, password, user } from '../features/replication/support/small-world.ts';
+import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
+
+const oddName = '<i>Büro & Söhne</i>, 100 % "alles", was hier je gewesen ist';
+const longName = `template-${'x'.repeat(51)}`;
+
+describe('in wide clusters with odd names', { timeout: 120_000 }, () => {
+  let dashboard: Dashboard;
+  let page: Page;
+  beforeAll(async () => {
+    dashboard = await openDashboard({ world: buildWideWorld(), config: { replicateAtStart: false } });
+    page = await dashboard.open('/templates');
+  });
+  afterAll(() => dashboard.close());
+
+  const go = (path: string) => page.goto(`${dashboard.url}${path}`);
+  const title = () => page.locator('main h1').first().innerText();
+
+  test('forty nodes are narrow cells, seventy are figures that open', async () => {
+    await expect.poll(() => page.locator('[aria-label=middle] tbody [data-place]').count()).toBe(80);
+    const wide = page.locator('[aria-label=wide] tbody tr').first();
+    await expect.poll(() => wide.innerText()).toContain('69');
+    await wide.locator('.in-figures').click();
+    await page.getByRole('dialog').getByRole('button', { name: 'pve70' }).click();
+    await page.getByRole('dialog', { name: 'on pve70' }).waitFor();
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Escape');
+    await expect.poll(() => page.getByRole('dialog').count()).toBe(0);
+  });
+
+  test('keys lead everywhere, and back leads back', async () => {
+    await go('/');
+    await page.locator('main h2').first().waitFor();
+    await page.keyboard.press('g');
+    await page.keyboard.press('t');
+    await expect.poll(title).toBe('Templates');
+    await page.locator('.matrix tbody tr').first().waitFor();
+    await page.keyboard.press('j');
+    await page.keyboard.press('x');
+    await page.getByText('1 template selected').waitFor();
+    await page.keyboard.press('?');
+    await page.getByRole('dialog', { name: 'Keys' }).waitFor();
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type('söhne');
+    await page.getByRole('dialog').getByText('cluster').waitFor();
+    await page.keyboard.press('Enter');
+    await expect.poll(title).toBe(oddName);
+    await page.goBack();
+    await expect.poll(title).toBe('Templates');
+    await page.getByRole('button', { name: 'By node' }).click();
+    await page.getByRole('heading', { name: 'middle / pve1', exact: true }).waitFor();
+    await page.goBack();
+    await page.locator('.matrix tbody tr').first().waitFor();
+  });
+
+  test('an address that nobody wrote shows what is there', async () => {
+    for (const path of ['/clusters/100%25', '/templates/a%2Fb/1e99', '/runs/constructor', '/classes/-1']) {
+      await go(path);
+      await expect
+        .poll(() => page.locator('main').innerText(), { message: path })
+        .toMatch(/There is no|no such/);
+    }
+  });
+
+  test('what each page asks can be asked by itself', async () => {
+    for (const path of [
+      '/',
+      '/templates',
+      '/templates/middle/9000',
+      '/runs',
+      '/clusters/wide',
+      '/changes?kind=MOVED',
+    ]) {
+      await go(path);
+      await expect.poll(() => page.locator('.loading').count()).toBe(0);
+      const link = page.getByRole('link', { name: 'Ask this in GraphiQL' });
+      await link.focus();
+      const { searchParams } = new URL((await link.getAttribute('href')) ?? '', dashboard.url);
+      const response = await fetch(`${dashboard.url}/graphql?${searchParams}`);
+      expect.soft(await response.text(), path).toMatch(/^\{"data":\{/);
+    }
+  });
+
+  test('nothing breaks a rule', () => expect(dashboard.offences).toEqual([]));
+});
+
+describe('a matrix longer than the page', { timeout: 60_000 }, () => {
+  test('has the places of rows that are in sight, or that keys lead to', async () => {
+    const guests = Array.from({ length: 90 }, (_, index) =>
+      buildTemplate(9000 + index, 'pve1', { storage: 'data', bytes: 2 ** 30 }),
+    );
+    const world = worldSchema.parse({ clusters: [{ ...buildCluster('tall', 'tall', 3), guests }] });
+    const dashboard = await openDashboard({ world, config: { replicateAtStart: false } });
+    const page = await dashboard.open('/templates');
+    const rows = page.locator('.matrix tbody tr');
+    await expect.poll(() => rows.count()).toBe(90);
+    const countPlaces = (row: number) => rows.nth(row).locator('[data-place]').count();
+    await expect.poll(() => countPlaces(5)).toBe(3);
+    expect([await countPlaces(70), await countPlaces(89)]).toEqual([0, 0]);
+    await page.locator('[data-place="0.0"]').focus();
+    await page.keyboard.press('Control+End');
+    await expect
+      .poll(() => page.evaluate(() => document.activeElement?.getAttribute('data-place')))
+      .toBe('89.2');
+    await rows.nth(60).scrollIntoViewIfNeeded();
+    await expect.poll(() => countPlaces(60)).toBe(3);
+    expect(dashboard.offences).toEqual([]);
+    await dashboard.close();
+  });
+});
+
+describe('a server that does nothing', { timeout: 60_000 }, () => {
+  test('without clusters says how to get one', async () => {
+    const dashboard = await openDashboard({ config: { clusters: [] } });
+    const page = await dashboard.open('/');
+    await page.getByRole('heading', { name: 'No cluster is known yet' }).waitFor();
+    for (const path of ['/templates', '/runs', '/classes?new=yes', '/changes', '/settings']) {
+      await page.goto(`${dashboard.url}${path}`);
+      await page.locator('main :is(.empty, .facts)').first().waitFor();
+    }
+    expect(dashboard.offences).toEqual([]);
+    await dashboard.close();
+  });
+
+  test('offline shows what is stored, and offers nothing', async () => {
+    const dashboard = await openDashboard({ config: { offline: true } });
+    const page = await dashboard.open('/classes');
+    await page.getByText('read only').waitFor();
+    await page.locator('main .empty').waitFor();
+    expect(await page.locator('main').getByRole('button').count()).toBe(0);
+    expect(dashboard.offences).toEqual([]);
+    await dashboard.close();
+  });
+});
+
+function buildWideWorld(): World {
+  return worldSchema.parse({
+    clusters: [buildCluster('middle', oddName, 40), buildCluster('wide', 'wide', 70)],
+  });
+}
+
+function buildCluster(id: string, name: string, many: number): WorldInput['clusters'][number] {
+  const disk = { storage: 'data', bytes: 2 ** 30 };
+  return {
+    id,
+    name,
+    nodes: Array.from({ length: many }, (_, index) => ({ name: `pve${index + 1}` })),
+    storages: [{ id: 'data', type: 'dir', content: ['images'], total: 2 ** 42 }],
+    users: [{ id: user, password }],
+    acl: [{ path: '/', type: 'user', id: user, role: 'Administrator' }],
+    guests: [buildTemplate(9000, 'pve1', disk), { ...buildTemplate(9001, 'pve2', disk), name: longName }],
+  };
+}

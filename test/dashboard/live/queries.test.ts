@@ -1,0 +1,15 @@
+import { buildSchema, parse, validate } from 'graphql';
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { printQuery } from '../../../src/dashboard/live/queries.ts';
+import { changesDocument } from '../../../src/dashboard/pages/changes/query.ts';
+
+test('a question stands by itself, laid out to be read', () => {
+  const filter = { kinds: ['MOVED', 'RENAMED'], clusterId: 'lab "a"', vmid: null, since: null } as const;
+  const text = printQuery(changesDocument, { ...filter, kinds: [...filter.kinds], first: 50 });
+  expect(text).toContain('$kinds: [ChangeKind!] = [MOVED, RENAMED]');
+  expect(text).toContain('$clusterId: String = "lab \\"a\\""');
+  expect(text).toMatch(/\n {2}templateChanges\([^)]*\) \{\n {4}totalCount/);
+  const schema = buildSchema(readFileSync('schema.graphql', 'utf8'));
+  expect(validate(schema, parse(text))).toEqual([]);
+});

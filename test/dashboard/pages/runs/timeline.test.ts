@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { arrangeLanes } from '../../../../src/dashboard/pages/runs/timeline.tsx';
+
+const at = (seconds: number) => new Date(seconds * 1000).toISOString();
+
+test('steps lie on the lanes of their nodes, side by side where they were under way at once', () => {
+  const steps = [
+    { targetNode: 'lab10', startedAt: at(0), finishedAt: at(50) },
+    { targetNode: 'lab2', startedAt: at(20), finishedAt: null },
+    { targetNode: 'lab2', startedAt: at(0), finishedAt: at(50) },
+    { targetNode: 'lab2', startedAt: at(50), finishedAt: at(100) },
+    { targetNode: 'lab3', startedAt: null, finishedAt: null },
+  ];
+  const lanes = arrangeLanes(steps, { from: 0, to: 100_000 });
+  const told = lanes.map(({ node, lines, stretches }) => [
+    node,
+    lines,
+    stretches.map(({ start, length, line }) => [start, length, line]),
+  ]);
+  expect(told).toEqual([
+    [
+      'lab2',
+      2,
+      [
+        [0, 50, 0],
+        [20, 80, 1],
+        [50, 50, 0],
+      ],
+    ],
+    ['lab10', 1, [[0, 50, 0]]],
+  ]);
+});
+
+test('a step that began after the last tick of the clock stays on its lane', () => {
+  const steps = [{ targetNode: 'lab1', startedAt: at(11), finishedAt: null }];
+  const [lane] = arrangeLanes(steps, { from: 0, to: 10_000 });
+  expect(lane?.stretches).toMatchObject([{ start: 100, length: 0 }]);
+});

@@ -1,0 +1,205 @@
+/** What decides about a class, as it is read from the store and from Proxmox. */
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { findManagedBaseVmids, readBases } from '../../../src/features/classes/bases.ts';
+import { readNodes } from '../../../src/features/classes/fact-loader.ts';
+import { findOriginal, readSource, readFallbackSource } from '../../../src/features/classes/source.ts';
+import { findClass, findDeployableClass } from '../../../src/features/classes/context.ts';
+import type { Store } from '../../../src/store/store.ts';
+import { templateRow } from '../../inventory/support/template-row.ts';
+import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
+import { createTestClient } from '../../proxmox/support/recorded.ts';
+
+let store: Store;
+let remove: () => Promise<void>;
+const clusterId = 'lab';
+/** PostgreSQL gives the next class the first free number from 1 on, whatever number this one was given. */
+const createdClassId = 5000;
+
+beforeAll(async () => {
+  ({ store, remove } = await openTemporaryStore());
+  const { prisma } = store;
+  await prisma.cluster.create({ data: { id: clusterId, name: 'Lab', host: 'pve1' } });
+  await prisma.class.create({ data: { id: createdClassId, name: 'Linux', clusterId } });
+  const row = { classId: null, clusterIp: null } as const;
+  const replica = { ...row, isReplica: true, sourceVmid: 100 };
+  await prisma.template.createMany({
+    data: [
+      templateRow({ id: 1, ...row }),
+      templateRow({ id: 2, ...row, vmid: 101, state: 'MISSING' }),
+      templateRow({ id: 3, ...row, vmid: 102, node: null }),
+      templateRow({ id: 4, ...row, vmid: 103, isClassTemplate: true, classId: createdClassId }),
+      templateRow({ id: 5, ...row, vmid: 104, isClassTemplate: true, classId: createdClassId, node: null }),
+      templateRow({ id: 6, ...row, vmid: 105, isClassTemplate: true, classId: createdClassId, state: 'MISSING' }),
+      templateRow({ id: 7, ...replica, vmid: 106, node: 'pve2' }),
+      templateRow({ id: 8, ...replica, vmid: 107, node: 'pve3', sourceGeneration: 'old' }),
+      templateRow({ id: 9, ...replica, vmid: 108, node: null }),
+    ],
+  });
+});
+afterAll(() => remove());
+
+it.each([
+  [100, undefined],
+  [101, 'SOURCE_NOT_FOUND'],
+  [102, 'SOURCE_NOT_FOUND'],
+  [103, 'CLASS_TEMPLATE_AS_SOURCE'],
+  [900, 'SOURCE_NOT_FOUND'],
+])('template %i as an original: %s', async (vmid, code) => {
+  const found = findOriginal(store.prisma, { clusterId, vmid });
+  if (code === undefined) expect(await found).toMatchObject({ vmid, node: 'pve1' });
+  else await expect(found).rejects.toMatchObject({ code, field: ['sourceVmid'] });
+});
+
+it('bases are those that are there and have a node; made ones are known by their steps', async () => {
+  const bases = await readBases(store.prisma, { id: createdClassId, clusterId });
+  expect(bases.map(({ vmid }) => vmid)).toEqual([103]);
+  expect(await findManagedBaseVmids(store.prisma, createdClassId)).toEqual(new Set());
+});
+
+describe('an original', () => {
+  const config = {
+    digest: 'd',
+    memory: 512,
+    scsi0: 'thin:base-100-disk-0,size=2K',
+    scsi1: 'thin:base-100-disk-1,size=1K',
+    ide0: 'thin:vm-100-cloudinit,media=cdrom',
+    ide2: 'nas:iso/debian.iso,media=cdrom',
+    ide3: 'none,media=cdrom',
+    unused0: 'thin:vm-100-disk-2',
+  };
+  const connect = (lines: object) =>
+    createTestClient(async ({ path }) => {
+      const data = path.includes('feature') ? { hasFeature: 1 } : lines;
+      return { status: 200, reason: 'OK', body: JSON.stringify({ data }) };
+    }).client;
+
+  it('is what its configuration says, with the replicas of the same generation', async () => {
+    const read = () => readSource(store.prisma, connect(config), { clusterId, vmid: 100 });
+    const { generation } = await read();
+    const current = { where: { vmid: { in: [106, 108] } }, data: { sourceGeneration: generation } };
+    await store.prisma.template.updateMany(current);
+    const source = await read();
+    expect(source).toMatchObject({
+      kind: 'qemu',
+      vmid: 100,
+      node: 'pve1',
+      canLink: true,
+      baseVolumes: true,
+      gone: false,
+      bytes: 3072,
+      memory: 512 * 2 ** 20,
+      replicas: [
+        {
+          vmid: 106,
+          node: 'pve2',
+        },
+      ],
+      drives: [
+        {
+          drive: 'ide0',
+          use: 'CLOUDINIT',
+          storage: 'thin',
+        },
+        {
+          drive: 'ide2',
+          use: 'CD',
+          storage: 'nas',
+        },
+        {
+          drive: 'scsi0',
+          use: 'DISK',
+          storage: 'thin',
+        },
+        {
+          drive: 'scsi1',
+          use: 'DISK',
+          storage: 'thin',
+        },
+      ],
+    });
+  });
+
+  it('is stood in for by a base, whose generation says nothing', async () => {
+    const [base] = await readBases(store.prisma, { id: createdClassId, clusterId });
+    if (!base) throw new Error('there is no base');
+    const mixed = { digest: 'd', scsi0: 'thin:base-1-disk-0', scsi1: 'thin:vm-1-disk-1' };
+    expect(await readFallbackSource(connect(mixed), base)).toMatchObject({
+      vmid: 103,
+      gone: true,
+      generation: undefined,
+      baseVolumes: false,
+      bytes: 0,
+      memory: 0,
+    });
+    expect(await readFallbackSource(connect({ digest: 'd' }), base)).toMatchObject({ baseVolumes: false });
+  });
+});
+
+it('nodes have their own storages, usable where all is well with them', async () => {
+  const { prisma } = store;
+  const storage = {
+    clusterId,
+    type: 'dir',
+    shared: false,
+    active: true,
+    enabled: true,
+    content: 'images, iso',
+  };
+  await prisma.node.createMany({
+    data: [
+      { clusterId, name: 'pve2', state: 'OFFLINE', memoryTotal: 10n },
+      { clusterId, name: 'pve1', state: 'ONLINE', memoryTotal: 10n },
+      { clusterId, name: 'pve3' },
+    ],
+  });
+  await prisma.storage.createMany({
+    data: [
+      { ...storage, node: 'pve1', name: 'a' },
+      { ...storage, node: 'pve1', name: 'b', active: false },
+      { ...storage, node: 'pve1', name: 'c', enabled: false },
+      { ...storage, node: 'pve1', name: 'd', content: 'rootdir' },
+      { ...storage, node: 'pve2', name: 'a' },
+    ],
+  });
+  const measures = { pve1: { used: 4 }, pve3: { used: 4 }, 'pve1/a': { available: 7 } };
+  await prisma.cluster.update({ where: { id: clusterId }, data: { measures } });
+  const nodes = await readNodes(prisma, clusterId, 'qemu');
+  expect(nodes.map(({ name, online, freeMemory }) => [name, online, freeMemory])).toEqual([
+    ['pve1', true, 6],
+    ['pve2', false, undefined],
+    ['pve3', false, undefined],
+  ]);
+  expect(nodes.map(({ storages }) => storages.map(({ name, usable }) => [name, usable]))).toEqual([
+    [
+      ['a', true],
+      ['b', false],
+      ['c', false],
+      ['d', false],
+    ],
+    [['a', true]],
+    [],
+  ]);
+  expect(nodes[0]?.storages[0]?.available).toBe(7);
+  const [ofContainers] = await readNodes(prisma, clusterId, 'lxc');
+  expect(ofContainers?.storages.filter(({ usable }) => usable).map(({ name }) => name)).toEqual(['d']);
+});
+
+describe('a class', () => {
+  const whole = { clusterId, sourceVmid: 100, vmidFirst: 900, vmidLast: 999 };
+
+  it.each([
+    [whole, undefined],
+    [{ ...whole, state: 'DELETED' }, 'CLASS_DELETED'],
+    [{ ...whole, state: 'DELETING' }, 'CLASS_DELETED'],
+    ...Object.keys(whole).map((key) => [{ ...whole, [key]: null }, 'CLASS_NOT_DEPLOYED'] as const),
+  ] as const)('with %j can have machines, or is refused: %s', async (more, code) => {
+    const { id } = await store.prisma.class.create({ data: { name: 'Linux', ...more } });
+    const found = findDeployableClass(store.prisma, id);
+    if (code === undefined) expect(await found).toMatchObject(whole);
+    else await expect(found).rejects.toMatchObject({ code });
+  });
+
+  it('that there is not is told of', async () => {
+    await expect(findClass(store.prisma, 4711)).rejects.toMatchObject({ code: 'CLASS_NOT_FOUND' });
+  });
+});

@@ -1,0 +1,96 @@
+/** What is written of a class's guests once a step or a run is over. */
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { finishClassRun } from '../../../../src/features/classes/handlers/class-run.ts';
+import { deleteGuestRecords, isAttached, recordClassBase, recordClassMachine } from '../../../../src/features/classes/handlers/guest-records.ts';
+import type { RunRow, StepRow } from '../../../../src/jobs/rows.ts';
+import type { Store } from '../../../../src/store/store.ts';
+import { openTemporaryStore } from '../../../inventory/support/temporary-store.ts';
+
+let store: Store;
+let remove: () => Promise<void>;
+let run: RunRow;
+const [clusterId, classId, now] = ['lab', 5, new Date(1000)];
+
+const addRun = (kind: RunRow['kind'], more: Partial<RunRow> = {}) =>
+  store.prisma.replicationRun.create({
+    data: { clusterId, kind, status: 'FINISHED', trigger: 'MUTATION', ...more },
+  });
+
+beforeEach(async () => {
+  ({ store, remove } = await openTemporaryStore());
+  await store.prisma.cluster.create({ data: { id: clusterId, name: 'Lab', host: 'pve1' } });
+  await store.prisma.class.create({ data: { id: classId, name: 'Linux', clusterId, state: 'DEGRADED' } });
+  run = await addRun('CLASS_DEPLOY', { classId });
+});
+afterEach(() => remove());
+
+async function addStep(more: Partial<StepRow>): Promise<StepRow> {
+  const token = `token-${await store.prisma.replicationStep.count()}`;
+  const plain = {
+    runId: run.id,
+    clusterId,
+    classId,
+    kind: 'CLASS_STUDENT',
+    phase: 'DONE',
+    way: 'LINKED_CLONE',
+    vmid: 300,
+    sourceVmid: 200,
+    targetNode: 'pve1',
+    name: 'linux-1',
+    token,
+  } as const;
+  return store.prisma.replicationStep.create({ data: { ...plain, ...more } });
+}
+
+const machines = () => store.prisma.classMachine.findMany({ orderBy: { id: 'asc' } });
+
+describe('a machine that was made', () => {
+  it.each([
+    ['CLASS_STUDENT', 'STUDENT', 200],
+    ['CLASS_TEACHER', 'TEACHER', null],
+  ] as const)('by a step %s is a row of a %s on base %s', async (kind, role, baseVmid) => {
+    await recordClassMachine(store.prisma, await addStep({ kind }), now);
+    expect(await machines()).toMatchObject([{ role, baseVmid, vmid: 300, state: 'PRESENT', madeHere: true }]);
+  });
+
+  it('is forgotten once it is gone, which a replica’s removal says nothing about', async () => {
+    await recordClassMachine(store.prisma, await addStep({}), now);
+    const removal = await addStep({ kind: 'REMOVE' });
+    await deleteGuestRecords(store.prisma, { ...removal, classId: null });
+    await deleteGuestRecords(store.prisma, { ...removal, vmid: null });
+    expect(await machines()).toHaveLength(1);
+    await deleteGuestRecords(store.prisma, removal);
+    expect(await machines()).toEqual([]);
+  });
+
+  it('is attached only where somebody else made it', async () => {
+    const step = await addStep({ kind: 'REMOVE' });
+    await recordClassMachine(store.prisma, await addStep({}), now);
+    expect(await isAttached(store.prisma, step)).toBe(false);
+    await store.prisma.classMachine.updateMany({ data: { madeHere: false } });
+    expect(await isAttached(store.prisma, step)).toBe(true);
+    expect(await isAttached(store.prisma, { ...step, classId: null })).toBe(false);
+    expect(await isAttached(store.prisma, { ...step, vmid: null })).toBe(false);
+  });
+});
+
+it('a base takes its id from whoever had it, and one of a new original makes a generation', async () => {
+  const generation = async () =>
+    (await store.prisma.class.findUniqueOrThrow({ where: { id: classId } })).generation;
+  await recordClassMachine(store.prisma, await addStep({}), now);
+  await recordClassBase(store.prisma, await addStep({ kind: 'CLASS_BASE', sourceGeneration: 'a' }), now);
+  expect((await machines()).some(({ vmid }) => vmid === 300)).toBe(false);
+  expect(await generation()).toBe(1);
+  await recordClassBase(store.prisma, await addStep({ kind: 'CLASS_BASE', vmid: 301, sourceGeneration: 'a' }), now);
+  expect(await generation()).toBe(1);
+  await recordClassBase(store.prisma, await addStep({ kind: 'CLASS_BASE', vmid: 302, sourceGeneration: 'b' }), now);
+  expect(await generation()).toBe(2);
+});
+
+it.each([
+  ['REPLICATION', 'READY'],
+  ['REMOVAL', 'DEGRADED'],
+] as const)('a %s of the whole cluster leaves a class that lacks nothing %s', async (kind, state) => {
+  await finishClassRun(store.prisma, await addRun(kind), now);
+  expect(await store.prisma.class.findUniqueOrThrow({ where: { id: classId } })).toMatchObject({ state });
+});

@@ -1,0 +1,124 @@
+import { describe, expect, it } from 'vitest';
+import { mergeClassSettings, type ClassRow } from '../../../../src/features/classes/model.ts';
+import { toClassStepSpecs } from '../../../../src/features/classes/handlers/step-specs.ts';
+import { planDeployment } from '../../../../src/features/classes/plan/deployment.ts';
+import { planReset } from '../../../../src/features/classes/plan/reset.ts';
+import type { CloneStepSpec, StepSpec } from '../../../../src/guests/step-spec.ts';
+import { cloneOptionsSchema } from '../../../../src/guests/step-state.ts';
+import { applyPlan, generation, createClassFacts, createNodeFacts, shareStorage } from '../support/facts.ts';
+
+const row: ClassRow = {
+  id: 7,
+  name: 'Linux 101',
+  teacher: 'ada',
+  description: null,
+  joinToken: null,
+  joinExpiresAt: null,
+  joinNeverExpires: false,
+  clusterId: 'lab',
+  sourceVmid: 9000,
+  sourceTemplateId: null,
+  pool: 'lab-pool',
+  nodes: '',
+  vmidFirst: 10_000,
+  vmidLast: 10_099,
+  namePattern: '<class>-<n>',
+  tags: 'linux,autumn',
+  settings: mergeClassSettings({ settings: '{}' }, { snapshot: 'baseline', start: true }),
+  state: 'DRAFT',
+  generation: 0,
+  imported: false,
+  createdAt: new Date(0),
+  updatedAt: new Date(0),
+};
+
+function toSpecs(plan: Parameters<typeof toClassStepSpecs>[1], found = row): StepSpec[] {
+  let count = 0;
+  return toClassStepSpecs(found, plan, () => `token-${(count += 1)}`);
+}
+
+function findCreateSpec(orders: readonly StepSpec[], kind: StepSpec['kind']): CloneStepSpec[] {
+  return orders.flatMap((order) => (order.kind === kind && order.kind !== 'REMOVE' ? [order] : []));
+}
+
+describe('draftOrders', () => {
+  const facts = createClassFacts({ nodes: [createNodeFacts('pve1'), createNodeFacts('pve2')] });
+  const plan = planDeployment(facts, { students: 4, teacher: true });
+  const orders = toSpecs(plan);
+
+  it('orders bases as full copies of the original that are converted', () => {
+    const [base] = findCreateSpec(orders, 'CLASS_BASE');
+    expect(base).toMatchObject({
+      sourceVmid: 9000,
+      sourceGeneration: generation,
+      way: 'FULL_CLONE',
+      classId: 7,
+    });
+    expect(base?.recipe).toMatchObject({
+      full: true,
+      convert: true,
+      set: { tags: 'linux;autumn' },
+      pool: 'lab-pool',
+    });
+    expect(base?.recipe).toMatchObject({
+      start: false,
+      snapshot: undefined,
+      vmids: { first: 10_000, last: 10_099 },
+    });
+  });
+
+  it('orders students as linked clones of the base that another step makes, with snapshot and start', () => {
+    const bases = new Map(findCreateSpec(orders, 'CLASS_BASE').map(({ token, targetNode }) => [token, targetNode]));
+    for (const { way, targetNode, recipe, sourceVmid } of findCreateSpec(orders, 'CLASS_STUDENT')) {
+      expect([way, sourceVmid]).toEqual(['LINKED_CLONE', 0]);
+      expect(bases.get(recipe.sourceStep ?? '')).toBe(targetNode);
+      expect(recipe).toMatchObject({ full: false, convert: false, snapshot: 'baseline', start: true });
+      expect(recipe.storages).toEqual([`${targetNode}/local-lvm`]);
+    }
+  });
+
+  it('puts full copies on the storage of the class, and linked clones where their base is', () => {
+    const found = { ...row, settings: mergeClassSettings({ settings: '{}' }, { storage: 'fast' }) };
+    const [base] = findCreateSpec(toSpecs(plan, found), 'CLASS_BASE');
+    expect([base?.targetStorage, base?.recipe.cloneStorage]).toEqual(['fast', 'fast']);
+    const [student] = findCreateSpec(toSpecs(plan, found), 'CLASS_STUDENT');
+    expect([student?.targetStorage, student?.recipe.cloneStorage]).toEqual([undefined, undefined]);
+  });
+
+  it('takes nothing over that would start machines with their node', () => {
+    for (const order of findCreateSpec(orders, 'CLASS_TEACHER'))
+      expect(order.recipe.remove).toEqual(['onboot', 'startup']);
+  });
+
+  it('names shared storages without a node, and hands clones over', () => {
+    const shared = toSpecs(planDeployment(shareStorage(facts), { students: 4, teacher: true }));
+    const students = findCreateSpec(shared, 'CLASS_STUDENT');
+    expect(students.every(({ recipe }) => recipe.storages?.join() === 'ceph')).toBe(true);
+    expect(
+      students.map(({ targetNode, recipe }) => recipe.cloneTarget === (targetNode !== 'pve1')),
+    ).not.toContain(false);
+  });
+
+  it('gives recipes that the step machine takes, each token once, and waits only for what is before', () => {
+    const before = new Set<string>();
+    for (const { token, recipe, kind } of orders) {
+      if (kind !== 'REMOVE') expect(cloneOptionsSchema.safeParse(recipe).success).toBe(true);
+      const waits = 'sourceStep' in recipe ? [recipe.sourceStep] : [];
+      expect(waits.every((other) => other === undefined || before.has(other))).toBe(true);
+      expect(before.has(token)).toBe(false);
+      before.add(token);
+    }
+  });
+
+  it('removes an old machine after the new one, and only one with the marker of the class', () => {
+    const reset = toSpecs(planReset(applyPlan(facts, plan), { numbers: [1], refreshBase: false }));
+    const [student] = findCreateSpec(reset, 'CLASS_STUDENT');
+    const removal = reset.find(({ kind }) => kind === 'REMOVE');
+    expect(removal?.recipe).toEqual({ stop: true, classId: 7, after: [student?.token] });
+  });
+
+  it('leaves the tags of the original where the class has none', () => {
+    const [base] = findCreateSpec(toSpecs(plan, { ...row, tags: '' }), 'CLASS_BASE');
+    expect(base?.recipe.set).toEqual({});
+  });
+});

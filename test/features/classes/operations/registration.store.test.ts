@@ -1,0 +1,181 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import { createClassService } from '../../../../src/features/classes/service.ts';
+import type { ClassRow } from '../../../../src/features/classes/model.ts';
+import { createFamilyService } from '../../../../src/features/families/service.ts';
+import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
+import { clusterId, createGuestInput, original, unmanagedVmid } from '../support/class-world.ts';
+import { openClassroom, type Classroom } from '../support/classroom.ts';
+
+const base = 9100;
+
+let classroom: Classroom;
+afterEach(() => classroom.close());
+
+async function open(): Promise<ClassRow> {
+  classroom = await openClassroom({ nodes: 2 });
+  const guest = { ...createGuestInput(base, { storage: 'data', bytes: 2 ** 20 }), template: true, name: 'by-hand' };
+  await classroom.simulator.control({ do: 'add-guest', guest });
+  return classroom.drive(
+    classroom.classes.createClass({ name: 'Linux', clusterId, sourceVmid: original, students: 2 }),
+  );
+}
+
+function register(classId: number, change: object = {}) {
+  const input = { classId, clusterId, vmid: base, sourceVmid: original, node: 'pve1', ...change };
+  return classroom.drive(classroom.classes.registerClassTemplate(input));
+}
+
+describe('registerClassTemplate', () => {
+  it('records a template that Proxmox confirms, once', async () => {
+    const { id } = await open();
+    expect(await register(id, { dryRun: true })).toBeNull();
+    const row = await register(id);
+    expect(row).toMatchObject({
+      name: 'by-hand',
+      isClassTemplate: true,
+      isReplica: true,
+      classId: id,
+      sourceVmid: original,
+    });
+    const countRegistered = () =>
+      classroom.store.prisma.templateChange.count({ where: { kind: 'REGISTERED', vmid: base } });
+    expect(await countRegistered()).toBe(1);
+    expect((await register(id))?.id).toBe(row?.id);
+    expect(await countRegistered()).toBe(1);
+    expect(classroom.guests().find(({ vmid }) => vmid === base)?.config['description']).toBeUndefined();
+  });
+
+  it('writes the marker when asked, and a scan of an empty database finds the class again', async () => {
+    const { id } = await open();
+    await register(id, { writeMarker: true });
+    const description = classroom.guests().find(({ vmid }) => vmid === base)?.config['description'];
+    expect(parseMarker(description, base)).toMatchObject({
+      kind: 'class-base',
+      source: original,
+      classId: id,
+    });
+    await classroom.store.prisma.template.deleteMany();
+    await classroom.drive(classroom.replicator.scan(clusterId));
+    const row = await classroom.store.prisma.template.findFirstOrThrow({ where: { vmid: base } });
+    expect(row).toMatchObject({ isClassTemplate: true, classId: id, sourceVmid: original });
+  });
+
+  it('is what students are cloned from, and stays when the class is deleted', async () => {
+    const { id } = await open();
+    await register(id, { writeMarker: true });
+    await classroom.finish(classroom.classes.deployClass({ classId: id, students: 4, trigger: 'COMMAND' }));
+    const students = await classroom.store.prisma.classMachine.findMany({
+      where: { classId: id, role: 'STUDENT' },
+    });
+    expect(students.filter(({ node }) => node === 'pve1').every(({ baseVmid }) => baseVmid === base)).toBe(
+      true,
+    );
+    await classroom.finish(classroom.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
+    expect(
+      classroom
+        .guests()
+        .map(({ vmid }) => vmid)
+        .toSorted((a, b) => a - b),
+    ).toEqual([unmanagedVmid, original, base]);
+    expect((await classroom.store.prisma.class.findUniqueOrThrow({ where: { id } })).state).toBe('DELETED');
+  });
+
+  it.each([
+    ['a template with its marker is a base of no class', true, { isClassTemplate: true, classId: null }],
+    [
+      'one without is an original again',
+      false,
+      { isClassTemplate: false, isReplica: false, sourceVmid: null, classId: null },
+    ],
+  ])('leaves no class behind when the class is deleted: %s', async (_what, writeMarker, expected) => {
+    const { id } = await open();
+    await register(id, { writeMarker });
+    await classroom.finish(classroom.classes.deployClass({ classId: id, trigger: 'COMMAND' }));
+    await classroom.finish(classroom.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
+    const find = () => classroom.store.prisma.template.findFirstOrThrow({ where: { vmid: base } });
+    // What its marker says is known again after the next scan.
+    const released = { isClassTemplate: false, isReplica: false, sourceVmid: null, classId: null };
+    expect(await find()).toMatchObject({ state: 'PRESENT', ...released });
+    await classroom.drive(classroom.replicator.scan(clusterId));
+    expect(await find()).toMatchObject({ state: 'PRESENT', ...expected });
+  });
+
+  it('leaves none behind when a class is deleted that was never deployed', async () => {
+    const { id } = await open();
+    await register(id);
+    await classroom.drive(classroom.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
+    expect(await classroom.store.prisma.class.findUniqueOrThrow({ where: { id } })).toMatchObject({
+      state: 'DELETED',
+    });
+    expect(await classroom.store.prisma.template.findFirstOrThrow({ where: { vmid: base } })).toMatchObject({
+      isClassTemplate: false,
+      classId: null,
+    });
+  });
+
+  it.each([
+    ['a machine', { vmid: unmanagedVmid }, 'NOT_A_TEMPLATE'],
+    ['a guest on another node', { node: 'pve2' }, 'GUEST_NOT_FOUND'],
+    ['an unknown source', { sourceVmid: 4711 }, 'SOURCE_NOT_FOUND'],
+    ['its own source', { sourceVmid: base }, 'INVALID_INPUT'],
+    ['an unknown class', { classId: 99 }, 'CLASS_NOT_FOUND'],
+    ['an unknown cluster', { clusterId: 'moon' }, 'CLUSTER_NOT_FOUND'],
+  ])('refuses %s', async (_what, change, code) => {
+    const { id } = await open();
+    await expect(register(id, change)).rejects.toMatchObject({ code });
+  });
+
+  it('refuses a base of another class', async () => {
+    const { id } = await open();
+    await register(id);
+    const input = { name: 'Other', clusterId, sourceVmid: original } as const;
+    const other = await classroom.drive(classroom.classes.createClass(input));
+    await expect(register(other.id)).rejects.toMatchObject({ code: 'BELONGS_TO_ANOTHER_CLASS' });
+  });
+
+  it('believes the caller on a server that is offline, which refuses everything else', async () => {
+    const { id } = await open();
+    const { store, clock } = classroom;
+    const offline = createClassService({
+      store,
+      clock,
+      clients: new Map(),
+      random: Math.random,
+      logger: { info: () => undefined, warn: () => undefined },
+    });
+    const row = await offline.registerClassTemplate({
+      classId: id,
+      clusterId,
+      vmid: 777,
+      sourceVmid: original,
+      node: 'pve2',
+    });
+    expect(row).toMatchObject({
+      vmid: 777,
+      name: 'Linux-basetemplate',
+      clusterIp: 'lab.test',
+      isClassTemplate: true,
+    });
+    await expect(offline.deleteClass({ classId: id, trigger: 'COMMAND' })).rejects.toMatchObject({
+      code: 'OFFLINE',
+    });
+  });
+});
+
+it.each([
+  ['an original', {}],
+  ['a replica', { isReplica: true, sourceVmid: original }],
+])('rejects %s of a family as a class base', async (_title, lineage) => {
+  const { id } = await open();
+  const { template } = classroom.store.prisma;
+  await template.deleteMany({ where: { vmid: base } });
+  await template.create({ data: { clusterId, vmid: base, name: 'by-hand', node: 'pve1', ...lineage } });
+  const family = { name: 'linux', originals: { vmids: [original, base] }, version: { from: 'CREATED' } };
+  await createFamilyService(classroom).save({ family });
+  await expect(register(id, { writeMarker: true })).rejects.toMatchObject({
+    code: 'INVALID_INPUT',
+    field: ['vmid'],
+  });
+  expect(await template.count({ where: { isClassTemplate: true } })).toBe(0);
+  expect(classroom.guests().find(({ vmid }) => vmid === base)?.config['description']).toBeUndefined();
+});

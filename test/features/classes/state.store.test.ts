@@ -1,0 +1,136 @@
+/** What a class is, by what the store has of it. */
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import type { MachineRow } from '../../../src/features/classes/model.ts';
+import { computeClassState } from '../../../src/features/classes/state.ts';
+import { syncMachines } from '../../../src/features/classes/machines.ts';
+import type { Store } from '../../../src/store/store.ts';
+import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
+import { createTestClient } from '../../proxmox/support/recorded.ts';
+
+let store: Store;
+let remove: () => Promise<void>;
+let classId: number;
+const clusterId = 'lab';
+
+beforeAll(async () => {
+  ({ store, remove } = await openTemporaryStore());
+  await store.prisma.cluster.create({ data: { id: clusterId, name: 'Lab', host: 'pve1' } });
+});
+afterAll(() => remove());
+beforeEach(async () => {
+  const { id } = await store.prisma.class.create({ data: { name: 'Linux', clusterId, state: 'READY' } });
+  classId = id;
+});
+
+type Machine = Partial<Pick<MachineRow, 'clusterId' | 'state' | 'vmid' | 'node' | 'madeHere'>>;
+
+async function addMachine(more: Machine): Promise<void> {
+  const plain = {
+    clusterId,
+    role: 'STUDENT',
+    state: 'PRESENT',
+    vmid: 200,
+    node: 'pve1',
+    madeHere: true,
+  } as const;
+  await store.prisma.classMachine.create({ data: { ...plain, ...more, classId } });
+}
+
+async function addRun(kind: 'CLASS_DEPLOY' | 'CLASS_DELETE', status: 'RUNNING' | 'FINISHED' = 'FINISHED') {
+  await store.prisma.replicationRun.create({
+    data: { clusterId, classId, kind, status, trigger: 'MUTATION' },
+  });
+}
+
+async function addLeftover(): Promise<void> {
+  const guest = {
+    clusterId,
+    vmid: 300 + classId,
+    node: 'pve1',
+    name: 'old',
+    since: new Date(0),
+    lookedAt: new Date(0),
+  };
+  await store.prisma.looseGuest.create({
+    data: { ...guest, kind: 'QEMU', role: 'STUDENT', state: 'LEAVING', classId },
+  });
+}
+
+const computeState = () => computeClassState(store.prisma, classId);
+
+describe('a class that is to have its machines', () => {
+  it.each<[string, Machine]>([
+    ['READY', {}],
+    ['DEGRADED', { state: 'PLANNED' }],
+    ['DEGRADED', { state: 'MISSING' }],
+  ])('is %s with a machine of %j', async (state, machine) => {
+    await addMachine({});
+    await addMachine(machine);
+    expect(await computeState()).toBe(state);
+  });
+
+  it('is DEGRADED while something of it is to go, and nothing while a run is under way', async () => {
+    await addLeftover();
+    expect(await computeState()).toBe('DEGRADED');
+    await addRun('CLASS_DEPLOY', 'RUNNING');
+    expect(await computeState()).toBeUndefined();
+    expect(await computeClassState(store.prisma, 4711)).toBeUndefined();
+  });
+});
+
+describe('a class that is to be deleted', () => {
+  it.each<[string, Machine]>([
+    ['DEGRADED', {}],
+    ['DELETED', { state: 'MISSING' }],
+    ['DELETED', { madeHere: false }],
+  ])('is %s with a machine of %j', async (state, machine) => {
+    await addMachine(machine);
+    await addRun('CLASS_DEPLOY');
+    await addRun('CLASS_DELETE');
+    expect(await computeState()).toBe(state);
+  });
+
+  it('stays so after later runs, and is DEGRADED while something is to go', async () => {
+    await store.prisma.class.update({ where: { id: classId }, data: { state: 'DELETED' } });
+    await addRun('CLASS_DEPLOY');
+    expect(await computeState()).toBe('DELETED');
+    await addLeftover();
+    expect(await computeState()).toBe('DEGRADED');
+  });
+});
+
+describe('a machine after a look at the cluster', () => {
+  const guests = [{ type: 'qemu', vmid: 200, node: 'pve2', status: 'running' }];
+
+  /** Ids from 900 on are free. */
+  async function look(machine: Machine) {
+    await addMachine(machine);
+    const { client } = createTestClient(async ({ path }) => {
+      const vmid = Number(/vmid=(\d+)/.exec(path)?.[1]);
+      if (vmid < 900)
+        return {
+          status: 400,
+          reason: 'Parameter verification failed.',
+          body: '{"errors":{"vmid":"VM 201 already exists"}}',
+        };
+      const data = path.includes('nextid') ? vmid : guests;
+      return { status: 200, reason: 'OK', body: JSON.stringify({ data }) };
+    });
+    const { machines, taken } = await syncMachines(store, client, classId);
+    expect([...taken]).toEqual([200]);
+    expect(machines).toEqual(await store.prisma.classMachine.findMany({ where: { classId } }));
+    return [machines[0]?.state, machines[0]?.node];
+  }
+
+  it.each<[string, Machine, string, string | null]>([
+    ['is where it was', { node: 'pve2' }, 'PRESENT', 'pve2'],
+    ['has moved', {}, 'PRESENT', 'pve2'],
+    ['is back', { node: 'pve2', state: 'MISSING' }, 'PRESENT', 'pve2'],
+    ['is gone when its id is free', { vmid: 900 }, 'MISSING', 'pve1'],
+    ['is not gone when its id is taken', { vmid: 201 }, 'PRESENT', 'pve1'],
+    ['is yet to be made', { vmid: null, state: 'PLANNED', node: null }, 'PLANNED', null],
+    ['is of no cluster', { clusterId: null }, 'PRESENT', 'pve1'],
+  ])('%s', async (_, machine, state, node) => {
+    expect(await look(machine)).toEqual([state, node]);
+  });
+});

@@ -1,0 +1,40 @@
+/** What `hub doctor` finds of one cluster under two entries, without asking a store. */
+import { expect, it } from 'vitest';
+import type { ClusterConfig } from '../../../src/config/config.ts';
+import { Secret } from '../../../src/config/secret.ts';
+import { diagnoseCluster } from '../../../src/features/doctor/diagnosis.ts';
+import { withDiagnosticClient, withDuplicateClusterGuard } from '../../../src/features/doctor/client.ts';
+import { startSimulator } from '../../../src/simulator/simulator.ts';
+import { systemClock } from '../../../src/lib/clock.ts';
+import { startTcpProxy } from '../../campaigns/fault/multi-server/tcp-proxy.ts';
+import { buildWorld, password, user } from '../replication/support/small-world.ts';
+
+it('the second entry of one cluster fails with the words that mend it, the first does not', async () => {
+  const { addresses, close } = await startSimulator({ world: buildWorld({ nodes: 1 }) });
+  const road = await startTcpProxy(addresses[0]?.port ?? 0);
+  const tools = { clock: systemClock, random: Math.random };
+  const clusters = [addresses[0]?.port ?? 0, road.port].map((port, index): ClusterConfig => {
+    const id = `entry-${index}`;
+    const account = { user, password: new Secret(password) };
+    return { id, name: id, host: '127.0.0.1', port, ...account, tls: { mode: 'insecure' } };
+  });
+  const found = await withDuplicateClusterGuard(clusters, tools, (guard) =>
+    Promise.all(
+      clusters.map((cluster) =>
+        withDiagnosticClient(cluster, { ...tools, guard }, (client) => diagnoseCluster(cluster, client)),
+      ),
+    ),
+  );
+  expect(found.map(([first]) => first)).toMatchObject([
+    { level: 'ok', subject: 'connection' },
+    {
+      level: 'fail',
+      subject: 'connection',
+      message: expect.stringContaining(
+        'it is the same cluster as "entry-0". Put both addresses into one entry',
+      ),
+    },
+  ]);
+  await road.die();
+  await close();
+});

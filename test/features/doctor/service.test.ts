@@ -1,0 +1,56 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { Caller } from '../../../src/access/caller.ts';
+import { Secret } from '../../../src/config/secret.ts';
+import { createDoctor } from '../../../src/features/doctor/service.ts';
+import { guardServices } from '../../../src/graphql/services.ts';
+import { openStore, type Store } from '../../../src/store/store.ts';
+import { systemClock } from '../../../src/lib/clock.ts';
+import { createStubServices } from '../../server/access/stub-services.ts';
+import { createTestDatabase } from '../../support/database.ts';
+
+let folder: string;
+let store: Store;
+
+beforeEach(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'hub-doctor-'));
+  store = await openStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
+});
+
+afterEach(async () => {
+  await store.close();
+  rmSync(folder, { recursive: true });
+});
+
+test('of links only those are told of whose other end the caller sees, also while others look', async () => {
+  const north = { id: 'north', name: 'north', host: '127.0.0.1', port: 1, user: 'root@pam' };
+  const look = { errorCode: null, errorMessage: null, lines: [] };
+  const doctor = createDoctor({
+    store,
+    clusters: [{ ...north, password: new Secret('of the tests'), tls: { mode: 'insecure' } }],
+    guard: (client) => client,
+    findPolicy: async () => undefined,
+    examineLinks: async () =>
+      ['south', 'west'].map((toClusterId) => {
+        const entries = [{ address: `entry.${toClusterId}.example:8006`, fault: 'It does not answer' }];
+        return { ...look, toClusterId, entries };
+      }),
+    clock: systemClock,
+    random: Math.random,
+  });
+  const examineAs = async (clusters: Caller['clusters']): Promise<string[]> => {
+    const caller: Caller = { name: 'somebody', role: 'OPERATOR', clusters, tokenId: null };
+    const guarded = guardServices({ ...createStubServices(), doctor }, { caller, store });
+    const checks = (await guarded.doctor?.examine('north')) ?? [];
+    return checks.filter(({ subject }) => subject === 'link').map(({ message }) => message);
+  };
+  const south = 'to south: entry.south.example:8006: It does not answer';
+  const west = 'to west: entry.west.example:8006: It does not answer';
+  expect(await Promise.all([examineAs(null), examineAs(['north']), examineAs(['north', 'south'])])).toEqual([
+    [south, west],
+    [],
+    [south],
+  ]);
+});

@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import { reconcileFamilies } from '../../../../src/features/families/reconciler.ts';
+import { createFamilyService } from '../../../../src/features/families/service.ts';
+import { cloneLinked } from '../../replication/support/clone-linked.ts';
+import { createLaboratory } from '../../replication/support/laboratory.ts';
+import { buildWorld } from '../../replication/support/small-world.ts';
+
+test('replicas of a retired version go, but for those that linked clones hang on; originals stay', async () => {
+  // Originals template-9000, -9001 and -9002, one on each of three nodes.
+  const laboratory = await createLaboratory({ world: buildWorld({ nodes: 3, local: 3, shared: 0 }) });
+  try {
+    const first = laboratory.boot();
+    await laboratory.settle(first);
+    const { store, clock } = laboratory;
+    const list = async (sourceVmid: number) =>
+      (await store.prisma.template.findMany({ where: { sourceVmid }, orderBy: { vmid: 'asc' } })).map(
+        ({ vmid }) => vmid,
+      );
+    const [held = 0, free = 0] = await list(9000);
+    expect(free).toBeGreaterThan(0);
+    await cloneLinked(laboratory, first, held);
+
+    const service = createFamilyService({ store, clock });
+    const family = {
+      name: 'template',
+      originals: { names: ['template-*'] },
+      version: { pattern: 'template-(?<version>.+)' },
+      keep: { versions: 1 },
+    };
+    await service.save({ family });
+    await service.promote({
+      family: 'template',
+      version: '9001',
+      channel: 'stable',
+      who: 'anna',
+      force: true,
+    });
+    await reconcileFamilies({ store, clock });
+
+    await laboratory.settle(laboratory.boot());
+    expect(await list(9000)).toEqual([held]);
+    expect(await list(9001)).toHaveLength(2);
+    expect(await list(9002)).toHaveLength(2);
+    const originals = await store.prisma.template.findMany({
+      where: { isReplica: false, state: 'PRESENT' },
+      orderBy: { vmid: 'asc' },
+    });
+    expect(originals.map(({ vmid }) => vmid)).toEqual([9000, 9001, 9002]);
+
+    // Nothing comes back, and nothing else goes.
+    await laboratory.settle(laboratory.boot());
+    expect(await list(9000)).toEqual([held]);
+  } finally {
+    await laboratory.close();
+  }
+});

@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { createFamilyService } from '../../../../src/features/families/service.ts';
+import { cloneLinked, linkedVmid } from '../../replication/support/clone-linked.ts';
+import { createLaboratory } from '../../replication/support/laboratory.ts';
+import { buildTemplate, buildWorld, machine } from '../../replication/support/small-world.ts';
+
+const hour = 60 * 60_000;
+
+test('what was cloned from a revoked version is written down after a scan, and looked at again after an hour', async () => {
+  const meta = 'creation-qemu=9.0.2,ctime=1730000000';
+  const storage = { storage: 'data', bytes: 2 ** 20 };
+  const template = buildTemplate(9100, 'pve1', storage);
+  const copy = machine(400, 'pve2', 'web-1');
+  const foreign = [
+    { ...template, config: { ...template.config, meta } },
+    { ...copy, config: { ...copy.config, meta } },
+    machine(401, 'pve2'),
+  ];
+  const laboratory = await createLaboratory({
+    world: buildWorld({ nodes: 2, local: 1, shared: 0, foreign }),
+  });
+  try {
+    const server = laboratory.boot();
+    await laboratory.settle(server);
+    const { store } = laboratory;
+    const service = createFamilyService(laboratory);
+    const version = { pattern: 'template-(?<version>.+)' };
+    await service.save({ family: { name: 'template', originals: { names: ['template-*'] }, version } });
+    const replica = await store.prisma.template.findFirstOrThrow({ where: { sourceVmid: 9100 } });
+    await cloneLinked(laboratory, server, replica.vmid);
+    const list = async () => {
+      await laboratory.drive(server.replicator.scan());
+      const clones = await store.prisma.versionClone.findMany({ orderBy: { vmid: 'asc' } });
+      return clones.map(({ vmid, node, linked }) => ({ vmid, node, linked }));
+    };
+    expect(await list()).toEqual([]);
+
+    await service.revoke({ family: 'template', version: '9100', reason: 'a key leaked', who: 'anna' });
+    const linked = { vmid: linkedVmid, node: 'pve2', linked: true };
+    const full = { vmid: 400, node: 'pve2', linked: false };
+    expect(await list()).toEqual([linked, full]);
+
+    await laboratory.simulator.control({ do: 'remove-guest', cluster: 'lab', vmid: linkedVmid });
+    expect(await list()).toEqual([linked, full]);
+    await laboratory.clock.advance(hour);
+    expect(await list()).toEqual([full]);
+  } finally {
+    await laboratory.close();
+  }
+});

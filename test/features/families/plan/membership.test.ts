@@ -1,0 +1,82 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { assignOriginals, type Original } from '../../../../src/features/families/plan/membership.ts';
+import { familySchema, type FamilyInput } from '../../../../src/features/families/spec.ts';
+import { matchesSelector } from '../../../../src/features/replication/policy/selection.ts';
+import { families, originals } from './arbitraries.ts';
+
+const ubuntu = {
+  name: 'ubuntu-24.04-1.2',
+  vmid: 100,
+  tags: ['golden'],
+  clusterId: 'lab',
+  builtAt: new Date(0),
+};
+
+function assign(specs: readonly FamilyInput[], ...given: readonly Partial<Original>[]) {
+  const found = assignOriginals(
+    specs.map((spec) => familySchema.parse(spec)),
+    given.map((one) => ({ ...ubuntu, ...one })),
+  );
+  return found.map(({ family, version, others }) => [family, version, ...others]);
+}
+
+describe('which family an original belongs to', () => {
+  it('gives each original the first family that claims it, and names the others', () => {
+    fc.assert(
+      fc.property(families, originals, (specs, given) => {
+        const found = assignOriginals(specs, given);
+        const claimed = given.flatMap((original) => {
+          const claims = specs.filter(
+            ({ originals: selector }) =>
+              matchesSelector(selector, original) && (selector.clusters?.includes(original.clusterId) ?? true),
+          );
+          const [first, ...others] = claims.map(({ name }) => name);
+          return first === undefined ? [] : [{ original, family: first, others }];
+        });
+        expect(found.map(({ original, family, others }) => ({ original, family, others }))).toEqual(claimed);
+      }),
+    );
+  });
+
+  it('reads the version from the name, from a tag, or from when it was built', () => {
+    const names = ['ubuntu-*'];
+    const byName = { name: 'a', originals: { names }, version: { pattern: 'ubuntu-24.04-(?<version>.+)' } };
+    expect(assign([byName], {}, { name: 'ubuntu-22.04-1' })).toEqual([
+      ['a', '1.2'],
+      ['a', undefined],
+    ]);
+    const byTag = { ...byName, version: { from: 'TAG' as const, pattern: 'v(?<version>\\d+)' } };
+    expect(assign([byTag], { tags: ['golden', 'v7'] })).toEqual([['a', '7']]);
+    const byAnyTag = { ...byTag, version: { from: 'TAG' as const, pattern: '(?<version>.+)' } };
+    expect(assign([byAnyTag], { tags: ['v7', 'channel-stable'] })).toEqual([['a', 'v7']]);
+    const byTime = { ...byName, version: { from: 'CREATED' as const } };
+    expect(assign([byTime], { builtAt: new Date('2024-01-15T10:30:00.5Z') })).toEqual([
+      ['a', '20240115T103000Z'],
+    ]);
+  });
+
+  it('finds members by tag, pool and VMID in the clusters that are meant', () => {
+    const version = { pattern: '.*-(?<version>.+)' };
+    const family = (originals: FamilyInput['originals']) => ({ name: 'a', originals, version });
+    expect(assign([family({ tags: ['gold*'] })], {})).toEqual([['a', '1.2']]);
+    expect(assign([family({ pools: ['images'] })], { pool: 'images' }, {})).toEqual([['a', '1.2']]);
+    expect(assign([family({ vmids: [100], clusters: ['office'] })], {})).toEqual([]);
+  });
+});
+
+describe('the pattern of a version', () => {
+  const faultOf = (pattern: string) =>
+    familySchema.safeParse({ name: 'a', originals: { names: ['*'] }, version: { pattern } }).error?.issues[0]
+      ?.message;
+
+  it('must have the group, and use RE2 syntax', () => {
+    expect(faultOf('ubuntu-24\\.04-(?<version>\\d+(?:\\.\\d+)?)')).toBeUndefined();
+    expect(faultOf('ubuntu-(.+)')).toBe('must have one group "(?<version>…)"');
+    expect(faultOf('(?<version>(a+)+)x')).toBeUndefined();
+    expect(faultOf('.*.*.*(?<version>.*)x')).toBeUndefined();
+    expect(faultOf('(?<version>a)(?=b)')).toMatch(/RE2/);
+    expect(faultOf('(?<version>a)\\1')).toMatch(/RE2/);
+    expect(faultOf('(?<version>a')).toMatch(/RE2/);
+  });
+});

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { findPreviousVersion } from '../../../../src/features/families/plan/channels.ts';
+import { resolveTemplate, type ResolutionFacts } from '../../../../src/features/families/plan/resolution.ts';
+
+const instance = { id: 1, vmid: 100, name: 'x', clusterId: 'lab', node: 'pve1', isReplica: true };
+const pointer = { isChannel: true, version: '1', revokedFrom: new Date(1000), revokedReason: 'old' };
+const facts: ResolutionFacts = { pointer, clusterIds: ['lab'], instances: [instance] };
+const request = { family: 'x', channel: 'stable', node: 'pve1' };
+
+test('a version may be used until its revocation begins', () => {
+  expect(resolveTemplate(request, facts, 999).instance).toEqual(instance);
+  expect(resolveTemplate(request, facts, 1000)).toMatchObject({ instance: null, reasonCode: 'REVOKED' });
+});
+
+test('the original goes before its replicas, and nothing of another cluster is given', () => {
+  const original = { ...instance, id: 2, vmid: 200, isReplica: false };
+  const foreign = { ...original, id: 3, clusterId: 'office' };
+  const both = { ...facts, instances: [instance, original, foreign] };
+  expect(resolveTemplate(request, both, 0).instance).toEqual(original);
+  const there = { ...facts, instances: [foreign] };
+  expect(resolveTemplate({ ...request, clusterId: 'lab' }, there, 0).reasonCode).toBe('NOT_ON_NODE');
+});
+
+test('a channel that points to nothing says so', () => {
+  const empty = { ...facts, pointer: { ...pointer, version: null } };
+  expect(resolveTemplate(request, empty, 0).reasonCode).toBe('CHANNEL_EMPTY');
+});
+
+test('the way back goes further each time, over what may not be used', () => {
+  const moves = ['1', '2', '3'].map((toVersion) => ({ toVersion }));
+  expect(findPreviousVersion(moves, () => true)).toBe('2');
+  expect(findPreviousVersion(moves, (version) => version !== '2')).toBe('1');
+  expect(findPreviousVersion([...moves, { toVersion: '2' }], () => true)).toBe('1');
+  expect(findPreviousVersion([{ toVersion: '1' }], () => true)).toBeUndefined();
+});

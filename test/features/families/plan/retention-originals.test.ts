@@ -1,0 +1,79 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { assignOriginals } from '../../../../src/features/families/plan/membership.ts';
+import { familySchema } from '../../../../src/features/families/spec.ts';
+import { computeRemovalDate, findOriginalsToRemove, findRetired, type RemovalNotice } from '../../../../src/features/families/plan/retention.ts';
+import { families, originals, today } from './arbitraries.ts';
+
+const day = 24 * 60 * 60 * 1000;
+const since = new Date(today - 40 * day);
+const original = { id: 1, name: 'x-1', generation: 'a' };
+
+describe('the originals that go', () => {
+  it('are of retired versions, which no channel points to, of the family that has them and says so', () => {
+    const wish = fc.record({ removeOriginals: fc.boolean(), isPointedTo: fc.boolean(), keep: fc.nat(3) });
+    fc.assert(
+      fc.property(families, originals, fc.infiniteStream(wish), (specs, given, wishes) => {
+        const wished = specs.map((spec) => {
+          const { removeOriginals, keep } = wishes.next().value;
+          return { ...spec, removeOriginals, keep: keep === 0 ? {} : { versions: keep } };
+        });
+        const members = given.map((one, id) => ({ ...one, id, generation: 'a' }));
+        const assigned = assignOriginals(wished, members);
+        const gone = new Set<number>();
+        for (const family of wished) {
+          const own = assigned.filter((one) => one.family === family.name);
+          const names = [...new Set(own.flatMap(({ version }) => version ?? []))];
+          const pointedTo = new Set(names.filter(() => wishes.next().value.isPointedTo));
+          const at = { appearedAt: since, readySince: since, retiredAt: null, revokedFrom: null };
+          const versions = names.map((name) => ({ ...at, name, hasOriginal: true }));
+          const retired = findRetired({ family, versions, pointedTo, now: today });
+          const found = findOriginalsToRemove({ family, members: own, retired, notices: new Map(), now: today });
+          for (const id of found.keys()) {
+            const version = own.find((one) => one.original.id === id)?.version ?? '';
+            expect([family.removeOriginals, names.includes(version), pointedTo.has(version)]).toEqual([
+              true,
+              true,
+              false,
+            ]);
+            expect(family.keep).not.toEqual({});
+            // An original has one family: no other one gives it up.
+            expect(gone.has(id)).toBe(false);
+            gone.add(id);
+          }
+        }
+      }),
+    );
+  });
+
+  const find = (change: Partial<typeof original>, known?: RemovalNotice) =>
+    findOriginalsToRemove({
+      family: { removeOriginals: true },
+      members: [{ original: { ...original, ...change }, version: '1' }],
+      retired: new Set(['1']),
+      notices: new Map(known ? [[1, known]] : []),
+      now: today,
+    }).get(1)?.since;
+
+  it('have their days of grace from when it was settled, and anew when they are others', () => {
+    const known = { name: 'x-1', generation: 'a', since };
+    expect(find({}, known)).toEqual(since);
+    expect(find({})).toEqual(new Date(today));
+    expect(find({ generation: 'b' }, known)).toEqual(new Date(today));
+    expect(find({ name: 'x-01' }, known)).toEqual(new Date(today));
+    expect(computeRemovalDate({ graceDays: 30 }, { since })).toEqual(new Date(today - 10 * day));
+  });
+
+  it('stay where nobody knows what they are made of, or the family does not say so', () => {
+    const silent = familySchema.parse({
+      name: 'x',
+      originals: { names: ['x-*'] },
+      version: { pattern: 'x-(?<version>.+)' },
+    });
+    const members = [{ original, version: '1' }];
+    const search = { members, retired: new Set(['1']), notices: new Map(), now: today };
+    expect(findOriginalsToRemove({ family: silent, ...search }).size).toBe(0);
+    const unread = [{ original: { ...original, generation: null }, version: '1' }];
+    expect(findOriginalsToRemove({ family: { removeOriginals: true }, ...search, members: unread }).size).toBe(0);
+  });
+});

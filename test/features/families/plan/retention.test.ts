@@ -1,0 +1,83 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { compareVersions, type VersionFacts } from '../../../../src/features/families/plan/versions.ts';
+import { familySchema } from '../../../../src/features/families/spec.ts';
+import { findRetired } from '../../../../src/features/families/plan/retention.ts';
+import { order, today, versions } from './arbitraries.ts';
+
+const day = 24 * 60 * 60 * 1000;
+const version = { pattern: 'x-(?<version>.+)' };
+const family = familySchema.parse({ name: 'x', originals: { names: ['x-*'] }, version });
+const keep = fc.record({
+  versions: fc.option(fc.integer({ min: 1, max: 5 }), { nil: undefined }),
+  days: fc.option(fc.integer({ min: 1, max: 100 }), { nil: undefined }),
+});
+
+function describeVersion(name: string, age: number, change: Partial<VersionFacts> = {}): VersionFacts {
+  const at = new Date(today - age * day);
+  return {
+    name,
+    appearedAt: at,
+    readySince: at,
+    retiredAt: null,
+    revokedFrom: null,
+    hasOriginal: true,
+    ...change,
+  };
+}
+
+describe('retention', () => {
+  it('never gives up what a channel points to, what is among the newest, or what is young', () => {
+    fc.assert(
+      fc.property(order, keep, versions, fc.infiniteStream(fc.boolean()), (by, kept, known, coins) => {
+        const pointedTo = new Set(known.flatMap(({ name }) => (coins.next().value ? [name] : [])));
+        const spec = { version: { ...family.version, order: by }, keep: kept };
+        const retired = findRetired({ family: spec, versions: known, pointedTo, now: today });
+        for (const name of retired) {
+          const one = known.find((other) => other.name === name);
+          expect(pointedTo.has(name)).toBe(false);
+          const age = today - (one?.appearedAt.getTime() ?? today);
+          if (kept.days !== undefined) expect(age).toBeGreaterThan(kept.days * day);
+          const isRevoked = (one?.revokedFrom?.getTime() ?? Infinity) <= today;
+          const newer = known.filter((other) => other.hasOriginal && compareVersions(by, other.name, name) > 0);
+          if (!isRevoked) expect(newer.length).toBeGreaterThanOrEqual(kept.versions ?? 0);
+        }
+        if (kept.versions === undefined && kept.days === undefined) expect(retired.size).toBe(0);
+      }),
+    );
+  });
+
+  it('keeps what either number keeps, and does not count revoked versions', () => {
+    const known = [
+      describeVersion('5', 1),
+      describeVersion('4', 8, { revokedFrom: new Date(today) }),
+      describeVersion('3', 15),
+      describeVersion('2', 22),
+      describeVersion('1', 29),
+    ];
+    const find = (kept: { versions?: number; days?: number }, ...pointedTo: string[]) => [
+      ...findRetired({
+        family: { ...family, keep: kept },
+        versions: known,
+        pointedTo: new Set(pointedTo),
+        now: today,
+      }),
+    ];
+    expect(find({ versions: 2 })).toEqual(['4', '2', '1']);
+    expect(find({ versions: 2, days: 25 })).toEqual(['1']);
+    expect(find({ versions: 2, days: 29 })).toEqual([]);
+    expect(find({ versions: 2 }, '1')).toEqual(['4', '2']);
+  });
+
+  it('keeps what is still on its way', () => {
+    const known = [
+      describeVersion('3', 1, { readySince: null }),
+      describeVersion('2', 2, { readySince: null }),
+      describeVersion('1', 3),
+    ];
+    const spec = { ...family, keep: { versions: 1 } };
+    expect([...findRetired({ family: spec, versions: known, pointedTo: new Set(), now: today })]).toEqual([
+      '1',
+    ]);
+  });
+});

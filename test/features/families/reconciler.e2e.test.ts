@@ -1,0 +1,239 @@
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
+import { createFamilyService, type FamilyService } from '../../../src/features/families/service.ts';
+import { openStore, type Store } from '../../../src/store/store.ts';
+import { ManualClock } from '../../../src/lib/manual-clock.ts';
+import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
+import { startPostgres, type PostgresServer } from '../../support/postgres.ts';
+import { readPendingOriginals, confirmPendingOriginal } from '../../../src/features/families/handlers/original-removal.ts';
+
+const who = 'anna';
+const family = {
+  name: 'ubuntu',
+  originals: { names: ['ubuntu-*'] },
+  version: { pattern: 'ubuntu-(?<version>.+)' },
+  keep: { versions: 2 },
+};
+
+let server: PostgresServer;
+beforeAll(async () => {
+  server = await startPostgres();
+});
+afterAll(() => server.stop());
+
+describe.each(['sqlite', 'postgresql'])('families in %s', (provider) => {
+  let store: Store;
+  let close: () => Promise<void>;
+  let clock: ManualClock;
+  let service: FamilyService;
+  let databases = 0;
+
+  beforeEach(async () => {
+    if (provider === 'sqlite') ({ store, remove: close } = await openTemporaryStore());
+    else {
+      store = await openStore({ url: await server.createDatabase(`families-${(databases += 1)}`) });
+      close = () => store.close();
+    }
+    clock = new ManualClock(Date.parse('2026-01-01T00:00:00Z'));
+    service = createFamilyService({ store, clock });
+    const state = 'ONLINE' as const;
+    for (const id of ['lab', 'office'])
+      await store.prisma.cluster.create({ data: { id, name: id, host: id } });
+    await store.prisma.node.createMany({
+      data: ['pve1', 'pve2'].map((name) => ({ clusterId: 'lab', name, state })),
+    });
+    await store.prisma.node.create({ data: { clusterId: 'office', name: 'desk', state } });
+  });
+  afterEach(() => close());
+
+  const addTemplate = (vmid: number, name: string, more: object = {}) =>
+    store.prisma.template.create({
+      data: { vmid, name, node: 'pve1', clusterId: 'lab', clusterIp: 'lab', ...more },
+    });
+  const addReplica = (vmid: number, sourceVmid: number) =>
+    addTemplate(vmid, 'copy', { node: 'pve2', isReplica: true, sourceVmid });
+  const record = async () => {
+    await clock.advance(60_000);
+    await reconcileFamilies({ store, clock });
+  };
+  const show = async () => {
+    const found = await store.prisma.family.findUniqueOrThrow({
+      where: { name: 'ubuntu' },
+      include: {
+        versions: { include: { templates: true }, orderBy: { name: 'asc' } },
+        channels: { include: { version: true }, orderBy: { name: 'asc' } },
+      },
+    });
+    return {
+      versions: found.versions.map(({ name, readySince, retiredAt, templates }) => {
+        const state = retiredAt ? 'RETIRED' : readySince ? 'READY' : 'REPLICATING';
+        return `${name} ${state} ${templates.map(({ vmid }) => vmid).join()}`;
+      }),
+      channels: found.channels.map(({ name, version }) => `${name} ${version?.name}`),
+    };
+  };
+
+  it('follows what scans see: new versions, their replicas, and what is gone', async () => {
+    await addTemplate(100, 'ubuntu-1');
+    await addTemplate(50, 'ubuntu-1', { clusterId: 'office', clusterIp: 'office', node: 'desk' });
+    const saved = await service.save({ family });
+    expect(saved.members.map(({ vmid, version }) => [vmid, version])).toEqual([
+      [50, '1'],
+      [100, '1'],
+    ]);
+    expect(await show()).toEqual({ versions: ['1 REPLICATING 100,50'], channels: ['latest undefined'] });
+
+    await addReplica(101, 100);
+    await record();
+    expect(await show()).toEqual({ versions: ['1 READY 100,50'], channels: ['latest 1'] });
+
+    await addTemplate(200, 'ubuntu-2');
+    await record();
+    expect((await show()).channels).toEqual(['latest 1']);
+    await addReplica(201, 200);
+    await record();
+    await addTemplate(300, 'ubuntu-3', { onSharedStorage: true });
+    const verdict = { clusterId: 'lab', sourceVmid: 300, node: 'pve2', status: 'SHARED' } as const;
+    await store.prisma.planVerdict.create({ data: { ...verdict, reasonCode: 'SHARED_STORAGE', reason: '' } });
+    await record();
+    expect(await show()).toEqual({
+      versions: ['1 RETIRED 100,50', '2 READY 200', '3 READY 300'],
+      channels: ['latest 3'],
+    });
+
+    await store.prisma.template.updateMany({ where: { vmid: 300 }, data: { state: 'MISSING' } });
+    await record();
+    expect(await show()).toEqual({ versions: ['1 READY 100,50', '2 READY 200'], channels: ['latest 2'] });
+
+    const events = await store.prisma.hubEvent.findMany({ orderBy: { id: 'asc' } });
+    expect(events.map(({ kind, version }) => `${kind} ${version}`)).toEqual([
+      'VERSION_READY 1',
+      'CHANNEL_MOVED 1',
+      'VERSION_APPEARED 2',
+      'VERSION_READY 2',
+      'CHANNEL_MOVED 2',
+      'VERSION_APPEARED 3',
+      'VERSION_READY 3',
+      'CHANNEL_MOVED 3',
+      'CHANNEL_MOVED 2',
+    ]);
+  });
+
+  it('writes nothing where nothing has changed', async () => {
+    await addTemplate(100, 'ubuntu-1');
+    await addTemplate(101, 'ubuntu-', {});
+    await service.save({ family });
+    const before = await store.changes.findEnd();
+    const rows = await store.prisma.family.findMany();
+    expect(JSON.parse(rows[0]?.remarks ?? '')).toEqual([
+      'ubuntu- (101 in lab) has no version that its pattern finds',
+    ]);
+    await record();
+    expect(await store.prisma.family.findMany()).toEqual(rows);
+    expect(await store.changes.findEnd()).toEqual(before);
+  });
+
+  it('writes down since when originals are to go, where the family says so, and forgets it when it does not', async () => {
+    for (const version of [1, 2, 3])
+      await addTemplate(version * 100, `ubuntu-${version}`, { generation: 'a', onSharedStorage: true });
+    await store.prisma.node.deleteMany({ where: { name: 'pve2' } });
+    const save = (change: object) => service.save({ family: { ...family, ...change } });
+    const list = async () =>
+      (await readPendingOriginals(store.prisma, 'lab')).map(({ vmid, goesAt }) => [vmid, goesAt.getTime() - clock.now()]);
+    await save({});
+    expect(await list()).toEqual([]);
+    const removal = { removeOriginals: true, graceDays: 2 };
+    await save(removal);
+    const day = 24 * 60 * 60_000;
+    expect(await list()).toEqual([[100, 2 * day]]);
+    await record();
+    expect(await list()).toEqual([[100, 2 * day - 60_000]]);
+    expect(await confirmPendingOriginal({ store, clock }, { clusterId: 'lab', vmid: 100 })).toMatchObject({ version: '1' });
+    expect(await confirmPendingOriginal({ store, clock }, { clusterId: 'office', vmid: 100 })).toBeUndefined();
+
+    await save({ ...removal, keep: { versions: 3 } });
+    expect(await list()).toEqual([]);
+    await save(removal);
+    expect(await list()).toEqual([[100, 2 * day]]);
+    await service.promote({ family: 'ubuntu', channel: 'old', version: '1', force: true, who });
+    expect(await list()).toEqual([]);
+  });
+
+  it('moves channels by hand, back again, and never to what was revoked', async () => {
+    for (const version of [1, 2, 3]) {
+      await addTemplate(version * 100, `ubuntu-${version}`);
+      await addReplica(version * 100 + 1, version * 100);
+    }
+    await service.save({ family });
+    const promote = (version: string, more = {}) =>
+      service.promote({ family: 'ubuntu', channel: 'stable', version, who, ...more });
+    const rollback = () => service.rollback({ family: 'ubuntu', channel: 'stable', who });
+    expect(await promote('1', { force: true })).toMatchObject({ from: null, to: '1' });
+    await promote('2', { dryRun: true });
+    expect((await show()).channels).toEqual(['latest 3', 'stable 1']);
+    await promote('2');
+    await promote('3', { reason: 'tested' });
+
+    const revoked = await service.revoke({ family: 'ubuntu', version: '3', reason: 'bad key', who });
+    expect(revoked).toMatchObject({ channels: ['stable'], classIds: [] });
+    expect((await show()).channels).toEqual(['latest 2', 'stable 3']);
+    await expect(promote('3', { force: true })).rejects.toMatchObject({ code: 'VERSION_REVOKED' });
+    expect(await rollback()).toMatchObject({ from: '3', to: '2' });
+    expect(await rollback()).toMatchObject({ from: '2', to: '1' });
+    await expect(rollback()).rejects.toMatchObject({ code: 'NOTHING_TO_ROLL_BACK' });
+    const moves = await store.prisma.channelMove.findMany({
+      where: { channel: 'stable' },
+      orderBy: { id: 'asc' },
+    });
+    expect(
+      moves.map(({ fromVersion, toVersion, who: by, reason }) => [fromVersion, toVersion, by, reason]),
+    ).toEqual([
+      [null, '1', who, null],
+      ['1', '2', who, null],
+      ['2', '3', who, 'tested'],
+      ['3', '2', who, null],
+      ['2', '1', who, null],
+    ]);
+  });
+
+  it.each([{ versions: 1 }, { days: 30 }])(
+    'has a version back that %j had given up when the only newer one is revoked',
+    async (keep) => {
+      await addTemplate(100, 'ubuntu-1', { generation: 'a', state: 'PRESENT' });
+      await addReplica(101, 100);
+      await service.save({ family: { ...family, keep, removeOriginals: true } });
+      await clock.advance(40 * 86_400_000);
+      await addTemplate(200, 'ubuntu-2', { generation: 'b', state: 'PRESENT' });
+      await addReplica(201, 200);
+      await record();
+      await record();
+      expect(await readPendingOriginals(store.prisma, 'lab')).toMatchObject([{ vmid: 100 }]);
+      await service.revoke({ family: 'ubuntu', version: '2', reason: 'bad key', who });
+      expect((await show()).channels).toEqual(['latest 1']);
+      expect((await readPendingOriginals(store.prisma, 'lab')).map(({ vmid }) => vmid)).not.toContain(100);
+    },
+  );
+
+  it('refuses with words', async () => {
+    await addTemplate(100, 'ubuntu-1');
+    await service.save({ family });
+    const move = { family: 'ubuntu', channel: 'stable', version: '1', who };
+    const refusals = [
+      [() => service.promote(move), 'VERSION_NOT_READY', /to move stable anyway, force it/],
+      [() => service.promote({ ...move, channel: 'latest' }), 'CHANNEL_MOVES_ITSELF', /by itself/],
+      [() => service.promote({ ...move, channel: 'a b' }), 'INVALID_INPUT', /A channel must be/],
+      [() => service.promote({ ...move, family: 'ubunto' }), 'FAMILY_NOT_FOUND', /did you mean "ubuntu"/],
+      [() => service.promote({ ...move, version: '7' }), 'VERSION_NOT_FOUND', /no version 7/],
+      [() => service.rollback(move), 'CHANNEL_NOT_FOUND', /no channel stable/],
+      [() => service.revoke({ ...move, reason: ' ' }), 'INVALID_INPUT', /Say why/],
+      [
+        () => service.save({ family: { ...family, keep: { versions: 0 } } }),
+        'INVALID_INPUT',
+        /keep.versions/,
+      ],
+      [() => service.remove({ name: 'debian' }), 'FAMILY_NOT_FOUND', /no family debian/],
+    ] as const;
+    for (const [refused, code, message] of refusals)
+      await expect(refused()).rejects.toMatchObject({ code, message: expect.stringMatching(message) });
+  });
+});

@@ -1,0 +1,66 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { readTagState } from '../../../../src/features/families/tags/drift.ts';
+import type { Store } from '../../../../src/store/store.ts';
+import { openTemporaryStore } from '../../../inventory/support/temporary-store.ts';
+
+let store: Store;
+let close: () => Promise<void>;
+let versionId: number;
+beforeAll(async () => {
+  ({ store, remove: close } = await openTemporaryStore());
+  const { prisma } = store;
+  await prisma.cluster.create({ data: { id: 'lab', name: 'lab', host: 'lab' } });
+  const family = await prisma.family.create({ data: { name: 'ubuntu', spec: '{}' } });
+  ({ id: versionId } = await prisma.familyVersion.create({
+    data: { familyId: family.id, name: '1', appearedAt: new Date(0) },
+  }));
+  const place = { clusterId: 'lab', clusterIp: 'lab', node: 'pve1', tags: 'linux;channel-stable' };
+  const copy = { ...place, isReplica: true, sourceVmid: 100 };
+  await prisma.template.createMany({
+    data: [
+      { ...place, vmid: 100, name: 'original', generation: 'a', versionId },
+      { ...copy, vmid: 101, name: 'replica', generation: 'b' },
+      { ...copy, vmid: 102, name: 'outdated', generation: 'c', state: 'OUTDATED' },
+      { ...copy, vmid: 103, name: 'base', generation: 'd', isClassTemplate: true },
+      { ...copy, vmid: 104, name: 'copy of the base', generation: 'e', sourceVmid: 103 },
+      { ...copy, vmid: 105, name: 'not read yet', generation: null },
+      { ...copy, vmid: 106, name: 'gone', generation: 'f', state: 'MISSING' },
+      { ...place, vmid: 200, name: 'gone original', generation: 'g', versionId, state: 'MISSING' },
+      { ...copy, vmid: 201, name: 'orphan', generation: 'h', sourceVmid: 200, state: 'ORPHANED' },
+      { ...place, vmid: 300, name: 'of no family', generation: 'i' },
+    ],
+  });
+  await prisma.givenTags.createMany({
+    data: [
+      { clusterId: 'lab', vmid: 101, generation: 'b', wanted: 'linux' },
+      { clusterId: 'lab', vmid: 102, generation: 'of another', wanted: 'linux' },
+      { clusterId: 'lab', vmid: 106, generation: 'f', channels: 'channel-stable' },
+    ],
+  });
+});
+afterAll(() => close());
+
+test('a channel is on what may be cloned, and may be on nothing else that was made of it', async () => {
+  const stable = ['channel-stable'];
+  const tags = { family: 'ubuntu', own: stable, byVersion: new Map([[versionId, stable]]) };
+  const { guests, gone } = await readTagState(store.prisma, 'lab', (id) =>
+    id === versionId ? tags : undefined,
+  );
+  const seen = guests.map(({ row, channels, originalTags, last }) => [
+    row.name,
+    channels.own.join(),
+    channels.wanted.join(),
+    originalTags?.join() ?? null,
+    last?.byPolicy?.join() ?? null,
+  ]);
+  expect(seen).toEqual([
+    ['original', 'channel-stable', 'channel-stable', null, null],
+    ['replica', 'channel-stable', 'channel-stable', 'linux', 'linux'],
+    ['outdated', 'channel-stable', '', 'linux', null],
+    ['base', 'channel-stable', '', null, null],
+    ['copy of the base', 'channel-stable', '', null, null],
+    ['orphan', 'channel-stable', '', null, null],
+    ['of no family', '', '', null, null],
+  ]);
+  expect(gone).toEqual([102, 106]);
+});

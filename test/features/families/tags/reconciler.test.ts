@@ -1,0 +1,332 @@
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { reconcileFamilies } from '../../../../src/features/families/reconciler.ts';
+import { createFamilyService, type FamilyService } from '../../../../src/features/families/service.ts';
+import { createTagReconciler } from '../../../../src/features/families/tags/reconciler.ts';
+import type { SimulatorRequest } from '../../../../src/simulator/simulator.ts';
+import {
+  createLaboratory,
+  silentLogger,
+  type Laboratory,
+  type LabServer,
+} from '../../replication/support/laboratory.ts';
+import { buildWorld, clusterId, user } from '../../replication/support/small-world.ts';
+
+const family = {
+  name: 'template',
+  originals: { names: ['template-*'] },
+  version: { pattern: 'template-(?<version>.+)' },
+  channels: 'tags',
+};
+
+/** Originals template-9000 on pve1 and template-9001 on pve2, each with replicas on the other two nodes. */
+let laboratory: Laboratory;
+let server: LabServer;
+let service: FamilyService;
+/** VMIDs of the guests whose configuration was to be changed. */
+let changes: string[] = [];
+/** The server is to stand still once it has read a configuration. */
+let sleeper: { ms: number; fall(): void } | undefined;
+
+beforeEach(async () => {
+  laboratory = await createLaboratory({
+    world: buildWorld({ nodes: 3, local: 2, shared: 0 }),
+    onRequest: recordChange,
+  });
+  await configure(9000, { tags: 'linux;old' });
+  server = laboratory.boot();
+  await laboratory.settle(server);
+  service = createFamilyService(server);
+  changes = [];
+});
+afterEach(() => laboratory.close());
+
+function recordChange({ method, path }: SimulatorRequest): void {
+  if (!path.endsWith('/config')) return;
+  if (method === 'PUT') changes.push(path.replace(/^.*\/(\d+)\/config$/, '$1'));
+  if (!sleeper) return;
+  server.life.suspend({ ms: sleeper.ms, clock: laboratory.clock });
+  sleeper.fall();
+  sleeper = undefined;
+}
+
+async function configure(vmid: number, config: Record<string, string | null>): Promise<void> {
+  await laboratory.simulator.control({ do: 'set-guest', vmid, config });
+}
+
+/** What the tags of all templates are in Proxmox, by VMID of the original and node. */
+async function readTags(): Promise<Record<string, string>> {
+  const rows = await laboratory.store.prisma.template.findMany({ orderBy: { vmid: 'asc' } });
+  const guests = laboratory.simulator.snapshot().clusters[0]?.guests ?? [];
+  return Object.fromEntries(
+    rows.map(({ vmid, sourceVmid, node }) => [
+      `${sourceVmid ?? vmid} on ${node}`,
+      guests.find((guest) => guest.vmid === vmid)?.config?.['tags'] ?? '',
+    ]),
+  );
+}
+
+/** The same tags on the original and all its replicas. */
+function everywhere(first: string, second: string): Record<string, string> {
+  const nodes = ['pve1', 'pve2', 'pve3'];
+  return Object.fromEntries(
+    nodes.flatMap((node) => [
+      [`9000 on ${node}`, first],
+      [`9001 on ${node}`, second],
+    ]),
+  );
+}
+
+interface ReconcileOptions {
+  readonly by?: LabServer;
+  readonly policy?: object;
+  /** Look at the cluster first. */
+  readonly scan?: boolean;
+}
+
+/** A scan, and what follows from it. */
+async function reconcile(options: ReconcileOptions = {}): Promise<void> {
+  await laboratory.drive(startReconcile(options), () => options.by?.life.killed ?? false);
+}
+
+/** The same, while somebody else moves time. */
+async function startReconcile({ by = server, policy, scan = true }: ReconcileOptions): Promise<void> {
+  const { replicator } = policy ? laboratory.boot({ policy }) : by;
+  const keeper = createTagReconciler({ ...by, replicator, random: () => 1, logger: silentLogger });
+  if (scan) await by.replicator.scan();
+  await reconcileFamilies(by);
+  keeper.nudge();
+  await keeper.settled();
+}
+
+/** A look of the server, which stands still for so many milliseconds once it has read a first configuration. */
+async function fallAsleep(ms: number): Promise<{ wake(): Promise<unknown> }> {
+  const asleep = Promise.withResolvers<void>();
+  sleeper = { ms, fall: asleep.resolve };
+  const looking = startReconcile({ scan: false });
+  await laboratory.drive(asleep.promise);
+  return { wake: () => laboratory.drive(looking) };
+}
+
+const runReplication = (ms: number) => laboratory.drive(server.clock.sleep(ms));
+const promote = (version: string, by = service) =>
+  by.promote({ family: 'template', version, channel: 'stable', who: 'anna', force: true });
+const readTagErrors = () =>
+  laboratory.store.prisma.givenTags.findMany({
+    where: { errorCode: { not: null } },
+    orderBy: { vmid: 'asc' },
+  });
+
+describe('tags of channels', { timeout: 90_000 }, () => {
+  beforeEach(async () => {
+    await service.save({ family });
+  });
+
+  it('follow promotions, revocations and rollbacks on originals and replicas, and cost nothing more', async () => {
+    await promote('9000');
+    await reconcile();
+    expect(await readTags()).toEqual(everywhere('channel-stable;linux;old', 'channel-latest'));
+    expect(changes).toHaveLength(6);
+    await reconcile();
+    expect(changes).toHaveLength(6);
+
+    await promote('9001');
+    await reconcile({ scan: false });
+    expect(await readTags()).toEqual(everywhere('linux;old', 'channel-latest;channel-stable'));
+    // Those that get the tag go first.
+    const gained = await laboratory.store.prisma.template.findMany({
+      where: { OR: [{ vmid: 9001 }, { sourceVmid: 9001 }] },
+    });
+    expect(changes.slice(6, 9).toSorted()).toEqual(gained.map(({ vmid }) => String(vmid)).toSorted());
+    expect(changes).toHaveLength(12);
+
+    await service.revoke({ family: 'template', version: '9001', reason: 'a key', who: 'anna' });
+    await reconcile({ scan: false });
+    expect(await readTags()).toEqual(everywhere('channel-latest;linux;old', ''));
+    await service.rollback({ family: 'template', channel: 'stable', who: 'anna' });
+    await reconcile({ scan: false });
+    expect(await readTags()).toEqual(everywhere('channel-latest;channel-stable;linux;old', ''));
+  });
+
+  it('are kept true, and make no replica outdated; nothing else is touched', async () => {
+    await promote('9000');
+    await reconcile();
+    await configure(9000, { tags: 'channel-other;mine' });
+    await configure(9001, { tags: 'channel-latest;channel-stable;channels' });
+    await reconcile();
+    expect(await readTags()).toEqual({
+      ...everywhere('channel-stable;linux;old', 'channel-latest'),
+      '9000 on pve1': 'channel-other;channel-stable;mine',
+      '9001 on pve2': 'channel-latest;channels',
+    });
+    const done = changes.length;
+    await laboratory.settle(laboratory.boot());
+    const { replicationStep, template } = laboratory.store.prisma;
+    expect(await replicationStep.count()).toBe(4);
+    expect(await template.count({ where: { state: 'PRESENT' } })).toBe(6);
+    expect(changes).toHaveLength(done);
+  });
+
+  it('go when the family has none any more, or is forgotten', async () => {
+    await promote('9000');
+    await reconcile();
+    await service.save({ family: { ...family, channels: 'none' } });
+    await reconcile();
+    expect(await readTags()).toEqual(everywhere('linux;old', ''));
+    expect(await laboratory.store.prisma.givenTags.count()).toBe(0);
+    await service.save({ family });
+    await reconcile();
+    expect(await readTags()).toEqual(everywhere('channel-stable;linux;old', 'channel-latest'));
+    await service.remove({ name: 'template' });
+    await reconcile();
+    expect(await readTags()).toEqual(everywhere('linux;old', ''));
+  });
+
+  it('wait for a lock, with words and growing pauses, while the others get theirs', async () => {
+    await configure(9000, { lock: 'backup' });
+    await promote('9000');
+    await reconcile();
+    const done = everywhere('channel-stable;linux;old', 'channel-latest');
+    expect(await readTags()).toEqual({ ...done, '9000 on pve1': 'linux;old' });
+    const [trouble] = await readTagErrors();
+    expect(trouble).toMatchObject({ vmid: 9000, errorCode: 'LOCKED', failures: 1, family: 'template' });
+    expect(trouble?.errorMessage).toMatch(
+      /^The tags of template-9000 \(9000 in lab\) are not right yet.*locked/,
+    );
+
+    const tries = () => changes.filter((vmid) => vmid === '9000').length;
+    await reconcile();
+    expect(tries()).toBe(1);
+    await runReplication(60_000);
+    await reconcile();
+    expect(tries()).toBe(2);
+    await configure(9000, { lock: null });
+    await runReplication(60_000);
+    await reconcile();
+    expect(tries()).toBe(2);
+    await runReplication(60_000);
+    await reconcile();
+    expect(await readTags()).toEqual(done);
+    expect(await readTagErrors()).toEqual([]);
+  });
+
+  it('wait for a node that is off, without asking it, and come when it is back', async () => {
+    await laboratory.simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve3' } });
+    await runReplication(60_000);
+    await promote('9000');
+    await reconcile();
+    const done = everywhere('channel-stable;linux;old', 'channel-latest');
+    expect(await readTags()).toEqual({ ...done, '9000 on pve3': 'linux;old', '9001 on pve3': '' });
+    expect(changes).toHaveLength(4);
+    expect((await readTagErrors()).map(({ errorCode }) => errorCode)).toEqual([
+      'NODE_OFFLINE',
+      'NODE_OFFLINE',
+    ]);
+    await laboratory.simulator.control({ do: 'fault-off' });
+    await runReplication(60_000);
+    await reconcile();
+    expect(await readTags()).toEqual(done);
+    expect(await readTagErrors()).toEqual([]);
+  });
+
+  it('say which right is missing', async () => {
+    const role = { id: 'Reader', privileges: ['VM.Audit', 'Sys.Audit', 'Datastore.Audit'] };
+    await laboratory.simulator.control({ do: 'set-role', role });
+    const acl = { path: '/vms/9000', type: 'user', id: user, role: 'Reader' } as const;
+    await laboratory.simulator.control({ do: 'set-acl', acl });
+    await promote('9000');
+    await reconcile();
+    const [trouble] = await readTagErrors();
+    expect(trouble).toMatchObject({ vmid: 9000, errorCode: 'FORBIDDEN' });
+    expect(trouble?.errorMessage).toContain('VM.Config.Options');
+    expect(await readTags()).toEqual({
+      ...everywhere('channel-stable;linux;old', 'channel-latest'),
+      '9000 on pve1': 'linux;old',
+    });
+  });
+
+  it('are made good by the next look, wherever a server is killed', async () => {
+    await promote('9000');
+    await reconcile();
+    let isKilled = true;
+    // Every third point: what follows the last change of one guest is what comes before that of another.
+    for (let point = 1; isKilled; point += 3) {
+      const version = point % 2 === 1 ? '9001' : '9000';
+      await promote(version);
+      const killed = laboratory.boot({ killAt: { point } });
+      await reconcile({ by: killed, scan: false });
+      isKilled = killed.life.killed;
+      await reconcile();
+      const tagged = Object.entries(await readTags()).filter(([, tags]) => tags.includes('channel-stable'));
+      const places = ['pve1', 'pve2', 'pve3'].map((node) => `${version} on ${node}`);
+      expect(tagged.map(([place]) => place).toSorted()).toEqual(places);
+    }
+  });
+
+  it('are written by one server at a time: one that stood still leaves them to the other', async () => {
+    await promote('9000');
+    const late = await fallAsleep(40_000);
+    const other = laboratory.boot();
+    await promote('9001', createFamilyService(other));
+    await reconcile({ by: other, scan: false });
+    expect(await readTags()).toEqual(everywhere('linux;old', 'channel-latest;channel-stable'));
+    const done = changes.length;
+    await late.wake();
+    expect(changes).toHaveLength(done);
+  });
+
+  it('follow what is known by then, where somebody else was faster', async () => {
+    await promote('9000');
+    const late = await fallAsleep(10_000);
+    await promote('9001', createFamilyService(laboratory.boot()));
+    for (const vmid of [9000, 9001]) await configure(vmid, { description: 'by hand' });
+    await late.wake();
+    const { '9000 on pve1': first, '9001 on pve2': second } = await readTags();
+    expect([first, second]).not.toContain('channel-stable;linux;old');
+  });
+
+  it('are not changed on a cluster that is paused', async () => {
+    await promote('9000');
+    await laboratory.store.prisma.cluster.update({ where: { id: clusterId }, data: { paused: true } });
+    await reconcile();
+    await reconcile({ policy: { tags: { add: ['copy'] } } });
+    expect(changes).toEqual([]);
+  });
+});
+
+describe('tags of replicas by the policy', { timeout: 90_000 }, () => {
+  it('stay as they were copied where the policy says nothing', async () => {
+    await configure(9000, { tags: 'linux;new' });
+    await reconcile();
+    expect(await readTags()).toEqual({ ...everywhere('linux;old', ''), '9000 on pve1': 'linux;new' });
+    expect(changes).toEqual([]);
+  });
+
+  it('are brought to replicas that are there, follow the original, and leave what people did', async () => {
+    const copies = async () => {
+      const { '9000 on pve2': first, '9000 on pve3': second, '9001 on pve1': other } = await readTags();
+      return [first, second, other];
+    };
+    const policy = { tags: { add: ['copy'], remove: ['old'] } };
+    await reconcile({ policy });
+    expect(await copies()).toEqual(['copy;linux', 'copy;linux', 'copy']);
+    expect(changes).toHaveLength(4);
+
+    const { vmid } = await laboratory.store.prisma.template.findFirstOrThrow({
+      where: { sourceVmid: 9000, node: 'pve2' },
+    });
+    await configure(vmid, { tags: 'linux;mine' });
+    await configure(9000, { tags: 'gold;linux;old' });
+    await reconcile({ policy });
+    expect(await copies()).toEqual(['gold;linux;mine', 'copy;gold;linux', 'copy']);
+    await configure(9000, { tags: 'old' });
+    await reconcile({ policy });
+    expect(await copies()).toEqual(['mine', 'copy', 'copy']);
+
+    await reconcile({ policy: { tags: { copy: false, add: ['other'] } } });
+    expect(await copies()).toEqual(['mine;other', 'other', 'other']);
+    await reconcile();
+    expect(await copies()).toEqual(['mine;old', 'old', '']);
+    expect(await laboratory.store.prisma.givenTags.count()).toBe(0);
+    expect(await laboratory.store.prisma.replicationStep.count()).toBe(4);
+  });
+});

@@ -1,0 +1,128 @@
+/** A hub over HTTP and a simulated cluster over HTTPS: somebody promotes a version, and tools find it by its tag. */
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { Secret } from '../../../../src/config/secret.ts';
+import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
+import { createTemplateHub, type TemplateHub } from '../../../../src/app/main.ts';
+import { startSimulator, type StartedSimulator } from '../../../../src/simulator/simulator.ts';
+import { createScaledClock } from '../../../support/scaled-clock.ts';
+import { buildWorld, password, user } from '../../replication/support/small-world.ts';
+import { createTempFolder } from '../../../cli/support.ts';
+import { createTestConfig } from '../../../support/config.ts';
+
+const clock = createScaledClock(40);
+const place = createTempFolder();
+let simulator: StartedSimulator;
+let hub: TemplateHub;
+let url: string;
+
+beforeAll(async () => {
+  simulator = await startSimulator({ world: buildWorld({ nodes: 2, local: 2, shared: 0 }), clock });
+  const [address] = simulator.addresses;
+  if (!address) throw new Error('the simulator has no address');
+  const { host, port, fingerprint } = address;
+  const sha256 = fingerprint.replaceAll(':', '').toLowerCase();
+  const config = createTestConfig({
+    clusters: [
+      {
+        id: 'lab',
+        name: 'lab',
+        host,
+        port,
+        user,
+        password: new Secret(password),
+        tls: { mode: 'fingerprint', sha256 },
+      },
+    ],
+    families: [
+      {
+        name: 'template',
+        originals: { names: ['template-*'] },
+        version: { pattern: 'template-(?<version>.+)' },
+        channels: 'tags',
+      },
+    ],
+    databaseUrl: 'file:hub.db',
+    replicateAtStart: true,
+  });
+  hub = await createTemplateHub({ config, logger: createSilentLogger(), clock, folder: place.folder });
+  ({ url } = await hub.start());
+  await hub.replicator?.settled();
+}, 120_000);
+afterAll(async () => {
+  await hub.stop();
+  await simulator.close();
+  place.remove();
+});
+
+async function query(query: string): Promise<unknown> {
+  const response = await fetch(`${url}/graphql`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ query }),
+  });
+  return response.json();
+}
+
+/** Names of the templates that have a tag in Proxmox, sorted. */
+function findTagged(tag: string): string[] {
+  const guests = simulator.simulator.snapshot().clusters[0]?.guests ?? [];
+  return guests
+    .filter(({ config }) => config?.['tags']?.split(';').includes(tag))
+    .map(({ config }) => config?.['name'] ?? '')
+    .toSorted();
+}
+
+test('a promotion is followed at once, with no scan in between', { timeout: 60_000 }, async () => {
+  const promote = (version: string) =>
+    query(
+      `mutation { promoteVersion(input: { family: "template", version: "${version}", channel: "stable" }) { userErrors { code } } }`,
+    );
+  for (const version of ['9000', '9001']) {
+    expect(await promote(version)).toEqual({ data: { promoteVersion: { userErrors: [] } } });
+    await expect
+      .poll(() => findTagged('channel-stable'), { timeout: 20_000 })
+      .toEqual([`template-${version}`, `template-${version}-replica`]);
+  }
+  const told = await query('{ templates(where: { vmid: { eq: 9001 } }) { nodes { tags state } } }');
+  expect(told).toEqual({
+    data: { templates: { nodes: [{ tags: ['channel-latest', 'channel-stable'], state: 'PRESENT' }] } },
+  });
+});
+
+test('a policy brings its tags to replicas that are there', { timeout: 60_000 }, async () => {
+  const set = (tags: string) =>
+    query(`mutation { setReplicationPolicy(input: { clusterId: "lab", policy: { tags: ${tags} } }) {
+      policy { tags { copy add remove } } userErrors { field message } } }`);
+  expect(await set('{ add: ["channel-mine", "copy"] }')).toEqual({
+    data: {
+      setReplicationPolicy: {
+        policy: null,
+        userErrors: [
+          {
+            field: ['input', 'policy', 'tags', 'add', '0'],
+            message: expect.stringContaining('must not begin with "channel-"'),
+          },
+        ],
+      },
+    },
+  });
+  expect(await set('{ add: ["copy"] }')).toEqual({
+    data: {
+      setReplicationPolicy: { policy: { tags: { copy: true, add: ['copy'], remove: [] } }, userErrors: [] },
+    },
+  });
+  await expect
+    .poll(() => findTagged('copy'), { timeout: 20_000 })
+    .toEqual(['template-9000-replica', 'template-9001-replica']);
+});
+
+test('what stands in the way is told with the family', { timeout: 60_000 }, async () => {
+  await simulator.simulator.control({ do: 'set-guest', vmid: 9000, config: { lock: 'backup' } });
+  await query(
+    'mutation { promoteVersion(input: { family: "template", version: "9000", channel: "next" }) { userErrors { code } } }',
+  );
+  const remarks = () => query('{ family(name: "template") { remarks } }');
+  await expect.poll(remarks, { timeout: 20_000 }).toEqual({
+    data: { family: { remarks: [expect.stringMatching(/^The tags of template-9000 .*locked/)] } },
+  });
+});

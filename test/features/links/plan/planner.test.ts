@@ -1,0 +1,171 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { ObservedGuest, ObservedTemplate } from '../../../../src/inventory/observation.ts';
+import { planLink } from '../../../../src/features/links/plan/planner.ts';
+import type { LinkPlanInput } from '../../../../src/features/links/plan/types.ts';
+import {
+  cluster,
+  gibibyte,
+  node,
+  observe,
+  storage,
+  template,
+} from '../../replication/plan/support/observed.ts';
+import { northToSouth } from '../support/two-sites.ts';
+
+const all = { permissions: undefined };
+const endpoints = [
+  { entry: { host: 'a', port: 8006 }, node: 'pve1', ...all },
+  { entry: { host: 'b', port: 8006 }, node: 'pve2', ...all },
+];
+const plain = northToSouth({ storage: {}, bridge: {} });
+
+function toGuest({ vmid, kind, node: place, name, tags }: ObservedTemplate): ObservedGuest {
+  return { vmid, kind, node: place, name, tags, template: true, running: false };
+}
+
+type Parts = Partial<Omit<LinkPlanInput, 'target' | 'source'>> & {
+  target?: Partial<LinkPlanInput['target']>;
+};
+
+function plan(
+  originals: ObservedTemplate[],
+  copies: ObservedTemplate[] = [],
+  { target, ...more }: Parts = {},
+) {
+  const north = { ...cluster(...originals), clusterId: 'north', guests: originals.map(toGuest) };
+  const south = { ...cluster(...copies), clusterId: 'south', guests: copies.map(toGuest) };
+  return planLink({
+    link: plain,
+    source: { observation: north, rows: [], isRoot: false },
+    target: {
+      observation: south,
+      rows: [],
+      entries: endpoints,
+      bridges: new Map(),
+      firstVmid: 100,
+      claimed: new Set(),
+      ...target,
+    },
+    running: new Set(),
+    ...more,
+  });
+}
+
+/** What came over the link from an original. */
+function arrival(vmid: number, original: ObservedTemplate, more: { generation?: string; at?: number } = {}) {
+  const { generation = original.details?.generation ?? '', at = 1 } = more;
+  const passage = { from: 'north', to: 'south', via: 999, at };
+  return template({
+    vmid,
+    node: 'pve1',
+    marker: { kind: 'arrival', source: original.vmid, generation, passage },
+  });
+}
+
+const original = template({ vmid: 9000, node: 'pve1' });
+
+function findReason(result: ReturnType<typeof plan>) {
+  return result.lines[0]?.reason?.code;
+}
+
+describe('what goes over a link', () => {
+  it('is every original that has no current copy, once', () => {
+    fc.assert(
+      fc.property(
+        fc.uniqueArray(fc.integer({ min: 100, max: 140 }), { maxLength: 12 }),
+        fc.array(fc.constantFrom('NONE', 'CURRENT', 'OLD', 'RUNNING'), { minLength: 12, maxLength: 12 }),
+        (vmids, states) => {
+          const originals = vmids.map((vmid) => template({ vmid, node: 'pve1' }));
+          const copies = originals.flatMap((one, index) => {
+            const generation = states[index] === 'OLD' ? 'f'.repeat(16) : undefined;
+            return states[index] === 'NONE' || states[index] === 'RUNNING'
+              ? []
+              : [arrival(200 + index, one, { generation })];
+          });
+          const running = new Set(vmids.filter((_vmid, index) => states[index] === 'RUNNING'));
+          const { steps, held } = plan(originals, copies, { running });
+          expect(held).toBeUndefined();
+          const open = vmids.filter((_vmid, index) => states[index] === 'NONE' || states[index] === 'OLD');
+          expect(new Set(steps.map(({ sourceVmid }) => sourceVmid))).toEqual(new Set(open));
+          const taken = [...vmids, ...copies.map(({ vmid }) => vmid)];
+          expect(steps.filter(({ vmid }) => taken.includes(vmid))).toEqual([]);
+          expect(new Set(steps.map(({ vmid }) => vmid)).size).toBe(steps.length);
+        },
+      ),
+    );
+  });
+
+  it('is nothing that came from another cluster, and no replica', () => {
+    const came = template({
+      vmid: 300,
+      node: 'pve1',
+      marker: { kind: 'arrival', source: 5000, passage: { from: 'south', to: 'north', via: 1, at: 1 } },
+    });
+    const replica = template({ vmid: 301, node: 'pve2', marker: { source: 9000 } });
+    expect(plan([original, came, replica]).steps.map(({ sourceVmid }) => sourceVmid)).toEqual([9000]);
+  });
+
+  it('goes where most room is, with a name for each storage and bridge', () => {
+    const config = { scsi0: 'local:9000/a.raw,size=10G', net0: 'virtio=AA,bridge=vmbr0' };
+    const roomy = observe({
+      clusterId: 'south',
+      nodes: [node('pve1'), node('pve2')],
+      storages: [storage('pve1/data', { available: 20 * gibibyte }), storage('pve2/data')],
+    });
+    const link = northToSouth({ storage: { local: 'data' }, bridge: { '*': 'lan' } });
+    const { steps } = plan([template({ vmid: 9000, node: 'pve1', config })], [], {
+      link,
+      target: { observation: roomy },
+    });
+    expect(steps).toMatchObject([{ node: 'pve2', storage: 'local:data', bridge: 'vmbr0:lan' }]);
+  });
+});
+
+describe('why nothing goes over a link', () => {
+  const unread = template({ vmid: 500, node: 'pve3', more: { seen: false, details: undefined } });
+  const noRights = { ...endpoints[0], entry: { host: 'a', port: 8006 }, permissions: { '/': {}, '/vms': {} } };
+  it.each([
+    ['a copy may be on a node that is off', plan([original], [unread]), 'TARGET_NOT_LISTED'],
+    ['nobody lets the token in', plan([original], [], { target: { entries: [] } }), 'NO_ENTRY'],
+    ['the token lacks rights', plan([original], [], { target: { entries: [noRights] } }), 'RIGHT_MISSING'],
+    ['the storage is not there', plan([original], [], { link: northToSouth() }), 'STORAGE_UNAVAILABLE'],
+    ['too much was left behind', plan([original], [], { leftovers: ['one', 'two'] }), 'LEFTOVERS'],
+    ['its version was retired', plan([original], [], { retired: new Set([9000]) }), 'VERSION_RETIRED'],
+    ['the request is about nodes', plan([original], [], { request: { nodes: ['pve2'] } }), 'NOT_REQUESTED'],
+  ])('%s', (_why, result, code) => {
+    expect(findReason(result)).toBe(code);
+    expect(result.steps).toEqual([]);
+  });
+
+  it('a bridge is missing, or there is no room', () => {
+    const config = { scsi0: 'local:9000/a.raw,size=10G', net0: 'virtio=AA,bridge=vmbr0' };
+    const bridges = new Map(['pve1', 'pve2'].map((name) => [name, new Set(['lan'])]));
+    const plugged = template({ vmid: 9000, node: 'pve1', config });
+    expect(findReason(plan([plugged], [], { target: { bridges } }))).toBe('BRIDGE_MISSING');
+    const huge = template({ vmid: 9000, node: 'pve1', config: { scsi0: 'local:9000/a.raw,size=2T' } });
+    expect(findReason(plan([huge]))).toMatch(/^NO_SPACE/);
+  });
+
+  it('it was refused before, until something is another', () => {
+    const basis = plan([original]).steps[0]?.basis ?? '';
+    const rejections = [{ sourceVmid: 9000, runId: 7, message: 'No.', basis }];
+    expect(plan([original], [], { rejections }).lines[0]).toMatchObject({
+      status: 'FAILED',
+      reason: { code: 'REFUSED_BEFORE' },
+    });
+    expect(plan([original], [], { rejections, request: { retry: true } }).steps).toHaveLength(1);
+    expect(
+      plan([original], [], {
+        rejections: [{ ...rejections[0], basis: 'x', sourceVmid: 9000, runId: 7, message: '' }],
+      }).steps,
+    ).toHaveLength(1);
+  });
+
+  it('old copies are kept where the link says so', () => {
+    const old = arrival(200, original, { generation: 'f'.repeat(16) });
+    expect(plan([original], [old]).steps).toHaveLength(1);
+    const kept = plan([original], [old], { link: { ...plain, outdated: 'keep' } });
+    expect(kept.lines[0]).toMatchObject({ status: 'OUTDATED', vmid: 200, reason: { code: 'OUTDATED_KEPT' } });
+  });
+});

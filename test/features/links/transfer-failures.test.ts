@@ -1,0 +1,128 @@
+import { afterEach, describe, expect, test } from 'vitest';
+import type { FaultInput } from '../../../src/simulator/faults.ts';
+import type { Laboratory } from '../replication/support/laboratory.ts';
+import { listGuests, northToSouth, openSites, pick } from './support/two-sites.ts';
+
+let laboratory: Laboratory | undefined;
+afterEach(async () => {
+  await laboratory?.close();
+  laboratory = undefined;
+});
+
+const links = [northToSouth({ templates: pick('debian-12') })];
+
+/** What is in both clusters besides what was there at the start. */
+function listNew(open: Laboratory, site: 'north' | 'south', before: readonly number[]) {
+  return listGuests(open, site).filter(({ vmid }) => !before.includes(vmid));
+}
+
+const listIds = (open: Laboratory, site: 'north' | 'south') => listGuests(open, site).map(({ vmid }) => vmid);
+
+async function countPoints(): Promise<number> {
+  const open = await openSites({ links });
+  const server = open.boot();
+  await open.settle(server);
+  await open.close();
+  return server.life.passed;
+}
+
+test('killed at any moment, with the database lost or not, the next server ends with one copy', async () => {
+  const points = await countPoints();
+  const kills = 12;
+  for (let kill = 1; kill <= kills; kill += 1) {
+    const open = await openSites({ links });
+    laboratory = open;
+    const before = { north: listIds(open, 'north'), south: listIds(open, 'south') };
+    await open.settle(open.boot({ killAt: { point: Math.floor((points * kill) / (kills + 1)) } }));
+    if (kill % 2 === 0) await open.forgetDatabase();
+    await open.settle(open.boot());
+    await open.settle(open.boot());
+    const where = `kill ${kill} of ${kills}`;
+    expect(listNew(open, 'north', before.north), where).toEqual([]);
+    expect(listNew(open, 'south', before.south), where).toMatchObject([
+      { name: 'debian-12', template: true },
+    ]);
+    await open.close();
+    laboratory = undefined;
+  }
+}, 240_000);
+
+type Failure = Extract<FaultInput, { kind: 'transfer-breaks' }>;
+const failurePoints: readonly Failure['at'][] = [
+  'opened',
+  'sending',
+  'imported',
+  'configured',
+  'unlocked',
+  'deleting',
+];
+const causes: readonly Failure['by'][] = [
+  'source-stopped',
+  'source-killed',
+  'tunnel-killed',
+  'network-cut',
+  'storage-full',
+];
+
+// Each place and each cause once; every pair of them is tried by `npm run -s fault -- --links`.
+const failures = failurePoints.map((at, place) => [at, causes[place % causes.length] ?? 'network-cut'] as const);
+
+describe('a transfer that breaks', () => {
+  test.each(failures)(
+    '%s: %s',
+    async (at, by) => {
+      const open = await openSites({ links });
+      laboratory = open;
+      const before = { north: listIds(open, 'north'), south: listIds(open, 'south') };
+      await open.drive(
+        open.simulator.control({
+          do: 'fault-on',
+          cluster: 'north',
+          fault: { kind: 'transfer-breaks', at, by, times: 1 },
+        }),
+      );
+      for (let pass = 0; pass < 4; pass += 1) {
+        await open.settle(open.boot());
+        await open.drive(open.clock.sleep(120_000));
+      }
+      const { prisma } = open.store;
+      const told = await prisma.looseGuest.findMany();
+      const left = [...listNew(open, 'north', before.north), ...listNew(open, 'south', before.south)].filter(
+        ({ template }) => !template,
+      );
+      expect(new Set(told.map(({ vmid }) => vmid))).toEqual(new Set(left.map(({ vmid }) => vmid)));
+      expect(left.every(({ lock }) => lock !== undefined)).toBe(true);
+      expect(left.length).toBeLessThanOrEqual(2);
+      for (const { reason } of told) expect(reason).toMatch(/run "(qm|pct) unlock \d+/);
+      const copies = listNew(open, 'south', before.south).filter(({ template }) => template);
+      const locked = left.some(({ name }) => name === 'debian-12');
+      expect(copies.length).toBe(1 - Number(locked && copies.length === 0));
+    },
+    120_000,
+  );
+});
+
+test('an id that is taken meanwhile is passed over, for one that no guest of the source has', async () => {
+  const open = await openSites({ links });
+  laboratory = open;
+  const namesake = { vmid: 101, node: 'north1', name: 'web' };
+  await open.drive(open.simulator.control({ do: 'add-guest', cluster: 'north', guest: namesake }));
+  const server = open.boot();
+  const sending = new Promise<number>((resolve) => {
+    server.replicator.events.on(
+      'step',
+      ({ phase, remoteVmid }) => phase === 'PREPARING' && resolve(remoteVmid ?? 0),
+    );
+  });
+  const vmid = await open.drive(server.replicator.start().then(() => sending));
+  const guest = { vmid: vmid ?? 0, node: 'south2', name: 'somebody-else' };
+  await open.drive(open.simulator.control({ do: 'add-guest', cluster: 'south', guest }));
+  await open.drive(server.replicator.settled());
+  const found = listGuests(open, 'south').filter(
+    ({ name }) => name === 'debian-12' || name === 'somebody-else',
+  );
+  expect(found.find(({ name }) => name === 'somebody-else')?.vmid).toBe(vmid);
+  const copy = found.find(({ name }) => name === 'debian-12');
+  expect(copy).toMatchObject({ template: true });
+  expect(listIds(open, 'north')).not.toContain(copy?.vmid);
+}, 120_000);

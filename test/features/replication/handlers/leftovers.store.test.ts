@@ -1,0 +1,69 @@
+/** What a refused copy left behind does not stand in the way of what is wanted since. */
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { createLaboratory, type Laboratory } from '../support/laboratory.ts';
+import { buildWorld, clusterId } from '../support/small-world.ts';
+
+let laboratory: Laboratory;
+afterEach(() => laboratory.close());
+
+const control = (command: Parameters<Laboratory['simulator']['control']>[0]) =>
+  laboratory.simulator.control(command);
+
+/** Storage `old` refuses the copy, and guest 100, which was made for it, cannot be removed. */
+beforeEach(async () => {
+  const world = buildWorld({ nodes: 2, local: 1, shared: 0, bytes: 2 ** 28 });
+  for (const id of ['old', 'new'])
+    world.clusters[0]?.storages?.push({ id, type: 'dir', content: ['images'], total: 2 ** 42 });
+  laboratory = await createLaboratory({ world, policy: { storage: { pve2: 'old' } } });
+  const message =
+    "storage migration for 'data:100/vm-100-disk-0.qcow2' to storage 'old' failed - it is broken";
+  await control({
+    do: 'fault-on',
+    cluster: clusterId,
+    id: 'm',
+    fault: { kind: 'migration-breaks', when: 'early', message },
+  });
+  const reason = 'Permission check failed (/vms/100, VM.Allocate)';
+  const refusal = { kind: 'refuse', status: 403, reason } as const;
+  await control({
+    do: 'fault-on',
+    cluster: clusterId,
+    id: 'd',
+    fault: { ...refusal, method: 'DELETE', path: '/qemu/100' },
+  });
+  const server = laboratory.boot();
+  await laboratory.settle(server);
+  await laboratory.drive(server.replicator.stop());
+  for (const id of ['m', 'd']) await control({ do: 'fault-off', cluster: clusterId, id });
+});
+
+const guests = () => laboratory.simulator.state().clusters[0]?.guests ?? [];
+
+test('a mended policy is tried, and the leftover goes', async () => {
+  await laboratory.settle(laboratory.boot({ policy: { storage: { pve2: 'new' } } }));
+  const copies = guests().filter(({ name }) => name === 'template-9000-replica');
+  expect(copies).toMatchObject([{ node: 'pve2', template: true }]);
+  expect(copies[0]?.config['scsi0']).toMatch(/^new:/);
+});
+
+test('whoever asks again gets a copy, though somebody else has the id of the leftover by now', async () => {
+  await control({ do: 'remove-guest', cluster: clusterId, vmid: 100 });
+  await control({ do: 'add-guest', cluster: clusterId, guest: { vmid: 100, node: 'pve1', name: 'payroll' } });
+  await control({
+    do: 'set-acl',
+    cluster: clusterId,
+    acl: { path: '/vms/100', type: 'user', id: 'hub@pve', role: 'NoAccess' },
+  });
+  await laboratory.clock.advance(60_000);
+  const server = laboratory.boot();
+  await laboratory.settle(server);
+  const asked = server.replicator.request({
+    trigger: 'COMMAND',
+    retry: true,
+    vmids: [9000],
+    nodes: ['pve2'],
+  });
+  const [run] = (await laboratory.drive(asked)) ?? [];
+  expect(await laboratory.drive(server.replicator.finished(run?.id ?? 0))).toMatchObject({ stepsDone: 1 });
+  expect(guests().find(({ vmid }) => vmid === 100)).toMatchObject({ name: 'payroll' });
+});

@@ -1,0 +1,98 @@
+/** Why a template is not wanted on a node, or cannot be copied there now. */
+import { describe, expect, it } from 'vitest';
+import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
+import type { ObservedNode } from '../../../../src/inventory/observation.ts';
+import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
+import { isRequested } from '../../../../src/features/replication/plan/placement-rules.ts';
+import { findNodeBlocker } from '../../../../src/guests/preconditions/blockers.ts';
+import { input, node, observe, row, storage, template, type TemplateInput } from './support/observed.ts';
+
+const failure = { code: 'UNREACHABLE', message: 'no answer' } as const;
+
+it.each<[string | undefined, string, Partial<ObservedNode>]>([
+  [undefined, '', {}],
+  ['NODE_OFFLINE', 'Node pve1 is offline', { state: 'OFFLINE', listed: false }],
+  ['NODE_UNKNOWN', 'Node pve1 sends no statistics', { state: 'UNKNOWN', listed: false }],
+  ['NODE_UNKNOWN', 'no answer', { state: 'UNKNOWN', failure }],
+  ['NODE_NOT_LISTED', 'Not every template on node pve1 could be read', { listed: false }],
+  ['NODE_NOT_LISTED', 'could be read: no answer', { listed: false, failure }],
+])('a target is refused: %s, %s', (code, message, state) => {
+  const reason = findNodeBlocker(node('pve1', state), { facts: unknownFacts });
+  expect(reason?.code).toBe(code);
+  expect(reason?.message ?? '').toContain(message);
+});
+
+it.each([
+  [undefined, true],
+  [{}, true],
+  [{ vmids: [100] }, true],
+  [{ vmids: [101] }, false],
+  [{ nodes: ['pve1'] }, true],
+  [{ nodes: ['pve2'] }, false],
+  [{ vmids: [101], nodes: ['pve1'] }, false],
+  [{ vmids: [100], nodes: ['pve2'] }, false],
+])('a request %j: %s', (request, covered) => {
+  expect(isRequested(request, { source: { vmid: 100 }, node: 'pve1' })).toBe(covered);
+});
+
+/** What becomes of a template of pve1 on pve2. */
+function place(source: Partial<TemplateInput>, policy = {}) {
+  const storages = ['pve1', 'pve2'].flatMap((name) => [
+    storage(`${name}/local`),
+    storage(`${name}/san`, { type: 'nfs', shared: true }),
+    storage(`${name}/nas`, { type: 'nfs', shared: true, active: name !== 'pve2' }),
+  ]);
+  const templates = [template({ vmid: 100, node: 'pve1', ...source })];
+  const observation = observe({ nodes: [node('pve1'), node('pve2')], storages, templates });
+  const { placements } = planReplication(input(observation, { policy }));
+  return placements.find((one) => one.node === 'pve2')?.reason?.code;
+}
+
+describe('a template on shared storage', () => {
+  const policy = { sharedStorage: 'skip' };
+  const onSan = { scsi0: 'san:100/base-100-disk-0.qcow2,size=10G' };
+
+  it.each([
+    [{}, 'SHARED_STORAGE'],
+    [{ ide2: 'local:iso/debian.iso,media=cdrom' }, 'SHARED_STORAGE'],
+    [{ ide2: 'none,media=cdrom' }, 'SHARED_STORAGE'],
+    [{ unused0: 'local:100/vm-100-disk-1.raw' }, 'SHARED_STORAGE'],
+    [{ scsi1: 'local:100/base-100-disk-1.raw,size=1G' }, undefined],
+  ])('is as good as there with %j: %s', (more, code) => {
+    expect(place({ config: { ...onSan, ...more } }, policy)).toBe(code);
+    expect(place({ config: { ...onSan, ...more } })).toBeUndefined();
+  });
+
+  it('is neither there nor copied while one of its storages is away', () => {
+    const config = { ...onSan, scsi1: 'nas:100/base-100-disk-1.qcow2,size=1G' };
+    expect(place({ config }, policy)).toBe('STORAGE_UNAVAILABLE');
+  });
+
+  it('is copied when it has no disk at all', () => {
+    expect(place({ config: { ide2: 'none,media=cdrom' } }, policy)).toBeUndefined();
+  });
+});
+
+it('a template that was not seen is not copied, and its node is named where it is known', () => {
+  const rows = [row(100, { node: null }), row(101, { node: 'pve1' })];
+  const observation = observe({ nodes: [node('pve1'), node('pve2')] });
+  const { placements } = planReplication(input(observation, { rows, policy: { sharedStorage: 'skip' } }));
+  const reasons = placements.filter((one) => one.node === 'pve2').map(({ reason }) => reason?.message);
+  expect(reasons).toEqual([
+    'Template 100 on node unknown was not seen by this scan',
+    'Template 101 on node pve1 was not seen by this scan',
+  ]);
+});
+
+it('of a cluster that is not reached it is said why, as far as anybody knows', () => {
+  const hold = (more: object) => planReplication(input(observe({ reachable: false, ...more }))).held?.message;
+  expect([hold({}), hold({ failure })]).toEqual(['Cluster lab cannot be reached', 'no answer']);
+});
+
+it('a locked template is tried again later, whoever tells of the lock', () => {
+  const source = template({ vmid: 100, node: 'pve1' });
+  const details = source.details && { ...source.details, lock: 'clone' };
+  expect(place({ more: { lock: 'backup' } })).toBe('SOURCE_LOCKED');
+  expect(place({ more: { details } })).toBe('SOURCE_LOCKED');
+  expect(place({})).toBeUndefined();
+});

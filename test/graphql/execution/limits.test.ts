@@ -1,0 +1,106 @@
+import { getIntrospectionQuery } from 'graphql';
+import { expect, test } from 'vitest';
+import { createPreparer } from '../../../src/graphql/execution/documents.ts';
+import { createSchema } from '../../../src/graphql/schema/index.ts';
+
+const prepare = createPreparer({ schema: createSchema(), introspection: true });
+
+function errorCode(source: string): unknown {
+  const prepared = prepare(source);
+  return 'errors' in prepared ? prepared.errors[0]?.extensions['code'] : undefined;
+}
+
+function repeat(length: number, write: (index: number) => string): string {
+  return Array.from({ length }, (_, index) => write(index)).join(' ');
+}
+
+/** Defines a fragment `f0` that expands to 2^60 fields. */
+function fragmentChain(type: string): string {
+  const links = repeat(60, (index) => `fragment f${index} on ${type} { ...f${index + 1} ...f${index + 1} }`);
+  return `${links} fragment f60 on ${type} { __typename }`;
+}
+
+const aliasTree = [
+  ['Query', '__schema'],
+  ['__Schema', 'types'],
+  ['__Type', 'fields'],
+  ['__Field', 'type'],
+  ['__Type', 'ofType'],
+  ['__Type', 'fields'],
+  ['__Field', 'type'],
+].map(([type, field], index) => {
+  const selection = `${field} { ...f${index + 1} }`;
+  return `fragment f${index} on ${type} { ${selection} a: ${selection} b: ${selection} }`;
+});
+
+const standard = getIntrospectionQuery();
+const standardFragments = standard.slice(standard.indexOf('fragment FullType'));
+const unwrap = (selection: string) => `${`${selection} ofType { `.repeat(3)} ${selection} } } }`;
+const nestedTypes = `fragment Nested on __Type {
+  ...FullType
+  fields(includeDeprecated: true) { type { ${unwrap('...FullType')} } args { type { ${unwrap('...FullType')} } } }
+  inputFields { type { ${unwrap('...FullType')} } }
+  interfaces { ...FullType }
+  possibleTypes { ...FullType }
+} ${standardFragments}`;
+
+test.each([
+  ['aliases multiplied by fragments', `{ ...f0 } ${aliasTree.join(' ')} fragment f7 on __Type { name }`],
+  ['nested introspection without aliases', `{ __schema { types { ...Nested } } } ${nestedTypes}`],
+  [
+    'repeated introspection within the alias limit',
+    `{ ${repeat(15, (index) => `a${index}: __schema { types { ...FullType } }`)} } ${standardFragments}`,
+  ],
+  [
+    'repeated introspection of a variable type',
+    `query ($n: String!) { ${repeat(5, (index) => `a${index}: __type(name: $n) { ...Nested }`)} } ${nestedTypes}`,
+  ],
+  ['a long alias in introspection', `{ __schema { types { fields { ${'a'.repeat(90_000)}: name } } } }`],
+  ['a long alias in a page', `{ templates(first: 100) { nodes { ${'a'.repeat(90_000)}: name } } }`],
+  ['a fragment chain at the root', `{ ...f0 } ${fragmentChain('Query')}`],
+  ['a fragment chain in a mutation', `mutation { ...f0 } ${fragmentChain('Mutation')}`],
+  ['a fragment chain in introspection', `{ __schema { types { ...f0 } } } ${fragmentChain('__Type')}`],
+  [
+    'a fragment chain in an empty page',
+    `{ templates(first: 0) { nodes { ...f0 } } } ${fragmentChain('Template')}`,
+  ],
+  ['too many directives', `{ ${'__typename @skip(if: false) '.repeat(51)} }`],
+])('rejects %s as too complex', (_name, source) => {
+  expect(errorCode(source)).toBe('OPERATION_TOO_COMPLEX');
+});
+
+test.each([
+  ['a fragment cycle', '{ __schema { ...a } } fragment a on __Schema { ...a ...a }'],
+  [
+    'a cycle behind a duplicate name',
+    '{ ...a } fragment a on Query { __typename } fragment a on Query { ...a }',
+  ],
+  ['an unknown fragment', '{ __schema { ...a } }'],
+  ['an unused fragment chain', `{ __typename } ${fragmentChain('Query')}`],
+])('rejects %s as invalid', (_name, source) => {
+  expect(errorCode(source)).toBe('GRAPHQL_VALIDATION_FAILED');
+});
+
+const complete = getIntrospectionQuery({
+  specifiedByUrl: true,
+  directiveIsRepeatable: true,
+  schemaDescription: true,
+  inputValueDeprecation: true,
+  oneOf: true,
+});
+
+test.each([
+  ['standard introspection', standard],
+  ['introspection with all options and __typename', complete.replaceAll('{', '{ __typename ')],
+  [
+    'full introspection of one type',
+    `query ($n: String!) { __type(name: $n) { ...FullType } } ${standardFragments}`,
+  ],
+  ['nested introspection of one type', '{ __type(name: "Query") { fields { type { fields { name } } } } }'],
+  [
+    'ten levels, not counting fragments',
+    `{ templates { nodes { ${'... on Template { source { '.repeat(7)} vmid ${'} } '.repeat(7)} } } }`,
+  ],
+])('accepts %s', (_name, source) => {
+  expect(errorCode(source)).toBeUndefined();
+});

@@ -1,0 +1,174 @@
+/** Clusters that share a host, change theirs or are given another id, as scripts see them that know addresses only. */
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { z } from 'zod';
+import { formatMarker } from '../../../../src/inventory/lineage/marker.ts';
+import { createTemplateCache } from '../../../../src/inventory/scan/cache.ts';
+import { recordConfiguredClusters } from '../../../../src/store/clusters.ts';
+import { FakeCluster, fakeTemplate } from '../../../inventory/support/fake-cluster.ts';
+import { scanCluster } from '../../../inventory/support/scan.ts';
+import { startHub, type StartedHub } from '../../../server/start-hub.ts';
+
+const host = '10.0.0.1';
+const lab = { id: 'lab', name: 'Lab', host, port: 8006 };
+const edge = { id: 'edge', name: 'Edge', host, port: 8007 };
+
+let hub: StartedHub;
+beforeEach(async () => {
+  hub = await startHub({ empty: true });
+});
+afterEach(() => hub.close());
+
+/** A cluster with the original 100 on pve1 and its replica 101 on pve2, as all of them are here. */
+function createTestCluster(id: string): FakeCluster {
+  const cluster = new FakeCluster(id);
+  const marker = { kind: 'replica', vmid: 101, source: 100, generation: '0'.repeat(16), token: 't' } as const;
+  cluster.guests = [
+    fakeTemplate(100, 'pve1', { name: 'debian' }),
+    fakeTemplate(101, 'pve2', { name: 'debian-replica', config: { description: formatMarker(marker) } }),
+  ];
+  return cluster;
+}
+
+/** Starts with these clusters configured, and scans each of them. */
+async function look(...clusters: readonly (readonly [typeof lab, FakeCluster])[]): Promise<void> {
+  await recordConfiguredClusters(
+    hub.store,
+    clusters.map(([configured]) => configured),
+  );
+  for (const [configured, cluster] of clusters) {
+    await cluster.clock.advance(60_000);
+    const scanned = { ...configured, client: cluster.client, cache: createTemplateCache() };
+    await scanCluster(scanned, { store: hub.store, clock: cluster.clock });
+  }
+}
+
+const rowList = z.array(z.looseObject({ proxmox_vmid: z.int(), cluster_ip: z.string().nullable() }));
+
+async function get(path: string) {
+  const response = await fetch(`${hub.url}/api/templates${path}`);
+  const body: unknown = await response.json();
+  return { body, warning: response.headers.get('warning') };
+}
+
+/** VMID and address of the rows that a route answers. */
+async function list(path: string): Promise<string[]> {
+  return rowList.parse((await get(path)).body).map((row) => `${row.proxmox_vmid} ${row.cluster_ip}`);
+}
+
+const both = [`100 ${host}`, `101 ${host}`];
+
+describe('two clusters on one host', () => {
+  beforeEach(async () => {
+    await look([lab, createTestCluster('lab')], [edge, createTestCluster('edge')]);
+    await look([lab, createTestCluster('lab')], [edge, createTestCluster('edge')]);
+  });
+
+  it('have the address that each of them would have alone', async () => {
+    expect(await list('')).toEqual([...both, ...both]);
+    const { data } = await hub.query('{ stats { templatesByCluster { clusterId clusterIp count } } }');
+    expect(data).toEqual({
+      stats: {
+        templatesByCluster: [
+          { clusterId: 'edge', clusterIp: host, count: 2 },
+          { clusterId: 'lab', clusterIp: host, count: 2 },
+        ],
+      },
+    });
+  });
+
+  it.each([
+    [host, 4],
+    ['10.0.0.2', 0],
+  ])('of cluster_ip=%s every route knows %i rows', async (address, rows) => {
+    const query = `cluster_ip=${address}`;
+    expect(await list(`?${query}`)).toHaveLength(rows);
+    expect(await list(`/by-name/debian?${query}`)).toHaveLength(rows);
+    expect((await get(`/stats?${query}`)).body).toMatchObject({ total_templates: rows });
+    const nodes = await get(`/nodes?vmid=100&${query}`);
+    expect(nodes.body).toMatchObject(
+      rows === 0
+        ? { error: 'Original template not found' }
+        : { cluster_ip: host, nodes: { pve1: { vmid: 100 }, pve2: { vmid: 101 } } },
+    );
+    expect(nodes.warning).toEqual(rows === 4 ? expect.stringMatching(/too: edge\./) : null);
+  });
+});
+
+describe('a cluster whose first host has gone', () => {
+  it('has the new address, also of what nobody sees now, and its replicas keep their original', async () => {
+    const cluster = createTestCluster('lab');
+    await look([lab, cluster]);
+    cluster.nodes = [{ name: 'pve1', online: false }, { name: 'pve2' }];
+    await look([{ ...lab, host: '10.0.0.2' }, cluster]);
+    expect(await list('?cluster_ip=10.0.0.2')).toEqual(['100 10.0.0.2', '101 10.0.0.2']);
+    expect(await list(`?cluster_ip=${host}`)).toEqual([]);
+    expect((await get('/nodes?vmid=100')).body).toMatchObject({
+      cluster_ip: '10.0.0.2',
+      nodes: { pve1: { vmid: 100 }, pve2: { vmid: 101 } },
+    });
+    const { data } = await hub.query(
+      '{ templates { nodes { vmid source { vmid } replicas { vmid } } } nearestTemplate(vmid: 100, node: "pve2") { vmid } }',
+    );
+    expect(data).toEqual({
+      templates: {
+        nodes: [
+          { vmid: 100, source: null, replicas: [{ vmid: 101 }] },
+          { vmid: 101, source: { vmid: 100 }, replicas: [] },
+        ],
+      },
+      nearestTemplate: { vmid: 101 },
+    });
+  });
+
+  it('leaves the host to another cluster, with the same VMIDs on nodes of the same names', async () => {
+    const cluster = createTestCluster('lab');
+    await look([lab, cluster]);
+    cluster.nodes = [{ name: 'pve1', online: false }, { name: 'pve2' }];
+    const moved = { ...lab, host: '10.0.0.2' };
+    await look([{ ...edge, port: 8006 }, createTestCluster('edge')], [moved, cluster]);
+    expect(await list(`?cluster_ip=${host}`)).toEqual(both);
+    expect(await list('?cluster_ip=10.0.0.2')).toEqual(['100 10.0.0.2', '101 10.0.0.2']);
+  });
+});
+
+describe('a cluster with another id', () => {
+  it('answers to its address, however often that happens, and goes before what it was', async () => {
+    for (const id of ['lab', 'second', 'third']) await look([{ ...lab, id }, createTestCluster(id)]);
+    expect(await list('?cluster_id=third')).toEqual(both);
+    expect(await list(`?cluster_ip=${host}`)).toEqual([...both, ...both, ...both]);
+    const { data } = await hub.query(
+      `{ nodeDistribution(vmid: 100, clusterIp: "${host}") { clusterId otherClusters }
+         nearestTemplate(vmid: 100, node: "pve2") { clusterId vmid } }`,
+    );
+    expect(data).toEqual({
+      nodeDistribution: { clusterId: 'third', otherClusters: ['lab', 'second'] },
+      nearestTemplate: { clusterId: 'third', vmid: 101 },
+    });
+  });
+});
+
+describe('rows that were recorded before', () => {
+  it('are matched by address where no cluster was given to them', async () => {
+    const imported = { clusterIp: host, imported: true };
+    await hub.store.prisma.template.createMany({
+      data: [
+        { ...imported, name: 'debian', vmid: 100, node: 'pve1' },
+        { ...imported, name: 'copy', vmid: 101, node: 'pve2', isReplica: true, sourceVmid: 100 },
+        {
+          ...imported,
+          name: 'other',
+          vmid: 101,
+          node: 'pve2',
+          isReplica: true,
+          sourceVmid: 100,
+          clusterIp: 'x',
+        },
+      ],
+    });
+    expect((await get(`/nodes?vmid=100`)).body).toMatchObject({
+      cluster_ip: host,
+      nodes: { pve2: { name: 'copy' } },
+    });
+    expect(await list(`/by-name/debian?cluster_ip=${host}`)).toEqual(both);
+  });
+});

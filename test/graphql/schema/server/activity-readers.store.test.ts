@@ -1,0 +1,97 @@
+import { request as sendRequest } from 'node:http';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { localAdmin } from '../../../../src/access/caller.ts';
+import { createContext } from '../../../../src/graphql/context.ts';
+import { createExecutor } from '../../../../src/graphql/execution/executor.ts';
+import { createSchema } from '../../../../src/graphql/schema/index.ts';
+import { createServerState } from '../../../../src/graphql/server-state.ts';
+import { createLogger } from '../../../../src/telemetry/logger.ts';
+import { systemClock as clock } from '../../../../src/lib/clock.ts';
+import { startHub, type StartedHub } from '../../../server/start-hub.ts';
+import { watchStatements } from '../../../support/watch-statements.ts';
+
+let hub: StartedHub;
+beforeAll(async () => {
+  hub = await startHub();
+});
+afterAll(() => hub.close());
+
+const query = `subscription ($after: String) { activity(after: $after) {
+  complete clusters { name replicationPolicy { source } } templates { name placements { node } }
+} }`;
+
+/** Opens a stream; `read` gives what came by now. */
+async function openStream(after: string) {
+  const headers = { 'content-type': 'application/json', accept: 'text/event-stream' };
+  let text = '';
+  const begun = Promise.withResolvers<void>();
+  const sent = sendRequest(`${hub.url}/graphql`, { method: 'POST', headers, agent: false }, (response) => {
+    response.setEncoding('utf8').on('data', (piece: string) => {
+      text += piece;
+      if (text.includes('"complete"')) begun.resolve();
+    });
+    response.once('error', () => undefined);
+  });
+  sent.once('error', begun.reject);
+  sent.end(JSON.stringify({ query, variables: { after } }));
+  await begun.promise;
+  return { read: () => text, end: () => sent.destroy() };
+}
+
+/** Counts the reading statements while something is done. */
+async function countReads(work: () => Promise<unknown>): Promise<number> {
+  let reads = 0;
+  const end = watchStatements((sql) => {
+    if (/^\s*(?:WITH|SELECT)/i.test(sql)) reads += 1;
+  });
+  await work().finally(end);
+  return reads;
+}
+
+test('500 streams that ask the same cost the store no more than one', { timeout: 60_000 }, async () => {
+  const rename = (name: string) => async () => {
+    await hub.store.prisma.cluster.update({ where: { id: 'cluster1' }, data: { name, status: 'ONLINE' } });
+    await vi.waitUntil(() => streams.every((stream) => stream.read().includes(name)), { timeout: 20_000 });
+  };
+  const streams = [await openStream('')];
+  const forOne = await countReads(rename('told to one'));
+  for (let index = 1; index < 500; index += 1) streams.push(await openStream(`from elsewhere ${index}`));
+  const forAll = await countReads(rename('told to all'));
+  for (const { end } of streams) end();
+  expect(forOne).toBeGreaterThan(3);
+  expect(forAll).toBeLessThan(2 * forOne);
+});
+
+test('who does not read for a while is told the newest state of each thing, once', async () => {
+  const { store } = hub;
+  const logger = createLogger({ level: 'fatal', format: 'json' });
+  const executor = createExecutor({ schema: createSchema(), introspection: true, logger, clock });
+  const ended = new AbortController();
+  const context = createContext({
+    store,
+    services: {},
+    clock,
+    server: createServerState({ store, clock }),
+    caller: localAdmin,
+    origin: null,
+    unlimited: false,
+    trigger: 'MUTATION',
+    requestId: 'test',
+    signal: ended.signal,
+  });
+  const operation = executor.prepare('subscription { activity { clusters { name } } }');
+  if ('errors' in operation) throw new AggregateError(operation.errors);
+  const stream = await executor.subscribe(operation, { variables: {}, context });
+  if (!(Symbol.asyncIterator in stream)) throw new TypeError('no stream');
+  await stream.next();
+  for (const name of ['first', 'second', 'third', 'last']) {
+    await store.prisma.cluster.update({ where: { id: 'cluster2' }, data: { name } });
+    // Longer than a look takes: a faster reader is told each of them.
+    await clock.sleep(300);
+  }
+  const { value } = await stream.next();
+  expect(value).toEqual({ data: { activity: { clusters: [{ name: 'last' }] } } });
+  const next = stream.next();
+  ended.abort();
+  expect(await next).toMatchObject({ done: true });
+});

@@ -1,0 +1,204 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createClient } from 'graphql-sse';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { z } from 'zod';
+import { createTokenService } from '../../../../src/access/token-service.ts';
+import { createFamilyService } from '../../../../src/features/families/service.ts';
+import { systemClock } from '../../../../src/lib/clock.ts';
+import { startHub, type StartedHub } from '../../../server/start-hub.ts';
+
+const apiToken = 'the-administrator-of-the-environment';
+const folder = mkdtempSync(join(tmpdir(), 'activity-'));
+const databaseUrl = `file:${join(folder, 'hub.db')}`;
+
+let hub: StartedHub;
+beforeAll(async () => {
+  hub = await startHub({ databaseUrl, settings: { apiToken } });
+  await hub.store.prisma.node.create({ data: { clusterId: 'cluster1', name: 'pve1', state: 'ONLINE' } });
+});
+afterAll(async () => {
+  await hub.close();
+  rmSync(folder, { recursive: true });
+});
+
+const query = `subscription ($after: String) { activity(after: $after) {
+  cursor complete clusters { clusterId paused } templates { databaseId vmid isReplica placements { node } }
+  removedTemplateIds families { name channels { name version } } runs { databaseId status } steps { databaseId phase } changes { kind vmid }
+} }`;
+
+const news = z.object({
+  cursor: z.string(),
+  complete: z.boolean(),
+  clusters: z.array(z.object({ clusterId: z.string(), paused: z.boolean() })),
+  templates: z.array(z.object({ databaseId: z.int(), vmid: z.int(), isReplica: z.boolean() })),
+  removedTemplateIds: z.array(z.string()),
+  families: z.array(z.object({ name: z.string(), channels: z.array(z.unknown()) })),
+  runs: z.array(z.object({ databaseId: z.int(), status: z.string() })),
+  steps: z.array(z.object({ databaseId: z.int(), phase: z.string() })),
+  changes: z.array(z.object({ kind: z.string(), vmid: z.int() })),
+});
+type News = z.output<typeof news>;
+
+/** A stream as a browser tab has it; whoever reads it ends it. */
+async function* watchActivity({ after, token = apiToken }: { after?: string; token?: string } = {}) {
+  const headers = { authorization: `Bearer ${token}` };
+  const client = createClient({ url: `${hub.url}/graphql`, retryAttempts: 0, headers });
+  for await (const { data, errors } of client.iterate({ query, variables: { after } })) {
+    expect(errors).toBeUndefined();
+    yield news.parse(data?.['activity']);
+  }
+}
+
+async function readNext(stream: AsyncGenerator<News, void>): Promise<News> {
+  const { value } = await stream.next();
+  if (!value) throw new TypeError('the stream has ended');
+  return value;
+}
+
+const nothing = {
+  complete: true,
+  clusters: [],
+  templates: [],
+  removedTemplateIds: [],
+  families: [],
+  runs: [],
+  steps: [],
+  changes: [],
+};
+
+/** An original of cluster1 that nobody replicated. */
+async function addOriginal(vmid: number) {
+  const place = { clusterId: 'cluster1', clusterIp: '10.220.15.249', node: 'pve1' };
+  return hub.store.prisma.template.create({ data: { name: `original ${vmid}`, vmid, ...place } });
+}
+
+test('the present place comes at once, then what is written past this server, each thing once', async () => {
+  const { prisma } = hub.store;
+  const stream = watchActivity();
+  const first = await readNext(stream);
+  expect(first).toMatchObject({ ...nothing, complete: false });
+  await prisma.cluster.update({ where: { id: 'cluster2' }, data: { paused: true } });
+  expect(await readNext(stream)).toMatchObject({
+    ...nothing,
+    clusters: [{ clusterId: 'cluster2', paused: true }],
+  });
+  await prisma.cluster.update({ where: { id: 'cluster2' }, data: { paused: false } });
+  expect((await readNext(stream)).clusters).toEqual([{ clusterId: 'cluster2', paused: false }]);
+  await stream.return();
+});
+
+test('a step, a replica that goes, and a node name the originals whose placements are others', async () => {
+  const { prisma } = hub.store;
+  const original = await addOriginal(9100);
+  const { id: _id, ...columns } = original;
+  const made = { isReplica: true, sourceVmid: 9100, vmid: 9101, node: 'pve2' };
+  const replica = await prisma.template.create({ data: { ...columns, ...made } });
+  const stream = watchActivity();
+  await readNext(stream);
+  const step = { clusterId: 'cluster1', sourceVmid: 9100, targetNode: 'pve3', way: 'LOCAL', name: 'x' };
+  const run = await prisma.replicationRun.create({
+    data: { clusterId: 'cluster1', trigger: 'TIMER', steps: { create: { ...step, token: 'activity' } } },
+    include: { steps: true },
+  });
+  expect(await readNext(stream)).toMatchObject({
+    ...nothing,
+    templates: [{ databaseId: original.id }],
+    runs: [{ databaseId: run.id, status: 'QUEUED' }],
+    steps: [{ databaseId: run.steps[0]?.id, phase: 'PLANNED' }],
+  });
+  await prisma.template.update({ where: { id: replica.id }, data: { state: 'OUTDATED' } });
+  const changed = await readNext(stream);
+  expect(changed.templates.map(({ databaseId }) => databaseId)).toEqual([original.id, replica.id]);
+  await prisma.template.delete({ where: { id: replica.id } });
+  const id = Buffer.from(`Template:${replica.id}`).toString('base64');
+  expect(await readNext(stream)).toMatchObject({ ...nothing, removedTemplateIds: [id] });
+  await prisma.node.updateMany({ data: { state: 'OFFLINE' } });
+  const { clusters, templates } = await readNext(stream);
+  expect(clusters).toMatchObject([{ clusterId: 'cluster1' }]);
+  const originals = { clusterId: 'cluster1', isReplica: false };
+  expect(templates).toHaveLength(await prisma.template.count({ where: originals }));
+  await stream.return();
+});
+
+test('who comes back after a restart of the server is told what happened meanwhile', async () => {
+  const stream = watchActivity();
+  const { cursor } = await readNext(stream);
+  await stream.return();
+  const { id } = await addOriginal(9200);
+  await hub.close();
+  hub = await startHub({ databaseUrl, settings: { apiToken }, empty: true });
+  const at = new Date();
+  await hub.store.prisma.templateChange.create({
+    data: { at, kind: 'APPEARED', vmid: 9200, name: 'x', templateId: id, clusterId: 'cluster1' },
+  });
+  const again = watchActivity({ after: cursor });
+  const missed = await readNext(again);
+  await again.return();
+  expect(missed).toMatchObject({
+    ...nothing,
+    templates: [{ databaseId: id }],
+    changes: [{ kind: 'APPEARED', vmid: 9200 }],
+  });
+  const last = watchActivity({ after: missed.cursor });
+  expect(await readNext(last)).toEqual({ ...nothing, cursor: missed.cursor });
+  await last.return();
+});
+
+test('a place that nobody knows, and too much, are told as such', async () => {
+  const lost = watchActivity({ after: 'of another server' });
+  const { cursor, complete } = await readNext(lost);
+  expect(complete).toBe(false);
+  const many = Array.from({ length: 501 }, (_, index) => ({ name: 'one of many', vmid: 20_000 + index }));
+  await hub.store.prisma.template.createMany({ data: many });
+  expect(await readNext(lost)).toMatchObject({ ...nothing, complete: false });
+  await lost.return();
+  await hub.store.prisma.template.deleteMany({ where: { name: 'one of many' } });
+  const after = watchActivity({ after: cursor });
+  expect(await readNext(after)).toMatchObject({ ...nothing, complete: false });
+  await after.return();
+});
+
+test('a token for one cluster hears of that one alone', async () => {
+  const { prisma } = hub.store;
+  const tokens = createTokenService({ store: hub.store, clock: systemClock });
+  const expiresAt = new Date(Date.now() + 60_000);
+  const made = await tokens.create({ name: 'one', role: 'VIEWER', clusterIds: ['cluster2'], expiresAt });
+  const stream = watchActivity({ token: made.text });
+  await readNext(stream);
+  await addOriginal(9300);
+  await prisma.template.create({ data: { name: 'of nobody', vmid: 9301 } });
+  await prisma.cluster.update({ where: { id: 'cluster1' }, data: { paused: true } });
+  // Longer than a look takes: what is not theirs would come in a message of its own.
+  await systemClock.sleep(600);
+  await prisma.replicationRun.create({ data: { clusterId: 'cluster2', trigger: 'TIMER' } });
+  expect(await readNext(stream)).toMatchObject({ ...nothing, runs: [{ status: 'QUEUED' }] });
+  await stream.return();
+});
+
+test('a family is told to who sees one of its originals: its versions, its channels, and that it is gone', async () => {
+  const { prisma } = hub.store;
+  const tokens = createTokenService({ store: hub.store, clock: systemClock });
+  const expiresAt = new Date(Date.now() + 60_000);
+  const made = await tokens.create({ name: 'two', role: 'VIEWER', clusterIds: ['cluster2'], expiresAt });
+  await addOriginal(9400);
+  const [stream, cut] = [watchActivity(), watchActivity({ token: made.text })];
+  await Promise.all([readNext(stream), readNext(cut)]);
+
+  const service = createFamilyService({ store: hub.store, clock: systemClock });
+  const version = { pattern: 'original (?<version>.+)' };
+  await service.save({ family: { name: 'x', originals: { vmids: [9400] }, version } });
+  expect((await readNext(stream)).families).toMatchObject([{ name: 'x' }]);
+  const wish = { family: 'x', version: '9400', channel: 'stable', force: true, who: 'anna' };
+  await service.promote(wish);
+  const channels = [{ name: 'latest' }, { name: 'stable', version: '9400' }];
+  expect(await readNext(stream)).toMatchObject({ ...nothing, families: [{ name: 'x', channels }] });
+  // Of all that the other one hears nothing.
+  await prisma.replicationRun.create({ data: { clusterId: 'cluster2', trigger: 'TIMER' } });
+  expect(await readNext(cut)).toMatchObject({ ...nothing, runs: [{ status: 'QUEUED' }] });
+  await readNext(stream);
+  await service.remove({ name: 'x' });
+  expect((await readNext(stream)).complete).toBe(false);
+  await Promise.all([stream.return(), cut.return()]);
+});

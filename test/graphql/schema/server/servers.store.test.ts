@@ -1,0 +1,42 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { startHub, type StartedHub } from '../../../server/start-hub.ts';
+
+let hub: StartedHub;
+beforeAll(async () => {
+  hub = await startHub();
+});
+afterAll(() => hub.close());
+
+test('servers: who is there, since when, and which clusters each works on', async () => {
+  const now = Date.now();
+  const row = (owner: string, minutes: number, clusterIds: string[]) => ({
+    owner,
+    clusterIds: JSON.stringify(clusterIds),
+    startedAt: new Date(now - minutes * 60_000),
+    expiresAt: new Date(now + 20_000),
+  });
+  await hub.store.prisma.server.createMany({
+    data: [
+      row('old.test/7/abc', 9, ['cluster1']),
+      row('new.test/8/def', 1, ['cluster1', 'cluster2']),
+      { ...row('dead.test/9/ghi', 5, ['cluster1']), expiresAt: new Date(now - 1) },
+    ],
+  });
+  const { data } = await hub.query('{ servers { host process startedAt clusters { clusterId } } }');
+  expect(data).toEqual({
+    servers: [
+      {
+        host: 'old.test',
+        process: 7,
+        startedAt: new Date(now - 540_000).toISOString(),
+        clusters: [{ clusterId: 'cluster1' }],
+      },
+      {
+        host: 'new.test',
+        process: 8,
+        startedAt: new Date(now - 60_000).toISOString(),
+        clusters: [{ clusterId: 'cluster2' }],
+      },
+    ],
+  });
+});

@@ -1,0 +1,41 @@
+import { parse } from 'graphql';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { createPlanCache, CachedOperation } from '../../../../src/graphql/sql/planner/planner.ts';
+import { createSchema } from '../../../../src/graphql/schema/index.ts';
+import { startHub, type StartedHub } from '../../../server/start-hub.ts';
+
+const schema = createSchema();
+let hub: StartedHub;
+beforeAll(async () => {
+  hub = await startHub({ empty: true });
+});
+afterAll(() => hub.close());
+
+const query = 'query ($where: TemplateWhere) { templates(where: $where) { totalCount } }';
+/** A filter by lists of so many numbers each. */
+const filterBy = (...counts: number[]) => ({
+  where: {
+    OR: counts.map((length) => ({ vmid: { in: Array.from({ length }, (_, index) => 100 + index) } })),
+  },
+});
+
+test('a plan is kept for other values of the same shape, and each operation has plans of its own', () => {
+  const plans = createPlanCache();
+  const reader = { target: hub.store, unlimited: true };
+  const operations = [1, 2].map(() => new CachedOperation(parse(query), { schema, plans }));
+  const [first, second] = operations.map((one) => one.prepare(filterBy(2), reader)?.plan);
+  expect(operations[0]?.prepare({ where: { OR: [{ vmid: { in: [7, 8] } }] } }, reader)?.plan).toBe(first);
+  expect(second).not.toBe(first);
+  expect(plans.size).toBe(2);
+});
+
+test('filters by thousands of values take no room once they are answered', () => {
+  const plans = createPlanCache();
+  const operation = new CachedOperation(parse(query), { schema, plans });
+  const lists = Array.from({ length: 15 }, () => 1000);
+  for (let last = 990; last < 1000; last += 1)
+    expect(
+      operation.prepare(filterBy(...lists, last), { target: hub.store, unlimited: true })?.plan,
+    ).toBeDefined();
+  expect(plans.size).toBe(0);
+});

@@ -1,0 +1,174 @@
+import {
+  getNamedType,
+  isCompositeType,
+  isObjectType,
+  parse,
+  type GraphQLField,
+  type GraphQLNamedType,
+} from 'graphql';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { findModels } from '../../../src/graphql/sql/table-dependencies.ts';
+import { createSchema } from '../../../src/graphql/schema/index.ts';
+import { parseVersionKey } from '../../../src/store/revision.ts';
+import { createStep } from '../../store/support/create-step.ts';
+import { startHub, type StartedHub } from '../../server/start-hub.ts';
+import { watchStatements } from '../../support/watch-statements.ts';
+
+const schema = createSchema();
+/** What root fields ask for; the others need nothing. */
+const asked: Readonly<Record<string, string>> = {
+  class: '(databaseId: 1)',
+  cluster: '(clusterId: "cluster1")',
+  family: '(name: "alpine")',
+  nearestTemplate: '(vmid: 111, node: "pve1")',
+  node: '(id: "VGVtcGxhdGU6MQ==")',
+  nodeDistribution: '(vmid: 111)',
+  replicationRun: '(databaseId: 1)',
+  resolveTemplate: '(family: "alpine", channel: "1", clusterId: "cluster1")',
+  template: '(databaseId: 1)',
+  templates:
+    '(first: 10, where: { OR: [{ class: { name: { eq: "x" } } }, { cluster: { name: { ne: "x" } } }] })',
+  templatesByName: '(name: "dockertemplate")',
+};
+
+let hub: StartedHub;
+beforeAll(async () => {
+  hub = await startHub({ settings: { cacheBytes: 0, shown: [] } });
+  const { prisma } = hub.store;
+  await prisma.node.create({ data: { clusterId: 'cluster1', name: 'pve1' } });
+  await createStep(hub.store, 'cluster1');
+  await prisma.class.create({ data: { name: 'a', machines: { create: { role: 'TEACHER' } } } });
+  const change = await prisma.templateChange.create({
+    data: { at: new Date(0), kind: 'APPEARED', vmid: 111, name: 'x', templateId: 1, clusterId: 'cluster1' },
+  });
+  const version = { pattern: 'alpine-(?<version>.+)' };
+  const spec = { name: 'alpine', originals: { names: ['alpine-*'] }, version };
+  const family = await prisma.family.create({
+    data: {
+      name: 'alpine',
+      spec: JSON.stringify(spec),
+      versions: { create: { name: '1', appearedAt: new Date(0), templates: { connect: { id: 1 } } } },
+      channels: { create: { name: 'stable', movedAt: new Date(0) } },
+    },
+  });
+  await prisma.channelMove.create({ data: { familyId: family.id, channel: 'stable', at: new Date(0) } });
+  await prisma.webhook.create({
+    data: { url: 'http://127.0.0.1/', secret: 'x', deliveries: { create: { changeId: change.id } } },
+  });
+});
+afterAll(() => hub.close());
+
+/** Fields without what they need, one level down; a composite one shows what tells most of it. */
+function selectLeaf(type: GraphQLNamedType): string {
+  if (!isCompositeType(type)) return '';
+  if (!isObjectType(type)) return '{ __typename }';
+  const leaf = Object.values(type.getFields()).find((field) => !isCompositeType(getNamedType(field.type)));
+  const nested = Object.values(type.getFields()).find(({ name }) => name === 'nodes' || name === 'edges');
+  if (nested) return `{ ${nested.name} ${selectLeaf(getNamedType(nested.type))} }`;
+  return `{ ${leaf?.name ?? '__typename'} }`;
+}
+
+const hasRequired = ({ args }: GraphQLField<unknown, unknown>) =>
+  args.some(({ type, defaultValue }) => String(type).endsWith('!') && defaultValue === undefined);
+
+/** A document for each field of what a root field answers, pages looked into. */
+function* documentsOf(root: GraphQLField<unknown, unknown>): Generator<string> {
+  const outer = `${root.name}${asked[root.name] ?? ''}`;
+  for (const [before, type, after] of peel(getNamedType(root.type))) {
+    if (!isObjectType(type)) yield `{ ${outer} ${selectLeaf(type)} }`;
+    else
+      for (const field of Object.values(type.getFields()).filter((one) => !hasRequired(one)))
+        yield `{ ${outer} { ${before}${field.name} ${selectLeaf(getNamedType(field.type))}${after} } }`;
+  }
+}
+
+/** The type itself, and that of the rows where it is a page of some. */
+function* peel(type: GraphQLNamedType): Generator<[string, GraphQLNamedType, string]> {
+  yield ['', type, ''];
+  const nodes =
+    isObjectType(type) && type.name.endsWith('Connection') ? type.getFields()['nodes'] : undefined;
+  if (nodes) yield ['nodes { ', getNamedType(nodes.type), ' }'];
+}
+
+async function readTableNames(document: string): Promise<string[]> {
+  const read = new Set<string>();
+  const end = watchStatements((sql) => {
+    for (const [, name = ''] of sql.matchAll(/(?:FROM|JOIN)\s+(?:`main`\.)?[`"]?(\w+)/gi)) read.add(name);
+  });
+  const { errors } = await hub.query(document);
+  expect(errors, document).toBeUndefined();
+  end();
+  return [...read];
+}
+
+const roots = Object.values(schema.getQueryType()?.getFields() ?? {}).filter(
+  (root) => !hasRequired(root) || root.name in asked,
+);
+
+describe('names every table that is read', () => {
+  test('of all root fields', () => {
+    expect(roots).toHaveLength(Object.keys(schema.getQueryType()?.getFields() ?? {}).length);
+  });
+
+  test.each(roots.map((root) => [root.name, root] as const))('for %s', async (_name, root) => {
+    const tables = hub.store.tables;
+    const all = new Set([...tables.values()].map(({ name }) => name));
+    for (const document of documentsOf(root)) {
+      const named = findModels(schema, parse(document)).map(
+        (name) => tables.get(parseVersionKey(name).model)?.name,
+      );
+      const read = (await readTableNames(document)).filter((name) => all.has(name));
+      expect(named, document).toEqual(expect.arrayContaining(read));
+    }
+  });
+});
+
+describe('says of which answers the progress of copies is a part', () => {
+  /** The answers to all documents of a root field, without the time. */
+  async function answerAll(root: GraphQLField<unknown, unknown>): Promise<Map<string, string>> {
+    const answers = new Map<string, string>();
+    for (const document of documentsOf(root))
+      answers.set(document, JSON.stringify(await hub.query(document)).replace(/"now":"[^"]+"/, ''));
+    return answers;
+  }
+
+  const moving = roots.filter((root) => [...documentsOf(root)].some((document) => /replic/i.test(document)));
+
+  test.each(moving.map((root) => [root.name, root] as const))('for %s', async (_name, root) => {
+    const { prisma } = hub.store;
+    const copying = { bytesTotal: 1000n, bytesPerSecond: 10, progressAt: new Date() };
+    await prisma.replicationRun.updateMany({
+      data: { ...copying, status: 'RUNNING', startedAt: new Date() },
+    });
+    await prisma.replicationStep.updateMany({ data: { ...copying, phase: 'CLONING' } });
+    const before = await answerAll(root);
+    const told = { bytesDone: 500n, bytesPerSecond: 20, progressAt: new Date() };
+    await prisma.replicationRun.updateMany({ data: told });
+    await prisma.replicationStep.updateMany({ data: told });
+    for (const [document, answer] of await answerAll(root))
+      if (answer !== before.get(document))
+        expect(
+          findModels(schema, parse(document)).some((name) => /^Replication(Run|Step)$/.test(name)),
+          document,
+        ).toBe(true);
+  });
+
+  test('which shares of runs and steps are, and lists of their states are not', () => {
+    const find = (fields: string) =>
+      findModels(schema, parse(`{ replicationRuns(first: 5) { nodes { ${fields} } } }`));
+    expect(find('percent')).toContain('ReplicationRun');
+    expect(find('steps { phase bytesDone }')).toContain('ReplicationStep');
+    expect(find('id status stepsDone steps { phase }')).toEqual([
+      'ReplicationRun/still',
+      'ReplicationStep/still',
+    ]);
+  });
+});
+
+test('names no others: the progress of runs makes no list of templates old', () => {
+  const list = parse(
+    '{ templates(first: 10) { totalCount nodes { name cluster { name } replicas { vmid } } } }',
+  );
+  expect(findModels(schema, list).join()).not.toContain('Replication');
+  expect(findModels(schema, parse('{ stats { totalTemplates } }'))).toEqual(['Template']);
+});

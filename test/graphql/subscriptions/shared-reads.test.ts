@@ -1,0 +1,33 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import { isUnchanged } from '../../../src/store/revision.ts';
+import { shareReads } from '../../../src/graphql/subscriptions/shared-reads.ts';
+
+test('while nobody knows of writes, who ask in one turn of the event loop share a read, and no others do', async () => {
+  let asked = 0;
+  const revision = { current: () => ({ get: () => (asked += 1) }) } as const;
+  let reads = 0;
+  const share = shareReads({ revision }, ['templates'], async (key: string) => `${key} ${(reads += 1)}`);
+  const read = async (key: string) => share(key).value;
+  expect(await Promise.all([read('a'), read('a'), read('b')])).toEqual(['a 1', 'a 1', 'b 2']);
+  await nextTurn();
+  expect(await read('a')).toBe('a 3');
+});
+
+test('who was given what somebody else had begun to read knows that a write came meanwhile', async () => {
+  let written = 0;
+  const revision = {
+    current: () => {
+      const now = written;
+      return { get: () => now };
+    },
+  };
+  const share = shareReads({ revision }, ['runs'], async () => `state ${written}`);
+  expect(await share('run').value).toBe('state 0');
+  written = 1;
+  const { versions, value } = share('run');
+  expect(await value).toBe('state 0');
+  expect(isUnchanged(['runs'], versions, revision.current())).toBe(false);
+  await nextTurn();
+  expect(await share('run').value).toBe('state 1');
+});

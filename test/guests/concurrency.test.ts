@@ -1,0 +1,146 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { selectFullClones, type Schedulable } from '../../src/guests/concurrency.ts';
+import { propertyRuns } from '../support/property-runs.ts';
+
+const limits = { perSource: 1, perTarget: 1, perStorage: 2, perCluster: 3 };
+
+function copy(from: string, to: string, more: Partial<Schedulable> = {}): Schedulable {
+  const place = { copyNode: from, targetNode: to, storages: [`${from}/local`, `${to}/local`] };
+  return { guestKind: 'qemu', sourceVmid: 100, copyVmid: 100, bytes: 10, ...place, ...more };
+}
+
+const anyCopy = fc
+  .record({
+    from: fc.constantFrom('pve1', 'pve2', 'pve3', 'pve4'),
+    to: fc.constantFrom('pve5', 'pve6', 'pve7', 'pve8'),
+    sourceVmid: fc.integer({ min: 100, max: 104 }),
+    bytes: fc.integer({ min: 1, max: 64 }),
+    guestKind: fc.constantFrom('qemu' as const, 'lxc' as const),
+    replacesVmid: fc.option(fc.integer({ min: 900, max: 903 }), { nil: undefined }),
+    shared: fc.boolean(),
+  })
+  .map(({ from, to, sourceVmid, shared, ...more }) =>
+    copy(from, to, { ...more, sourceVmid, copyVmid: sourceVmid, ...(shared && { storages: ['san'] }) }),
+  );
+
+const someLimits = fc.record({
+  perSource: fc.integer({ min: 1, max: 3 }),
+  perTarget: fc.integer({ min: 1, max: 3 }),
+  perStorage: fc.integer({ min: 1, max: 4 }),
+  perCluster: fc.integer({ min: 1, max: 8 }),
+});
+
+describe('chooseSteps', () => {
+  it('takes the longest first', () => {
+    const ready = [copy('pve1', 'pve2', { bytes: 5 }), copy('pve1', 'pve3', { bytes: 50 })];
+    expect(selectFullClones({ ready, running: [], limits })).toEqual([ready[1]]);
+  });
+
+  it('serves the busiest node first', () => {
+    const alone = copy('pve1', 'pve4', { bytes: 12 });
+    const many = ['pve3', 'pve4', 'pve5'].map((to) => copy('pve2', to));
+    expect(
+      selectFullClones({ ready: [alone, ...many], running: [], limits: { ...limits, perCluster: 1 } })[0]
+        ?.copyNode,
+    ).toBe('pve2');
+  });
+
+  it('copies a container once at a time and replaces one replica of a source at a time', () => {
+    const two = { ...limits, perSource: 2 };
+    const containers = ['pve2', 'pve3'].map((to) => copy('pve1', to, { guestKind: 'lxc' }));
+    expect(selectFullClones({ ready: containers, running: [], limits: two })).toHaveLength(1);
+    const replacing = ['pve2', 'pve3'].map((to, index) => copy('pve1', to, { replacesVmid: 900 + index }));
+    expect(selectFullClones({ ready: replacing, running: [], limits: two })).toHaveLength(1);
+  });
+
+  it.each<[string, Schedulable[], boolean]>([
+    ['nothing runs', [], true],
+    ['one runs from its node', [copy('pve1', 'pve8')], true],
+    ['two run from its node', [copy('pve1', 'pve8'), copy('pve1', 'pve7')], false],
+    ['one runs to its node', [copy('pve8', 'pve2')], true],
+    ['two run to its node', [copy('pve8', 'pve2'), copy('pve7', 'pve2')], false],
+    [
+      'two run on one of its storages',
+      [7, 8].map((at) => copy(`pve${at}`, 'pve9', { storages: ['pve2/local'] })),
+      false,
+    ],
+    ['two run elsewhere', [copy('pve5', 'pve6'), copy('pve7', 'pve8')], true],
+    ['three run elsewhere', [copy('pve5', 'pve6'), copy('pve7', 'pve8'), copy('pve9', 'pve4')], false],
+  ])('with room for two at each place and three in all, when %s', (_, running, isBegun) => {
+    const some = { perSource: 2, perTarget: 2, perStorage: 2, perCluster: 3 };
+    const ready = [copy('pve1', 'pve2')];
+    expect(selectFullClones({ ready, running, limits: some })).toEqual(isBegun ? ready : []);
+  });
+
+  it.each<[string, Partial<Schedulable>, Partial<Schedulable>, boolean]>([
+    ['the same container', { guestKind: 'lxc' }, { guestKind: 'lxc' }, false],
+    ['another container', { guestKind: 'lxc' }, { guestKind: 'lxc', copyVmid: 101 }, true],
+    ['the same machine', {}, {}, true],
+    ['another replica of one source that is replaced', { replacesVmid: 900 }, { replacesVmid: 901 }, false],
+    ['a new replica', { replacesVmid: 900 }, {}, true],
+    ['a replica of another source', { replacesVmid: 900 }, { replacesVmid: 901, sourceVmid: 101 }, true],
+  ])('beside %s', (_, step, other, isBegun) => {
+    const wide = { perSource: 9, perTarget: 9, perStorage: 9, perCluster: 9 };
+    const chosen = selectFullClones({
+      ready: [copy('pve1', 'pve2', step)],
+      running: [copy('pve1', 'pve3', other)],
+      limits: wide,
+    });
+    expect(chosen).toHaveLength(isBegun ? 1 : 0);
+  });
+
+  it('keeps every limit, what runs included', () => {
+    fc.assert(
+      fc.property(fc.array(anyCopy, { maxLength: 20 }), someLimits, (ready, some) => {
+        const running = selectFullClones({ ready: ready.slice(0, 5), running: [], limits: some });
+        const chosen = selectFullClones({ ready: ready.slice(5), running, limits: some });
+        const all = [...running, ...chosen];
+        const most = (keys: string[]) =>
+          Math.max(
+            0,
+            ...Map.groupBy(keys, (key) => key)
+              .values()
+              .map((one) => one.length),
+          );
+        expect(all.length).toBeLessThanOrEqual(some.perCluster);
+        expect(most(all.map(({ copyNode }) => copyNode))).toBeLessThanOrEqual(some.perSource);
+        expect(most(all.map(({ targetNode }) => targetNode))).toBeLessThanOrEqual(some.perTarget);
+        expect(most(all.flatMap(({ storages }) => storages))).toBeLessThanOrEqual(some.perStorage);
+      }),
+    );
+  });
+
+  it('never stands still while something could be done, and ends', () => {
+    fc.assert(
+      fc.property(fc.array(anyCopy, { maxLength: 20 }), someLimits, (steps, some) => {
+        let ready = steps;
+        while (ready.length > 0) {
+          const chosen = selectFullClones({ ready, running: [], limits: some });
+          expect(chosen.length).toBeGreaterThan(0);
+          ready = ready.filter((step) => !chosen.includes(step));
+        }
+      }),
+    );
+  });
+
+  it('does not depend on the order of its input', () => {
+    // As in a plan, no (source, node) comes twice.
+    const selector = ({ sourceVmid, targetNode }: Schedulable) => `${sourceVmid}/${targetNode}`;
+    const shuffled = fc
+      .uniqueArray(anyCopy, { maxLength: 12, selector })
+      .chain((steps) =>
+        fc.tuple(
+          fc.constant(steps),
+          fc.shuffledSubarray(steps, { minLength: steps.length, maxLength: steps.length }),
+        ),
+      );
+    fc.assert(
+      fc.property(shuffled, ([steps, others]) => {
+        const choose = (ready: readonly Schedulable[]) => selectFullClones({ ready, running: [], limits });
+        expect(choose(others)).toEqual(choose(steps));
+      }),
+      { numRuns: propertyRuns(500) },
+    );
+  });
+});

@@ -1,0 +1,220 @@
+/** Replicas that people have made machines of their own: they carry our marker still, and are left alone. */
+import { afterEach, describe, expect, test } from 'vitest';
+import { formatMarker } from '../../src/inventory/lineage/marker.ts';
+import { startGuest } from '../../src/proxmox/endpoints/guest-tasks.ts';
+import type { WorldInput } from '../../src/simulator/world/schema.ts';
+import { createLaboratory, type Laboratory, type LabServer } from '../features/replication/support/laboratory.ts';
+import { buildTemplate, buildWorld, clusterId, machine } from '../features/replication/support/small-world.ts';
+
+let laboratory: Laboratory | undefined;
+afterEach(() => laboratory?.close());
+
+const start = Date.UTC(2026, 0, 1);
+
+async function open(
+  world: WorldInput,
+  policy: unknown = {},
+): Promise<{ lab: Laboratory; server: LabServer }> {
+  laboratory = await createLaboratory({ world, policy });
+  const server = laboratory.boot();
+  await laboratory.settle(server);
+  return { lab: laboratory, server };
+}
+
+async function change(lab: Laboratory, vmid: number, config: Record<string, string | null>): Promise<void> {
+  await lab.simulator.control({ do: 'set-guest', cluster: clusterId, vmid, config });
+  await lab.drive(lab.clock.sleep(60_000));
+}
+
+/** Lets time pass until so many minutes after the start; work that is due is done. */
+function waitUntil(lab: Laboratory, minutes: number): Promise<void> {
+  return lab.drive(lab.clock.sleep(start + minutes * 60_000 - lab.clock.now()));
+}
+
+async function pass(lab: Laboratory, { replicator }: LabServer) {
+  const [run] = (await lab.drive(replicator.request({ trigger: 'COMMAND' }))) ?? [];
+  return lab.drive(replicator.finished(run?.id ?? 0));
+}
+
+function find(lab: Laboratory, vmid: number) {
+  return lab.simulator.state().clusters[0]?.guests.find((guest) => guest.vmid === vmid);
+}
+
+const rebuilt = { smbios1: 'uuid=00000000-0000-4000-8000-00000000beef' };
+
+// Half an hour of a run's polling.
+describe('a replica that is to go once quiet hours end', { timeout: 120_000 }, () => {
+  const world = buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 20 * 2 ** 30 });
+  const policy = { quietHours: [{ from: '00:20', to: '00:50' }] };
+
+  /** A newer one is made while quiet hours begin: the removal of the old one, 100, waits. */
+  async function holdRemoval() {
+    const { lab, server } = await open(world, policy);
+    await waitUntil(lab, 18);
+    await change(lab, 9500, rebuilt);
+    await lab.drive(server.replicator.request({ trigger: 'COMMAND' }));
+    await waitUntil(lab, 30);
+    const removal = () => lab.store.prisma.replicationStep.findFirst({ where: { kind: 'REMOVE' } });
+    expect(await removal()).toMatchObject({ vmid: 100, phase: 'PLANNED' });
+    return { lab, removal };
+  }
+
+  test('stays when a person has made it a machine meanwhile', async () => {
+    const { lab, removal } = await holdRemoval();
+    await change(lab, 100, { template: null, name: 'exam-server' });
+    await waitUntil(lab, 55);
+    expect(find(lab, 100)).toMatchObject({ template: false, name: 'exam-server' });
+    expect(await removal()).toMatchObject({ phase: 'FAILED', errorCode: 'NOT_OURS' });
+  });
+
+  test('goes when nobody has touched it', async () => {
+    const { lab, removal } = await holdRemoval();
+    await waitUntil(lab, 55);
+    expect(find(lab, 100)).toBeUndefined();
+    expect(await removal()).toMatchObject({ phase: 'DONE' });
+  });
+});
+
+test('asked to remove a replica that is a machine by now, it says why that stays', async () => {
+  const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }));
+  await lab.simulator.control({ do: 'set-guest', cluster: clusterId, vmid: 100, config: { template: null } });
+  const order = { clusterId, vmids: [100], trigger: 'COMMAND', dryRun: true } as const;
+  expect(await lab.drive(server.replicator.removeReplicas(order))).toMatchObject({
+    remove: [],
+    keep: [{ vmid: 100, reasonCode: 'NOT_OURS' }],
+  });
+});
+
+test('while an original is no template, to be worked on, its replicas stay, whatever becomes of orphans', async () => {
+  const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }), {
+    orphans: 'remove',
+  });
+  await change(lab, 9500, { template: null });
+  await pass(lab, server);
+  expect(find(lab, 100)).toMatchObject({ template: true });
+  await lab.simulator.control({ do: 'remove-guest', cluster: clusterId, vmid: 9500 });
+  await lab.drive(lab.clock.sleep(60_000));
+  await pass(lab, server);
+  expect(find(lab, 100)).toBeUndefined();
+});
+
+describe('a machine that was a replica, after the database was lost', () => {
+  async function loseDatabase(world: WorldInput, config: Record<string, string | null>, policy?: unknown) {
+    const { lab, server } = await open(world, policy);
+    expect(find(lab, 100)).toMatchObject({ template: true });
+    await change(lab, 100, { template: null, ...config });
+    await lab.drive(server.replicator.stop());
+    await lab.forgetDatabase();
+    const next = lab.boot();
+    await lab.settle(next);
+    await pass(lab, next);
+    return lab;
+  }
+
+  /** Its disk lies on thick LVM, which has no bases. */
+  function withoutBases(): WorldInput {
+    const world = buildWorld({ nodes: 2, local: 0, shared: 0 });
+    const [cluster] = world.clusters;
+    const disk = { storage: 'thick', bytes: 2 ** 28 };
+    const template = buildTemplate(9000, 'pve1', disk);
+    const disks = template.disks?.map((one) => ({ ...one, format: 'raw' as const }));
+    cluster?.storages?.push({ id: 'thick', type: 'lvm', content: ['images'], total: 2 ** 42 });
+    cluster?.guests?.push({ ...template, disks });
+    return world;
+  }
+
+  const shared = buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 });
+
+  test.each([
+    ['with base volumes', shared, {}, undefined],
+    ['that is protected', shared, { protection: '1' }, undefined],
+    ['on a storage without bases', withoutBases(), {}, { fullCloneOnly: 'replicate' }],
+  ])('stays as it is: %s', async (_what, world, config, policy) => {
+    const lab = await loseDatabase(world, config, policy);
+    expect(find(lab, 100)).toMatchObject({ template: false, node: 'pve2' });
+    expect(find(lab, 101)).toMatchObject({ template: true, node: 'pve2' });
+  });
+});
+
+describe('a copy that a person takes while it is made', () => {
+  test.each([
+    ['starts it', { do: 'set-guest', vmid: 100, running: true }],
+    ['takes a snapshot of it', { do: 'snapshot-guest', vmid: 100, name: 'mine' }],
+  ] as const)('is left to whoever %s, and another one is made', async (_what, taken) => {
+    const lab = await createLaboratory({ world: buildWorld({ nodes: 2, shared: 0, foreign: [] }) });
+    laboratory = lab;
+    const settling = lab.settle(lab.boot());
+    while (find(lab, 100)?.config['scsi0'] === undefined || find(lab, 100)?.lock !== undefined)
+      await lab.drive(lab.clock.sleep(500));
+    await lab.simulator.control(taken);
+    await settling;
+    expect(find(lab, 100)).toMatchObject({ template: false });
+    expect(find(lab, 101)).toMatchObject({ template: true, node: 'pve2' });
+  });
+});
+
+test('a machine that was a replica stays one when the database is older than the replica', async () => {
+  const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }));
+  await lab.drive(server.replicator.stop());
+  const { replicationRun, replicationStep } = lab.store.prisma;
+  await replicationRun.updateMany({ data: { status: 'RUNNING', outcome: null, finishedAt: null } });
+  await replicationStep.updateMany({ data: { phase: 'CONVERTING', finishedAt: null } });
+  await change(lab, 100, { template: null, name: 'exam-server' });
+  await lab.settle(lab.boot());
+  expect(find(lab, 100)).toMatchObject({ template: false, name: 'exam-server' });
+  expect(find(lab, 101)).toMatchObject({ template: true, node: 'pve2' });
+});
+
+test('a removal in a database that is older than the copy under its id leaves that copy', async () => {
+  const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }));
+  // The replica 100 gives way to 101, and that one to another 100.
+  for (const [round, ctime] of [1_720_000_001, 1_720_000_002].entries()) {
+    await change(lab, 9500, { meta: `creation-qemu=9.0.2,ctime=${ctime}` });
+    await waitUntil(lab, 20 * (round + 1));
+    await pass(lab, server);
+  }
+  const { config } = find(lab, 100) ?? {};
+  await lab.drive(server.replicator.stop());
+  const { replicationRun, replicationStep } = lab.store.prisma;
+  const old = await replicationStep.findFirstOrThrow({ where: { kind: 'REMOVE', vmid: 100 } });
+  const again = { status: 'RUNNING', outcome: null, finishedAt: null } as const;
+  await replicationRun.update({ where: { id: old.runId }, data: again });
+  await replicationStep.update({ where: { id: old.id }, data: { phase: 'PLANNED', finishedAt: null } });
+  await lab.settle(lab.boot());
+  expect(config).toMatchObject({ template: '1' });
+  expect(find(lab, 100)?.config).toEqual(config);
+});
+
+test('a replica that was started as a machine and made a template again is somebody’s, and stays', async () => {
+  const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }));
+  const client = server.clients.get(clusterId);
+  await change(lab, 100, { template: null, name: 'golden' });
+  if (client) await lab.drive(startGuest(client, { kind: 'qemu', node: 'pve2', vmid: 100 }));
+  await lab.simulator.control({ do: 'set-guest', vmid: 100, running: false, config: { template: '1' } });
+  await change(lab, 9500, rebuilt);
+  await waitUntil(lab, 20);
+  await pass(lab, server);
+  expect(find(lab, 100)).toMatchObject({ template: true, name: 'golden' });
+  const [plan] = (await lab.drive(server.replicator.plan({}))) ?? [];
+  expect(plan?.keep).toMatchObject([{ vmid: 100, reasonCode: 'NOT_OURS' }]);
+});
+
+describe('a half-made copy that no step knows of', () => {
+  const generation = 'f'.repeat(16);
+  const marker = { kind: 'replica', vmid: 300, source: 9500, generation, token: 'lost' } as const;
+
+  test.each([
+    ['goes', {}, {}, false],
+    ['goes with the protection of its source', { protection: '1' }, { protection: '1' }, false],
+    ['stays once a person has protected it', {}, { protection: '1' }, true],
+  ])('%s', async (_what, original, copy, stays) => {
+    const half = machine(300, 'pve2', 'template-9500-replica');
+    const description = formatMarker(marker);
+    const foreign = [{ ...half, config: { ...half.config, ...copy, description } }];
+    const world = buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28, foreign });
+    const [source] = world.clusters[0]?.guests ?? [];
+    Object.assign(source?.config ?? {}, original);
+    const { lab } = await open(world);
+    expect(find(lab, 300) !== undefined).toBe(stays);
+  });
+});

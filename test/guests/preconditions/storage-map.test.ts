@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import { getStorageKey, createStorageMap } from '../../../src/guests/preconditions/storage.ts';
+import { storage } from '../../features/replication/plan/support/observed.ts';
+
+const names = (storages: readonly { name: string }[]) => storages.map(({ name }) => name);
+
+it('storages that take disks now come by their room, then by name; what says nothing of its room is last', () => {
+  const map = createStorageMap([
+    storage('pve1/unknown', { available: undefined }),
+    storage('pve1/small', { available: 1 }),
+    storage('pve1/beta', { available: 5 }),
+    storage('pve1/alpha', { available: 5 }),
+    storage('pve1/none', { available: undefined }),
+    storage('pve1/absent', { available: undefined }),
+    storage('pve1/down', { active: false }),
+    storage('pve1/images', { available: 3, content: ['images'] }),
+    storage('pve2/other'),
+  ]);
+  const common = ['alpha', 'beta', 'small', 'absent', 'none', 'unknown'];
+  expect(names(map.usable('pve1', 'qemu'))).toEqual(common.toSpliced(2, 0, 'images'));
+  expect(names(map.usable('pve1', 'lxc'))).toEqual(common);
+});
+
+it('storages are found by node and name, and known by name alone', () => {
+  const map = createStorageMap([storage('pve1/b'), storage('pve1/a'), storage('pve2/c')]);
+  expect(map.find('pve1', 'a')?.name).toBe('a');
+  expect(map.find('pve2', 'a')).toBeUndefined();
+  expect(names(map.all('pve1'))).toEqual(['a', 'b']);
+  expect([map.isSeen('c'), map.isSeen('d')]).toEqual([true, false]);
+});
+
+it('a shared storage is one, a local one is of its node', () => {
+  expect(getStorageKey(storage('pve1/san', { shared: true }))).toBe('san');
+  expect(getStorageKey(storage('pve1/local'))).toBe('pve1/local');
+});

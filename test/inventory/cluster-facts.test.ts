@@ -1,0 +1,75 @@
+import { expect, it } from 'vitest';
+import { readClusterFacts } from '../../src/inventory/cluster-facts.ts';
+import { parseDisks } from '../../src/proxmox/guests/disks.ts';
+import { parseHostRequirements } from '../../src/proxmox/guests/host-requirements.ts';
+import { createTestClient } from '../proxmox/support/recorded.ts';
+
+const config = {
+  hostpci0: 'mapping=gpu',
+  net0: 'virtio,bridge=vmbr0',
+  hookscript: 'local:snippets/a.pl',
+  ide2: 'gone:iso/a.iso,media=cdrom',
+  ide3: 'hidden:iso/a.iso,media=cdrom',
+  sata0: 'defined:iso/a.iso,media=cdrom',
+};
+const local = { node: 'pve1', name: 'local', type: 'dir', shared: false, content: [], active: true };
+
+/** What is known after a cluster has given these answers by path; what has none is refused. */
+async function read(answers: Record<string, unknown>, signal?: AbortSignal) {
+  const { client } = createTestClient(async ({ path }) => {
+    const data = answers[path.replace('/api2/json', '')];
+    if (data === undefined) return { status: 403, reason: 'Permission check failed', body: '' };
+    return { status: 200, reason: 'OK', body: JSON.stringify({ data }) };
+  });
+  const guest = { needs: parseHostRequirements('qemu', config), disks: parseDisks(config) };
+  return readClusterFacts({ client, guests: [guest], nodes: ['pve1'], storages: [local], signal });
+}
+
+const answers = {
+  '/nodes/pve1/network?type=any_bridge': [{ iface: 'vmbr0' }],
+  '/nodes/pve1/storage/local/content?content=snippets': [{ volid: 'local:snippets/a.pl' }],
+  '/storage': [{ storage: 'defined', type: 'dir' }],
+  '/cluster/mapping/pci': [{ id: 'gpu', map: ['node=pve1,path=0000:01:00'] }],
+  '/access/permissions': { '/': { 'Sys.Audit': 1 } },
+  '/access/permissions?path=%2Fmapping%2Fpci%2Fgpu': { '/mapping/pci/gpu': { 'Mapping.Use': 1 } },
+  '/access/permissions?path=%2Fstorage%2Fgone': { '/storage/gone': { 'Datastore.Audit': 1 } },
+  '/access/permissions?path=%2Fstorage%2Fhidden': {},
+  '/cluster/ha/status/current': [{ type: 'lrm', node: 'pve2', status: 'pve2 (maintenance mode, Fri)' }],
+};
+
+it('is what the cluster says, and a storage is lost only where it would be shown', async () => {
+  expect(await read(answers)).toEqual({
+    bridges: new Map([['pve1', new Set(['vmbr0'])]]),
+    files: new Map([['pve1/local', new Set(['local:snippets/a.pl'])]]),
+    missingStorages: new Set(['gone']),
+    mappings: new Map([['pci/gpu', new Set(['pve1'])]]),
+    privileges: new Map([['/mapping/pci/gpu', new Set(['Mapping.Use'])]]),
+    permissions: { '/': { 'Sys.Audit': true } },
+    isRoot: false,
+    maintenance: new Set(['pve2']),
+  });
+});
+
+const nothing = {
+  bridges: new Map(),
+  files: new Map(),
+  mappings: new Map(),
+  privileges: new Map(),
+  missingStorages: new Set(),
+  maintenance: new Set(),
+  permissions: undefined,
+  isRoot: false,
+};
+
+it('is nothing where everything is refused', async () => {
+  expect(await read({})).toEqual(nothing);
+});
+
+it('knows nothing of bridges where no list is shown, and not of storages that are not told', async () => {
+  const some = { '/nodes/pve1/network?type=any_bridge': [], '/storage': [] };
+  expect(await read(some)).toEqual(nothing);
+});
+
+it('ends when the caller gives up', async () => {
+  await expect(read(answers, AbortSignal.abort(new Error('enough')))).rejects.toThrow('enough');
+});

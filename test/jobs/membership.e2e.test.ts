@@ -1,0 +1,69 @@
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { createProxmoxClient } from '../../src/proxmox/client.ts';
+import type { Replicator } from '../../src/features/replication/types.ts';
+import { readServers } from '../../src/jobs/membership.ts';
+import { createSimulator } from '../../src/simulator/simulator.ts';
+import { openStore, type Store } from '../../src/store/store.ts';
+import { createScaledClock } from '../support/scaled-clock.ts';
+import { createSimulatorTransport } from '../proxmox/support/simulator-transport.ts';
+import { startPostgres, type PostgresServer } from '../support/postgres.ts';
+import { silentLogger } from '../features/replication/support/laboratory.ts';
+import { createRandom } from '../features/replication/support/random.ts';
+import { buildWorld, clusterId, password, user } from '../features/replication/support/small-world.ts';
+import { createJobServices } from '../../src/app/job-services.ts';
+
+// A minute of real time passes between two looks: what happens sooner was told.
+const clock = createScaledClock(2);
+const intervals = { runMs: 0, pollMs: 120_000, leaseMs: 280_000 };
+const random = createRandom(1);
+
+let postgres: PostgresServer;
+const stores: Store[] = [];
+const replicators = new Map<string, Replicator>();
+
+beforeAll(async () => {
+  postgres = await startPostgres();
+  const url = await postgres.createDatabase('told');
+  const world = buildWorld({ nodes: 2, local: 1, shared: 0, bytes: 200 * 1024 ** 3 });
+  const simulator = createSimulator({ world, clock, random });
+  for (const owner of ['one', 'two']) {
+    const store = await openStore({ url });
+    stores.push(store);
+    const id = { id: clusterId };
+    await store.prisma.cluster.upsert({ where: id, create: { ...id, name: 'Lab', host: 'lab' }, update: {} });
+    const connection = { clusterId, host: 'lab', user, password, tls: { mode: 'insecure' } as const };
+    const transport = createSimulatorTransport(simulator, { cluster: clusterId });
+    const clients = new Map([[clusterId, createProxmoxClient({ connection, clock, random, transport })]]);
+    const tools = { store, clients, clock, random, logger: silentLogger };
+    const { replicator } = createJobServices({ ...tools, owner, intervals, runAtStart: false });
+    replicators.set(owner, replicator);
+    await replicator.start({ shares: true });
+  }
+}, 60_000);
+
+afterAll(async () => {
+  for (const replicator of replicators.values()) await replicator.stop();
+  for (const store of stores) await store.close();
+  await postgres.stop();
+});
+
+test('what is asked of one server is done by the one that works on the cluster, and both hear of it at once', async () => {
+  const [store] = stores;
+  if (store === undefined) throw new Error('no store');
+  const servers = await readServers(store.prisma, clock.now());
+  const other = servers.find(({ holds }) => holds.length === 0);
+  const asked = replicators.get(other?.owner ?? '');
+  const [run] = (await asked?.request({ clusterId, trigger: 'MUTATION' })) ?? [];
+  const id = run?.id ?? 0;
+  await vi.waitFor(async () => {
+    const { owner } = await store.prisma.lease.findFirstOrThrow({
+      where: { name: `replication/${clusterId}` },
+    });
+    expect(owner).toBe(servers.find(({ holds }) => holds.length > 0)?.owner);
+    expect(await store.prisma.replicationStep.count({ where: { phase: { not: 'PLANNED' } } })).toBe(1);
+  }, 20_000);
+  const cancelledAt = Date.now();
+  await asked?.cancel(id);
+  expect(await asked?.finished(id)).toMatchObject({ outcome: 'CANCELLED' });
+  expect(Date.now() - cancelledAt).toBeLessThan(30_000);
+}, 60_000);

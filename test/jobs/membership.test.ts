@@ -1,0 +1,59 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { assignClusters, type Candidate } from '../../src/jobs/membership.ts';
+
+const names = (prefix: string, count: number) => Array.from({ length: count }, (_, index) => prefix + index);
+const several = (most: number) => fc.integer({ min: 1, max: most });
+
+function countShares(shared: ReadonlyMap<string, string>, owners: readonly string[]): number[] {
+  return owners.map((owner) => [...shared.values()].filter((holder) => holder === owner).length);
+}
+
+test('every cluster has one server, and all have as many as any other, or one less', () => {
+  fc.assert(
+    fc.property(several(40), several(8), (clusters, servers) => {
+      const [clusterIds, owners] = [names('c', clusters), names('s', servers)];
+      const shared = assignClusters(owners.map((owner) => ({ owner, clusterIds })));
+      expect([...shared.keys()].toSorted()).toEqual(clusterIds.toSorted());
+      const shares = countShares(shared, owners);
+      expect(Math.max(...shares) - Math.min(...shares)).toBeLessThanOrEqual(1);
+    }),
+  );
+});
+
+test('a cluster is only given to a server that is configured for it, and all servers come to the same answer', () => {
+  const ids = names('c', 12);
+  const candidates = fc
+    .array(fc.subarray(ids), { maxLength: 6 })
+    .map((lists) => lists.map((clusterIds, index): Candidate => ({ owner: `s${index}`, clusterIds })));
+  fc.assert(
+    fc.property(candidates, (servers) => {
+      const shared = assignClusters(servers);
+      for (const id of ids) {
+        const able = servers.filter(({ clusterIds }) => clusterIds.includes(id)).map(({ owner }) => owner);
+        if (able.length === 0) expect(shared.has(id)).toBe(false);
+        else expect(able).toContain(shared.get(id));
+      }
+      const again = servers.map(({ owner, clusterIds }) => ({ owner, clusterIds: clusterIds.toReversed() }));
+      expect(assignClusters(again)).toEqual(shared);
+    }),
+  );
+});
+
+test('a server that is started again gets the clusters that it had', () => {
+  const clusterIds = names('c', 20);
+  const share = (process: number) => {
+    const owners = ['a.test/1/x', `b.test/${process}/token${process}`, 'c.test/3/z'];
+    const shared = assignClusters(owners.map((owner) => ({ owner, clusterIds })));
+    return [...shared].map(([id, owner]) => `${id} ${owner.slice(0, 1)}`);
+  };
+  expect(share(7)).toEqual(share(8));
+});
+
+test('where a server dies most clusters of the others stay with them', () => {
+  const clusterIds = names('c', 60);
+  const share = (owners: readonly string[]) => assignClusters(owners.map((owner) => ({ owner, clusterIds })));
+  const [before, after] = [share(['a', 'b', 'c', 'd']), share(['a', 'b', 'c'])];
+  const moved = clusterIds.filter((id) => before.get(id) !== 'd' && before.get(id) !== after.get(id));
+  expect(moved.length).toBeLessThan(15);
+});

@@ -1,0 +1,118 @@
+import fc from 'fast-check';
+import { afterEach, expect, test, vi } from 'vitest';
+import { isRunnable } from '../../src/jobs/queue.ts';
+import type { RunRow } from '../../src/jobs/rows.ts';
+import { createToken } from '../../src/jobs/identifiers.ts';
+import { createLaboratory, type Laboratory, type LabServer } from '../features/replication/support/laboratory.ts';
+import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
+
+let laboratory: Laboratory | undefined;
+
+vi.setConfig({ testTimeout: 90_000 });
+afterEach(() => laboratory?.close());
+
+async function open(): Promise<{ lab: Laboratory; server: LabServer }> {
+  laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 1, shared: 1 }) });
+  const server = laboratory.boot({ policy: { mode: 'ON_DEMAND' } });
+  await laboratory.settle(server);
+  return { lab: laboratory, server };
+}
+
+/** A class's deployment: one full clone of a template, or two, one after the other. */
+async function deploy(
+  { lab, server }: { lab: Laboratory; server: LabServer },
+  sourceVmid: number,
+  { twice = false } = {},
+): Promise<RunRow> {
+  const tokens = [createToken(lab.random), createToken(lab.random)];
+  const steps = tokens.slice(0, twice ? 2 : 1).map((token, index) => ({
+    kind: 'CLASS_STUDENT' as const,
+    token,
+    sourceVmid,
+    sourceNode: 'pve1',
+    targetNode: 'pve1',
+    way: 'FULL_CLONE',
+    name: `student-${index}-of-${sourceVmid}`,
+    recipe: { convert: false, after: tokens.slice(0, index) },
+  }));
+  const order = { kind: 'CLASS_DEPLOY', clusterId, trigger: 'MUTATION', steps } as const;
+  const run = await lab.drive(server.replicator.submit(order));
+  if (run === undefined) throw new Error('no run');
+  return run;
+}
+
+/** Until a step of the run has failed once and waits. */
+function untilRetrying({ replicator }: LabServer, runId: number): Promise<void> {
+  return new Promise((resolve) => {
+    replicator.events.on('step', (step) => {
+      if (step.runId === runId && step.attempts > 1) resolve();
+    });
+  });
+}
+
+test("one retrying run does not hold up another class's deployment", async () => {
+  const { lab, server } = await open();
+  const fault = { kind: 'guest-locked', vmid: 9000, lock: 'backup' } as const;
+  const { fault: id } = await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
+  const first = await deploy({ lab, server }, 9000);
+  await lab.drive(untilRetrying(server, first.id));
+  const second = await deploy({ lab, server }, 9500);
+  expect(await lab.drive(server.replicator.finished(second.id))).toMatchObject({ outcome: 'SUCCEEDED' });
+  const waiting = await lab.store.prisma.replicationRun.findUniqueOrThrow({ where: { id: first.id } });
+  expect(waiting.status).not.toBe('FINISHED');
+  // In the middle of a try nothing holds it.
+  const findHold = async () => (await lab.drive(server.replicator.findHolds([first.id])))?.get(first.id);
+  const message: unknown = expect.stringContaining('VM is locked (backup)');
+  await expect.poll(findHold).toMatchObject({ reason: 'NEXT_TRY', message });
+  await lab.simulator.control({ do: 'fault-off', cluster: clusterId, id });
+  expect(await lab.drive(server.replicator.finished(first.id))).toMatchObject({ outcome: 'SUCCEEDED' });
+});
+
+test('a replication that retries lets a deployment pass, and is gone on with', async () => {
+  const { lab, server } = await open();
+  const fault = {
+    kind: 'refuse',
+    method: 'POST',
+    path: '/migrate$',
+    status: 595,
+    reason: 'No route to host',
+  } as const;
+  const { fault: id } = await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
+  const request = { clusterId, vmids: [9000], trigger: 'MUTATION' } as const;
+  const [run] = (await lab.drive(server.replicator.request(request))) ?? [];
+  const runId = run?.id ?? 0;
+  await lab.drive(untilRetrying(server, runId));
+  const deployment = await deploy({ lab, server }, 9500);
+  expect(await lab.drive(server.replicator.finished(deployment.id))).toMatchObject({ outcome: 'SUCCEEDED' });
+  // Paused meanwhile: what is half made is finished all the same.
+  await lab.drive(server.replicator.pause(clusterId));
+  await lab.simulator.control({ do: 'fault-off', cluster: clusterId, id });
+  expect(await lab.drive(server.replicator.finished(runId))).toMatchObject({ outcome: 'SUCCEEDED' });
+});
+
+test('two runs that both wait for their next tries do not keep each other busy', async () => {
+  const { lab, server } = await open();
+  const fault = { kind: 'guest-locked', vmid: 9000, lock: 'backup' } as const;
+  await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
+  const first = await deploy({ lab, server }, 9000, { twice: true });
+  const second = await deploy({ lab, server }, 9000, { twice: true });
+  const both = Promise.all([first, second].map(({ id }) => server.replicator.finished(id)));
+  const ended = await lab.drive(both);
+  expect(ended?.map(({ outcome, errorCode }) => [outcome, errorCode])).toEqual([
+    ['FAILED', 'LOCKED'],
+    ['FAILED', 'LOCKED'],
+  ]);
+});
+
+test('a run is worked on unless it rests or is held; what is half made is finished, held or not', () => {
+  const facts = fc.record({ held: fc.boolean(), halfMade: fc.boolean(), rests: fc.boolean() });
+  fc.assert(
+    fc.property(facts, (given) => {
+      const { held, halfMade, rests } = given;
+      const queued = { pausable: true, cancelRequestedAt: null };
+      expect(isRunnable(queued, given)).toBe(!rests && (!held || halfMade));
+      expect(isRunnable({ ...queued, pausable: false }, given)).toBe(!rests);
+      expect(isRunnable({ ...queued, cancelRequestedAt: new Date(1) }, given)).toBe(true);
+    }),
+  );
+});

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { computeOutcome } from '../../src/jobs/run-executor.ts';
+import type { StepPhase } from '../../src/jobs/rows.ts';
+
+test.each<[StepPhase[], boolean, string]>([
+  [[], false, 'SUCCEEDED'],
+  [[], true, 'CANCELLED'],
+  [['DONE', 'DONE'], false, 'SUCCEEDED'],
+  [['DONE', 'DONE'], true, 'SUCCEEDED'],
+  [['DONE', 'FAILED'], false, 'PARTIAL'],
+  [['FAILED'], false, 'FAILED'],
+  [['DONE', 'CANCELLED'], true, 'CANCELLED'],
+])('steps %j, cancelled %s: %s', (phases, cancelled, outcome) => {
+  expect(
+    computeOutcome(
+      phases.map((phase) => ({ phase })),
+      cancelled,
+    ),
+  ).toBe(outcome);
+});

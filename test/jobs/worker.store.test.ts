@@ -1,0 +1,34 @@
+import { afterEach, expect, test } from 'vitest';
+import { createLaboratory, type Laboratory } from '../features/replication/support/laboratory.ts';
+import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
+
+const second = 1_000;
+
+let laboratory: Laboratory;
+afterEach(() => laboratory.close());
+
+test('what another process has written, and told nobody of, is done within seconds', async () => {
+  const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
+  laboratory = await createLaboratory({ world, intervals: { runMs: 60 * second } });
+  const { store, clock, drive } = laboratory;
+  const write = (paused: boolean) =>
+    drive(store.prisma.cluster.update({ where: { id: clusterId }, data: { paused } }));
+  const countRuns = () => store.prisma.replicationRun.count();
+  await laboratory.settle(laboratory.boot());
+  await write(true);
+  await drive(clock.sleep(10 * second));
+  const before = await countRuns();
+  await drive(clock.sleep(70 * second));
+  expect(await countRuns()).toBe(before);
+  await write(false);
+  await drive(clock.sleep(7 * second));
+  expect(await countRuns()).toBe(before + 1);
+
+  const asked = { clusterId, kind: 'REPLICATION', trigger: 'MUTATION' } as const;
+  await drive(clock.sleep(20 * second));
+  const { id } = await store.prisma.replicationRun.create({ data: asked });
+  await drive(clock.sleep(20 * second));
+  expect(await store.prisma.replicationRun.findUnique({ where: { id } })).toMatchObject({
+    status: 'FINISHED',
+  });
+});

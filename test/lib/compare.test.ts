@@ -1,0 +1,8 @@
+import { expect, it } from 'vitest';
+import { compareStrings } from '../../src/lib/compare.ts';
+
+it('sorts like a plain sort, and leaves equals in their order', () => {
+  const texts = ['pve2', 'pve10', 'Pve1', '', 'ü', 'pve2'];
+  expect(texts.toSorted(compareStrings)).toEqual(texts.toSorted());
+  expect([compareStrings('a', 'a'), compareStrings('a', 'b'), compareStrings('b', 'a')]).toEqual([0, -1, 1]);
+});

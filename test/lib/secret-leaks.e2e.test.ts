@@ -1,0 +1,220 @@
+/** A server with all that it does, on two simulated clusters: none of the secrets it uses is to be found anywhere. */
+import { randomUUID } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { z } from 'zod';
+import { createScaledClock } from '../../src/cli/commands/demo/scaled-clock.ts';
+import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
+import type { SimulatorRequest } from '../../src/simulator/http/message.ts';
+import type { WorldInput } from '../../src/simulator/world/schema.ts';
+import { systemClock } from '../../src/lib/clock.ts';
+import { createTempFolder, runHub, startHub, type RunningHub } from '../cli/support.ts';
+import { buildWorld, user } from '../features/replication/support/small-world.ts';
+import { isSigned, startReceiver, type Receiver } from '../webhooks/support/receiver.ts';
+import { findInFiles, findSecrets, listForms, readProcessList } from './support/find-secrets.ts';
+
+/** Random, as everything is looked through for it, with characters that URLs and JSON write in another way. */
+const createSecret = (name: string) => `${name}/${randomUUID()}+&= %`;
+
+/** All that is used; what servers make up joins them. */
+const secrets: Record<string, string> = {
+  password: createSecret('password'),
+  clusterToken: randomUUID(),
+  apiToken: `api-${randomUUID()}`,
+  secretKey: `key-${randomUUID()}`,
+  webhook: createSecret('webhook'),
+  changedWebhook: createSecret('changed'),
+  deletedWebhook: createSecret('deleted'),
+};
+const { password = '', apiToken = '', secretKey = '' } = secrets;
+const place = createTempFolder();
+/** All that the server and its commands have said, but for what is shown once. */
+const outputs: string[] = [];
+let simulator: StartedSimulator;
+let receiver: Receiver;
+let server: RunningHub;
+let url = '';
+
+beforeAll(async () => {
+  receiver = await startReceiver();
+  const clock = createScaledClock(systemClock, 20);
+  simulator = await startSimulator({ world: buildTwoClusters(), clock, onRequest: recordSession });
+  const [first, second] = ['first', 'second'].map((id) => {
+    const address = simulator.addresses.find(({ cluster }) => cluster === id);
+    return { id, host: `127.0.0.1:${address?.port}`, fingerprint: address?.fingerprint };
+  });
+  const token = `${user}!hub=${secrets['clusterToken']}`;
+  const clusters = [
+    { ...first, user, password },
+    { ...second, token },
+  ];
+  writeFileSync(join(place.folder, 'clusters.json'), JSON.stringify(clusters), { mode: 0o600 });
+  const words = ['serve', '--json', '--log-level', 'trace', '--port', '0'];
+  server = startHub(words, { folder: place.folder, environment });
+  [, url = ''] = await server.waitFor(/^\{"url":"([^"]+)"\}$/);
+}, 60_000);
+
+afterAll(async () => {
+  server.kill();
+  await server.ended;
+  await simulator.close();
+  await receiver.close();
+  place.remove();
+});
+
+const environment = {
+  API_TOKEN: apiToken,
+  SECRET_KEY: secretKey,
+  WEBHOOK_ALLOW: '127.0.0.1',
+  DATABASE_URL: 'file:./hub.db',
+};
+
+/** One cluster that is logged in to with a password, one with a token. */
+function buildTwoClusters(): WorldInput {
+  const [cluster] = buildWorld({ nodes: 2, bytes: 1024 ** 2 }).clusters;
+  if (!cluster) throw new TypeError('no cluster');
+  const tokens = [{ user, id: 'hub', secret: secrets['clusterToken'], privsep: false }];
+  return {
+    clusters: [
+      { ...cluster, id: 'first', name: 'first', users: [{ id: user, password }] },
+      { ...cluster, id: 'second', name: 'second', tokens },
+    ],
+  };
+}
+
+/** Tickets are as good as the password for two hours. */
+function recordSession({ headers = {} }: SimulatorRequest): void {
+  const ticket = /PVEAuthCookie=([^;]+)/.exec(headers['cookie'] ?? '')?.[1];
+  if (ticket !== undefined) secrets['ticket'] = decodeURIComponent(ticket);
+  const csrf = headers['csrfpreventiontoken'];
+  if (csrf !== undefined) secrets['csrf'] = csrf;
+}
+
+async function send(path: string, request: RequestInit = {}, token = apiToken): Promise<string> {
+  const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
+  return (await fetch(url + path, { headers, ...request })).text();
+}
+
+/** Sends a mutation and answers its payload, which counts as said unless it shows a token. */
+async function sendQuery(mutation: string, input: object, fields = 'userErrors { code message }') {
+  const type = `${mutation.charAt(0).toUpperCase()}${mutation.slice(1)}Input!`;
+  const query = `mutation ($input: ${type}) { ${mutation}(input: $input) { ${fields} } }`;
+  const text = await send('/graphql', {
+    method: 'POST',
+    body: JSON.stringify({ query, variables: { input } }),
+  });
+  const answer = z
+    .object({ data: z.record(z.string(), z.looseObject({})).nullish() })
+    .parse(JSON.parse(text));
+  const payload = answer.data?.[mutation] ?? {};
+  if (!('token' in payload)) outputs.push(text);
+  return payload;
+}
+
+/** Makes a token, gives it another secret and uses both. */
+async function useTokens(): Promise<void> {
+  const expiresAt = new Date(Date.now() + 3_600_000);
+  const shown = z.object({ token: z.string() });
+  const made = shown.parse(await sendQuery('createToken', { name: 'ci', role: 'ADMIN', expiresAt }, 'token'));
+  secrets['madeToken'] = made.token;
+  outputs.push(await send('/api/templates', {}, made.token));
+  secrets['rotatedToken'] = shown.parse(await sendQuery('rotateToken', { id: 1 }, 'token')).token;
+  for (const token of [made.token, secrets['rotatedToken'], `${made.token}x`])
+    outputs.push(await send('/health', {}, token));
+  await sendQuery('revokeToken', { id: 1 });
+}
+
+async function useWebhooks(): Promise<void> {
+  for (const secret of [secrets['webhook'], secrets['deletedWebhook']])
+    await sendQuery('createWebhook', { url: receiver.url, secret });
+  await sendQuery('testWebhook', { id: 2 });
+  await sendQuery('deleteWebhook', { id: 2 });
+  await sendQuery('updateWebhook', { id: 1, secret: secrets['changedWebhook'] });
+  await sendQuery('testWebhook', { id: 1 });
+}
+
+/** Requests that are wrong, with a secret where none should be. */
+async function sendInvalidRequests(): Promise<void> {
+  const secret = JSON.stringify(secrets['webhook']);
+  await sendQuery('createWebhook', { url: receiver.url, seecret: secrets['webhook'] });
+  await sendQuery('createWebhook', { url: 5, secret: secrets['webhook'] });
+  for (const query of [
+    `mutation { createWebhook(input: { url: "x", secret: ${secret} `,
+    `mutation { createWebhook(input: { url: "x", seecret: ${secret} }) { webhook { id } } }`,
+  ])
+    outputs.push(await send('/graphql', { method: 'POST', body: JSON.stringify({ query }) }));
+  outputs.push(await send('/graphql', { method: 'POST', body: `{"query": ${secret}` }));
+  outputs.push(await send(`/api/templates?token=${apiToken}`), await send(`/${apiToken}`, {}, 'wrong'));
+}
+
+async function replicate(): Promise<void> {
+  await sendQuery('replicate', {});
+  const query =
+    '{ replicationRuns { nodes { outcome stepsDone } } clusters { clusterId status } auditEvents { nodes { who what input code } } }';
+  const read = () => send('/graphql', { method: 'POST', body: JSON.stringify({ query }) });
+  await expect.poll(read, { timeout: 90_000, interval: 500 }).not.toContain('"outcome":null');
+  outputs.push(await read());
+  expect(outputs.at(-1)).toMatch(/"outcome":"SUCCEEDED","stepsDone":[1-9]/);
+}
+
+async function runCommands(): Promise<void> {
+  const remote = ['--server', url];
+  for (const words of [
+    ['stats', ...remote],
+    ['audit', ...remote],
+    ['token', 'list'],
+    ['config', 'print'],
+    ['doctor'],
+    ['template', 'list', '--json'],
+  ]) {
+    const { stdout, stderr } = await runHub(words, { folder: place.folder, environment });
+    outputs.push(stdout, stderr);
+  }
+}
+
+it('of a full run no secret is in log, errors, answers, process list, database or WAL', async () => {
+  await useTokens();
+  await useWebhooks();
+  await sendInvalidRequests();
+  await replicate();
+  const isAlive = readProcessList();
+  expect(isAlive).toContain('serve --json --log-level trace');
+  outputs.push(isAlive);
+  await runCommands();
+  for (const path of ['/metrics', '/health', '/graphiql', '/openapi.json', '/']) outputs.push(await send(path));
+  const found = () => findInFiles(secrets, place.folder, ['clusters.json']);
+  expect(found()).toEqual([]);
+  server.kill();
+  const { stdout, stderr } = await server.ended;
+  outputs.push(stdout, stderr);
+  expect(found()).toEqual([]);
+  expect(outputs.filter((text) => findSecrets(secrets, text).length > 0)).toEqual([]);
+  // They were all used.
+  const signed = (secret = '') => receiver.requests.some((request) => isSigned(request, secret));
+  expect([secrets['deletedWebhook'], secrets['changedWebhook']].map(signed)).toEqual([true, true]);
+  expect(Object.keys(secrets)).toEqual(
+    expect.arrayContaining(['ticket', 'csrf', 'madeToken', 'rotatedToken']),
+  );
+}, 240_000);
+
+it('a secret is found in each of its forms, wherever it stands', () => {
+  const text = 'pa/55 wörd+';
+  const forms = ['', 'a', 'ab'].map((before) => Buffer.from(`${before}${text}:x`).toString('base64'));
+  const others = [text, encodeURIComponent(text), `x=${String(new URLSearchParams({ text }))}`];
+  for (const form of [...forms, ...others])
+    expect(findSecrets({ text }, Buffer.from(`<${form}>`))).toEqual(['text']);
+  expect(findSecrets({ text }, 'pa/55')).toEqual([]);
+  expect(listForms(text).every((form) => form.length > 8)).toBe(true);
+});
+
+it.each([
+  ['--database', 'postgresql://hub:hunter2@db/hub', 'DATABASE_URL_FILE'],
+  ['--database', 'postgresql://db/hub?password=hunter2', 'DATABASE_URL_FILE'],
+  ['--server', 'https://hub:hunter2@hub.example.org', 'API_TOKEN_FILE'],
+])('%s %s is refused: the list of processes would show it', async (option, value, instead) => {
+  const { code, stderr } = await runHub(['stats', option, value], place);
+  expect(code).not.toBe(0);
+  expect(stderr).toContain(instead);
+  expect(stderr).not.toContain('hunter2');
+});

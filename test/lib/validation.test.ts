@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { isStorable } from '../../src/lib/validation.ts';
+
+test.each([
+  ['', true],
+  ['Ünïcöde 🐍', true],
+  ['a\0', false],
+  [2n ** 63n - 1n, true],
+  [2n ** 63n, false],
+  [-(2n ** 63n), true],
+  [new Date('0001-01-01T00:00:00Z'), true],
+  [new Date('0000-12-31T23:59:59Z'), false],
+  [new Date('9999-12-31T23:59:59Z'), true],
+  [new Date('+010000-01-01T00:00:00Z'), false],
+])('case %#: what both databases can hold, and nothing else', (value, storable) => {
+  expect(isStorable(value)).toBe(storable);
+});

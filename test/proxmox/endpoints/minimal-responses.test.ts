@@ -1,0 +1,181 @@
+/** What an endpoint makes of an answer that leaves out all that may be left out. */
+import { describe, expect, it } from 'vitest';
+import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
+import { getPermissions } from '../../../src/proxmox/endpoints/access.ts';
+import { listClusterResources } from '../../../src/proxmox/endpoints/cluster-resources.ts';
+import { getClusterCaFingerprint } from '../../../src/proxmox/endpoints/nodes.ts';
+import { getClusterStatus, listMappings, listNodesInMaintenance } from '../../../src/proxmox/endpoints/cluster.ts';
+import { getFeature, getGuestConfig } from '../../../src/proxmox/endpoints/guest-config.ts';
+import { getGuestStatus, listGuests } from '../../../src/proxmox/endpoints/guests.ts';
+import { getTaskLog, getTaskStatus, listNodeTasks } from '../../../src/proxmox/endpoints/tasks.ts';
+import { createTestClient } from '../support/recorded.ts';
+
+const guest = { kind: 'qemu', node: 'pve1', vmid: 100 } as const;
+const upid = 'UPID:pve1:0035D677:03AB00C3:00000007:qmclone:9000:hub@pve:';
+const task = { upid, node: 'pve1', type: 'qmclone', id: '9000', user: 'hub@pve', startTime: 7 };
+const nameless = 'UPID:pve1:0035D677:03AB00C3:00000007:vzdump::hub@pve:';
+
+const calls: Record<
+  string,
+  [(client: ProxmoxClient) => Promise<unknown>, [given: unknown, made: unknown][]]
+> = {
+  getPermissions: [getPermissions, [[null, {}]]],
+  getClusterStatus: [
+    getClusterStatus,
+    [
+      [[], { quorate: true, members: [] }],
+      [[{ type: 'cluster', name: 'c' }], { name: 'c', quorate: false, members: [] }],
+      [
+        [{ type: 'node', name: 'a' }],
+        { quorate: true, members: [{ name: 'a', nodeId: 0, online: false, local: false }] },
+      ],
+    ],
+  ],
+  getOwnAuthority: [
+    async (client) => ({ authority: await getClusterCaFingerprint(client) }),
+    [
+      [null, { authority: undefined }],
+      [
+        [{ filename: 'pve-ssl.pem', subject: '/O=PVE Cluster Manager CA', fingerprint: 'AB' }],
+        { authority: undefined },
+      ],
+      // Somebody's own may have signed the certificates of several clusters.
+      [
+        [{ filename: 'pve-root-ca.pem', subject: '/O=Example School', fingerprint: 'AB' }],
+        { authority: undefined },
+      ],
+      [
+        [{ filename: 'pve-root-ca.pem', subject: '/O=PVE Cluster Manager CA', fingerprint: 'AB' }],
+        { authority: 'AB' },
+      ],
+    ],
+  ],
+  listGuests: [
+    (client) => listGuests(client, guest),
+    [
+      [null, []],
+      [[{ vmid: 7 }], [{ vmid: 7, status: 'unknown', template: false, tags: [] }]],
+    ],
+  ],
+  getGuestStatus: [
+    (client) => getGuestStatus(client, guest),
+    [{}, { ha: {} }, { ha: { managed: 0 } }, { ha: { managed: 1 } }].map((given, place) => [
+      given,
+      { vmid: 100, status: 'unknown', template: false, tags: [], haManaged: place === 3 },
+    ]),
+  ],
+  getFeature: [
+    (client) => getFeature(client, guest, { feature: 'clone' }),
+    [[{ hasFeature: 0 }, { has: false, nodes: [] }]],
+  ],
+  getGuestConfig: [
+    (client) => getGuestConfig(client, guest),
+    [
+      [
+        { digest: 'd', lock: null, lxc: [['a', 'b']] },
+        { digest: 'd', template: false, tags: [], protection: false, disks: [], options: { digest: 'd' } },
+      ],
+      [
+        {
+          digest: 'd',
+          memory: 'current=2048',
+          meta: 'creation-qemu=9,ctime=5',
+          smbios1: 'uuid=u',
+          parent: '',
+        },
+        { memory: 2048, createdAt: 5, uuid: 'u', parent: undefined },
+      ],
+    ],
+  ],
+  listNodesInMaintenance: [
+    listNodesInMaintenance,
+    [
+      [
+        [
+          { type: 'lrm', node: 'a', status: 'a (maintenance mode, Fri)' },
+          { type: 'lrm', node: 'b', status: 'b (idle, Fri)' },
+          { type: 'lrm', node: 'c' },
+          { type: 'lrm', status: 'd (maintenance mode, Fri)' },
+          { type: 'master', node: 'e', status: 'e (maintenance mode, Fri)' },
+        ],
+        ['a'],
+      ],
+    ],
+  ],
+  listMappings: [
+    (client) => listMappings(client, 'pci'),
+    [
+      [
+        [{ id: 'x' }, { id: 'y', map: ['node=a,path=0000:01:00', 'path=0000:02:00'] }],
+        [
+          { id: 'x', nodes: [] },
+          { id: 'y', nodes: ['a'] },
+        ],
+      ],
+    ],
+  ],
+  listNodeTasks: [
+    (client) => listNodeTasks(client, 'pve1'),
+    [
+      [[{ upid }], [{ ...task, running: true }]],
+      [[{ upid, status: 'OK' }], [{ ...task, running: false, exitStatus: 'OK' }]],
+      [[{ upid, endtime: 9 }], [{ ...task, running: false, endTime: 9 }]],
+      [[{ upid: nameless }], [{ type: 'vzdump', id: undefined }]],
+    ],
+  ],
+  getTaskStatus: [
+    (client) => getTaskStatus(client, upid),
+    [
+      [{ status: 'running' }, { ...task, running: true }],
+      [
+        { status: 'stopped', exitstatus: 'OK', user: 'root@pam' },
+        { user: 'root@pam', running: false },
+      ],
+    ],
+  ],
+  getTaskLog: [
+    (client) => getTaskLog(client, upid),
+    [
+      [null, { lines: [] }],
+      [[{ n: 2, t: 'b' }, { n: 1 }], { lines: ['', 'b'] }],
+      [[{ n: 1, t: 'no content' }], { lines: [] }],
+      [
+        [
+          { n: 1, t: 'no content' },
+          { n: 2, t: 'x' },
+        ],
+        { lines: ['no content', 'x'] },
+      ],
+    ],
+  ],
+};
+
+describe.each(Object.entries(calls))('%s', (_name, [call, answers]) => {
+  it.each(answers)('%j', async (data, made) => {
+    const { client } = createTestClient(async () => ({ status: 200, reason: 'OK', body: JSON.stringify({ data }) }));
+    expect(await call(client)).toMatchObject(Object(made));
+  });
+});
+
+const place = { node: 'pve1' };
+
+it.each([
+  [{ type: 'qemu', vmid: 1, ...place }, [1, 0, 0]],
+  [{ type: 'lxc', vmid: 1, ...place }, [1, 0, 0]],
+  [{ type: 'qemu', vmid: 1 }, [0, 0, 0]],
+  [{ type: 'qemu', ...place }, [0, 0, 0]],
+  [{ type: 'openvz', vmid: 1, ...place }, [0, 0, 0]],
+  [{ type: 'node', ...place }, [0, 1, 0]],
+  [{ type: 'node' }, [0, 0, 0]],
+  [{ type: 'storage', storage: 's', ...place }, [0, 0, 1]],
+  [{ type: 'storage', storage: 's' }, [0, 0, 0]],
+  [{ type: 'storage', ...place }, [0, 0, 0]],
+  [{ type: 'sdn', storage: 's', vmid: 1, ...place }, [0, 0, 0]],
+])('a row of the cluster counts where all is said that names it: %j', async (row, counts) => {
+  const body = JSON.stringify({ data: [row] });
+  const { client } = createTestClient(async () => ({ status: 200, reason: 'OK', body }));
+  const { guests, nodes, storages } = await listClusterResources(client);
+  expect([guests, nodes, storages].map((list) => list.length)).toEqual(counts);
+  for (const { status } of [...guests, ...nodes]) expect(status).toBe('unknown');
+  for (const storage of storages) expect(storage).toMatchObject({ available: false, shared: false });
+});

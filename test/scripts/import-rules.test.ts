@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { findImportViolations } from '../../scripts/import-rules.ts';
+
+function check(sources: Record<string, string>): string[] {
+  return findImportViolations(new Map(Object.entries(sources))).map(({ code }) => code);
+}
+
+test.each([
+  ['jobs/a.ts', '../store/store.ts'],
+  ['jobs/a.ts', './lease.ts'],
+  ['features/links/a.ts', '../replication/index.ts'],
+  ['cli/commands/demo/a.ts', '../../../simulator/simulator.ts'],
+  ['store/a.ts', '../../prisma/generated/sqlite/client.ts'],
+  ['lib/a.ts', 'zod'],
+])('allows %s to import %s', (file, target) => {
+  expect(check({ [file]: `import { a } from '${target}';` })).toEqual([]);
+});
+
+test.each([
+  ['jobs/a.ts', '../features/replication/index.ts', 'NOT_ALLOWED'],
+  ['features/links/a.ts', '../classes/index.ts', 'NOT_ALLOWED'],
+  ['features/classes/a.ts', '../../dashboard/main.tsx', 'NOT_ALLOWED'],
+  ['dashboard/a.tsx', '../lib/clock.ts', 'NOT_ALLOWED'],
+  ['dashboard/a.tsx', '../../prisma/generated/sqlite/client.ts', 'NOT_ALLOWED'],
+  ['simulator/a.ts', '../proxmox/client.ts', 'NOT_ALLOWED'],
+  ['cli/a.ts', '../simulator/simulator.ts', 'NOT_ALLOWED'],
+  ['app/a.ts', '../../test/support/config.ts', 'NOT_ALLOWED'],
+  ['graphql/a.ts', '../features/links/service.ts', 'PRIVATE_FILE'],
+  ['guests/a.ts', '../jobs/lease.ts', 'PRIVATE_FILE'],
+  ['app/a.ts', '../guests/clone.ts', 'PRIVATE_FILE'],
+  ['features/links/plan/a.ts', '../handlers/transfer.ts', 'IMPURE_PLAN'],
+  ['features/links/plan/a.ts', '../service.ts', 'IMPURE_PLAN'],
+  ['features/unlisted/a.ts', 'zod', 'UNKNOWN_MODULE'],
+])('rejects %s importing %s with %s', (file, target, code) => {
+  expect(check({ [file]: `import { a } from '${target}';` })).toEqual([code]);
+});
+
+test.each([
+  "import './b.ts';",
+  "import type { B } from './b.ts';",
+  "export type { B } from './b.ts';",
+  "export * from './b.ts';",
+  "/* … */ await import('./b.ts');",
+])('detects a cycle through %s', (source) => {
+  expect(check({ 'lib/a.ts': source, 'lib/b.ts': "import type { A } from './a.ts';" })).toEqual(['CYCLE']);
+});

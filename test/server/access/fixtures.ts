@@ -1,0 +1,89 @@
+import type { Store } from '../../../src/store/store.ts';
+
+/** What there is of one cluster, to be asked for. */
+export interface AccessFixtures {
+  readonly clusterId: string;
+  /** Where the stream of activity was before there were these things. */
+  readonly cursor: string;
+  readonly classId: number;
+  readonly runId: number;
+  readonly templateId: number;
+  readonly vmid: number;
+}
+
+function writeFamily(clusterId: string): string {
+  const originals = { vmids: [4711], clusters: [clusterId] };
+  return JSON.stringify({ name: `family-of-${clusterId}`, originals, version: { from: 'CREATED' } });
+}
+
+/** Adds of everything something to a cluster; names and texts of it have the cluster's id in them. */
+export async function addAccessFixtures({ prisma, changes }: Store, clusterId: string): Promise<AccessFixtures> {
+  const cursor = await changes.findEnd();
+  const { host: clusterIp } = await prisma.cluster.findUniqueOrThrow({ where: { id: clusterId } });
+  const node = `node-of-${clusterId}`;
+  await prisma.node.create({ data: { clusterId, name: node, state: 'ONLINE' } });
+  const storage = { clusterId, node, name: `storage-of-${clusterId}`, type: 'dir', content: 'images' };
+  await prisma.storage.create({ data: { ...storage, shared: false, active: true, enabled: true } });
+  const verdict = { clusterId, sourceVmid: 4711, node: `${node}-3`, status: 'NOT_WANTED' } as const;
+  await prisma.planVerdict.create({ data: { ...verdict, reasonCode: 'EXCLUDED_NODE', reason: clusterId } });
+  const made = await prisma.class.create({
+    data: { name: `class of ${clusterId}`, clusterId, sourceVmid: 4711, vmidFirst: 10_000, vmidLast: 10_099 },
+  });
+  const family = await prisma.family.create({
+    data: { name: `family-of-${clusterId}`, spec: writeFamily(clusterId) },
+  });
+  const version = await prisma.familyVersion.create({
+    data: { familyId: family.id, name: '1', appearedAt: new Date() },
+  });
+  const clone = { clusterId, vmid: 4800, node, name: `clone on ${clusterId}`, linked: true };
+  await prisma.versionClone.create({ data: { ...clone, versionId: version.id } });
+  const template = await prisma.template.create({
+    data: {
+      name: 'same-name',
+      vmid: 4711,
+      node,
+      clusterId,
+      clusterIp,
+      classId: made.id,
+      versionId: version.id,
+    },
+  });
+  await prisma.template.create({
+    data: {
+      name: `replica on ${clusterId}`,
+      vmid: 4712,
+      node: `${node}-2`,
+      clusterId,
+      clusterIp,
+      isReplica: true,
+      sourceVmid: 4711,
+      sourceNode: node,
+    },
+  });
+  const run = await prisma.replicationRun.create({
+    data: { clusterId, trigger: 'TIMER', status: 'FINISHED', outcome: 'FAILED', kind: 'REPLICATION' },
+  });
+  await prisma.replicationStep.create({
+    data: {
+      runId: run.id,
+      clusterId,
+      sourceVmid: 4711,
+      targetNode: `${node}-2`,
+      way: 'LOCAL',
+      name: `step of ${clusterId}`,
+      token: `token-${clusterId}`,
+    },
+  });
+  await prisma.templateChange.create({
+    data: {
+      at: new Date(),
+      kind: 'APPEARED',
+      clusterId,
+      templateId: template.id,
+      vmid: 4711,
+      name: `change of ${clusterId}`,
+      node,
+    },
+  });
+  return { clusterId, cursor, classId: made.id, runId: run.id, templateId: template.id, vmid: 4711 };
+}

@@ -1,0 +1,45 @@
+import type { Services } from '../../../src/graphql/services.ts';
+import { JobEvents } from '../../../src/jobs/events.ts';
+import { JobError } from '../../../src/jobs/errors.ts';
+
+/** What a mutation answers that was let through to its service. */
+export const stubErrorCode = 'STOPPED';
+
+/** Services that do nothing, and say so: whoever gets there was let through. */
+export function createStubServices(): Services {
+  const reach = (): Promise<never> => Promise.reject(new JobError(stubErrorCode, 'reached'));
+  return {
+    replicator: {
+      events: new JobEvents(),
+      findHolds: async () => new Map(),
+      readPolicies: async () => new Map(),
+      readSchedule: async () => ({ scanMs: 0, runMs: 0, nextScanAt: undefined, nextRunAt: undefined }),
+      cancel: reach,
+      pause: reach,
+      plan: reach,
+      progress: reach,
+      removeReplicas: reach,
+      request: reach,
+      resetPolicy: reach,
+      resume: reach,
+      retry: reach,
+      scan: reach,
+      setPolicy: reach,
+    },
+    classes: {
+      addStudents: reach,
+      attachMachine: reach,
+      createClass: reach,
+      deleteClass: reach,
+      deployClass: reach,
+      previewClass: reach,
+      registerClassTemplate: reach,
+      resetStudent: reach,
+    },
+    doctor: { examine: reach },
+    links: { list: async () => [], plan: reach, reset: reach, set: reach, tryOut: reach },
+    families: { promote: reach, remove: reach, revoke: reach, rollback: reach, save: reach },
+    webhooks: { create: reach, update: reach, remove: reach, test: reach },
+    tokens: { create: reach, revoke: reach, rotate: reach },
+  };
+}

@@ -1,0 +1,323 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { createTokenService } from '../../../src/access/token-service.ts';
+import { systemClock } from '../../../src/lib/clock.ts';
+import { Browser } from '../../support/browser.ts';
+import { startIssuer, type TestIssuer } from '../../support/issuer.ts';
+import { apiToken } from '../access/callers.ts';
+import { startHub, type StartedHub } from '../start-hub.ts';
+import { createOidcConfig } from './oidc-config.ts';
+
+let issuer: TestIssuer;
+let hub: StartedHub;
+beforeAll(async () => {
+  const accounts = {
+    ada: { preferred_username: 'ada.l', groups: ['staff', 'hub-admins'], clusters: '*' },
+    ben: { groups: 'staff', clusters: ['cluster2'] },
+    eve: { groups: ['hub-admins '], clusters: '*' },
+  };
+  issuer = await startIssuer({ accounts });
+  hub = await startHub({ settings: { apiToken, signOn: createOidcConfig(issuer) } });
+});
+afterAll(async () => {
+  await hub.close();
+  await issuer.close();
+});
+afterEach(() => {
+  issuer.user = 'ada';
+});
+
+async function signIn(user = 'ada', to = '/api/templates/stats') {
+  issuer.user = user;
+  const browser = new Browser();
+  const end = await browser.open(`${hub.url}/auth/login?to=${encodeURIComponent(to)}`);
+  return { browser, end };
+}
+
+const whoAsks = async (browser: Browser): Promise<unknown> => {
+  const response = await browser.send(`${hub.url}/auth/session`);
+  return response.status === 200 ? response.json() : response.status;
+};
+
+describe('a browser', () => {
+  it('is sent to the issuer with a page that it may not see yet, and back to it', async () => {
+    const browser = new Browser();
+    const page = `${hub.url}/graphiql?query=%7Bstats%7D`;
+    const { url, status, way } = await browser.open(page);
+    expect([url, status]).toEqual([page, 200]);
+    const asked = new URL(way.find((place) => place.startsWith(`${issuer.url}/auth?`)) ?? '');
+    expect(Object.fromEntries(asked.searchParams)).toMatchObject({
+      response_type: 'code',
+      code_challenge_method: 'S256',
+      redirect_uri: `${hub.url}/auth/callback`,
+    });
+    expect(await whoAsks(browser)).toEqual({ name: 'ada.l (ada)', role: 'ADMIN', clusterIds: null });
+  });
+
+  it('keeps a cookie that no script reads, without Secure on plain HTTP', async () => {
+    const { browser } = await signIn();
+    const line = browser.set.find((one) => one.startsWith('template-hub-session='));
+    expect(line).toMatch(/; Max-Age=43200; Path=\/; HttpOnly; SameSite=Lax$/);
+    expect([...browser.cookies.keys()]).not.toContain('template-hub-login');
+  });
+
+  it('sees the clusters that its user has, and nothing else', async () => {
+    const { browser, end } = await signIn('ben', '/api/templates');
+    expect(end.text).toContain('10.220.12.6');
+    expect(end.text).not.toContain('10.220.15.249');
+    expect(await whoAsks(browser)).toEqual({ name: 'ben', role: 'VIEWER', clusterIds: ['cluster2'] });
+    expect((await browser.send(`${hub.url}/metrics`)).status).toBe(403);
+  });
+
+  it('of somebody without a role is told so, has no session, and is in the audit by name', async () => {
+    const { browser, end } = await signIn('eve');
+    expect([end.status, end.text]).toEqual([403, expect.stringContaining('you have no role here')]);
+    expect(await whoAsks(browser)).toBe(401);
+    const refused = () => hub.store.prisma.auditEvent.findFirst({ where: { who: 'eve' } });
+    await expect.poll(refused).toMatchObject({ outcome: 'REFUSED', what: 'GET /auth/callback' });
+  });
+
+  it('has its login in the audit', async () => {
+    await signIn();
+    const login = await hub.store.prisma.auditEvent.findFirst({
+      where: { what: 'login', who: 'ada.l (ada)' },
+    });
+    expect(login).toMatchObject({ outcome: 'DONE', role: 'ADMIN', origin: '127.0.0.1' });
+  });
+
+  it('is signed out here and at the issuer; a copy of its cookie is worth nothing', async () => {
+    const { browser } = await signIn();
+    const copy = new Browser();
+    for (const [name, value] of browser.cookies) copy.cookies.set(name, value);
+    const out = await browser.send(`${hub.url}/auth/logout`, {
+      method: 'POST',
+      headers: { origin: hub.url },
+    });
+    expect([out.status, out.headers.get('location')]).toEqual([
+      303,
+      expect.stringContaining(`${issuer.url}/session/end?client_id=hub`),
+    ]);
+    expect([await whoAsks(browser), await whoAsks(copy)]).toEqual([401, 401]);
+  });
+});
+
+describe('a login', () => {
+  it.each([
+    ['https://example.org/', '/'],
+    ['//example.org/', '/'],
+    ['/\\example.org/', '/'],
+    ['/.//example.org/', '/'],
+    ['\t//example.org/', '/'],
+    ['javascript:alert(1)', '/'],
+    ['/auth/login', '/'],
+    [`/graphiql?query=${'x'.repeat(5000)}`, '/'],
+    ['/api/templates?a=b', '/api/templates?a=b'],
+  ])('with the way back %j ends at %s', async (to, path) => {
+    issuer.user = 'ada';
+    const { end } = await signIn('ada', to);
+    const after = end.way[end.way.findIndex((place) => place.startsWith(`${hub.url}/auth/callback`)) + 1];
+    expect(after).toBe(hub.url + path);
+  });
+
+  it('counts as a mutation', async () => {
+    const settings = { signOn: createOidcConfig(issuer), perMinute: { requests: 0, mutations: 1 } };
+    const limited = await startHub({ settings, empty: true });
+    onTestFinished(() => limited.close());
+    const login = async () => (await new Browser().open(`${limited.url}/auth/login?to=/health/live`)).status;
+    expect([await login(), await login()]).toEqual([200, 429]);
+    expect(await limited.store.prisma.auditEvent.count({ where: { what: 'login' } })).toBe(1);
+  });
+
+  it('that another browser began signs nobody in', async () => {
+    const other = new Browser();
+    const begun = await other.send(`${hub.url}/auth/login`);
+    const back = await other.open(begun.headers.get('location') ?? '');
+    const callback = back.way.find((place) => place.startsWith(`${hub.url}/auth/callback`)) ?? '';
+    const victim = new Browser();
+    expect((await victim.open(callback)).status).toBe(400);
+    await victim.send(`${hub.url}/auth/login`);
+    expect((await victim.open(callback)).status).toBe(400);
+    expect(await whoAsks(victim)).toBe(401);
+  });
+
+  it('that the issuer refuses is refused', async () => {
+    const browser = new Browser();
+    const begun = await browser.send(`${hub.url}/auth/login`);
+    const state = new URL(begun.headers.get('location') ?? '').searchParams.get('state');
+    const refused = `${hub.url}/auth/callback?error=access_denied&state=${state}&iss=${issuer.url}`;
+    expect((await browser.open(refused)).status).toBe(403);
+  });
+});
+
+describe('behind a proxy that ends TLS', () => {
+  it('cookies are Secure and of this host alone, and the issuer sends back to the name of the proxy', async () => {
+    const settings = { apiToken, signOn: createOidcConfig(issuer), trustProxy: ['127.0.0.1'] };
+    const other = await startHub({ settings, empty: true });
+    const proxied = { 'x-forwarded-proto': 'https', 'x-forwarded-host': 'hub.example.org' };
+    const browser = new Browser();
+    const authorization = `Bearer ${apiToken}`;
+    const headers = { ...proxied, authorization };
+    await browser.send(`${other.url}/auth/session`, { method: 'POST', headers });
+    expect(browser.set).toEqual([
+      expect.stringMatching(/^__Host-template-hub-session=.*; Path=\/; HttpOnly; Secure; SameSite=Lax$/),
+    ]);
+    const ask = async (origin: string) => {
+      const method = 'POST';
+      const sent = { ...proxied, origin, 'content-type': 'application/json' };
+      const body = '{"query":"{ __typename }"}';
+      return (await browser.send(`${other.url}/graphql`, { method, headers: sent, body })).status;
+    };
+    expect(await ask('https://hub.example.org')).toBe(200);
+    expect(await ask('http://hub.example.org')).toBe(403);
+    const login = await browser.send(`${other.url}/auth/login`, { headers: proxied });
+    const asked = new URL(login.headers.get('location') ?? '');
+    expect(asked.searchParams.get('redirect_uri')).toBe('https://hub.example.org/auth/callback');
+    await other.close();
+  });
+});
+
+describe('a session', () => {
+  it('outlives a restart of the server, and ends after 12 hours', async () => {
+    let now = Date.now();
+    const clock = { now: () => now, sleep: systemClock.sleep };
+    const folder = mkdtempSync(join(tmpdir(), 'template-hub-'));
+    const databaseUrl = `file:${join(folder, 'hub.db')}`;
+    const settings = { apiToken, signOn: createOidcConfig(issuer) };
+    const start = () => startHub({ settings, clock, databaseUrl, empty: true });
+    const first = await start();
+    const browser = new Browser();
+    await browser.open(`${first.url}/auth/login?to=/health/live`);
+    await first.close();
+    const second = await start();
+    const ask = async () => (await browser.send(`${second.url}/auth/session`)).status;
+    expect(await ask()).toBe(200);
+    now += 12 * 3_600_000;
+    expect(await ask()).toBe(401);
+    await second.close();
+    rmSync(folder, { recursive: true });
+  });
+
+  // Only a key that the store has made can be changed while it is open.
+  it('ends when the key of the secrets is changed', async () => {
+    const other = await startHub({ settings: { apiToken }, empty: true });
+    const sessions = [new Browser(), new Browser()];
+    const headers = { authorization: `Bearer ${apiToken}` };
+    for (const browser of sessions)
+      await browser.send(`${other.url}/auth/session`, { method: 'POST', headers });
+    const ask = async (browser?: Browser) => (await browser?.send(`${other.url}/auth/session`))?.status;
+    expect(await ask(sessions[0])).toBe(200);
+    other.store.vault.rotate?.();
+    expect(await ask(sessions[1])).toBe(401);
+    await other.close();
+  });
+});
+
+describe('a cookie', () => {
+  it('that was changed, or never was sealed, lets nobody in', async () => {
+    const { browser } = await signIn();
+    const name = 'template-hub-session';
+    const good = decodeURIComponent(browser.cookies.get(name) ?? '');
+    const identity = { name: 'x', groups: ['hub-admins'], clusters: ['*'] };
+    const proof = { by: 'issuer', issuer: issuer.url, identity };
+    const open = JSON.stringify({ id: 'x', until: Date.now() + 60_000, proof });
+    const flipped = good.slice(0, -3) + (good.at(-3) === 'A' ? 'B' : 'A') + good.slice(-2);
+    const others = [
+      flipped,
+      good.slice(0, 40),
+      open,
+      `sealed:v1:x:${btoa(open)}`,
+      hub.store.vault.seal(open),
+    ];
+    for (const other of others) {
+      browser.cookies.set(name, encodeURIComponent(other));
+      expect(await whoAsks(browser), other).toBe(401);
+    }
+    browser.cookies.set(name, encodeURIComponent(good));
+    expect(await whoAsks(browser)).toMatchObject({ role: 'ADMIN' });
+  });
+
+  it('changes things from pages of this server only', async () => {
+    const { browser } = await signIn();
+    const ask = async (headers: Record<string, string>) =>
+      (
+        await browser.send(`${hub.url}/graphql`, {
+          method: 'POST',
+          headers: { 'content-type': 'application/json', ...headers },
+          body: '{"query":"{ stats { totalTemplates } }"}',
+        })
+      ).status;
+    expect(await ask({ origin: hub.url })).toBe(200);
+    expect(await ask({})).toBe(403);
+    expect(await ask({ origin: 'https://example.org' })).toBe(403);
+    expect(await ask({ origin: 'null' })).toBe(403);
+    // Cookies go to every port of a host.
+    expect(await ask({ origin: 'http://127.0.0.1:1' })).toBe(403);
+    const out = await browser.send(`${hub.url}/auth/logout`, { method: 'POST', headers: { origin: 'null' } });
+    expect(out.status).toBe(403);
+    const mutation = encodeURIComponent(
+      'mutation { revokeToken(input: { id: "1" }) { userErrors { code } } }',
+    );
+    expect((await browser.send(`${hub.url}/graphql?query=${mutation}`)).status).toBe(405);
+  });
+});
+
+describe('a token that was given once', () => {
+  const tokens = () => createTokenService({ store: hub.store, clock: systemClock });
+  const giveToken = async (token: string) => {
+    const browser = new Browser();
+    const headers = { authorization: `Bearer ${token}` };
+    const { status } = await browser.send(`${hub.url}/auth/session`, { method: 'POST', headers });
+    return { browser, status };
+  };
+
+  it('lets a browser in by cookie until it is revoked, and ends its streams', async () => {
+    const { row, text } = await tokens().create({
+      name: 'of a browser',
+      role: 'OPERATOR',
+      clusterIds: ['cluster2'],
+      expiresAt: new Date(Date.now() + 60_000),
+    });
+    const { browser, status } = await giveToken(text);
+    expect(status).toBe(200);
+    expect(browser.set.join()).not.toContain(text.slice(-20));
+    expect(await whoAsks(browser)).toEqual({
+      name: 'of a browser',
+      role: 'OPERATOR',
+      clusterIds: ['cluster2'],
+    });
+    const { ended } = await watch(browser);
+    await tokens().revoke(row.id);
+    expect(await ended).toContain('event: complete');
+    expect(await whoAsks(browser)).toBe(401);
+  });
+
+  it('may be the one of the environment', async () => {
+    const { browser } = await giveToken(apiToken);
+    expect(await whoAsks(browser)).toEqual({ name: 'API_TOKEN', role: 'ADMIN', clusterIds: null });
+  });
+
+  it('must be one of this hub', async () => {
+    const jwt = await issuer.sign({ groups: ['staff'], clusters: ['cluster1'] });
+    const given = [await giveToken('x'), await giveToken(jwt)];
+    expect(given.map(({ status }) => status)).toEqual([401, 400]);
+    expect(given.flatMap(({ browser }) => browser.set)).toEqual([]);
+  });
+});
+
+/** Watches changes of templates until somebody ends it. */
+async function watch(browser: Browser): Promise<{ readonly ended: Promise<string> }> {
+  const query = encodeURIComponent('subscription { templateChanged(after: 0) { kind } }');
+  const headers = { accept: 'text/event-stream' };
+  const response = await browser.send(`${hub.url}/graphql?query=${query}`, { headers });
+  expect(response.status).toBe(200);
+  return { ended: response.text() };
+}
+
+it('what is watched ends when its session does', async () => {
+  const { browser } = await signIn();
+  const { ended } = await watch(browser);
+  await browser.send(`${hub.url}/auth/logout`, { method: 'POST', headers: { origin: hub.url } });
+  expect(await ended).toContain('event: complete');
+});

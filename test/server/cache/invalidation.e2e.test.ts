@@ -1,0 +1,71 @@
+/** Several servers on one PostgreSQL answer from memory, while one of them writes. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { Registry } from 'prom-client';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { z } from 'zod';
+import { startPostgres, type PostgresServer } from '../../support/postgres.ts';
+import { startHub, type StartedHub } from '../start-hub.ts';
+
+const oldestMs = 1_000;
+let postgres: PostgresServer;
+const registries = [1, 2, 3, 4].map(() => new Registry());
+const hubs: StartedHub[] = [];
+
+beforeAll(async () => {
+  postgres = await startPostgres();
+  const databaseUrl = await postgres.createDatabase('fresh');
+  for (const registry of registries) hubs.push(await startHub({ databaseUrl, registry, empty: true }));
+}, 90_000);
+afterAll(async () => {
+  for (const hub of hubs) await hub.close();
+  await postgres.stop();
+});
+
+const answer = z.object({ templates: z.object({ nodes: z.tuple([z.object({ vmid: z.int() })]) }) });
+
+async function readNumber(hub: StartedHub): Promise<number> {
+  const { data } = await hub.query('{ templates(first: 1) { nodes { vmid } } }');
+  return answer.parse(data).templates.nodes[0].vmid;
+}
+
+/** How often answers were found in memory. */
+async function countHits(registry: Registry): Promise<number> {
+  const text = await registry.metrics();
+  return Number(/answer_lookups_total\{outcome="hit"\} (\d+)/.exec(text)?.[1] ?? 0);
+}
+
+test('none of them answers what was replaced more than a second ago, and the one that writes is never behind', async () => {
+  const [writer] = hubs;
+  if (writer === undefined) throw new Error('no hub');
+  const { template, server } = writer.store.prisma;
+  const { id } = await template.create({ data: { name: 'counted', vmid: 100 } });
+  /** When each number was there for all to see. */
+  const written = [performance.now()];
+  const over = new AbortController();
+  const ages = hubs.map(async (hub) => {
+    let oldest = 0;
+    while (!over.signal.aborted) {
+      const asked = performance.now();
+      const replaced = written[(await readNumber(hub)) - 100 + 1];
+      if (replaced !== undefined) oldest = Math.max(oldest, asked - replaced);
+      await delay(20);
+    }
+    return oldest;
+  });
+  for (let number = 1; number <= 25; number += 1) {
+    await template.update({ where: { id }, data: { vmid: 100 + number } });
+    written.push(performance.now());
+    expect(await readNumber(writer)).toBe(100 + number);
+    // A heart-beat is no reason to forget an answer.
+    const seen = { clusterIds: '[]', expiresAt: new Date() };
+    await server.upsert({
+      where: { owner: 'x' },
+      create: { owner: 'x', startedAt: new Date(), ...seen },
+      update: seen,
+    });
+    await delay(100);
+  }
+  over.abort();
+  expect(Math.max(...(await Promise.all(ages)))).toBeLessThan(oldestMs);
+  for (const registry of registries) expect(await countHits(registry)).toBeGreaterThan(20);
+}, 60_000);

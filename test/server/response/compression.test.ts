@@ -1,0 +1,100 @@
+import { request as sendRequest, type IncomingHttpHeaders } from 'node:http';
+import { brotliDecompressSync, gunzipSync } from 'node:zlib';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { negotiateEncoding } from '../../../src/server/response/compression.ts';
+import { createCachedResponse } from '../../../src/server/cache/response-cache.ts';
+import { startHub, type StartedHub } from '../start-hub.ts';
+
+let hub: StartedHub;
+beforeAll(async () => {
+  hub = await startHub();
+});
+afterAll(() => hub.close());
+
+const large = '{ templates(first: 36) { nodes { id name vmid node state clusterIp createdAt updatedAt } } }';
+
+/** Asks as a client does that reads bytes itself. */
+function ask(query: string, headers: Record<string, string> = {}) {
+  return new Promise<{ status: number; headers: IncomingHttpHeaders; body: Buffer }>((resolve, reject) => {
+    const url = `${hub.url}/graphql?query=${encodeURIComponent(query)}`;
+    const sent = sendRequest(url, { headers }, (response) => {
+      const pieces: Buffer[] = [];
+      response.on('data', (piece: Buffer) => pieces.push(piece));
+      response.once('end', () =>
+        resolve({
+          status: response.statusCode ?? 0,
+          headers: response.headers,
+          body: Buffer.concat(pieces),
+        }),
+      );
+    });
+    sent.once('error', reject);
+    sent.end();
+  });
+}
+
+test.each([
+  ['br', 'gzip, deflate, br', brotliDecompressSync],
+  ['gzip', 'gzip;q=1.0, br;q=0', gunzipSync],
+])('a large answer is sent as %s, cold and kept, and is the same', async (encoding, accepted, decode) => {
+  const query = `${large} # ${encoding}`;
+  const plain = await ask(query);
+  expect(plain.headers['content-encoding']).toBeUndefined();
+  expect(plain.headers['vary']).toBe('Accept-Encoding');
+  // Before it is kept, when it is, and afterwards.
+  for (const round of [1, 2, 3, 4]) {
+    const sent = await ask(query, { 'accept-encoding': accepted });
+    expect(sent.headers, `round ${round}`).toMatchObject({
+      'content-encoding': encoding,
+      vary: 'Accept-Encoding',
+      etag: `W/${plain.headers.etag}`,
+      'content-length': String(sent.body.length),
+      'content-type': plain.headers['content-type'],
+    });
+    expect(decode(sent.body)).toEqual(plain.body);
+    expect(sent.body.length).toBeLessThan(plain.body.length / 4);
+  }
+  const { etag = '' } = (await ask(query, { 'accept-encoding': accepted })).headers;
+  for (const taken of [accepted, 'identity']) {
+    const known = await ask(query, { 'accept-encoding': taken, 'if-none-match': etag });
+    expect(known).toMatchObject({ status: 304, headers: { vary: 'Accept-Encoding' } });
+    expect(known.headers['content-encoding']).toBeUndefined();
+    expect(known.body).toHaveLength(0);
+  }
+});
+
+test('an answer that is kept is compressed once', () => {
+  const headers = { 'content-type': 'application/json' };
+  const known = createCachedResponse({ status: 200, headers, body: JSON.stringify(Array(1000).fill('the same')) });
+  const form = known.inForm('br');
+  expect(form.head.headers['content-encoding']).toBe('br');
+  expect(known.inForm('gzip, br')).toBe(form);
+  expect(known.inForm('gzip')).not.toBe(form);
+  expect(known.inForm('gzip')).toBe(known.inForm('gzip, deflate'));
+});
+
+test('small answers and streams are sent as they are', async () => {
+  const headers = { 'accept-encoding': 'br, gzip' };
+  const small = await ask('{ stats { totalTemplates } }', headers);
+  expect(small.headers['content-encoding']).toBeUndefined();
+  expect(small.headers.vary).toBeUndefined();
+  const stream = await ask(large, { ...headers, accept: 'text/event-stream' });
+  expect(stream.headers['content-encoding'] ?? 'none').toBe('none');
+  expect(stream.body.toString()).toMatch(/^:\n\nevent: next\ndata: \{"data"/);
+});
+
+test.each([
+  [undefined, undefined],
+  ['', undefined],
+  ['identity', undefined],
+  ['gzip', 'gzip'],
+  ['br;q=0.5, gzip', 'gzip'],
+  ['identity, gzip;q=0.5', undefined],
+  ['gzip;q=0.5', 'gzip'],
+  ['*', 'br'],
+  ['GZIP;q=0.5, BR', 'br'],
+  ['br;q=0.0, gzip', 'gzip'],
+  ['brotli, gzipped', undefined],
+])('Accept-Encoding: %s', (accepted, encoding) => {
+  expect(negotiateEncoding(accepted)).toBe(encoding);
+});

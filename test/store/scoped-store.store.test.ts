@@ -1,0 +1,64 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
+import { createScopedStore } from '../../src/store/scoped-store.ts';
+import { openTemporaryStore } from '../inventory/support/temporary-store.ts';
+
+let opened: Awaited<ReturnType<typeof openTemporaryStore>>;
+let prisma: PrismaClient;
+let classIds: { ours: number; theirs: number };
+beforeAll(async () => {
+  opened = await openTemporaryStore();
+  const { store } = opened;
+  for (const id of ['ours', 'theirs'])
+    await store.prisma.cluster.create({ data: { id, name: id, host: `${id}.example.org` } });
+  const ours = await store.prisma.class.create({ data: { name: 'our class', clusterId: 'ours' } });
+  const theirs = await store.prisma.class.create({ data: { name: 'their class', clusterId: 'theirs' } });
+  classIds = { ours: ours.id, theirs: theirs.id };
+  // Imported rows may belong to a class of another cluster.
+  const templates = [
+    { name: 'a', vmid: 1, clusterId: 'ours', classId: ours.id },
+    { name: 'b', vmid: 2, clusterId: 'ours', classId: theirs.id },
+    { name: 'c', vmid: 3, clusterId: 'theirs', classId: ours.id },
+  ];
+  await store.prisma.template.createMany({ data: templates });
+  prisma = createScopedStore(store, { clusters: ['ours'], hub: false }).prisma;
+});
+afterAll(() => opened.remove());
+
+test('a relation to one row leads to nothing of another cluster', async () => {
+  const orderBy = { vmid: 'asc' } as const;
+  const selected = await prisma.template.findMany({ orderBy, select: { class: { select: { name: true } } } });
+  expect(selected.map((one) => one.class?.name)).toEqual(['our class', undefined]);
+  const included = await prisma.template.findMany({ orderBy, include: { class: true } });
+  expect(included.map((one) => one.class?.name)).toEqual(['our class', undefined]);
+  const one = await prisma.template.findFirstOrThrow({ where: { vmid: 2 }, include: { class: true } });
+  expect(one).toMatchObject({ name: 'b', class: null });
+});
+
+test('a relation to several rows, and their number, too', async () => {
+  const found = await prisma.class.findUniqueOrThrow({
+    where: { id: classIds.ours },
+    include: {
+      templates: { include: { class: true, cluster: true } },
+      _count: { select: { templates: true } },
+    },
+  });
+  expect(found.templates).toMatchObject([
+    { name: 'a', class: { name: 'our class' }, cluster: { id: 'ours' } },
+  ]);
+  expect(found._count).toEqual({ templates: 1 });
+});
+
+test('rows of another cluster are not there', async () => {
+  expect(await prisma.class.findUnique({ where: { id: classIds.theirs } })).toBeNull();
+  expect(await prisma.template.count()).toBe(2);
+});
+
+test('no read operation returns rows of a table that is reserved for administrators', async () => {
+  const data = { at: new Date(0), who: 'ada', what: 'replicate' };
+  const { id } = await opened.store.prisma.auditEvent.create({ data });
+  expect(await prisma.auditEvent.findUnique({ where: { id } })).toBeNull();
+  expect(await prisma.auditEvent.findFirst({ where: { OR: [{ id }] } })).toBeNull();
+  expect(await prisma.auditEvent.findMany()).toEqual([]);
+  expect(await prisma.auditEvent.count()).toBe(0);
+});

@@ -1,0 +1,27 @@
+import type { Config } from '../../src/config/config.ts';
+import { sqlPlanner } from './sql-planner.ts';
+
+/** The configuration of a hub on loopback that does nothing by itself, and says nothing; `given` says what is to be otherwise. */
+export function createTestConfig(given: Partial<Config> & Pick<Config, 'databaseUrl' | 'clusters'>): Config {
+  return {
+    host: '127.0.0.1',
+    port: 0,
+    sqlPlanner,
+    offline: false,
+    replicateAtStart: false,
+    auditKeep: 0,
+    historyRetention: 0,
+    scanInterval: 0,
+    replicationInterval: 0,
+    log: { level: 'silent', format: 'json' },
+    dashboard: false,
+    graphiql: false,
+    introspection: false,
+    webhookAllow: [],
+    trustProxy: [],
+    streams: { each: 1000, all: 2000 },
+    connections: 10_000,
+    warnings: [],
+    ...given,
+  };
+}

@@ -1,0 +1,67 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import pg from 'pg';
+import { openStore } from '../../src/store/store.ts';
+
+/** The PostgreSQL that was started for all tests; undefined for those whose stores are files of SQLite. */
+const server = process.env['TEST_STORE'] === 'postgresql' ? process.env['TEST_POSTGRESQL'] : undefined;
+
+/** Whether the stores of this run of the tests lie on PostgreSQL. */
+const isOnPostgresql = server !== undefined;
+
+/** The key of its secrets: SQLite makes one of its own, PostgreSQL has to be given one. */
+export const secretKeys = isOnPostgresql ? ['a key of the tests'] : undefined;
+
+/** Returns the URL of an empty, migrated database: `file`, or a new database in the PostgreSQL tier. */
+export async function createTestDatabase(file: string): Promise<string> {
+  if (server === undefined) {
+    const contents = await (migratedSqlite ??= migrateSqlite());
+    if (!existsSync(file)) writeFileSync(file, contents, { mode: 0o600 });
+    return `file:${file}`;
+  }
+  const name = `hub_${process.pid}_${(count += 1)}`;
+  await createDatabase(server, { name, like: await createTemplateDatabase(server) });
+  return getDatabaseUrl(server, name);
+}
+
+let count = 0;
+let templateDatabase: Promise<string> | undefined;
+let migratedSqlite: Promise<Buffer> | undefined;
+
+async function migrateSqlite(): Promise<Buffer> {
+  const folder = mkdtempSync(join(tmpdir(), 'template-hub-migrated-'));
+  const file = join(folder, 'hub.db');
+  const store = await openStore({ url: `file:${file}` });
+  await store.prisma.$queryRawUnsafe('PRAGMA wal_checkpoint(TRUNCATE)');
+  await store.close();
+  const contents = readFileSync(file);
+  rmSync(folder, { recursive: true });
+  return contents;
+}
+
+/** Migrating takes longer than most tests: it is done once in each process, and copied. */
+function createTemplateDatabase(url: string): Promise<string> {
+  const name = `pattern_${process.pid}`;
+  const make = async () => {
+    await createDatabase(url, { name, like: 'template1' });
+    const store = await openStore({ url: getDatabaseUrl(url, name) });
+    await store.close();
+    return name;
+  };
+  return (templateDatabase ??= make());
+}
+
+async function createDatabase(url: string, { name, like }: { name: string; like: string }): Promise<void> {
+  const client = new pg.Client({ connectionString: getDatabaseUrl(url, 'postgres') });
+  await client.connect();
+  try {
+    await client.query(`CREATE DATABASE ${name} TEMPLATE ${like}`);
+  } finally {
+    await client.end();
+  }
+}
+
+function getDatabaseUrl(url: string, name: string): string {
+  return `${url}/${name}`;
+}
