@@ -9,8 +9,8 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { z } from 'zod';
 import { lists } from './busy/lists.ts';
-import { startProgram, waitFor, type Program } from './support/processes.ts';
 import { buildBusyWorld, stepsOfRun } from './busy/world.ts';
+import { startProgram, waitFor, type Program } from './support/processes.ts';
 
 const seconds = Number(process.env['BENCH_SECONDS'] ?? 30);
 const requestsPerSecond = 100;

@@ -92,7 +92,9 @@ async function measureBound(room: Classroom, classId: number, { shared }: Case):
       if (!(await isHealthy(room, upid))) queue.push(target);
     }
   };
-  await room.drive(Promise.all(queues.flatMap((queue) => Array.from({ length: concurrency }, () => work(queue)))));
+  await room.drive(
+    Promise.all(queues.flatMap((queue) => Array.from({ length: concurrency }, () => work(queue)))),
+  );
   return room.clock.now() - started;
 }
 

@@ -14,12 +14,12 @@ import { writeBody } from './clients/fill-variables.ts';
 import { importRows, restRequests } from './clients/imported-rows.ts';
 import { listUnplanned, type FilledDocument } from './clients/planned-share.ts';
 import { readDocuments, screens } from './clients/read-documents.ts';
-import { median } from './support/median.ts';
-import { hubServer, serverFlags } from './support/server-command.ts';
 import { benchCases } from './read/cases.ts';
 import { writeDataset } from './read/dataset.ts';
 import { measure, type BenchRequest, type PerRequest } from './read/measure.ts';
 import { pin, startPinned, type PinnedServer } from './read/pinned-server.ts';
+import { median } from './support/median.ts';
+import { hubServer, serverFlags } from './support/server-command.ts';
 
 const seconds = Number(process.env['BENCH_SECONDS'] ?? 2);
 const warmUp = 1.5;

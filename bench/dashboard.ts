@@ -9,9 +9,9 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { z } from 'zod';
 import { openBrowser } from '../test/browser/open-browser.ts';
-import { startProgram, waitFor, type Program } from './support/processes.ts';
 import { buildLocalCluster } from './busy/world.ts';
 import { watchPage } from './dashboard/watch-page.ts';
+import { startProgram, waitFor, type Program } from './support/processes.ts';
 
 const minutesOfChanges = 30;
 const speed = 10;

@@ -7,9 +7,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { families, writeFamilies } from './families/write-families.ts';
-import { hubServer, serverFlags } from './support/server-command.ts';
 import { measure, type BenchRequest } from './read/measure.ts';
 import { pin, startPinned, type PinnedServer } from './read/pinned-server.ts';
+import { hubServer, serverFlags } from './support/server-command.ts';
 
 const seconds = Number(process.env['BENCH_SECONDS'] ?? 6);
 const rounds = 3;

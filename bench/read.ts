@@ -7,11 +7,11 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { hubServer, serverFlags } from './support/server-command.ts';
 import { benchCases, type BenchCase } from './read/cases.ts';
 import { writeDataset } from './read/dataset.ts';
 import { measure, type Measured } from './read/measure.ts';
 import { pin, startPinned, type PinnedServer } from './read/pinned-server.ts';
+import { hubServer, serverFlags } from './support/server-command.ts';
 
 const seconds = Number(process.env['BENCH_SECONDS'] ?? 4);
 /** Turns that a server's seconds are spread over. */

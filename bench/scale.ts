@@ -15,8 +15,8 @@ import { startSimulator } from '../src/simulator/simulator.ts';
 import { openStore } from '../src/store/store.ts';
 import { password, user } from '../test/features/replication/support/small-world.ts';
 import { startPostgres } from '../test/support/postgres.ts';
-import { startProgram, type Program } from './support/processes.ts';
 import { buildScaleWorld } from './scale/world.ts';
+import { startProgram, type Program } from './support/processes.ts';
 
 const { values } = parseArgs({
   options: {
@@ -58,7 +58,9 @@ try {
   await startServers();
   await scanAll(began);
   const [rows, firstSeconds, firstCalls] = [await store.prisma.template.count(), secondsSince(began), calls];
-  print(`first scan: ${firstSeconds.toFixed(0)} s, ${(firstCalls / clusterCount).toFixed(0)} calls a cluster`);
+  print(
+    `first scan: ${firstSeconds.toFixed(0)} s, ${(firstCalls / clusterCount).toFixed(0)} calls a cluster`,
+  );
   const before = { ...(await readSettledCounts()), calls, cpu: readCpu() };
   const again = performance.now();
   await scanAll(again);

@@ -9,11 +9,11 @@ import { z } from 'zod';
 import { chunk } from '../src/store/chunk.ts';
 import { openStore } from '../src/store/store.ts';
 import { startPostgres } from '../test/support/postgres.ts';
-import { median } from './support/median.ts';
-import { hubServer, serverFlags } from './support/server-command.ts';
 import { benchCases } from './read/cases.ts';
 import { measure, type BenchRequest } from './read/measure.ts';
 import { pin, startPinned, type PinnedServer } from './read/pinned-server.ts';
+import { median } from './support/median.ts';
+import { hubServer, serverFlags } from './support/server-command.ts';
 
 const { values } = parseArgs({ options: { servers: { type: 'string', default: '4' } } });
 const count = z.coerce.number().int().positive().parse(values.servers);

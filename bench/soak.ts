@@ -10,11 +10,11 @@ import { parseArgs } from 'node:util';
 import autocannon from 'autocannon';
 import { z } from 'zod';
 import { lists } from './busy/lists.ts';
-import { startProgram, waitFor, type Program } from './support/processes.ts';
 import { startHostileCluster } from './soak/hostile-cluster.ts';
 import { listMedians, measureGrowth } from './soak/memory.ts';
 import { startSubscribers } from './soak/subscribers.ts';
 import { buildSoakWorld } from './soak/world.ts';
+import { startProgram, waitFor, type Program } from './support/processes.ts';
 
 const { values } = parseArgs({ options: { minutes: { type: 'string', default: '10' } } });
 const seconds = 60 * z.coerce.number().positive().parse(values.minutes);

@@ -89,7 +89,9 @@ function findCycles(graph: ReadonlyMap<string, readonly string[]>): ImportViolat
 function listImports(file: string, source: string): string[] {
   const { staticImports, staticExports, dynamicImports } = parseSync(file, source).module;
   const targets = [...staticImports, ...staticExports.flatMap(({ entries }) => entries), ...dynamicImports]
-    .flatMap(({ moduleRequest: literal }) => (literal ? source.slice(literal.start + 1, literal.end - 1) : []))
+    .flatMap(({ moduleRequest: literal }) =>
+      literal ? source.slice(literal.start + 1, literal.end - 1) : [],
+    )
     .filter((specifier) => specifier.startsWith('.'))
     .map((specifier) => posix.join(posix.dirname(file), specifier));
   return [...new Set(targets)];

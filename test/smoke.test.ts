@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
-import { simulatedClusterConfigs } from '../src/cli/commands/demo/simulated-config.ts';
-import { createSilentLogger } from '../src/telemetry/logger.ts';
 import { createTemplateHub } from '../src/app/main.ts';
-import { findWorld, readWorld } from '../src/simulator/world/schema.ts';
+import { simulatedClusterConfigs } from '../src/cli/commands/demo/simulated-config.ts';
 import { startSimulator } from '../src/simulator/simulator.ts';
+import { findWorld, readWorld } from '../src/simulator/world/schema.ts';
+import { createSilentLogger } from '../src/telemetry/logger.ts';
 import { createTempFolder } from './cli/support.ts';
 import { createTestConfig } from './support/config.ts';
 import { createScaledClock } from './support/scaled-clock.ts';

@@ -1,5 +1,10 @@
 import type { WorldInput } from '../../src/simulator/world/schema.ts';
-import { buildTemplate, clusterId, password, user } from '../../test/features/replication/support/small-world.ts';
+import {
+  buildTemplate,
+  clusterId,
+  password,
+  user,
+} from '../../test/features/replication/support/small-world.ts';
 
 const gibibyte = 1024 ** 3;
 const nodes = 32;

@@ -1,5 +1,5 @@
-import { dataset } from '../read/dataset.ts';
 import { openStore } from '../../src/store/store.ts';
+import { dataset } from '../read/dataset.ts';
 
 /** Runs that there are, and steps of each. */
 const runs = { count: 40, steps: 25 } as const;

@@ -2,8 +2,8 @@ import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { importLegacy } from '../../src/features/legacy-import/service.ts';
-import { openStore } from '../../src/store/store.ts';
 import { systemClock } from '../../src/lib/clock.ts';
+import { openStore } from '../../src/store/store.ts';
 
 /** Rows of the predecessor's database that are imported. */
 const importedRows = 5000;

@@ -1,6 +1,6 @@
 import { parse } from 'graphql';
-import { createPlanner } from '../../src/graphql/sql/planner/planner.ts';
 import { createSchema } from '../../src/graphql/schema/index.ts';
+import { createPlanner } from '../../src/graphql/sql/planner/planner.ts';
 import { openStore } from '../../src/store/store.ts';
 import { fillVariables, type ValueFactory } from './fill-variables.ts';
 import type { ClientDocument } from './read-documents.ts';
@@ -19,7 +19,7 @@ export async function listUnplanned(file: string, documents: readonly FilledDocu
   for (const { document, known } of documents) {
     const variables = Object(fillVariables(document.variables, known, 1));
     const request = { document: parse(document.query), variables, store, unlimited: false, now: () => 0 };
-    if ((await planner.answer(request)) === undefined) left.push(document.name);
+    if ((await planner.execute(request)) === undefined) left.push(document.name);
   }
   await store.close();
   return left;

@@ -1,6 +1,6 @@
 import { recordConfiguredFamilies } from '../../src/features/families/definitions.ts';
-import { openStore } from '../../src/store/store.ts';
 import { systemClock } from '../../src/lib/clock.ts';
+import { openStore } from '../../src/store/store.ts';
 
 /** How many families there are, with how many versions each, on how many nodes of one cluster. */
 export const families = { count: 500, versions: 20, nodes: 4 } as const;

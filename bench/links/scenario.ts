@@ -4,11 +4,11 @@ import { northToSouth, readSites } from '../../test/features/links/support/two-s
 import { createLaboratory, silentLogger } from '../../test/features/replication/support/laboratory.ts';
 import { buildTemplate } from '../../test/features/replication/support/small-world.ts';
 
-export const gibibyte = 1024 ** 3;
+const gibibyte = 1024 ** 3;
 
 /** Bytes a second: an NVMe disk in each node, a gigabit between the sites, and 25 of them within the target. */
-export const diskBandwidth = 2 * gibibyte;
-export const lineBandwidth = 125_000_000;
+const diskBandwidth = 2 * gibibyte;
+const lineBandwidth = 125_000_000;
 const networkBandwidth = 3_125_000_000;
 
 /** Nodes of the target. */
@@ -17,10 +17,10 @@ export const nodeCount = 5;
 /** GiB of each of the twenty templates. */
 export const templates = [32, 24, 20, 16, 16, 12, 12, 10, 10, 8, 8, 8, 6, 6, 4, 4, 4, 2, 2, 2] as const;
 
-export const entryHosts = Array.from({ length: nodeCount }, (_, index) => `10.50.0.${11 + index}`);
+const entryHosts = Array.from({ length: nodeCount }, (_, index) => `10.50.0.${11 + index}`);
 
 /** All templates on one node in the north, whose network is the line to the south; and five empty nodes there. */
-export async function buildLinkWorld(): Promise<WorldInput> {
+async function buildLinkWorld(): Promise<WorldInput> {
   const [north, south] = (await readSites()).clusters;
   const [first] = north?.nodes ?? [];
   const [other] = south?.nodes ?? [];

@@ -1,12 +1,17 @@
 import type { WorldInput } from '../../src/simulator/world/schema.ts';
 import { createLaboratory } from '../../test/features/replication/support/laboratory.ts';
-import { buildTemplate, clusterId, password, user } from '../../test/features/replication/support/small-world.ts';
+import {
+  buildTemplate,
+  clusterId,
+  password,
+  user,
+} from '../../test/features/replication/support/small-world.ts';
 
-export const gibibyte = 1024 ** 3;
+const gibibyte = 1024 ** 3;
 
 /** Bytes a second: an NVMe disk in each node, and 25-gigabit Ethernet between them. */
-export const diskBandwidth = 2 * gibibyte;
-export const linkBandwidth = 3_125_000_000;
+const diskBandwidth = 2 * gibibyte;
+const linkBandwidth = 3_125_000_000;
 
 /** Twelve templates of 2 to 64 GiB, and the node each of them lies on: the largest first, each on the emptiest node. */
 export const templates = [
@@ -27,7 +32,7 @@ export const templates = [
 export const nodeCount = 8;
 
 /** Eight nodes with local storage only. */
-export function buildBenchWorld(): WorldInput {
+function buildBenchWorld(): WorldInput {
   return {
     clusters: [
       {

@@ -1,7 +1,7 @@
 import type { Clock } from '../lib/clock.ts';
 import type { Store } from '../store/store.ts';
-import { redactInput } from './redaction.ts';
 import type { Caller } from './caller.ts';
+import { redactInput } from './redaction.ts';
 
 /** Who asks, from which address; null for a command on the store. */
 export interface AuditActor {
@@ -44,15 +44,15 @@ export interface AuditLog {
   /**
    * Does the work with a row before it and its outcome written after. Where no row can be written nothing is done.
    */
-  follow<Result>(
+  record<Result>(
     asked: AuditActor & { readonly what: string; readonly input: unknown },
     work: () => Promise<Result>,
     judge: (ended: { readonly result: Result } | { readonly error: unknown }) => AuditResult,
   ): Promise<Result>;
   /** Notes a refusal: the same of one address within a minute are one row with their number. */
-  refuse(refusal: AuditDenial): void;
+  recordDenial(refusal: AuditDenial): void;
   /** Resolves when what was noted is written. */
-  settle(): Promise<void>;
+  flush(): Promise<void>;
 }
 
 /** Makes the book. */
@@ -61,7 +61,7 @@ export function createAuditLog(options: AuditLogOptions): AuditLog {
   const { auditEvent } = store.prisma;
   const refusals = createDenialRecorder(options);
   return {
-    follow: async ({ caller, origin, what, input }, work, judge) => {
+    record: async ({ caller, origin, what, input }, work, judge) => {
       const { name: who, role, tokenId } = caller;
       const asked = { who, role, tokenId, origin, what, input: redactInput(input) };
       const { id } = await auditEvent.create({ data: { ...asked, at: new Date(clock.now()) } });
@@ -80,8 +80,8 @@ export function createAuditLog(options: AuditLogOptions): AuditLog {
         throw error;
       }
     },
-    refuse: refusals.note,
-    settle: refusals.settle,
+    recordDenial: refusals.note,
+    flush: refusals.settle,
   };
 }
 
@@ -103,7 +103,7 @@ interface DenialCounter {
 }
 
 /** Makes the part of the book that notes refusals: whoever sends many of them must not fill the store. */
-export function createDenialRecorder({ store, clock, logger }: AuditLogOptions): {
+function createDenialRecorder({ store, clock, logger }: AuditLogOptions): {
   note: (refusal: AuditDenial) => void;
   settle: () => Promise<void>;
 } {

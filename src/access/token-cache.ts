@@ -1,8 +1,8 @@
-import type { Logger } from '../telemetry/logger.ts';
+import type { Clock } from '../lib/clock.ts';
 import { isUnchanged, type TableVersions } from '../store/revision.ts';
 import { resolveTableNames } from '../store/sql/tables.ts';
 import type { Store } from '../store/store.ts';
-import type { Clock } from '../lib/clock.ts';
+import type { Logger } from '../telemetry/logger.ts';
 import { parseTokenClusters, type StoredToken } from './token.ts';
 
 /** All tokens by their numbers, revoked ones among them. */
@@ -11,13 +11,13 @@ export type TokensById = ReadonlyMap<number, StoredToken>;
 /** The tokens of the store, kept as long as nothing was written to their table. */
 export interface TokenCache {
   /** What is known and still true; undefined when the store has to be read. */
-  known(): TokensById | undefined;
+  getIfFresh(): TokensById | undefined;
   /** Reads them from the store, once for all who wait: never older than the call. */
   read(): Promise<TokensById>;
   /** Notes that a token let somebody in: written at most once a minute for each. */
-  noteUse(id: number): void;
+  recordUse(id: number): void;
   /** Resolves when what was noted is written. */
-  settle(): Promise<void>;
+  flush(): Promise<void>;
 }
 
 /** What a book is made of. */
@@ -56,7 +56,7 @@ export function createTokenCache({ store, revision, clock, logger }: TokenCacheO
     return reading;
   }
   return {
-    known: () => {
+    getIfFresh: () => {
       if (!kept) return undefined;
       const now = revision.current();
       if (!isUnchanged(tables, kept.versions, now)) return undefined;
@@ -77,7 +77,7 @@ function createUsageRecorder({
   store,
   clock,
   logger,
-}: Omit<TokenCacheOptions, 'revision'>): Pick<TokenCache, 'noteUse' | 'settle'> {
+}: Omit<TokenCacheOptions, 'revision'>): Pick<TokenCache, 'recordUse' | 'flush'> {
   const written = new Map<number, number>();
   let writing = Promise.resolve();
   async function write(id: number, lastUsedAt: Date): Promise<void> {
@@ -88,7 +88,7 @@ function createUsageRecorder({
     }
   }
   return {
-    noteUse: (id) => {
+    recordUse: (id) => {
       const now = clock.now();
       const last = written.get(id);
       // A clock that was set back must not silence it.
@@ -96,6 +96,6 @@ function createUsageRecorder({
       written.set(id, now);
       writing = writing.then(() => write(id, new Date(now)));
     },
-    settle: () => writing,
+    flush: () => writing,
   };
 }

@@ -2,12 +2,18 @@ import { z } from 'zod';
 import type { ApiToken } from '../../prisma/generated/sqlite/client.ts';
 import type { Clock } from '../lib/clock.ts';
 import { parseInput } from '../lib/validation.ts';
-import type { Database } from '../store/database.ts';
 import { explainUnknownCluster } from '../store/clusters.ts';
+import type { Database } from '../store/database.ts';
 import type { Store } from '../store/store.ts';
 import { roles } from './caller.ts';
 import { AccessError, tokenNotFoundError } from './errors.ts';
-import { formatToken, generateTokenSecret, hashSecret, serializeTokenClusters, type SecretGenerator } from './token.ts';
+import {
+  formatToken,
+  generateTokenSecret,
+  hashSecret,
+  serializeTokenClusters,
+  type SecretGenerator,
+} from './token.ts';
 
 /** A token with the text that its owner keeps; it is known at this moment only. */
 export interface IssuedToken {
@@ -123,7 +129,7 @@ export const createTokenSchema = z.strictObject({
 export type CreateTokenInput = z.input<typeof createTokenSchema>;
 
 /** @throws AccessError INVALID_INPUT with the first fault and its field. */
-export function parseTokenInput(input: CreateTokenInput): z.output<typeof createTokenSchema> {
+function parseTokenInput(input: CreateTokenInput): z.output<typeof createTokenSchema> {
   return parseInput(
     createTokenSchema,
     input,
@@ -132,7 +138,7 @@ export function parseTokenInput(input: CreateTokenInput): z.output<typeof create
 }
 
 /** @throws AccessError INVALID_INPUT when a moment is not to come. */
-export function validateExpiry(expiresAt: Date, now: number): void {
+function validateExpiry(expiresAt: Date, now: number): void {
   if (expiresAt.getTime() > now) return;
   const message = `expiresAt: ${expiresAt.toISOString()} is over; take a moment to come`;
   throw new AccessError('INVALID_INPUT', message, ['expiresAt']);

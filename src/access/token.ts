@@ -18,7 +18,9 @@ export interface StoredToken {
 export type TokenState = 'ACTIVE' | 'EXPIRED' | 'REVOKED';
 
 /** Who is let in by a token, or why nobody is. */
-export type TokenValidation = { readonly caller: Caller } | { readonly refused: 'UNKNOWN' | 'EXPIRED' | 'REVOKED' };
+export type TokenValidation =
+  | { readonly caller: Caller }
+  | { readonly refused: 'UNKNOWN' | 'EXPIRED' | 'REVOKED' };
 
 /**
  * Judges by what is known of a token, the hash of the secret that was given for it, and the time (epoch milliseconds).

@@ -1,22 +1,25 @@
-import { createClassService, type ClassService } from '../features/classes/service.ts';
 import { revealConnection, type ClusterConfig, type Config, type LinkConfig } from '../config/config.ts';
-import { createDoctor, type Doctor, type DoctorOptions } from '../features/doctor/service.ts';
-import type { Logger } from '../telemetry/logger.ts';
+import { createClassService, type ClassService } from '../features/classes/index.ts';
+import { createDoctor, type Doctor, type DoctorOptions } from '../features/doctor/index.ts';
+import { createFamilyReconciler, createTagReconciler } from '../features/families/index.ts';
+import {
+  diagnoseLinks,
+  linkRulesSchema,
+  replicateAfterTransfers,
+  type Link,
+  type LinkService,
+} from '../features/links/index.ts';
+import type { Replicator } from '../features/replication/index.ts';
 import { createDatabaseIdentityStore, DuplicateClusterGuard } from '../inventory/duplicate-clusters.ts';
+import type { Clock, Random } from '../lib/clock.ts';
+import { createLimiter } from '../lib/concurrency.ts';
 import { createProxmoxClient, type ProxmoxClient } from '../proxmox/client.ts';
 import type { ObservedCall } from '../proxmox/http/requester.ts';
-import { createFamilyReconciler } from '../features/families/reconciler.ts';
-import { createTagReconciler } from '../features/families/tags/reconciler.ts';
-import { createLimiter } from '../lib/concurrency.ts';
-import { replicateAfterTransfers } from '../features/links/handlers/follow-up.ts';
-import { diagnoseLinks, type LinkService } from '../features/links/service.ts';
-import { linkRulesSchema, type Link } from '../features/links/link.ts';
-import { runConfigSync, listFamilyNames } from './config-sync.ts';
-import type { Replicator } from '../features/replication/types.ts';
 import type { Store } from '../store/store.ts';
-import type { HealthLog } from './health-log.ts';
-import type { Clock, Random } from '../lib/clock.ts';
+import type { Logger } from '../telemetry/logger.ts';
 import type { Tracing } from '../telemetry/tracing.ts';
+import { runConfigSync, listFamilyNames } from './config-sync.ts';
+import type { HealthLog } from './health-log.ts';
 import { createJobServices } from './job-services.ts';
 
 /** Requests to all clusters together. */
@@ -34,7 +37,7 @@ export interface ClusterServicesOptions {
   /** Told of each request to Proxmox when it is over. */
   observe(call: ObservedCall): void;
   /** Tells what goes wrong with clusters. */
-  readonly troubles: HealthLog;
+  readonly healthLog: HealthLog;
   /** Called when a template's row has changed. */
   onTemplate(): void;
 }
@@ -47,7 +50,7 @@ export interface ClusterServices {
   /** Absent when offline. */
   readonly doctor: Doctor | undefined;
   /** Somebody changed families: what follows from it is done, once this has been started. */
-  followFamilies(): void;
+  reconcileFamilies(): void;
   /** Absent when offline. */
   readonly links: LinkService | undefined;
   start(): Promise<void>;
@@ -57,7 +60,7 @@ export interface ClusterServices {
 
 /** Connects the clusters with the store. Nothing is sent before the start. */
 export function createClusterServices(options: ClusterServicesOptions): ClusterServices {
-  const { config, store, logger, clock, random, tracing, troubles, onTemplate } = options;
+  const { config, store, logger, clock, random, tracing, healthLog, onTemplate } = options;
   const { clients, twins } = connectClusters(options);
   const tools = { store, clients, clock, random, tracing, logger };
   const jobs = config.offline
@@ -76,17 +79,17 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
       });
   const replicator = jobs?.replicator;
   replicator?.events.on('template', onTemplate);
-  if (replicator) troubles.listen(replicator.events);
+  if (replicator) healthLog.listen(replicator.events);
   if (replicator) replicateAfterTransfers(replicator, logger);
   const families = createFamilyReconciler(tools);
   const tags = replicator && createTagReconciler({ ...tools, replicator });
   let isStarted = false;
   const follow = () => {
-    families.nudge();
-    if (tags) void families.settled().then(tags.nudge);
+    families.trigger();
+    if (tags) void families.settled().then(tags.trigger);
   };
   // A command that only plans scans as well: it changes nothing in Proxmox.
-  replicator?.events.on('scan', () => (isStarted ? follow() : families.nudge()));
+  replicator?.events.on('scan', () => (isStarted ? follow() : families.trigger()));
   replicator?.events.on('taken', follow);
   replicator?.events.on('run', ({ status }) => {
     if (status === 'FINISHED') follow();
@@ -95,7 +98,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   let keeping = Promise.resolve();
   return {
     replicator,
-    followFamilies: () => {
+    reconcileFamilies: () => {
       if (isStarted) follow();
     },
     links: jobs?.links,
@@ -107,7 +110,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
         clusters: config.clusters,
         guard: (client) => twins.guard(client),
         findPolicy: createPolicyLookup(jobs.replicator),
-        examineLinks: (clusterId) => diagnoseLinks(jobs.links, clusterId),
+        diagnoseLinks: (clusterId) => diagnoseLinks(jobs.links, clusterId),
       }),
     start: async () => {
       // Families may be others than at the last end.
@@ -155,6 +158,11 @@ function connectClusters({ config, store, clock, ...tools }: ClusterServicesOpti
     });
   const entries = config.offline ? [] : config.clusters;
   const clients = new Map(entries.map((cluster) => [cluster.id, connect(cluster)]));
-  const twins = new DuplicateClusterGuard({ entries, clients, book: createDatabaseIdentityStore(store), clock });
+  const twins = new DuplicateClusterGuard({
+    entries,
+    clients,
+    identityStore: createDatabaseIdentityStore(store),
+    clock,
+  });
   return { clients: new Map([...clients].map(([id, client]) => [id, twins.guard(client)])), twins };
 }

@@ -1,10 +1,9 @@
 import type { Config } from '../config/config.ts';
-import { recordConfiguredFamilies } from '../features/families/definitions.ts';
-import { familySchema } from '../features/families/spec.ts';
-import { readConfiguredNames } from '../jobs/membership.ts';
+import { familySchema, recordConfiguredFamilies } from '../features/families/index.ts';
+import { readConfiguredNames } from '../jobs/index.ts';
+import type { Clock } from '../lib/clock.ts';
 import { recordConfiguredClusters } from '../store/clusters.ts';
 import type { Store } from '../store/store.ts';
-import type { Clock } from '../lib/clock.ts';
 
 interface Dependencies {
   readonly store: Store;

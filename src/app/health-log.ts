@@ -1,5 +1,4 @@
-import type { ClusterScanned, JobEvents } from '../jobs/events.ts';
-import type { RunRow } from '../jobs/rows.ts';
+import type { ClusterScanned, JobEvents, RunRow } from '../jobs/index.ts';
 import type { Clock } from '../lib/clock.ts';
 
 /** A trouble that was told and is not over. */
@@ -17,7 +16,13 @@ const messagesByCode: Readonly<Record<string, string>> = {
 };
 
 /** Codes of a run that failed because of its cluster, which is told already. */
-const clusterErrorCodes = new Set(['UNREACHABLE', 'TLS_UNTRUSTED', 'SAME_CLUSTER', 'UNAUTHENTICATED', 'TIMEOUT']);
+const clusterErrorCodes = new Set([
+  'UNREACHABLE',
+  'TLS_UNTRUSTED',
+  'SAME_CLUSTER',
+  'UNAUTHENTICATED',
+  'TIMEOUT',
+]);
 
 /** Where troubles are told; a pino logger fits. */
 export interface HealthLogger {

@@ -1,33 +1,64 @@
-import { type ReplicatorOptions, type ReplicationHooks, createReplicationRuntime, type ReplicationRuntime } from '../features/replication/runtime.ts';
-import { type LinksOptions, createLinkContext, type LinkContext } from '../features/links/context.ts';
-import type { Replicator } from '../features/replication/types.ts';
-import { type LinkService, createLinkService } from '../features/links/service.ts';
-import { loadFamilyLookup } from '../features/families/repository.ts';
-import { auditOriginalFailure, auditOriginalRemoved, authorizeOriginalRemoval, listOriginalRemovals } from '../features/families/handlers/original-removal.ts';
-import { reconcileUntrackedGuests } from '../features/classes/untracked-guests.ts';
-import { createRevokedCloneTracker } from '../features/families/handlers/revoked-clones.ts';
-import { recordStaleLocks } from '../features/links/stale-locks.ts';
-import { planPendingRemovals, finishClassRun } from '../features/classes/handlers/class-run.ts';
-import { planTransferSteps } from '../features/links/handlers/run-steps.ts';
-import { createReplicator } from '../features/replication/service.ts';
-import type { JobHandlers, RunHandler } from '../jobs/handlers.ts';
-import { replicaStepHandler } from '../features/replication/handlers/replica-step.ts';
-import { createTransferStepHandler } from '../features/links/handlers/transfer.ts';
-import { classBaseStepHandler, classMachineStepHandler } from '../features/classes/handlers/class-steps.ts';
-import { createRemoveStepHandler } from '../guests/removal/remove-step.ts';
-import { isAttached, deleteGuestRecords } from '../features/classes/handlers/guest-records.ts';
-import { createReplicationRunHandler } from '../features/replication/handlers/replication-run.ts';
-import type { Link, LinkEndpoint } from '../features/links/link.ts';
+import {
+  classBaseStepHandler,
+  classMachineStepHandler,
+  deleteGuestRecords,
+  finishClassRun,
+  isAttached,
+  planPendingRemovals,
+  reconcileUntrackedGuests,
+} from '../features/classes/index.ts';
+import {
+  auditOriginalFailure,
+  auditOriginalRemoved,
+  authorizeOriginalRemoval,
+  createRevokedCloneTracker,
+  listOriginalRemovals,
+  loadFamilyLookup,
+} from '../features/families/index.ts';
+import {
+  createLinkContext,
+  createLinkService,
+  createTransferStepHandler,
+  planTransferSteps,
+  recordStaleLocks,
+  type Link,
+  type LinkContext,
+  type LinkEndpoint,
+  type LinkService,
+  type LinksOptions,
+} from '../features/links/index.ts';
+import {
+  createReplicationRunHandler,
+  createReplicationRuntime,
+  createReplicator,
+  replicaStepHandler,
+  type ReplicationHooks,
+  type ReplicationRuntime,
+  type Replicator,
+  type ReplicatorOptions,
+} from '../features/replication/index.ts';
+import { createRemoveStepHandler } from '../guests/index.ts';
+import type { JobHandlers, RunHandler } from '../jobs/index.ts';
 import { type ProxmoxClient, createProxmoxClient } from '../proxmox/client.ts';
 
-export interface JobServicesOptions extends ReplicatorOptions, Partial<Pick<LinksOptions, 'links' | 'connect'>> {
+export interface JobServicesOptions
+  extends ReplicatorOptions, Partial<Pick<LinksOptions, 'links' | 'connect'>> {
   /** Called after the features' own scan listeners. */
   readonly scanListeners?: ReplicationHooks['scanListeners'];
 }
 
 /** Connects the features to the job engine. No work begins until the replicator is started. */
-export function createJobServices(options: JobServicesOptions): { replicator: Replicator; links: LinkService } {
-  const { store, clock, links = [], connect = createLinkClientFactory(options), scanListeners = [] } = options;
+export function createJobServices(options: JobServicesOptions): {
+  replicator: Replicator;
+  links: LinkService;
+} {
+  const {
+    store,
+    clock,
+    links = [],
+    connect = createLinkClientFactory(options),
+    scanListeners = [],
+  } = options;
   const now = () => new Date(clock.now());
   const families = { loadFamilyLookup: (clusterId: string) => loadFamilyLookup(store.prisma, clusterId) };
   const linkContext = createLinkContext({ ...options, ...families, links, connect });
@@ -41,7 +72,7 @@ export function createJobServices(options: JobServicesOptions): { replicator: Re
       ...scanListeners,
     ],
     planners: [
-      async (input) => ({ orders: await planPendingRemovals(input, now()) }),
+      async (input) => ({ steps: await planPendingRemovals(input, now()) }),
       (input) => planTransferSteps(linkContext, input),
     ],
   });
@@ -83,7 +114,10 @@ function createJobHandlers(runtime: ReplicationRuntime, links: LinkContext): Job
 }
 
 /** Knocks at a link's target as its token. One try: whoever asks has more to do. */
-function createLinkClientFactory({ clock, random }: JobServicesOptions): (link: Link, entry: LinkEndpoint) => ProxmoxClient {
+function createLinkClientFactory({
+  clock,
+  random,
+}: JobServicesOptions): (link: Link, entry: LinkEndpoint) => ProxmoxClient {
   return ({ to, token, fingerprint }, { host, port }) =>
     createProxmoxClient({
       connection: {

@@ -2,27 +2,27 @@ import { Registry } from 'prom-client';
 import { createTokenService } from '../access/token-service.ts';
 import type { Config } from '../config/config.ts';
 import { describeConfigChanges, describeRestartRequired, describeSettings } from '../config/description.ts';
-import { redactUrl } from '../lib/url-redaction.ts';
-import { createFamilyService } from '../features/families/service.ts';
+import { createFamilyService } from '../features/families/index.ts';
+import type { Replicator } from '../features/replication/index.ts';
 import type { Services } from '../graphql/services.ts';
-import type { Logger } from '../telemetry/logger.ts';
-import type { Replicator } from '../features/replication/types.ts';
+import { createAddressRule } from '../lib/address-rule.ts';
+import { systemClock, type Clock, type Random } from '../lib/clock.ts';
+import { redactUrl } from '../lib/url-redaction.ts';
 import { createProxmoxMetrics } from '../proxmox/metrics.ts';
-import { recordConfigured } from './config-sync.ts';
 import type { ServerSettings } from '../server/options.ts';
 import { createHubServer, isAuthUnconfigured, type HubServer } from '../server/server.ts';
-import { createHistoryPruner } from '../store/history-pruner.ts';
 import type { StandbyOptions } from '../store/backend.ts';
+import { createHistoryPruner } from '../store/history-pruner.ts';
 import { openStore, type Store } from '../store/store.ts';
-import { HealthLog } from './health-log.ts';
-import { systemClock, type Clock, type Random } from '../lib/clock.ts';
+import type { Logger } from '../telemetry/logger.ts';
 import { noTracing, type Tracing } from '../telemetry/tracing.ts';
 import { encryptWebhookSecretsAtStartup } from '../webhooks/secrets.ts';
-import { createAddressRule } from '../lib/address-rule.ts';
-import { createWebhookTransport } from '../webhooks/transport.ts';
 import { createWebhookSender } from '../webhooks/sender.ts';
 import { createWebhookService } from '../webhooks/service.ts';
+import { createWebhookTransport } from '../webhooks/transport.ts';
 import { createClusterServices, type ClusterServices } from './cluster-services.ts';
+import { recordConfigured } from './config-sync.ts';
+import { HealthLog } from './health-log.ts';
 
 export interface TemplateHubOptions {
   readonly config: Config;
@@ -63,7 +63,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
   const tools = { store, clock, random, logger, leaseMs: options.leaseMs };
   const registry = new Registry();
   const observe = createProxmoxMetrics(registry);
-  const troubles = new HealthLog(logger, clock);
+  const healthLog = new HealthLog(logger, clock);
   const send = createWebhookTransport(createAddressRule(config.webhookAllow));
   const sender = createWebhookSender({ ...tools, send });
   const pruner = createHistoryPruner({
@@ -71,61 +71,62 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     historyMs: config.historyRetention,
     auditMs: config.auditKeep,
   });
-  const workshops = createReloadableServices(config, (given) =>
-    createClusterServices({ ...tools, tracing, config: given, observe, troubles, onTemplate: () => sender.nudge() }),
+  const clusters = createReloadableServices(config, (given) =>
+    createClusterServices({
+      ...tools,
+      tracing,
+      config: given,
+      observe,
+      healthLog,
+      onTemplate: () => sender.wake(),
+    }),
   );
   const services = {
     get replicator() {
-      return workshops.current().replicator;
+      return clusters.current().replicator;
     },
     get classes() {
-      return workshops.current().classes;
+      return clusters.current().classes;
     },
     get doctor() {
-      return workshops.current().doctor;
+      return clusters.current().doctor;
     },
     get links() {
-      return workshops.current().links;
+      return clusters.current().links;
     },
-    families: createFamilyService(tools, () => workshops.current().followFamilies()),
+    families: createFamilyService(tools, () => clusters.current().reconcileFamilies()),
     webhooks: createWebhookService({ ...tools, send }),
     tokens: createTokenService(tools),
   };
   let { certificate } = config;
-  const server = createHubServer({
-    settings: readSettings(config),
-    store,
-    services,
-    logger,
-    clock,
-    registry,
-    tracing,
-  });
+  const settings = readSettings(config);
+  const server = createHubServer({ settings, store, services, logger, clock, registry, tracing });
   return {
     store,
     get replicator() {
-      return workshops.current().replicator;
+      return clusters.current().replicator;
     },
     services,
     server,
     start: async () => {
       const { url } = await server.listen();
-      if (await isAuthUnconfigured(config, store)) logger.warn(config.trustProxy.length > 0 ? proxyWarning : openWarning);
+      if (await isAuthUnconfigured(config, store))
+        logger.warn(config.trustProxy.length > 0 ? proxyWarning : openWarning);
       sender.start();
       pruner.start();
-      await workshops.start();
+      await clusters.start();
       return { url };
     },
     reload: async (given) => {
       const isRenewed = certificate && given.certificate && given.certificate.cert !== certificate.cert;
       if (isRenewed) server.useCertificate((certificate = given.certificate));
-      const changes = await workshops.replace(given, () => recordConfigured(tools, given));
-      server.forgetAnswers();
+      const changes = await clusters.replace(given, () => recordConfigured(tools, given));
+      server.clearResponseCache();
       const waiting = describeRestartRequired(config, given);
       return [...(isRenewed ? ['certificate of this server'] : []), ...changes, ...waiting];
     },
     stop: async () => {
-      await Promise.all([server.close(), workshops.stop(), sender.stop(), pruner.stop()]);
+      await Promise.all([server.close(), clusters.stop(), sender.stop(), pruner.stop()]);
       await store.close();
     },
   };
@@ -141,10 +142,7 @@ async function openConfigured({ config, logger, folder, signal }: TemplateHubOpt
     warn: (message) => logger.warn(message),
     secretKeys: config.secretKeys?.map((key) => key.reveal()),
   });
-  logger.info(
-    { database: redactUrl(config.databaseUrl), applied: store.appliedMigrations },
-    'Store opened',
-  );
+  logger.info({ database: redactUrl(config.databaseUrl), applied: store.appliedMigrations }, 'Store opened');
   for (const warning of config.warnings) logger.warn(warning);
   await encryptWebhookSecretsAtStartup(store, logger);
   return store;
@@ -158,7 +156,7 @@ function describeStandby(
   const standby = redactUrl(standbyUrl);
   return {
     standbyUrl,
-    tell: (reason) => {
+    onStatusChange: (reason) => {
       if (reason === undefined) logger.info({ standby }, 'Queries are read from the standby');
       else logger.warn({ standby, reason }, 'Queries are read from DATABASE_URL: the standby cannot be used');
     },
@@ -177,7 +175,10 @@ interface ReloadableServices {
   stop(): Promise<void>;
 }
 
-function createReloadableServices(first: Config, open: (config: Config) => ClusterServices): ReloadableServices {
+function createReloadableServices(
+  first: Config,
+  open: (config: Config) => ClusterServices,
+): ReloadableServices {
   let config = first;
   let workshop = open(first);
   let stopped = false;
@@ -187,7 +188,7 @@ function createReloadableServices(first: Config, open: (config: Config) => Clust
     if (stopped) return changes;
     if (changes.length === 0) {
       await record();
-      workshop.followFamilies();
+      workshop.reconcileFamilies();
       return changes;
     }
     await workshop.stop();

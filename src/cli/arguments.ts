@@ -1,5 +1,5 @@
-import { parseDuration } from '../config/fields.ts';
 import { InvalidArgumentError, type Command } from 'commander';
+import { parseDuration } from '../config/fields.ts';
 
 /** Adds `--cluster`, `--vmid` and `--node`. */
 export function addRequestOptions(command: Command): Command {

@@ -79,7 +79,7 @@ export interface ProcessSignals {
  * The first signal asks for an orderly end, any further one ends at once. SIGUSR1 does nothing: Node would open its
  * inspector, through which everyone on this machine could read what the process knows.
  */
-export function listenToSignals(): ProcessSignals {
+function listenToSignals(): ProcessSignals {
   const controller = new AbortController();
   let hangUp: (() => void) | undefined;
   const end = (name: (typeof shutdownSignals)[number]) => {

@@ -1,16 +1,16 @@
 import type { Command } from 'commander';
 import type { ClusterConfig, Config } from '../config/config.ts';
 import type { Environment } from '../config/environment.ts';
-import { loadConfig, loadDatabaseUrl } from '../config/loader.ts';
-import { describeUnknownCluster } from '../lib/suggestions.ts';
-import { familySchema } from '../features/families/spec.ts';
-import { linkRulesSchema } from '../features/links/link.ts';
-import { replicationPolicySchema } from '../features/replication/policy/policy.ts';
 import { ConfigError } from '../config/errors.ts';
-import { parseDatabaseUrl, type DatabaseLocation } from '../store/database-url.ts';
+import { loadConfig, loadDatabaseUrl } from '../config/loader.ts';
+import { familySchema } from '../features/families/index.ts';
+import { linkRulesSchema } from '../features/links/index.ts';
+import { replicationPolicySchema } from '../features/replication/index.ts';
+import { describeUnknownCluster } from '../lib/suggestions.ts';
 import { urlContainsSecret } from '../lib/url-redaction.ts';
-import { CommandFailed, noClustersError, UsageError } from './errors.ts';
+import { parseDatabaseUrl, type DatabaseLocation } from '../store/database-url.ts';
 import type { CliContext } from './context.ts';
+import { CommandFailed, noClustersError, UsageError } from './errors.ts';
 
 /** Options that many commands have in common, by the variable of the environment they stand over. */
 const overrides = {
@@ -58,7 +58,8 @@ export function addStoreOptions(command: Command): Command {
  * @throws {UsageError} when a secret stands on the command line, where every user of the machine can read it.
  */
 export function overrideEnvironment(environment: Environment, options: SettingOptions): Environment {
-  if (options.database !== undefined && urlContainsSecret(options.database)) throw new UsageError(passwordInUrlMessage);
+  if (options.database !== undefined && urlContainsSecret(options.database))
+    throw new UsageError(passwordInUrlMessage);
   // The file that the variable could come from no longer counts.
   const given = listOverrides(options).flatMap(({ variable, value }) => [
     [variable, value],
@@ -122,7 +123,10 @@ export function findDatabase(
 }
 
 /** The configured clusters, or the one with this id. */
-export function selectConfiguredClusters({ clusters }: Config, id: string | undefined): readonly ClusterConfig[] {
+export function selectConfiguredClusters(
+  { clusters }: Config,
+  id: string | undefined,
+): readonly ClusterConfig[] {
   const chosen = id === undefined ? clusters : clusters.filter((cluster) => cluster.id === id);
   if (chosen.length > 0) return chosen;
   if (id === undefined) throw noClustersError();

@@ -87,7 +87,10 @@ const defaultPort = 8006;
  * Where an entry's cluster answers, in the order in which its hosts are asked: each at the port beside its name, else at
  * the entry's `port`. The first one names the cluster for REST clients.
  */
-export function listNodeEndpoints({ host, port }: Pick<ClusterEntry, 'host' | 'port'>): [NodeEndpoint, ...NodeEndpoint[]] {
+export function listNodeEndpoints({
+  host,
+  port,
+}: Pick<ClusterEntry, 'host' | 'port'>): [NodeEndpoint, ...NodeEndpoint[]] {
   const complete = (endpoint: Endpoint): NodeEndpoint => ({
     host: endpoint.host,
     port: endpoint.port ?? port ?? defaultPort,

@@ -111,7 +111,7 @@ const yamlErrorMessages: Partial<Record<ErrorCode, string>> = {
 };
 
 /** Parses YAML. Of keys that stand twice the last one counts: `findDuplicateKeys` finds them. */
-export function parseYamlText(text: string): ParseResult {
+function parseYamlText(text: string): ParseResult {
   const { document, errors, lineOf } = readYaml(text, { uniqueKeys: false });
   const [error] = errors;
   if (!error) return readContent(document);
@@ -131,7 +131,7 @@ function readYaml(text: string, options: { uniqueKeys?: boolean } = {}) {
 }
 
 /** Parses JSON. */
-export function parseJsonText(text: string): ParseResult {
+function parseJsonText(text: string): ParseResult {
   try {
     return { content: JSON.parse(text) };
   } catch (error) {
@@ -142,7 +142,7 @@ export function parseJsonText(text: string): ParseResult {
 }
 
 /** Keys that stand twice in one place: both parsers would take the last one and say nothing. JSON is YAML, too. */
-export function findDuplicateKeys(text: string): DuplicateKey[] {
+function findDuplicateKeys(text: string): DuplicateKey[] {
   const { errors, lineOf } = readYaml(text);
   return errors
     .filter(({ code }) => code === 'DUPLICATE_KEY')
@@ -161,7 +161,9 @@ function readContent(document: Document): ParseResult {
 }
 
 function describeCode(code: ErrorCode): string {
-  return yamlErrorMessages[code] ?? `it cannot be understood (${code}); put texts with special signs in quotes`;
+  return (
+    yamlErrorMessages[code] ?? `it cannot be understood (${code}); put texts with special signs in quotes`
+  );
 }
 
 /** The line of the first fault, where it is one in YAML as well. */

@@ -4,12 +4,18 @@ import { z } from 'zod';
 import { formatEndpoint } from '../lib/endpoint.ts';
 import { describeError, HubError } from '../lib/hub-error.ts';
 import { findSimilar, didYouMean } from '../lib/suggestions.ts';
-import { clusterEntryKeys, clusterEntrySchema, findPortConflict, listNodeEndpoints, type ClusterEntry } from './cluster-entry.ts';
-import { toConfigIssues, type ConfigFault } from './errors.ts';
+import {
+  clusterEntryKeys,
+  clusterEntrySchema,
+  findPortConflict,
+  listNodeEndpoints,
+  type ClusterEntry,
+} from './cluster-entry.ts';
 import type { ClusterConfig, TlsTrust } from './config.ts';
 import type { Environment } from './environment.ts';
-import { readTextFile } from './text-file.ts';
+import { toConfigIssues, type ConfigFault } from './errors.ts';
 import { Secret } from './secret.ts';
+import { readTextFile } from './text-file.ts';
 
 /** Bytes of a file of certificates. */
 const maxCertificateBytes = 1_000_000;
@@ -93,7 +99,10 @@ function readPolicy<Policy>(raw: unknown, reading: ClusterEntryContext<Policy>):
 
 type RawEntry = Readonly<Record<string, unknown>>;
 
-function checkCredentials<Policy>(written: RawEntry, { offline, faults, where }: ClusterEntryContext<Policy>): void {
+function checkCredentials<Policy>(
+  written: RawEntry,
+  { offline, faults, where }: ClusterEntryContext<Policy>,
+): void {
   const { token, user, password } = written;
   if (offline || token || (user && password)) return;
   const message = 'is missing: give "token", or "user" and "password"';
@@ -101,7 +110,10 @@ function checkCredentials<Policy>(written: RawEntry, { offline, faults, where }:
 }
 
 /** A key that resembles none of ours is not repeated: it may be a password that slipped out of its place. */
-function warnOfUnknownKeys<Policy>(written: RawEntry, { where, warnings }: ClusterEntryContext<Policy>): void {
+function warnOfUnknownKeys<Policy>(
+  written: RawEntry,
+  { where, warnings }: ClusterEntryContext<Policy>,
+): void {
   for (const [index, key] of Object.keys(written).entries()) {
     if (clusterEntryKeys.includes(key)) continue;
     const isTypingError = findSimilar(key, clusterEntryKeys, maxTypoDistance) !== undefined;

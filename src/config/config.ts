@@ -1,6 +1,6 @@
 import type { NodeEndpoint } from './cluster-entry.ts';
-import type { Secret } from './secret.ts';
 import type { OidcConfig } from './oidc.ts';
+import type { Secret } from './secret.ts';
 
 export const logLevels = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'] as const;
 export type LogLevel = (typeof logLevels)[number];

@@ -1,12 +1,12 @@
 import { z } from 'zod';
+import { isAllowEntry, isLoopbackAddress, isNetwork } from '../lib/address-rule.ts';
+import { parseEndpoint } from '../lib/endpoint.ts';
+import { findSimilar, didYouMean } from '../lib/suggestions.ts';
 import { defaultLimits, logFormats, logLevels } from './config.ts';
 import type { ConfigFault } from './errors.ts';
-import { isAllowEntry, isLoopbackAddress, isNetwork } from '../lib/address-rule.ts';
-import { findSimilar, didYouMean } from '../lib/suggestions.ts';
-import { parseEndpoint } from '../lib/endpoint.ts';
 import { countField, durationField, booleanField, listField, optionalString, portField } from './fields.ts';
-import { Secret } from './secret.ts';
 import { validateOidcSettings, oidcFields } from './oidc.ts';
+import { Secret } from './secret.ts';
 
 /** The variables of a process, as in `process.env`. */
 export type Environment = Readonly<Record<string, string | undefined>>;

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { z } from 'zod';
-import { toConfigIssues, type ConfigFault } from './errors.ts';
 import { readFileContent } from './clusters-file.ts';
+import { toConfigIssues, type ConfigFault } from './errors.ts';
 
 const withFamilies = z.object({ families: z.unknown() });
 const withName = z.object({ name: z.string() });

@@ -39,7 +39,7 @@ interface LinksContext {
   readonly environment: Environment;
   readonly clusters: readonly ClusterConfig[];
   /** Clusters may be missing there because something is wrong with their entries. */
-  readonly isCut: boolean;
+  readonly hasEarlierIssues: boolean;
   /** Checks what each link says of templates, times and limits, and fills in what is left out. */
   readonly rules: z.ZodObject | undefined;
   readonly faults: ConfigFault[];
@@ -99,7 +99,13 @@ function readLink(raw: unknown, reading: LinkEntryContext): LinkConfig | undefin
   const fingerprint = chooseFingerprint(link, target, reading);
   if (faults.length > before) return undefined;
   const { from, to, token, entry } = link;
-  const access = { from, to, token: new Secret(token), fingerprint, entries: listLinkEndpoints(entry, target) };
+  const access = {
+    from,
+    to,
+    token: new Secret(token),
+    fingerprint,
+    entries: listLinkEndpoints(entry, target),
+  };
   return { ...access, rules: omitConnectionKeys(result.data) };
 }
 
@@ -108,12 +114,16 @@ function omitConnectionKeys(entry: object): unknown {
   return Object.fromEntries(Object.entries(entry).filter(([key]) => !(key in linkEntrySchema.shape)));
 }
 
-function findCluster(end: 'from' | 'to', link: LinkEntry, reading: LinkEntryContext): ClusterConfig | undefined {
+function findCluster(
+  end: 'from' | 'to',
+  link: LinkEntry,
+  reading: LinkEntryContext,
+): ClusterConfig | undefined {
   const { clusters, faults, place } = reading;
   const cluster = clusters.find(({ id }) => id === link[end]);
   const ids = clusters.map(({ id }) => id);
   // One whose own entry is wrong is told there.
-  if (!cluster && !reading.isCut)
+  if (!cluster && !reading.hasEarlierIssues)
     faults.push({ where: place(end), message: `names no cluster of this file${didYouMean(link[end], ids)}` });
   return cluster;
 }

@@ -4,17 +4,30 @@ import { describeWorldReadable, isWorldReadable } from '../lib/file-permissions.
 import { describeError } from '../lib/hub-error.ts';
 import { clusterEntrySchema, listNodeEndpoints, type NodeEndpoint } from './cluster-entry.ts';
 import { readClustersFile } from './clusters-file.ts';
-import { findDuplicateClusters, readCluster, readSingleCluster, singleClusterVariables, variableForEntryKey } from './clusters.ts';
+import {
+  findDuplicateClusters,
+  readCluster,
+  readSingleCluster,
+  singleClusterVariables,
+  variableForEntryKey,
+} from './clusters.ts';
 import type { ClusterConfig, Config, PersistedOperations } from './config.ts';
-import { chooseClustersFile, findUnknownSettings, listSecretKeys, readSettings, type Environment, type Settings } from './environment.ts';
+import {
+  chooseClustersFile,
+  findUnknownSettings,
+  listSecretKeys,
+  readSettings,
+  type Environment,
+  type Settings,
+} from './environment.ts';
 import { ConfigError, toConfigIssues, type ConfigFault } from './errors.ts';
 import { readFamilies } from './families.ts';
 import { readLinks } from './links.ts';
-import { readServerTls } from './server-tls.ts';
-import { readTextFile } from './text-file.ts';
+import { buildOidcConfig } from './oidc.ts';
 import { addClusterSecrets, findUnusedSecrets, listSecretSettings, withSecrets } from './secret-sources.ts';
 import type { Secret } from './secret.ts';
-import { buildOidcConfig } from './oidc.ts';
+import { readServerTls } from './server-tls.ts';
+import { readTextFile } from './text-file.ts';
 
 export interface LoadOptions<Policy = unknown> {
   readonly environment: Environment;
@@ -53,8 +66,15 @@ export function loadConfig<Policy = unknown>(options: LoadOptions<Policy>): Conf
   const clusters = readClusters({ ...reading, offline: settings?.OFFLINE ?? false });
   const file = resolve(folder, chooseClustersFile(environment).file);
   const families = readFamilies({ file, schema: options.family, faults });
-  const isCut = faults.length > 0;
-  const links = readLinks({ file, environment, clusters, isCut, rules: options.linkRules, faults });
+  const hasEarlierIssues = faults.length > 0;
+  const links = readLinks({
+    file,
+    environment,
+    clusters,
+    hasEarlierIssues,
+    rules: options.linkRules,
+    faults,
+  });
   const persistedOperations = settings && readPersistedOperations(settings, reading);
   const certificate = settings && readServerTls(settings, reading);
   if (!settings || faults.length > 0) throw new ConfigError(faults, warnings);
@@ -132,14 +152,16 @@ function readClusters<Policy>(reading: LoadContext<Policy>): ClusterConfig<Polic
 const persistedOperationsSchema = z.record(z.string().min(1), z.string().min(1));
 
 /** Reads the file of persisted operations, a JSON object of documents by name, where one is set. */
-export function readPersistedOperations(
+function readPersistedOperations(
   settings: Settings,
   reading: { readonly folder: string; readonly faults: ConfigFault[] },
 ): PersistedOperations | undefined {
   const { PERSISTED_OPERATIONS: file, PERSISTED_ONLY: only } = settings;
   if (file === undefined) return undefined;
   try {
-    const documents = persistedOperationsSchema.parse(JSON.parse(readTextFile(resolve(reading.folder, file))));
+    const documents = persistedOperationsSchema.parse(
+      JSON.parse(readTextFile(resolve(reading.folder, file))),
+    );
     return { documents: new Map(Object.entries(documents)), only };
   } catch (error) {
     const why =
@@ -214,7 +236,11 @@ function readNamedClusters(
   );
 }
 
-function readNamedCluster(entry: unknown, where: (key: string) => string, faults: ConfigFault[]): NamedCluster[] {
+function readNamedCluster(
+  entry: unknown,
+  where: (key: string) => string,
+  faults: ConfigFault[],
+): NamedCluster[] {
   const result = namedClusterSchema.safeParse(entry);
   if (!result.success) {
     faults.push(...toConfigIssues(result.error, { schema: namedClusterSchema, where }));

@@ -27,7 +27,9 @@ export const oidcFields = {
   }),
   OIDC_AUDIENCE: commaListField(),
   OIDC_CLIENT_ID: optionalString(),
-  OIDC_CLIENT_SECRET: optionalString().transform((text) => (text === undefined ? undefined : new Secret(text))),
+  OIDC_CLIENT_SECRET: optionalString().transform((text) =>
+    text === undefined ? undefined : new Secret(text),
+  ),
   OIDC_SCOPE: optionalString()
     .transform((text) => text ?? 'openid profile email')
     .refine((text) => text.split(/\s+/).includes('openid'), 'must have "openid" among its words'),

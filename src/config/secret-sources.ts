@@ -43,7 +43,9 @@ export interface SecretsContext {
  */
 export function withSecrets(reading: SecretsContext): Environment {
   const credentials = listCredentials(reading);
-  const named = [clusterSecretPattern, linkSecretPattern].flatMap((kind) => listNames(reading.environment, kind, credentials));
+  const named = [clusterSecretPattern, linkSecretPattern].flatMap((kind) =>
+    listNames(reading.environment, kind, credentials),
+  );
   const names = [...new Set([...secretNames, ...named])];
   const found = names.flatMap((name) => {
     const value = findSecret(name, { reading, credentials });
@@ -65,7 +67,7 @@ export function requireSecrets(place: Pick<SecretsContext, 'environment' | 'fold
 }
 
 /** The variables of a cluster's own secrets: `lab-1` has `PVE_TOKEN_LAB_1` and `PVE_ADMIN_PASS_LAB_1`. */
-export function clusterSecretVariables(id: string): { readonly token: string; readonly password: string } {
+function clusterSecretVariables(id: string): { readonly token: string; readonly password: string } {
   const suffix = toSuffix(id);
   return { token: `PVE_TOKEN_${suffix}`, password: `PVE_ADMIN_PASS_${suffix}` };
 }
@@ -81,12 +83,14 @@ function toSuffix(id: string): string {
 
 /** Names of settings that say where a secret is; none of them is a typing error. */
 export function listSecretSettings(environment: Environment): string[] {
-  const named = Object.keys(environment).filter((name) => clusterSecretPattern.test(name) || linkSecretPattern.test(name));
+  const named = Object.keys(environment).filter(
+    (name) => clusterSecretPattern.test(name) || linkSecretPattern.test(name),
+  );
   return [...secretNames, ...named].flatMap((name) => [name, `${name}_FILE`]);
 }
 
 /** Names of the clusters' own secrets that are set in some way. */
-export function listClusterSecrets(environment: Environment): string[] {
+function listClusterSecrets(environment: Environment): string[] {
   return listNames(environment, clusterSecretPattern);
 }
 

@@ -1,12 +1,12 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { resolve } from 'node:path';
+import { isWorldReadable } from '../lib/file-permissions.ts';
 import { describeError } from '../lib/hub-error.ts';
 import type { ServerTlsConfig } from './config.ts';
-import type { ConfigFault } from './errors.ts';
 import type { Settings } from './environment.ts';
-import { isWorldReadable } from '../lib/file-permissions.ts';
-import { readTextFile } from './text-file.ts';
+import type { ConfigFault } from './errors.ts';
 import { Secret } from './secret.ts';
+import { readTextFile } from './text-file.ts';
 
 /** Bytes of the largest certificate, with those that lead to its authority, or key. */
 const maxPemBytes = 1_000_000;

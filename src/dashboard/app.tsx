@@ -1,5 +1,7 @@
 import type { ComponentType } from 'preact';
 import { LocationProvider, Route, Router, useLocation } from 'preact-iso/router';
+import { usePageTitle } from './components/hooks.ts';
+import { NotFound } from './components/query-result.tsx';
 import { Layout } from './layout/layout.tsx';
 import { SignIn } from './layout/sign-in.tsx';
 import { isSignedOut } from './live/connection.ts';
@@ -16,8 +18,6 @@ import { RunsPage } from './pages/runs/runs.tsx';
 import { SettingsPage } from './pages/settings/settings.tsx';
 import { TemplatePage } from './pages/templates/template.tsx';
 import { TemplatesPage } from './pages/templates/templates.tsx';
-import { usePageTitle } from './components/hooks.ts';
-import { NotFound } from './components/query-result.tsx';
 import { notFoundTexts as texts } from './texts/common.ts';
 
 /** Links that the router handles. The browser loads all others, such as GraphiQL. */
@@ -65,7 +65,7 @@ function Routes() {
 }
 
 /** A page that is not there; old links get here. */
-export function NotFoundPage() {
+function NotFoundPage() {
   usePageTitle(texts.title);
   return (
     <NotFound text={texts.title}>

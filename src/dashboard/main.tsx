@@ -1,8 +1,8 @@
 /** The dashboard: a page of the server that asks its GraphQL API, like any other client. */
 import { render } from 'preact';
 import { App } from './app.tsx';
-import { startLiveUpdates } from './live/feed.ts';
 import { applyColorScheme } from './layout/color-scheme.ts';
+import { startLiveUpdates } from './live/feed.ts';
 import './styles/tokens.css';
 import './styles/base.css';
 import './styles/parts.css';

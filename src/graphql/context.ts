@@ -1,13 +1,13 @@
 import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
 import type { AuditLog } from '../access/audit-log.ts';
 import type { Caller } from '../access/caller.ts';
+import type { ManualTrigger } from '../jobs/index.ts';
+import type { Clock } from '../lib/clock.ts';
 import { preferStandby } from '../store/backend.ts';
 import type { Store } from '../store/store.ts';
-import type { Clock } from '../lib/clock.ts';
-import { guardServices, type Services } from './services.ts';
 import { createLoaders, type Loaders } from './loaders.ts';
 import type { ServerState } from './server-state.ts';
-import type { ManualTrigger } from '../jobs/rows.ts';
+import { guardServices, type Services } from './services.ts';
 
 /** What a context is made of. */
 export interface ContextOptions {
@@ -38,18 +38,18 @@ export interface GraphqlContext extends ContextOptions {
   /** Batches what fields of many rows ask for into one statement each. */
   readonly loaders: Loaders;
   /** Whether the answer is for this request alone, and not for all who see the same until something is written. */
-  readonly answer: { isOwn: boolean };
+  readonly response: { isOwn: boolean };
 }
 
 /** The time that an answer is made to depend on, epoch milliseconds: it is not kept for others who ask the same. */
-export function readTimeUncached({ clock, answer }: GraphqlContext): number {
-  answer.isOwn = true;
+export function readTimeUncached({ clock, response }: GraphqlContext): number {
+  response.isOwn = true;
   return clock.now();
 }
 
 /** Who asks, for an answer that tells more of them than what they may see: others are not given it. */
-export function readCallerUncached({ caller, answer }: GraphqlContext): Caller {
-  answer.isOwn = true;
+export function readCallerUncached({ caller, response }: GraphqlContext): Caller {
+  response.isOwn = true;
   return caller;
 }
 
@@ -57,7 +57,7 @@ export function readCallerUncached({ caller, answer }: GraphqlContext): Caller {
 export function createContext(options: ContextOptions): GraphqlContext {
   const { prisma } = options.store;
   const guarded = { ...options, services: guardServices(options.services, options) };
-  return { ...guarded, prisma, loaders: createLoaders(guarded), answer: { isOwn: false } };
+  return { ...guarded, prisma, loaders: createLoaders(guarded), response: { isOwn: false } };
 }
 
 /** The context for a query: what it reads may come from a standby. */

@@ -1,16 +1,22 @@
 import DataLoader from 'dataloader';
 import { z } from 'zod';
-import type { HubEvent, Prisma, PrismaClient, ReplicationStep, Template, TemplateChange } from '../../prisma/generated/sqlite/client.ts';
-import { readRunWaits, type RunWait } from '../features/replication/run-waits.ts';
-import type { EffectivePolicy } from '../features/replication/policy/policy.ts';
+import type {
+  HubEvent,
+  Prisma,
+  PrismaClient,
+  ReplicationStep,
+  Template,
+  TemplateChange,
+} from '../../prisma/generated/sqlite/client.ts';
+import { readRunWaits, type EffectivePolicy, type RunWait } from '../features/replication/index.ts';
 import { isReplicaOf, isSourceOf } from '../inventory/lineage/sql.ts';
 import type { Clock } from '../lib/clock.ts';
 import { RowRef } from '../store/sql/row-ref.ts';
 import { join, sql } from '../store/sql/sql.ts';
 import type { Store } from '../store/store.ts';
-import { placements, type Placement } from './sql/reads/placements.ts';
 import type { Services } from './services.ts';
 import type { LinkRead, SubqueryRead } from './sql/descriptors.ts';
+import { placements, type Placement } from './sql/reads/placements.ts';
 import { loadKeyed, writeOrder } from './sql/rows.ts';
 
 /** A row by its number, with the columns that are wanted of it, or of what it leads to. */
@@ -68,11 +74,12 @@ export function createLoaders({ store, services, clock }: LoaderOptions): Loader
     event: createLoader<number, HubEvent | null>((ids) => findEvents(store.prisma, ids), null),
     // A stream outlasts a change of the configuration, which brings another replicator.
     policy: createLoader<string, EffectivePolicy | null>(
-      async (ids) => services.replicator?.readPolicies([...new Set(ids)]) ?? new Map<string, EffectivePolicy>(),
+      async (ids) =>
+        services.replicator?.readPolicies([...new Set(ids)]) ?? new Map<string, EffectivePolicy>(),
       null,
     ),
     hold: createLoader<number, RunWait | null>(
-      async (ids) => services.replicator?.findHolds(ids) ?? readRunWaits({ store, clock }, ids),
+      async (ids) => services.replicator?.findRunWaits(ids) ?? readRunWaits({ store, clock }, ids),
       null,
     ),
   };
@@ -166,7 +173,7 @@ export interface TemplateQuery {
 const pairList = z.array(z.object({ origin: z.number(), id: z.number() }));
 
 /** Finds the templates that belong to rows, by one statement, and loads what is wanted of them by Prisma. */
-export async function findLinked(
+async function findLinked(
   store: Store,
   link: LinkRead,
   { ids, query }: { ids: readonly number[]; query: TemplateQuery },
@@ -192,7 +199,7 @@ export async function findLinked(
 const subqueryResultSchema = z.array(z.object({ id: z.number(), gathered: z.string() }));
 
 /** Gathers what follows from rows of other tables, for many templates by one statement. */
-export async function loadSubquery<Value>(
+async function loadSubquery<Value>(
   store: Store,
   read: SubqueryRead<Value>,
   ids: readonly number[],

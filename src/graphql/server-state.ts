@@ -1,7 +1,12 @@
-import type { Store } from '../store/store.ts';
 import type { Clock } from '../lib/clock.ts';
+import type { Store } from '../store/store.ts';
 import { createActivityFeed, type ActivityFeed } from './subscriptions/activity-feed.ts';
-import { createCommittedChanges, createRunStates, type CommittedChanges, type RunStates } from './subscriptions/shared-reads.ts';
+import {
+  createCommittedChanges,
+  createRunStates,
+  type CommittedChanges,
+  type RunStates,
+} from './subscriptions/shared-reads.ts';
 
 /** A setting as administrators are shown it: its value holds no secret. */
 export interface SettingView {

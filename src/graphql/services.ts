@@ -1,26 +1,22 @@
 import { canAccessCluster, hasRole, isHubAdmin, type Caller } from '../access/caller.ts';
 import type { TokenService } from '../access/token-service.ts';
-import { findClass } from '../features/classes/context.ts';
-import type { ClassService } from '../features/classes/service.ts';
-import type { Doctor } from '../features/doctor/service.ts';
-import type { FamilyService } from '../features/families/service.ts';
-import type { Link } from '../features/links/link.ts';
-import type { LinkKey } from '../features/links/repository.ts';
-import type { LinkService } from '../features/links/service.ts';
-import { JobError } from '../jobs/errors.ts';
-import type { Replicator } from '../features/replication/types.ts';
+import { findClass, type ClassService } from '../features/classes/index.ts';
+import type { Doctor } from '../features/doctor/index.ts';
+import type { FamilyService } from '../features/families/index.ts';
+import type { Link, LinkKey, LinkService } from '../features/links/index.ts';
+import type { Replicator } from '../features/replication/index.ts';
+import { getRun, JobError } from '../jobs/index.ts';
 import { describeUnknownCluster } from '../lib/suggestions.ts';
 import type { Store } from '../store/store.ts';
 import type { WebhookService } from '../webhooks/service.ts';
 import { RequestError } from './errors.ts';
-import { getRun } from '../jobs/runtime.ts';
 
 /** The part of the replicator that the API uses. */
 export type ReplicationService = Pick<
   Replicator,
   | 'cancel'
   | 'events'
-  | 'findHolds'
+  | 'findRunWaits'
   | 'pause'
   | 'plan'
   | 'progress'
@@ -72,7 +68,7 @@ export function guardServices(services: Services, given: { caller: Caller; store
       const sees = (clusterId: string) => canAccessCluster(given.caller, clusterId);
       return (
         doctor && {
-          examine: async (clusterId: string) => doctor.examine(guard.requireCluster(clusterId), sees),
+          diagnose: async (clusterId: string) => doctor.diagnose(guard.requireCluster(clusterId), sees),
         }
       );
     },
@@ -86,18 +82,20 @@ function guardReplicator(inner: ReplicationService, guard: AccessGuard): Replica
   return {
     // These are asked by what was found in the caller's own store.
     events: inner.events,
-    findHolds: (runIds) => inner.findHolds(runIds),
+    findRunWaits: (runIds) => inner.findRunWaits(runIds),
     progress: async (runId) => inner.progress(await guard.requireRun(runId)),
     readPolicies: (clusterIds) => inner.readPolicies(clusterIds.map(guard.requireCluster)),
     readSchedule: (clusterIds) => inner.readSchedule(clusterIds.map(guard.requireCluster)),
     scan: async (clusterId) => inner.scan(guard.resolveCluster(clusterId)),
-    request: async (request) => inner.request({ ...request, clusterId: guard.resolveCluster(request.clusterId) }),
+    request: async (request) =>
+      inner.request({ ...request, clusterId: guard.resolveCluster(request.clusterId) }),
     plan: async (request) => inner.plan({ ...request, clusterId: guard.resolveCluster(request.clusterId) }),
     cancel: async (runId) => inner.cancel(await guard.requireRun(runId)),
     retry: async (runId, trigger) => inner.retry(await guard.requireRetryableRun(runId), trigger),
     pause: async (clusterId, by) => inner.pause(guard.requireCluster(clusterId), by),
     resume: async (clusterId) => inner.resume(guard.requireCluster(clusterId)),
-    setPolicy: async (change) => inner.setPolicy({ ...change, clusterId: guard.requireCluster(change.clusterId) }),
+    setPolicy: async (change) =>
+      inner.setPolicy({ ...change, clusterId: guard.requireCluster(change.clusterId) }),
     resetPolicy: async (clusterId) => inner.resetPolicy(guard.requireCluster(clusterId)),
     removeReplicas: async (request) =>
       inner.removeReplicas({ ...request, clusterId: guard.requireCluster(request.clusterId) }),
@@ -109,11 +107,14 @@ function guardLinks(inner: LinkService, { clusters }: Caller, guard: AccessGuard
   const isThere = ({ from, to }: Pick<Link, 'from' | 'to'>) =>
     clusters === null || (clusters.includes(from) && clusters.includes(to));
   const toEnd = (id: string | undefined) => (id === undefined ? undefined : guard.requireCluster(id));
-  const toName = ({ from, to }: LinkKey) => ({ from: guard.requireCluster(from), to: guard.requireCluster(to) });
+  const toName = ({ from, to }: LinkKey) => ({
+    from: guard.requireCluster(from),
+    to: guard.requireCluster(to),
+  });
   return {
     list: async () => (await inner.list()).filter(isThere),
     set: async (name, rules) => inner.set(toName(name), rules),
-    tryOut: async (name, rules) => inner.tryOut(toName(name), rules),
+    preview: async (name, rules) => inner.preview(toName(name), rules),
     reset: async (name) => inner.reset(toName(name)),
     plan: async ({ from, to }) => {
       const plans = await inner.plan({ from: toEnd(from), to: toEnd(to) });
@@ -128,7 +129,8 @@ function guardClasses(inner: ClassService, guard: AccessGuard): ClassService {
     classId: await guard.requireClass(input.classId),
   });
   return {
-    createClass: async (input) => inner.createClass({ ...input, clusterId: guard.requireCluster(input.clusterId) }),
+    createClass: async (input) =>
+      inner.createClass({ ...input, clusterId: guard.requireCluster(input.clusterId) }),
     previewClass: async (input) =>
       inner.previewClass({ ...input, clusterId: guard.requireCluster(input.clusterId) }),
     deployClass: async (input) => inner.deployClass(await requireClass(input)),
@@ -161,7 +163,7 @@ export interface AccessGuard {
 const destructiveRunKinds = new Set(['REMOVAL', 'CLASS_DELETE']);
 
 /** Makes the door; the store is the caller's. */
-export function createAccessGuard({ caller, store }: { caller: Caller; store: Store }): AccessGuard {
+function createAccessGuard({ caller, store }: { caller: Caller; store: Store }): AccessGuard {
   const { clusters } = caller;
   const requireCluster = (clusterId: string) => {
     if (clusters === null || clusters.includes(clusterId)) return clusterId;

@@ -1,19 +1,12 @@
 import { fingerprintGeneration } from '../inventory/lineage/generation.ts';
-import {
-  markDescription,
-  parseMarker,
-  type Marker,
-  type MarkerKind,
-} from '../inventory/lineage/marker.ts';
+import { markDescription, parseMarker, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
 import { fromRowKind } from '../inventory/template-rows.ts';
+import { StepFailure, type StepContext, type StepKind, type StepRow } from '../jobs/index.ts';
 import { getGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
-import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
-import type { StepKind, StepRow } from '../jobs/rows.ts';
-import { requireVmid } from './step-state.ts';
-import type { StepContext } from '../jobs/handlers.ts';
-import { StepFailure } from '../jobs/step-failure.ts';
+import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { findGuest } from './inspection.ts';
+import { requireVmid } from './step-state.ts';
 
 /** The guest whose bytes are copied, as it is now. */
 export interface CopySource {

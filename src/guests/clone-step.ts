@@ -1,8 +1,6 @@
-import type { StepHandler } from '../jobs/handlers.ts';
-import { readCloneState, formatCloneState } from './step-state.ts';
+import type { StepFailure, StepHandler, StepPhase, StepRow } from '../jobs/index.ts';
 import { fullCloneGroup, linkedCloneGroup } from './concurrency.ts';
-import type { StepRow, StepPhase } from '../jobs/rows.ts';
-import type { StepFailure } from '../jobs/step-failure.ts';
+import { readCloneState, formatCloneState } from './step-state.ts';
 import { addAdvice } from './volumes.ts';
 
 /** The handler properties shared by all steps that create a guest by cloning. Each kind adds its own phases. */

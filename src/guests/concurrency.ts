@@ -1,9 +1,8 @@
-import { readCloneState } from './step-state.ts';
 import { fromRowKind } from '../inventory/template-rows.ts';
-import type { ConcurrencyGroup, ConcurrencyLimits } from '../jobs/handlers.ts';
-import type { StepRow } from '../jobs/rows.ts';
+import type { ConcurrencyGroup, ConcurrencyLimits, StepRow } from '../jobs/index.ts';
 import { compareStrings } from '../lib/compare.ts';
 import type { GuestKind } from '../proxmox/guests/address.ts';
+import { readCloneState } from './step-state.ts';
 
 /** A copy as far as its place in the queue goes. A PlannedStep fits. */
 export interface Schedulable {
@@ -67,7 +66,11 @@ function peakLoad(step: Schedulable, load: ReadonlyMap<string, number>): number 
   return Math.max(...listResources(step).map((resource) => load.get(resource) ?? 0));
 }
 
-function isWithinLimits(step: Schedulable, active: readonly Schedulable[], limits: ConcurrencyLimits): boolean {
+function isWithinLimits(
+  step: Schedulable,
+  active: readonly Schedulable[],
+  limits: ConcurrencyLimits,
+): boolean {
   const count = (test: (other: Schedulable) => boolean) => active.filter(test).length;
   return (
     active.length < limits.perCluster &&
@@ -114,11 +117,15 @@ export function selectLinkedClones<Step extends Schedulable>({
 
 /** Full clones, limited per cluster, node and storage. */
 export const fullCloneGroup: ConcurrencyGroup = ({ ready, running, limits }) =>
-  selectFullClones({ ready: ready.map(toSchedulable), running: running.map(toSchedulable), limits }).map(({ row }) => row);
+  selectFullClones({ ready: ready.map(toSchedulable), running: running.map(toSchedulable), limits }).map(
+    ({ row }) => row,
+  );
 
 /** Linked clones, limited by the storage lock only. */
 export const linkedCloneGroup: ConcurrencyGroup = ({ ready, running }) =>
-  selectLinkedClones({ ready: ready.map(toSchedulable), running: running.map(toSchedulable) }).map(({ row }) => row);
+  selectLinkedClones({ ready: ready.map(toSchedulable), running: running.map(toSchedulable) }).map(
+    ({ row }) => row,
+  );
 
 interface ScheduledStep extends Schedulable {
   row: StepRow;

@@ -1,6 +1,6 @@
-import { readCloneState } from './step-state.ts';
-import type { StepRow } from '../jobs/rows.ts';
+import type { StepRow } from '../jobs/index.ts';
 import type { TaskProgress } from '../proxmox/tasks/polling.ts';
+import { readCloneState } from './step-state.ts';
 
 /** What of a step tells how many of its bytes are done. */
 export type CopiedStep = Pick<
@@ -61,7 +61,7 @@ function isNextDisk(seen: DiskProgress, last: DiskProgress): boolean {
 /** The pace of a copy from what was seen of it lately. */
 export interface RateMeter {
   /** Bytes a second as of this look; undefined until there are two of them. */
-  look(bytes: bigint, now: number): number | undefined;
+  sample(bytes: bigint, now: number): number | undefined;
 }
 
 /** How far back looks count, milliseconds. */
@@ -71,7 +71,7 @@ const rateWindowMs = 20_000;
 export function createRateMeter(): RateMeter {
   let looks: { bytes: bigint; at: number }[] = [];
   return {
-    look: (bytes, now) => {
+    sample: (bytes, now) => {
       // One older than the memory is kept: without it a copy that is rarely looked at would have no pace.
       const recent = looks.findLastIndex(({ at }) => at <= now - rateWindowMs);
       looks = [...looks.slice(Math.max(0, recent)), { bytes, at: now }];

@@ -5,4 +5,98 @@
  * `beginDeletion` in `removal/deletion.ts`.
  */
 
-export {};
+export { describeLineage } from './clone-source.ts';
+export { cloneStepTraits } from './clone-step.ts';
+export { fullCloneGroup } from './concurrency.ts';
+export { countCloned } from './copy-progress.ts';
+export {
+  describeHidden,
+  inspectVmid,
+  isVmidFree,
+  type GuestInspection,
+  type PresentGuest,
+} from './inspection.ts';
+export {
+  awaitUnlock,
+  checkRepurposed,
+  classifyOwnership,
+  findOwnGuest,
+  type Ownership,
+} from './ownership.ts';
+export { allocatePhase, pickVmid, readClaimedVmids, readReservedVmids } from './phases/allocate.ts';
+export { clonePhase } from './phases/clone.ts';
+export { configurePhase } from './phases/configure.ts';
+export { convertPhase } from './phases/convert.ts';
+export { migratePhase } from './phases/migrate.ts';
+export { createRegisterPhase, recordCreatedTemplate } from './phases/register.ts';
+export { rollbackPhase } from './phases/rollback.ts';
+export { startPhase } from './phases/start.ts';
+export {
+  findHostBlocker,
+  findNodeBlocker,
+  findPrivilegeBlocker,
+  findStartBlockers,
+  getFileAvailability,
+} from './preconditions/blockers.ts';
+export {
+  describeDependentCopies,
+  findDependentBlocker,
+  type DependentCode,
+} from './preconditions/dependents.ts';
+export { blockedBy, type Reason, type ReasonCode, type Warning } from './preconditions/reasons.ts';
+export {
+  listSpaceUses,
+  resolveCopySource,
+  type CopiedDisk,
+  type CopySource,
+} from './preconditions/source-disks.ts';
+export { createSpaceLedger, type SpaceDemand, type SpaceLedger } from './preconditions/space.ts';
+export {
+  acceptsDisks,
+  canMigrateVolume,
+  createStorageMap,
+  getStorageKey,
+  isFileStorage,
+  supportsLinkedClones,
+  type StorageMap,
+} from './preconditions/storage.ts';
+export {
+  checkOriginalIdentity,
+  checkOriginalRemoval,
+  checkRemoval,
+  type DeletionBlocker,
+  type DeletionBlockerCode,
+  type OriginalBlocker,
+} from './removal/blockers.ts';
+export { findConfirmationError, maxUnconfirmedRemovals } from './removal/confirmation.ts';
+export { beginDeletion } from './removal/deletion.ts';
+export { dependsOnTemplate, findLinkedClones, referencesBase } from './removal/linked-clones.ts';
+export { createRemoveStepHandler } from './removal/remove-step.ts';
+export {
+  toNewStep,
+  toRemoveStepSpec,
+  type CloneStepSpec,
+  type RemovalTarget,
+  type RemoveStepSpec,
+  type StepSpec,
+} from './step-spec.ts';
+export {
+  formatCloneState,
+  readCloneState,
+  readFailureCode,
+  readRemoveOptions,
+  requireVmid,
+  type CloneOptionsInput,
+  type RetiredOriginal,
+} from './step-state.ts';
+export {
+  awaitTask,
+  cloneTypes,
+  describeTaskFailure,
+  failWithoutEffect,
+  findRunningTasks,
+  isRetryableTask,
+  isSuccess,
+  readTaskHistory,
+} from './tasks.ts';
+export { addVolumeAdvice, findLeftoverVolumes } from './volumes.ts';

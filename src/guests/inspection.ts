@@ -1,10 +1,10 @@
 import { parseMarker, parseTransitMarker, type Marker } from '../inventory/lineage/marker.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { listClusterResources } from '../proxmox/endpoints/cluster-resources.ts';
-import { getGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
 import { getNextId } from '../proxmox/endpoints/cluster.ts';
-import type { GuestAddress } from '../proxmox/guests/address.ts';
+import { getGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
+import type { GuestAddress } from '../proxmox/guests/address.ts';
 
 /** A guest as it is at this moment. */
 export interface PresentGuest {
@@ -27,7 +27,11 @@ const maxAttempts = 4;
  * Looks what is under a vmid, wherever in the cluster. "Absent" is said only when Proxmox itself calls the id free.
  * @throws ProxmoxError when it cannot be told, for instance NODE_UNREACHABLE.
  */
-export async function inspectVmid(client: ProxmoxClient, vmid: number, signal?: AbortSignal): Promise<GuestInspection> {
+export async function inspectVmid(
+  client: ProxmoxClient,
+  vmid: number,
+  signal?: AbortSignal,
+): Promise<GuestInspection> {
   for (let left = maxAttempts; left > 0; left -= 1) {
     const address = await findGuest(client, vmid, signal);
     if (address === undefined && (await isVmidFree(client, vmid, signal))) return { state: 'absent' };
@@ -70,7 +74,11 @@ async function readGuest(
 }
 
 /** Whether Proxmox reports the VMID as unused. */
-export async function isVmidFree(client: ProxmoxClient, vmid: number, signal?: AbortSignal): Promise<boolean> {
+export async function isVmidFree(
+  client: ProxmoxClient,
+  vmid: number,
+  signal?: AbortSignal,
+): Promise<boolean> {
   try {
     return (await getNextId(client, { vmid, signal })) === vmid;
   } catch (error) {

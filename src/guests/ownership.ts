@@ -1,8 +1,6 @@
 import { fingerprintGeneration, isCopiedDisk } from '../inventory/lineage/generation.ts';
 import { markDescription, unknownGeneration } from '../inventory/lineage/marker.ts';
-import type { StepContext } from '../jobs/handlers.ts';
-import type { StepRow } from '../jobs/rows.ts';
-import { StepFailure } from '../jobs/step-failure.ts';
+import { StepFailure, type StepContext, type StepRow } from '../jobs/index.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { updateGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
 import { getGuestStatus } from '../proxmox/endpoints/guests.ts';
@@ -227,7 +225,10 @@ async function isBusy({ client, signal }: StepContext, { address }: PresentGuest
  * What the administrator has to know. A stub is not marked as ours, so we would not remove it even when it is unlocked,
  * and it does not name the volume that was being written.
  */
-function staleLock({ address, config, stub }: PresentGuest, volumes: readonly UnreferencedVolume[]): StepFailure {
+function staleLock(
+  { address, config, stub }: PresentGuest,
+  volumes: readonly UnreferencedVolume[],
+): StepFailure {
   const { vmid, node, kind } = address;
   const tool = kind === 'qemu' ? 'qm' : 'pct';
   const removal = [`${tool} destroy ${vmid}`, ...volumes.map(({ volume }) => `pvesm free ${volume}`)];

@@ -1,8 +1,13 @@
 import { toRowKind } from '../inventory/template-rows.ts';
-import type { GuestKind, StepKind } from '../jobs/rows.ts';
-import type { NewStep } from '../jobs/submission.ts';
+import type { GuestKind, NewStep, StepKind } from '../jobs/index.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
-import { cloneOptionsSchema, formatInitialState, removeOptionsSchema, type CloneOptionsInput, type RemoveOptionsInput } from './step-state.ts';
+import {
+  cloneOptionsSchema,
+  formatInitialState,
+  removeOptionsSchema,
+  type CloneOptionsInput,
+  type RemoveOptionsInput,
+} from './step-state.ts';
 
 /** One guest to be made by cloning. */
 export interface CloneStepSpec {
@@ -54,7 +59,9 @@ export type StepSpec = CloneStepSpec | RemoveStepSpec;
 
 /** Identifies a guest to remove. */
 export interface RemovalTarget
-  extends Pick<RemoveStepSpec, 'vmid' | 'node' | 'name' | 'sourceVmid'>, Pick<RemoveOptionsInput, 'made' | 'original'> {
+  extends
+    Pick<RemoveStepSpec, 'vmid' | 'node' | 'name' | 'sourceVmid'>,
+    Pick<RemoveOptionsInput, 'made' | 'original'> {
   guestKind: GuestAddress['kind'];
 }
 

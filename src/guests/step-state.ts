@@ -1,7 +1,5 @@
 import { z } from 'zod';
-import type { StepPhase, StepRow } from '../jobs/rows.ts';
-import { StepFailure } from '../jobs/step-failure.ts';
-import { rollbackStateSchema } from '../jobs/step-state.ts';
+import { rollbackStateSchema, StepFailure, type StepPhase, type StepRow } from '../jobs/index.ts';
 
 const vmidSchema = z.int().min(100).max(999_999_999);
 

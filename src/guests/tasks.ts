@@ -1,6 +1,11 @@
-import type { StepContext } from '../jobs/handlers.ts';
-import type { StepRow } from '../jobs/rows.ts';
-import { isTransient, StepFailure, type FailureAction, type FailureReason } from '../jobs/step-failure.ts';
+import {
+  isTransient,
+  StepFailure,
+  type FailureAction,
+  type FailureReason,
+  type StepContext,
+  type StepRow,
+} from '../jobs/index.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { listNodeTasks, type TaskRow } from '../proxmox/endpoints/tasks.ts';
 import { getTaskOutcome } from '../proxmox/error-classification.ts';
@@ -15,11 +20,11 @@ import { countDone, createCopySum, createRateMeter } from './copy-progress.ts';
 export async function awaitTask(context: StepContext, step: StepRow, upid: string): Promise<TaskResult> {
   const { client, progress, signal } = context;
   const onProgress = createListener(context, step);
-  const onSilence = (reason: string) =>
+  const onUnreachable = (reason: string) =>
     context.logger.warn({ stepId: step.id, upid }, `the node of the task does not answer: ${reason}`);
   try {
-    return await context.tracing.follow({ name: 'task', about: { upid, vmid: step.vmid } }, () =>
-      waitForTask(client, { upid, signal, onProgress, onSilence }),
+    return await context.tracing.withSpan({ name: 'task', about: { upid, vmid: step.vmid } }, () =>
+      waitForTask(client, { upid, signal, onProgress, onUnreachable }),
     );
   } finally {
     await progress.close(step);
@@ -34,8 +39,8 @@ function createListener({ progress, clock }: StepContext, step: StepRow): (seen:
     if (step.bytesTotal === 0n) return;
     const now = clock.now();
     const bytesDone = countDone(step, sum.add(seen));
-    const bytesPerSecond = pace.look(bytesDone, now) ?? null;
-    progress.note(step, { bytesDone, bytesPerSecond, progressAt: new Date(now) });
+    const bytesPerSecond = pace.sample(bytesDone, now) ?? null;
+    progress.record(step, { bytesDone, bytesPerSecond, progressAt: new Date(now) });
   };
 }
 
@@ -147,7 +152,10 @@ export async function readTaskHistory(
   search: { since?: number; signal?: AbortSignal },
 ): Promise<TaskHistory> {
   const tasks = await listNodeTasks(client, node, { source: 'all', vmid, ...search });
-  const removedAt = Math.max(0, ...tasks.flatMap((task) => (destroyTypes.has(task.type) ? task.startTime : [])));
+  const removedAt = Math.max(
+    0,
+    ...tasks.flatMap((task) => (destroyTypes.has(task.type) ? task.startTime : [])),
+  );
   const done = tasks.filter((task) => task.startTime > removedAt && hasSucceeded(task));
   const timesOf = (...types: string[]) =>
     done.filter(({ type }) => types.includes(type)).map(({ startTime }) => startTime);

@@ -1,10 +1,8 @@
+import { isTransient, type StepContext, type StepRow } from '../jobs/index.ts';
 import { listStorageContent } from '../proxmox/endpoints/storages.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
-import type { StepRow } from '../jobs/rows.ts';
-import { readCloneState, requireVmid } from './step-state.ts';
-import type { StepContext } from '../jobs/handlers.ts';
-import { isTransient } from '../jobs/step-failure.ts';
 import { inspectVmid, type PresentGuest, type GuestInspection } from './inspection.ts';
+import { readCloneState, requireVmid } from './step-state.ts';
 
 /** A volume with the step's vmid that no line of a configuration names. */
 export interface UnreferencedVolume {
@@ -17,7 +15,10 @@ export interface UnreferencedVolume {
  * tell whose they are on storage that clusters share, so they are reported and never removed. Where rights to
  * list them are missing, none are reported.
  */
-export async function findUnreferencedVolumes(context: StepContext, step: StepRow): Promise<UnreferencedVolume[]> {
+export async function findUnreferencedVolumes(
+  context: StepContext,
+  step: StepRow,
+): Promise<UnreferencedVolume[]> {
   const vmid = requireVmid(step);
   return emptyIfForbidden(async () => {
     const volumes = await listVolumes(context, step, vmid);
@@ -119,7 +120,10 @@ function parseStorageKey(key: string, { copyNode, sourceNode, targetNode }: Step
 }
 
 /** A migrated volume may keep its name: on another node the same words mean another volume. */
-function isUsed({ node, volume, shared }: UnreferencedVolume & { shared: boolean }, sight: GuestInspection): boolean {
+function isUsed(
+  { node, volume, shared }: UnreferencedVolume & { shared: boolean },
+  sight: GuestInspection,
+): boolean {
   if (sight.state !== 'present' || (!shared && sight.address.node !== node)) return false;
   return Object.values(sight.config.options).some((value) => value.includes(volume));
 }

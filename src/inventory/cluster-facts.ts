@@ -63,15 +63,17 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
   const { client } = request;
   const ask = createOptionalRequest(request);
   const questions = listFactQueries(request);
-  const [bridges, files, missingStorages, mappings, privileges, permissions, maintenance] = await Promise.all([
-    collect(questions.bridges, (node) => ask((options) => listBridges(client, node, options))),
-    collect(questions.files, (key) => ask((options) => listFiles(client, key, options))),
-    findMissingStorages(request, questions),
-    readMappings(request, questions),
-    collect(questions.paths, (path) => ask((options) => readPrivileges(client, path, options))),
-    ask((options) => getPermissions(client, options)),
-    ask((options) => listNodesInMaintenance(client, options)),
-  ]);
+  const [bridges, files, missingStorages, mappings, privileges, permissions, maintenance] = await Promise.all(
+    [
+      collect(questions.bridges, (node) => ask((options) => listBridges(client, node, options))),
+      collect(questions.files, (key) => ask((options) => listFiles(client, key, options))),
+      findMissingStorages(request, questions),
+      readMappings(request, questions),
+      collect(questions.paths, (path) => ask((options) => readPrivileges(client, path, options))),
+      ask((options) => getPermissions(client, options)),
+      ask((options) => listNodesInMaintenance(client, options)),
+    ],
+  );
   return {
     bridges: new Map([...bridges].filter(([, names]) => names.size > 0)),
     files,
@@ -85,7 +87,9 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
 }
 
 type RequestOptions = { signal?: AbortSignal };
-type OptionalRequest = <Answer>(call: (options: RequestOptions) => Promise<Answer>) => Promise<Answer | undefined>;
+type OptionalRequest = <Answer>(
+  call: (options: RequestOptions) => Promise<Answer>,
+) => Promise<Answer | undefined>;
 
 /** A question that is refused, or not answered, stays open. */
 function createOptionalRequest({ signal }: Pick<FactsRequest, 'signal'>): OptionalRequest {
@@ -115,7 +119,11 @@ async function listFiles(client: ProxmoxClient, key: string, options: RequestOpt
   return volumes.map(({ volume }) => volume);
 }
 
-async function readPrivileges(client: ProxmoxClient, path: string, options: RequestOptions): Promise<string[]> {
+async function readPrivileges(
+  client: ProxmoxClient,
+  path: string,
+  options: RequestOptions,
+): Promise<string[]> {
   const held = await getPermissions(client, { path, ...options });
   return Object.keys(held[path] ?? {});
 }
@@ -198,7 +206,7 @@ export interface ClonePrivilege {
   path: string;
   privilege: string;
   /** What the line says of the guest. */
-  what: string;
+  description: string;
 }
 
 /** Rights that cloning this guest needs beyond those that every clone needs; root's own login needs none. */
@@ -211,12 +219,14 @@ export function listClonePrivileges({ needs, disks }: GuestRequirements): CloneP
             key,
             path: `/mapping/${mapping}`,
             privilege: 'Mapping.Use',
-            what: `the mapped device ${mapping}`,
+            description: `the mapped device ${mapping}`,
           },
         ],
   );
   const drives = disks.flatMap(({ drive, hostDrive }) =>
-    hostDrive ? [{ key: drive, path: '/', privilege: 'Sys.Console', what: "the host's CD drive" }] : [],
+    hostDrive
+      ? [{ key: drive, path: '/', privilege: 'Sys.Console', description: "the host's CD drive" }]
+      : [],
   );
   return [...devices, ...drives];
 }

@@ -27,7 +27,7 @@ export interface DuplicateClusterGuardOptions {
   readonly entries: readonly GuardedCluster[];
   /** By cluster id; they are asked who they are. */
   readonly clients: ReadonlyMap<string, ProxmoxClient>;
-  readonly book: ClusterIdentityStore;
+  readonly identityStore: ClusterIdentityStore;
   readonly clock: Clock;
 }
 
@@ -94,14 +94,14 @@ export class DuplicateClusterGuard {
 
   /** The first entry above that leads to the same cluster, as far as anybody knows. */
   async #findDuplicate(client: ProxmoxClient): Promise<GuardedCluster | undefined> {
-    const { entries, book } = this.#options;
-    const strangers = await this.#unidentified('', async () => new Set(await book.listUnknown()));
+    const { entries, identityStore } = this.#options;
+    const strangers = await this.#unidentified('', async () => new Set(await identityStore.listUnknown()));
     const identity = await this.#identify(client);
     const place = entries.findIndex(({ id }) => id === client.clusterId);
     const above = entries.slice(0, Math.max(0, place));
     if (identity === undefined || above.length === 0) return undefined;
     await Promise.all(above.filter(({ id }) => strangers.has(id)).map(({ id }) => this.#identifyOnce(id)));
-    const same = new Set(await book.find(identity));
+    const same = new Set(await identityStore.find(identity));
     return above.find(({ id }) => same.has(id));
   }
 
@@ -112,16 +112,18 @@ export class DuplicateClusterGuard {
    */
   async #identify(client: ProxmoxClient): Promise<string | undefined> {
     const { clusterId } = client;
-    const told = await this.#identities(clusterId, () => this.#fetchIdentity(client)).catch((error: unknown) => {
-      if (!isProxmoxError(error) || isProxmoxError(error, ...connectionErrorCodes)) throw error;
-      return undefined;
-    });
-    return told ?? this.#options.book.read(clusterId);
+    const told = await this.#identities(clusterId, () => this.#fetchIdentity(client)).catch(
+      (error: unknown) => {
+        if (!isProxmoxError(error) || isProxmoxError(error, ...connectionErrorCodes)) throw error;
+        return undefined;
+      },
+    );
+    return told ?? this.#options.identityStore.read(clusterId);
   }
 
   async #fetchIdentity(client: ProxmoxClient): Promise<string | undefined> {
     const identity = await readClusterIdentity(client, { signal: this.#closing.signal });
-    if (identity !== undefined) await this.#options.book.write(client.clusterId, identity);
+    if (identity !== undefined) await this.#options.identityStore.write(client.clusterId, identity);
     return identity;
   }
 
@@ -130,7 +132,9 @@ export class DuplicateClusterGuard {
     const { clients, clock } = this.#options;
     const client = clients.get(id);
     if (!client) return Promise.resolve();
-    return this.#initialLookups(id, () => waitWithTimeout(this.#identify(client), clock).catch(() => undefined));
+    return this.#initialLookups(id, () =>
+      waitWithTimeout(this.#identify(client), clock).catch(() => undefined),
+    );
   }
 
   #createError(
@@ -171,7 +175,7 @@ function listAddresses(entry: GuardedCluster): string[] {
  * enough: laboratories that are copied with their disks share the authority, and those behind tunnels may share addresses.
  * Undefined where one of them is not told.
  */
-export async function readClusterIdentity(
+async function readClusterIdentity(
   client: ProxmoxClient,
   options?: CallOptions,
 ): Promise<string | undefined> {
@@ -232,7 +236,7 @@ export type ResultCache<Answer> = (key: string, ask: () => Promise<Answer>) => P
  * Asks once for each key and keeps the answer for `ageMs`; who asks meanwhile shares it. An answer that cannot be renewed is
  * good for as long again. A first failure is not kept, nor is an answer that `isTold` does not take for one.
  */
-export function createResultCache<Answer>(
+function createResultCache<Answer>(
   clock: Pick<Clock, 'now'>,
   ageMs: number,
   isTold: (answer: Answer) => boolean = () => true,

@@ -38,7 +38,9 @@ export function mergeMeasurements(
   const online = nodes.filter(({ state }) => state === 'ONLINE');
   return {
     ...z.record(z.string(), measurementSchema).parse(before),
-    ...Object.fromEntries(online.map((node) => [formatMeasurementKey(node), { seenAt, used: node.memoryUsed }])),
+    ...Object.fromEntries(
+      online.map((node) => [formatMeasurementKey(node), { seenAt, used: node.memoryUsed }]),
+    ),
     ...Object.fromEntries(
       storages.map(({ total, available, ...storage }) => [
         formatMeasurementKey(storage),

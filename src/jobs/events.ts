@@ -34,9 +34,7 @@ export interface JobEventMap {
 
 export type JobEventName = keyof JobEventMap;
 
-export type JobListener<Name extends JobEventName> = (
-  ...payload: JobEventMap[Name]
-) => void;
+export type JobListener<Name extends JobEventName> = (...payload: JobEventMap[Name]) => void;
 
 type Listeners = { [Name in JobEventName]: Set<JobListener<Name>> };
 

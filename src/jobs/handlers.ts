@@ -26,7 +26,9 @@ export type PhaseHandler = (context: StepContext, step: StepRow) => Promise<Step
 /** Defines how the engine executes one kind of step. */
 export interface StepHandler {
   /** The phases in execution order. A step that is cancelled while it has a VMID enters TAKING_BACK. */
-  readonly phases: Readonly<Partial<Record<StepPhase, PhaseHandler>> & Record<'PLANNED' | 'TAKING_BACK', PhaseHandler>>;
+  readonly phases: Readonly<
+    Partial<Record<StepPhase, PhaseHandler>> & Record<'PLANNED' | 'TAKING_BACK', PhaseHandler>
+  >;
   /** Phases that cancellation does not interrupt, in addition to TAKING_BACK. */
   readonly uninterruptible: readonly StepPhase[];
   /** Whether the step creates the guest at its VMID. If so, a permanent failure also leads to TAKING_BACK. */

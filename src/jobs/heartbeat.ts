@@ -7,7 +7,7 @@ import { getCluster, type JobRuntime } from './runtime.ts';
 export interface LeaseRequest {
   clusterId: string;
   /** What is done, a word: one server at a time does the same on a cluster. */
-  what: string;
+  purpose: string;
   signal: AbortSignal;
 }
 
@@ -28,12 +28,12 @@ export interface LeasedResources {
  */
 export async function withClusterLease(
   engine: JobRuntime,
-  { clusterId, what, signal }: LeaseRequest,
+  { clusterId, purpose, signal }: LeaseRequest,
   work: (tools: LeasedResources) => Promise<void>,
 ): Promise<boolean> {
   const { store, clock, owner, intervals } = engine;
   const { client } = getCluster(engine, clusterId);
-  const name = `${what}/${clusterId}`;
+  const name = `${purpose}/${clusterId}`;
   const lease = await acquireLease({ store, clock, name, owner, leaseMs: intervals.leaseMs });
   if (lease === undefined) return false;
   const guarded = { client: guardClient(client, lease), store: guardStore(store, lease) };
@@ -69,7 +69,7 @@ export async function withHeartbeat(
  * Keeps a lease alive until `signal` is aborted. A store that fails for a while is outlasted as long as the lease is;
  * then, or when another server took the lease, `onLost` is called.
  */
-export async function runHeartbeat(
+async function runHeartbeat(
   engine: JobRuntime,
   { lease, signal, onLost }: { lease: Lease; signal: AbortSignal; onLost: (error: LeaseLostError) => void },
 ): Promise<void> {

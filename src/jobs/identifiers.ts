@@ -8,7 +8,10 @@ const tokenLength = 20;
 
 /** A new token, unique for all practical purposes (103 bits): it goes into markers and names leases' owners. */
 export function createToken(random: Random): string {
-  return Array.from({ length: tokenLength }, () => alphabet[Math.floor(random() * alphabet.length)] ?? 'a').join('');
+  return Array.from(
+    { length: tokenLength },
+    () => alphabet[Math.floor(random() * alphabet.length)] ?? 'a',
+  ).join('');
 }
 
 /** Names this process in leases: `host/pid/token/place`. */

@@ -5,4 +5,69 @@
  * and is registered in `app/job-services.ts`.
  */
 
-export {};
+export { JobError } from './errors.ts';
+export { JobEvents, type ClusterScanned } from './events.ts';
+export {
+  Stopped,
+  type ClusterScheduler,
+  type ConcurrencyGroup,
+  type ConcurrencyLimits,
+  type Engine,
+  type JobHandlers,
+  type PhaseHandler,
+  type PlanFailure,
+  type RejectionRecord,
+  type RunContext,
+  type RunHandler,
+  type StepContext,
+  type StepHandler,
+} from './handlers.ts';
+export { withClusterLease, type LeasedResources, type LeaseRequest } from './heartbeat.ts';
+export { createToken, isOwnerDead } from './identifiers.ts';
+export type { StepChange } from './journal.ts';
+export { clusterLeaseName, guardClient, guardStore, Lease, LeaseLostError } from './lease.ts';
+export { readConfiguredNames, readServers, type ServerInstance } from './membership.ts';
+export {
+  estimateEnd,
+  estimateRunEnd,
+  measureRate,
+  measureRun,
+  measureStep,
+  readProgress,
+  recount,
+  type RunProgress,
+} from './progress.ts';
+export {
+  finalPhases,
+  type GuestKind,
+  type RunKind,
+  type RunRow,
+  type RunTrigger,
+  type StepKind,
+  type StepPhase,
+  type StepRow,
+  type ManualTrigger,
+} from './rows.ts';
+export { cancelRun, retryRun, waitForRun, waitUntilSettled } from './run-control.ts';
+export {
+  announceRuns,
+  createJobRuntime,
+  getCluster,
+  getRun,
+  wakeWorker,
+  type EngineCluster,
+  type JobIntervals,
+  type JobLogger,
+  type JobRuntime,
+  type JobRuntimeOptions,
+} from './runtime.ts';
+export {
+  isTransient,
+  StepFailure,
+  toFailure,
+  type FailureAction,
+  type FailureReason,
+} from './step-failure.ts';
+export { findPredecessorError, rollbackStateSchema, startedColumns } from './step-state.ts';
+export { runIdempotent, submitRun, type NewStep, type RunSpec, type StepData } from './submission.ts';
+export { startWorkers } from './worker.ts';

@@ -1,12 +1,12 @@
 import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
-import { recount } from './progress.ts';
-import type { JobLogger } from './runtime.ts';
 import type { Clock } from '../lib/clock.ts';
 import type { Database } from '../store/database.ts';
 import type { Store } from '../store/store.ts';
 import type { JobEvents } from './events.ts';
 import { guardStore, LeaseLostError, type Lease } from './lease.ts';
+import { recount } from './progress.ts';
 import { isFinal, type RunRow, type StepRow } from './rows.ts';
+import type { JobLogger } from './runtime.ts';
 
 export type StepChange = Prisma.ReplicationStepUncheckedUpdateInput;
 export type RunChange = Prisma.ReplicationRunUncheckedUpdateInput;
@@ -106,7 +106,7 @@ const writeEveryMs = 1_000;
 /** How far the steps under way on a cluster are: written all together, at most once a second. */
 export interface ProgressTracker {
   /** Notes how far a step is: it is written now, or with the next note of any step. */
-  note(step: Pick<StepRow, 'id' | 'runId'>, progress: Omit<ProgressEntry, 'id' | 'runId'>): void;
+  record(step: Pick<StepRow, 'id' | 'runId'>, progress: Omit<ProgressEntry, 'id' | 'runId'>): void;
   /** Drops what is not written of a step whose row is about to be written, and waits for what is. @throws {LeaseLostError} */
   close(step: Pick<StepRow, 'id'>): Promise<void>;
 }
@@ -140,7 +140,7 @@ export function createProgressTracker({ journal, clock, logger }: ProgressTracke
   }
 
   return {
-    note: ({ id, runId }, progress) => {
+    record: ({ id, runId }, progress) => {
       open.set(id, { id, runId, ...progress });
       const isDue = clock.now() - writtenAt >= writeEveryMs;
       if (isDue && writing === undefined && lost === undefined) writing = write();

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import type { JobLogger, JobRuntime } from './runtime.ts';
 import type { Clock } from '../lib/clock.ts';
 import { compareStrings } from '../lib/compare.ts';
 import { createWakeSignal } from '../lib/concurrency.ts';
@@ -8,6 +7,7 @@ import type { Database } from '../store/database.ts';
 import type { Store } from '../store/store.ts';
 import { isOwnerDead } from './identifiers.ts';
 import { clusterLeaseName } from './lease.ts';
+import type { JobLogger, JobRuntime } from './runtime.ts';
 
 /** The signal that a server has come or gone. */
 const membershipChanged = 'servers';
@@ -29,11 +29,11 @@ export async function joinServers(
 ): Promise<() => Promise<void>> {
   const { store, intervals, clusters, events } = engine;
   const bell = createWakeSignal(engine.clock);
-  const stopListening = store.signals.listen((word) => {
-    if (word === '' || word === membershipChanged) bell.ring();
+  const stopListening = store.notifications.listen((word) => {
+    if (word === '' || word === membershipChanged) bell.notify();
     for (const cluster of clusters.values())
       if (word === '' || word === clusterLeaseName(cluster.id)) {
-        cluster.bell.ring();
+        cluster.wakeSignal.notify();
         events.emit('elsewhere', cluster.id);
       }
   });
@@ -42,26 +42,26 @@ export async function joinServers(
     ...engine,
     clusterIds: [...clusters.keys()],
     leaseMs: intervals.leaseMs,
-    onNew: (ids) => {
-      for (const id of ids) clusters.get(id)?.bell.ring();
+    onAssigned: (ids) => {
+      for (const id of ids) clusters.get(id)?.wakeSignal.notify();
       if (ids.length > 0) events.emit('taken', ids);
     },
   });
-  for (const cluster of clusters.values()) cluster.isAssigned = () => roster.holds(cluster.id);
-  await roster.look();
-  await store.signals.send(membershipChanged);
+  for (const cluster of clusters.values()) cluster.isAssigned = () => roster.isAssigned(cluster.id);
+  await roster.refresh();
+  await store.notifications.send(membershipChanged);
   const looking = lookAgainAndAgain();
   return async () => {
     stopListening();
     await looking;
     await roster.leave();
-    await store.signals.send(membershipChanged);
+    await store.notifications.send(membershipChanged);
   };
 
   async function lookAgainAndAgain(): Promise<void> {
     while (!signal.aborted) {
       await bell.wait(intervals.pollMs, signal).catch(() => undefined);
-      if (!signal.aborted) await roster.look();
+      if (!signal.aborted) await roster.refresh();
     }
   }
 }
@@ -69,9 +69,9 @@ export async function joinServers(
 /** Who is there beside this server, and which clusters are its own to work on. */
 export interface Membership {
   /** Writes that this server is there, and looks who else is. Called again and again. Faults of the store are told in the log. */
-  look(): Promise<void>;
+  refresh(): Promise<void>;
   /** Whether this server is the one that works on a cluster. Not while it could not look: it may have been taken for dead. */
-  holds(clusterId: string): boolean;
+  isAssigned(clusterId: string): boolean;
   /** The others need not wait until they take it for dead. What it was configured for stays written. */
   leave(): Promise<void>;
 }
@@ -89,11 +89,11 @@ export interface MembershipOptions {
   /** After so many milliseconds without a word a server is taken for dead. */
   leaseMs: number;
   /** Clusters have come to this server. */
-  onNew(clusterIds: readonly string[]): void;
+  onAssigned(clusterIds: readonly string[]): void;
 }
 
 /** Puts a server on the list of those that share the clusters of a store. */
-export function createMembership(options: MembershipOptions): Membership {
+function createMembership(options: MembershipOptions): Membership {
   const { store, clock, logger, owner, clusterIds, families, leaseMs } = options;
   const { server } = store.prisma;
   let held: ReadonlySet<string> = new Set();
@@ -123,11 +123,11 @@ export function createMembership(options: MembershipOptions): Membership {
     if (!isChanged) return;
     const level = servers.length > 1 ? 'info' : 'debug';
     logger[level]({ servers: servers.length, clusters: [...holds] }, 'Clusters are shared out anew');
-    options.onNew(fresh);
+    options.onAssigned(fresh);
   };
   return {
-    look: () => look().catch(tell),
-    holds: (clusterId) => clock.now() < writtenAt + leaseMs && held.has(clusterId),
+    refresh: () => look().catch(tell),
+    isAssigned: (clusterId) => clock.now() < writtenAt + leaseMs && held.has(clusterId),
     leave: async () => {
       // Also by a clock that is behind ours.
       const expiresAt = new Date(clock.now() - leaseMs);
@@ -155,7 +155,10 @@ const namesSchema = z.array(z.string());
 const maxExpiryAheadMs = 300_000;
 
 /** The servers that are there, the oldest first, and what each works on. `now`: epoch milliseconds. */
-export async function readServers(database: Pick<Database, 'server'>, now: number): Promise<ServerInstance[]> {
+export async function readServers(
+  database: Pick<Database, 'server'>,
+  now: number,
+): Promise<ServerInstance[]> {
   const living = await readLiveServers(database, now);
   const shared = [...assignClusters(living)];
   return living.map(({ owner, startedAt, expiresAt }) => ({

@@ -1,6 +1,6 @@
-import type { EngineCluster } from './runtime.ts';
-import { finalPhases, type RunRow, type StepRow } from './rows.ts';
 import type { Engine, RunHandler } from './handlers.ts';
+import { finalPhases, type RunRow, type StepRow } from './rows.ts';
+import type { EngineCluster } from './runtime.ts';
 
 /**
  * The run to work on: one that was begun, else the oldest queued that something can be done of now. While replication is
@@ -8,7 +8,7 @@ import type { Engine, RunHandler } from './handlers.ts';
  */
 export async function findNextRun(
   engine: Engine,
-  { id: clusterId, resting }: Pick<EngineCluster, 'id' | 'resting'>,
+  { id: clusterId, deferredRuns }: Pick<EngineCluster, 'id' | 'deferredRuns'>,
   { besides }: { besides?: number } = {},
 ): Promise<RunRow | undefined> {
   const { prisma } = engine.store;
@@ -18,11 +18,14 @@ export async function findNextRun(
   });
   const running = runs.find(({ status }) => status === 'RUNNING');
   if (running !== undefined || runs.length === 0) return running;
-  const held = await engine.scheduler.isPaused( clusterId);
+  const held = await engine.scheduler.isPaused(clusterId);
   const halfMade = held ? await findRunsWithActiveSteps(engine, runs) : new Set<number>();
   const now = engine.clock.now();
   return runs.find((run) =>
-    isRunnable({ ...run, pausable: engine.handlers.runs[run.kind].pausable }, { held, halfMade: halfMade.has(run.id), rests: (resting.get(run.id) ?? 0) > now }),
+    isRunnable(
+      { ...run, pausable: engine.handlers.runs[run.kind].pausable },
+      { held, halfMade: halfMade.has(run.id), rests: (deferredRuns.get(run.id) ?? 0) > now },
+    ),
   );
 }
 

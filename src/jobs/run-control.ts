@@ -1,8 +1,8 @@
-import { announceRuns, getRun, type JobRuntime } from './runtime.ts';
 import { JobError } from './errors.ts';
 import type { Engine, StepHandler } from './handlers.ts';
 import type { StepChange } from './journal.ts';
 import type { ManualTrigger, RunRow, StepRow } from './rows.ts';
+import { announceRuns, getRun, type JobRuntime } from './runtime.ts';
 import { updateRollbackState } from './step-state.ts';
 
 /**

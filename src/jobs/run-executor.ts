@@ -1,13 +1,13 @@
 import type { HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
-import { sumSteps } from './progress.ts';
-import { executeSteps, readSteps } from './step-scheduler.ts';
-import { Cancelled, type PlanFailure, type RunContext } from './handlers.ts';
 import { computeBackoff } from '../lib/backoff.ts';
 import { createWakeSignal } from '../lib/concurrency.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { Database } from '../store/database.ts';
+import { Cancelled, type PlanFailure, type RunContext } from './handlers.ts';
 import { clusterLeaseName } from './lease.ts';
+import { sumSteps } from './progress.ts';
 import type { RunOutcome, RunRow, StepRow } from './rows.ts';
+import { executeSteps, readSteps } from './step-scheduler.ts';
 
 /** Tries of the survey before a run has failed. */
 const maxPlanAttempts = 4;
@@ -66,13 +66,18 @@ async function planWithRetries(
     const fault = await planOnce(context, run);
     // Said at once, not only once it has failed for good.
     if (fault !== undefined || attempt > 1) await recordPlanFailure(context, run, fault);
-    const isOver = fault === undefined || fault.final === true || attempt >= maxPlanAttempts || cancelled.aborted;
+    const isOver =
+      fault === undefined || fault.final === true || attempt >= maxPlanAttempts || cancelled.aborted;
     if (isOver) return fault;
     await engine.clock.sleep(computeBackoff(attempt, engine.step.backOff, engine.random), context.signal);
   }
 }
 
-function recordPlanFailure({ journal }: RunContext, run: RunRow, fault: PlanFailure | undefined): Promise<RunRow> {
+function recordPlanFailure(
+  { journal }: RunContext,
+  run: RunRow,
+  fault: PlanFailure | undefined,
+): Promise<RunRow> {
   return journal.writeRun(run, { errorCode: fault?.code ?? null, errorMessage: fault?.message ?? null });
 }
 
@@ -120,7 +125,7 @@ async function finish(context: RunContext, run: RunRow, fault?: PlanFailure): Pr
   });
   const { id: runId, clusterId, stepsDone, stepsTotal } = finished;
   // Whoever waits for it may wait at another server.
-  await engine.store.signals.send(clusterLeaseName(clusterId));
+  await engine.store.notifications.send(clusterLeaseName(clusterId));
   engine.logger.info(
     { runId, clusterId, outcome, stepsDone, stepsTotal, ...reason },
     'Template replication finished',
@@ -160,7 +165,7 @@ export function findRunEvent({ trigger, outcome, stepsTotal }: Finished): HubEve
  * Calls `onCancel` once the run's row says that it is to be cancelled, whichever server wrote that. Returns the function
  * that ends the watching.
  */
-export function watchCancellation(context: RunContext, run: RunRow, onCancel: () => void): () => void {
+function watchCancellation(context: RunContext, run: RunRow, onCancel: () => void): () => void {
   const { engine, cluster } = context;
   if (run.cancelRequestedAt !== null) {
     onCancel();
@@ -172,7 +177,7 @@ export function watchCancellation(context: RunContext, run: RunRow, onCancel: ()
     if (row.id === run.id && row.cancelRequestedAt !== null) notice();
   });
   const stopHearing = engine.events.on('elsewhere', (clusterId) => {
-    if (clusterId === run.clusterId) bell.ring();
+    if (clusterId === run.clusterId) bell.notify();
   });
   const signal = AbortSignal.any([context.signal, over.signal]);
   void poll();
@@ -194,7 +199,7 @@ export function watchCancellation(context: RunContext, run: RunRow, onCancel: ()
 
   function notice(): void {
     onCancel();
-    cluster.bell.ring();
+    cluster.wakeSignal.notify();
     end();
   }
 

@@ -17,9 +17,9 @@ export interface EngineCluster {
   id: string;
   client: ProxmoxClient;
   cache: TemplateCache;
-  bell: WakeSignal;
+  wakeSignal: WakeSignal;
   /** Runs that were laid aside until their next try, by number: when that is, epoch milliseconds. */
-  resting: Map<number, number>;
+  deferredRuns: Map<number, number>;
   /** Its policy is another than the last plan was made by. */
   hasNewPolicy: boolean;
   /** Whether the cluster is assigned to this server. Always true unless the server shares clusters with others. */
@@ -92,8 +92,8 @@ export function createJobRuntime(options: JobRuntimeOptions): JobRuntime {
       id,
       client,
       cache: createTemplateCache(),
-      bell: createWakeSignal(clock),
-      resting: new Map(),
+      wakeSignal: createWakeSignal(clock),
+      deferredRuns: new Map(),
       hasNewPolicy: false,
       isAssigned: () => true,
     },
@@ -129,8 +129,8 @@ export function getCluster({ clusters }: JobRuntime, clusterId: string): EngineC
 
 /** There is something to be done on a cluster: this process looks at once, and so does the server that works on it. */
 export async function wakeWorker({ clusters, store }: JobRuntime, clusterId: string): Promise<void> {
-  clusters.get(clusterId)?.bell.ring();
-  await store.signals.send(clusterLeaseName(clusterId));
+  clusters.get(clusterId)?.wakeSignal.notify();
+  await store.notifications.send(clusterLeaseName(clusterId));
 }
 
 /** Tells listeners and whoever works on the clusters about runs that were queued or joined. */

@@ -1,8 +1,8 @@
-import type { RejectionRecord, StepContext, StepHandler } from './handlers.ts';
-import { isRejection, isRepeatedFailure, StepFailure, toFailure } from './step-failure.ts';
 import { computeBackoff } from '../lib/backoff.ts';
 import { isProxmoxError, ProxmoxError } from '../proxmox/errors.ts';
+import type { RejectionRecord, StepContext, StepHandler } from './handlers.ts';
 import { isFinal, type StepRow } from './rows.ts';
+import { isRejection, isRepeatedFailure, StepFailure, toFailure } from './step-failure.ts';
 import { type RollbackOutcome, updateRollbackState, readRollbackState } from './step-state.ts';
 
 export interface StepRun {
@@ -90,7 +90,11 @@ async function cancel(context: StepContext, id: number, handler: StepHandler): P
 const maxOfflineRollbackAttempts = 3;
 
 /** Writes what follows from a failure. */
-export async function recover(context: StepContext, step: StepRow, { handler, failure }: { handler: StepHandler; failure: StepFailure }): Promise<StepRow> {
+async function recover(
+  context: StepContext,
+  step: StepRow,
+  { handler, failure }: { handler: StepHandler; failure: StepFailure },
+): Promise<StepRow> {
   const { journal, settings, clock, random, logger } = context;
   const attempts = step.attempts + 1;
   const last = isLastAttempt(context, step, { failure, attempts });
@@ -118,7 +122,10 @@ function isLastAttempt(
   { failure, attempts }: { failure: StepFailure; attempts: number },
 ): boolean {
   // What lies on a node that is off is taken up by the next pass; until then it must not hold up the others.
-  const away = step.phase === 'TAKING_BACK' && failure.code === 'NODE_UNREACHABLE' && attempts >= maxOfflineRollbackAttempts;
+  const away =
+    step.phase === 'TAKING_BACK' &&
+    failure.code === 'NODE_UNREACHABLE' &&
+    attempts >= maxOfflineRollbackAttempts;
   return away || attempts >= settings.attempts || isRepeatedFailure(failure, step);
 }
 
@@ -134,18 +141,27 @@ interface ErrorColumns extends RejectionRecord {
   errorDetail?: string | null;
 }
 
-async function describeRejection(context: StepContext, step: StepRow, handler: StepHandler): Promise<RejectionRecord> {
+async function describeRejection(
+  context: StepContext,
+  step: StepRow,
+  handler: StepHandler,
+): Promise<RejectionRecord> {
   return handler.describeRejection?.(context, step) ?? { refusedAt: new Date(context.clock.now()) };
 }
 
 /** Rolls back what the step created. If the rollback itself failed, the VMID stays in the row for the next run. */
-function giveUp(context: StepContext, step: StepRow, { handler, reason }: { handler: StepHandler; reason: ErrorColumns }): Promise<StepRow> {
-  if (!handler.createsGuest || step.vmid === null || step.phase === 'TAKING_BACK') return failStep(context, step, reason);
+function giveUp(
+  context: StepContext,
+  step: StepRow,
+  { handler, reason }: { handler: StepHandler; reason: ErrorColumns },
+): Promise<StepRow> {
+  if (!handler.createsGuest || step.vmid === null || step.phase === 'TAKING_BACK')
+    return failStep(context, step, reason);
   return beginRollback(context, step, { verdict: 'FAIL', reason });
 }
 
 /** What the step made so far is to be removed; the verdict says what follows then. */
-export function beginRollback(
+function beginRollback(
   { journal }: StepContext,
   step: StepRow,
   { verdict, reason }: { verdict: RollbackOutcome; reason: ErrorColumns },

@@ -1,8 +1,14 @@
-import { findNextRun, isDue } from './queue.ts';
-import { Stopped, type ConcurrencyGroup, type JobHandlers, type RunContext, type StepContext } from './handlers.ts';
-import { runStep } from './step-executor.ts';
+import {
+  Stopped,
+  type ConcurrencyGroup,
+  type JobHandlers,
+  type RunContext,
+  type StepContext,
+} from './handlers.ts';
 import { guardClient } from './lease.ts';
+import { findNextRun, isDue } from './queue.ts';
 import { isFinal, type RunRow, type StepRow } from './rows.ts';
+import { runStep } from './step-executor.ts';
 import { readPredecessors } from './step-state.ts';
 
 /** Between two looks at the run's row, for what other servers wrote there. */
@@ -28,7 +34,7 @@ export async function executeSteps(
   run: RunRow,
   cancelled: AbortSignal,
 ): Promise<boolean> {
-  const { bell } = context.cluster;
+  const { wakeSignal } = context.cluster;
   const letGo = new AbortController();
   const signal = AbortSignal.any([context.signal, letGo.signal]);
   const execution: Execution = { context, run, cancelled, signal, active: new Map() };
@@ -37,15 +43,15 @@ export async function executeSteps(
       const left = await startReadySteps(execution);
       if (left.state === 'NONE' || left.state === 'HELD') return left.state === 'NONE';
       if (left.state === 'RESTING' && (await hasWaitingRun(context, run))) {
-        context.cluster.resting.set(run.id, left.nextTry);
+        context.cluster.deferredRuns.set(run.id, left.nextTry);
         return false;
       }
       if (left.state === 'AWAY' && (await hasWaitingRun(context, run))) {
         const { clock, intervals } = context.engine;
-        context.cluster.resting.set(run.id, clock.now() + intervals.pollMs);
+        context.cluster.deferredRuns.set(run.id, clock.now() + intervals.pollMs);
         return false;
       }
-      await bell.wait(computeWaitMs(context, left.nextTry), context.signal);
+      await wakeSignal.wait(computeWaitMs(context, left.nextTry), context.signal);
     }
   } finally {
     // Proxmox goes on by itself, for hours: whoever takes the run up again adopts the tasks.
@@ -62,7 +68,7 @@ async function hasWaitingRun({ engine, cluster }: RunContext, { id }: RunRow): P
 /** Steps that were begun end by themselves: at their next wait they see that the signal is aborted. */
 async function drain(execution: Execution): Promise<void> {
   const { context, active } = execution;
-  while (active.size > 0) await context.cluster.bell.wait(1_000, new AbortController().signal);
+  while (active.size > 0) await context.cluster.wakeSignal.wait(1_000, new AbortController().signal);
 }
 
 /** What is left to be done of a run. */
@@ -84,18 +90,24 @@ async function startReadySteps(execution: Execution): Promise<RemainingWork> {
   for (const step of open.filter(({ id }) => !active.has(id)))
     if (cancelled.aborted || (step.phase !== 'PLANNED' && isDue(step, now))) startStep(execution, step);
   const { pausable } = engine.handlers.runs[run.kind];
-  const held = pausable && !cancelled.aborted && (await engine.scheduler.isPaused( run.clusterId));
+  const held = pausable && !cancelled.aborted && (await engine.scheduler.isPaused(run.clusterId));
   if (!cancelled.aborted && !held) await startPlannedSteps(execution, steps);
   const nextTry = findNextRetry(open, now);
-  return { state: classifyRemainingWork(engine.handlers, { open, held, active: active.size, nextTry }), nextTry };
+  return {
+    state: classifyRemainingWork(engine.handlers, { open, held, active: active.size, nextTry }),
+    nextTry,
+  };
 }
 
-function classifyRemainingWork({ steps }: JobHandlers, facts: {
-  open: readonly StepRow[];
-  held: boolean;
-  active: number;
-  nextTry: number;
-}): RemainingWork['state'] {
+function classifyRemainingWork(
+  { steps }: JobHandlers,
+  facts: {
+    open: readonly StepRow[];
+    held: boolean;
+    active: number;
+    nextTry: number;
+  },
+): RemainingWork['state'] {
   const { open, held, active, nextTry } = facts;
   const isDetached = (step: StepRow) => steps[step.kind].isDetached?.(step) ?? false;
   const isWaiting = open.every((step) => step.phase === 'PLANNED' || isDetached(step));
@@ -122,17 +134,21 @@ async function startPlannedSteps(execution: Execution, steps: readonly StepRow[]
   const waiting = steps.filter(({ id, phase }) => phase === 'PLANNED' && !active.has(id));
   if (waiting.length === 0) return;
   const { handlers, scheduler } = context.engine;
-  const limits = await scheduler.readLimits( run.clusterId);
+  const limits = await scheduler.readLimits(run.clusterId);
   const states = new Map(steps.map((step) => [step.token, step]));
   const ready = waiting.filter((step) => isDue(step, now) && isUnblocked(step, states));
   // What is half made and waits for its next try keeps its place.
   const resting = steps.filter((step) => !isFinal(step) && step.phase !== 'PLANNED' && !active.has(step.id));
   const working = steps.filter(({ id }) => active.has(id));
-  for (const step of selectSteps(handlers, { ready, running: [...working, ...resting], limits })) startStep(execution, step);
+  for (const step of selectSteps(handlers, { ready, running: [...working, ...resting], limits }))
+    startStep(execution, step);
 }
 
 /** Applies the limit of each step's kind, then the limits of its concurrency group. */
-function selectSteps({ steps: handlers }: JobHandlers, { ready, running, limits }: Parameters<ConcurrencyGroup>[0]): StepRow[] {
+function selectSteps(
+  { steps: handlers }: JobHandlers,
+  { ready, running, limits }: Parameters<ConcurrencyGroup>[0],
+): StepRow[] {
   const admitted: StepRow[] = [];
   for (const step of ready) {
     const listActive = () => [...running, ...admitted].filter(({ kind }) => kind === step.kind);
@@ -154,31 +170,29 @@ function startStep(execution: Execution, step: StepRow): void {
     })
     .finally(() => {
       active.delete(step.id);
-      context.cluster.bell.ring();
+      context.cluster.wakeSignal.notify();
     });
 }
 
 function traceStep({ context, cancelled, signal }: Execution, step: StepRow): Promise<void> {
   const { id, kind, vmid, sourceVmid } = step;
   const details = { 'template_hub.source_vmid': sourceVmid ?? undefined };
-  return context.engine.tracing.follow(
+  return context.engine.tracing.withSpan(
     { name: `step ${kind}`, about: { step: id, vmid }, details },
     async (tell) => {
       const handler = context.engine.handlers.steps[kind];
-      const ended = await runStep({ context: { ...toStepContext(context), signal }, step, cancelled, handler });
+      const ended = await runStep({
+        context: { ...toStepContext(context), signal },
+        step,
+        cancelled,
+        handler,
+      });
       tell({ about: { vmid: ended.vmid }, details: { 'template_hub.phase': ended.phase } });
     },
   );
 }
 
-export function toStepContext({
-  engine,
-  cluster,
-  lease,
-  journal,
-  progress,
-  signal,
-}: RunContext): StepContext {
+function toStepContext({ engine, cluster, lease, journal, progress, signal }: RunContext): StepContext {
   const { store, clock, random, logger, tracing, step: settings } = engine;
   return {
     client: guardClient(cluster.client, lease),
@@ -203,7 +217,7 @@ export function readSteps({ engine }: RunContext, { id }: RunRow): Promise<StepR
  * Whether a step has to wait for no other of its run any more. A predecessor that failed lets its followers begin too:
  * they fail by themselves, with its reason.
  */
-export function isUnblocked(step: StepRow, byToken: ReadonlyMap<string, StepRow>): boolean {
+function isUnblocked(step: StepRow, byToken: ReadonlyMap<string, StepRow>): boolean {
   return readPredecessors(step).every((token) => {
     const predecessor = byToken.get(token);
     return predecessor === undefined || isFinal(predecessor);

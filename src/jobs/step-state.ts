@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import type { StepRow } from './rows.ts';
 import type { StepContext } from './handlers.ts';
+import type { StepRow } from './rows.ts';
 
 /** What follows once a half-made guest has been taken back. */
 const rollbackOutcomeSchema = z.enum(['RETRY', 'FAIL', 'CANCEL']);
@@ -31,7 +31,9 @@ export function updateRollbackState(step: StepRow, change: Partial<RollbackState
 }
 
 const dependenciesSchema = z.object({
-  recipe: z.object({ after: z.array(z.string()).default([]), sourceStep: z.string().optional() }).prefault({}),
+  recipe: z
+    .object({ after: z.array(z.string()).default([]), sourceStep: z.string().optional() })
+    .prefault({}),
 });
 
 /** Returns the tokens of the steps that must finish before this step starts. */
@@ -41,7 +43,10 @@ export function readPredecessors({ parameters = '{}' }: { parameters?: string })
 }
 
 /** Returns the error message of the first predecessor that did not succeed, if any. */
-export async function findPredecessorError({ store }: StepContext, step: StepRow): Promise<string | undefined> {
+export async function findPredecessorError(
+  { store }: StepContext,
+  step: StepRow,
+): Promise<string | undefined> {
   const tokens = readPredecessors(step);
   if (tokens.length === 0) return undefined;
   const found = await store.prisma.replicationStep.findMany({ where: { token: { in: [...tokens] } } });

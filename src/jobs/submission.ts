@@ -26,9 +26,9 @@ export interface RunSpec<Step = NewStep> {
   request?: Readonly<Record<string, unknown>>;
   steps: readonly Step[];
   /** Steps of earlier runs that left something under their id: they move to this run and are taken back. */
-  takeBack?: readonly number[];
+  rollBack?: readonly number[];
   /** Writes what goes with the run, in the transaction that creates it: with a run that is refused nothing is written. */
-  book?(database: Database): Promise<void>;
+  onCreated?(database: Database): Promise<void>;
 }
 
 /** Queues a run with the steps it is to have. @throws ReplicationError INVALID_ORDER, CLUSTER_NOT_FOUND */
@@ -44,10 +44,10 @@ export async function submitRun(engine: Engine, order: RunSpec): Promise<RunRow>
     const steps = order.steps.map((step) => ({ ...step, runId, clusterId }));
     await checkTokens(database, steps);
     for (const some of chunk(steps)) await database.replicationStep.createMany({ data: some });
-    await adoptForRollback(engine, database, { runId, clusterId, steps: order.takeBack ?? [] });
+    await adoptForRollback(engine, database, { runId, clusterId, steps: order.rollBack ?? [] });
     const rows = await database.replicationStep.findMany({ where: { runId } });
     await database.replicationRun.update({ where: { id: runId }, data: sumSteps(rows) });
-    await order.book?.(database);
+    await order.onCreated?.(database);
     return [runId];
   });
   const run = await engine.store.prisma.replicationRun.findUniqueOrThrow({ where: { id: ids[0] ?? 0 } });

@@ -1,13 +1,13 @@
-import type { EngineCluster } from './runtime.ts';
-import { createJournal, createProgressTracker } from './journal.ts';
-import { executeRun } from './run-executor.ts';
-import { withHeartbeat } from './heartbeat.ts';
-import { findNextRun } from './queue.ts';
-import { type JoinOptions, joinServers } from './membership.ts';
 import { computeBackoff } from '../lib/backoff.ts';
 import type { Engine, RunContext } from './handlers.ts';
+import { withHeartbeat } from './heartbeat.ts';
+import { createJournal, createProgressTracker } from './journal.ts';
 import { acquireLease, clusterLeaseName, type Lease } from './lease.ts';
+import { type JoinOptions, joinServers } from './membership.ts';
+import { findNextRun } from './queue.ts';
 import type { RunRow } from './rows.ts';
+import { executeRun } from './run-executor.ts';
+import type { EngineCluster } from './runtime.ts';
 
 /**
  * Starts one worker per cluster. The workers run until `signal` is aborted.
@@ -31,24 +31,20 @@ const maxIdleMs = 60_000;
  * Works on one cluster's runs until `signal` is aborted: one run at a time, begun or adopted, as long as the cluster is this
  * server's share and no other server holds its lease. A fault of the store ends nothing: what was begun is adopted after a pause.
  */
-export async function runWorker(
-  engine: Engine,
-  cluster: EngineCluster,
-  signal: AbortSignal,
-): Promise<void> {
+async function runWorker(engine: Engine, cluster: EngineCluster, signal: AbortSignal): Promise<void> {
   const { intervals, logger, random, step } = engine;
   let failures = 0;
   while (!signal.aborted) {
     try {
       const isOurs = cluster.isAssigned();
-      const nextTurn = isOurs ? await engine.scheduler.runTimers( cluster, signal) : Infinity;
+      const nextTurn = isOurs ? await engine.scheduler.runTimers(cluster, signal) : Infinity;
       // Only the server that was told of a new policy knows that there is a plan to be made.
       const worked = (isOurs || cluster.hasNewPolicy) && (await processNextRun(engine, cluster, signal));
       failures = 0;
       if (worked) continue;
       const rest = Math.min(nextTurn - engine.clock.now(), maxIdleMs);
       const isKnown = isOurs && !cluster.hasNewPolicy;
-      await cluster.bell.wait(isKnown ? Math.max(rest, intervals.pollMs) : intervals.pollMs, signal);
+      await cluster.wakeSignal.wait(isKnown ? Math.max(rest, intervals.pollMs) : intervals.pollMs, signal);
     } catch (error) {
       if (signal.aborted) return;
       failures += 1;
@@ -109,7 +105,7 @@ async function traceRun(context: RunContext, run: RunRow): Promise<void> {
   const { engine, cluster } = context;
   const { id, kind } = run;
   const span = { name: `run ${kind}`, isRoot: true, about: { run: id, cluster: cluster.id } };
-  await engine.tracing.follow(span, async (tell) => {
+  await engine.tracing.withSpan(span, async (tell) => {
     const { status, outcome } = await executeRun(context, run);
     tell({ details: { 'template_hub.outcome': outcome ?? status } });
   });
@@ -119,7 +115,7 @@ async function traceRun(context: RunContext, run: RunRow): Promise<void> {
  * Rings where somebody wants something of a cluster, until `signal` is aborted: it was told, but what is told may be lost, and
  * another process on a SQLite file tells nothing. One look for all clusters, however many there are.
  */
-export async function watchRequests(engine: Engine, signal: AbortSignal): Promise<void> {
+async function watchRequests(engine: Engine, signal: AbortSignal): Promise<void> {
   const { clock, intervals, clusters } = engine;
   let known: SettingsVersions | undefined;
   for (;;) {
@@ -129,10 +125,10 @@ export async function watchRequests(engine: Engine, signal: AbortSignal): Promis
       const [waiting, wishes] = [await findWaiting(engine), await readSettingsVersions(engine)];
       const changed = [...clusters.keys()].filter((id) => known && known.get(id) !== wishes.get(id));
       known = wishes;
-      for (const id of new Set([...waiting, ...changed])) clusters.get(id)?.bell.ring();
+      for (const id of new Set([...waiting, ...changed])) clusters.get(id)?.wakeSignal.notify();
     } catch {
       // Each cluster's worker then looks by itself, and says what is wrong.
-      for (const { bell } of clusters.values()) bell.ring();
+      for (const { wakeSignal } of clusters.values()) wakeSignal.notify();
     }
   }
 }

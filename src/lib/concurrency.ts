@@ -33,7 +33,7 @@ export function createLimiter(limit: number): Limiter {
 
 /** Something others ring when there may be work, so that nobody has to wait for the next look. */
 export interface WakeSignal {
-  ring(): void;
+  notify(): void;
   /** Resolves at the next ring (or at once when it rang since the last wait), or after `ms`. Rejects on abort. */
   wait(ms: number, signal: AbortSignal): Promise<void>;
 }
@@ -42,7 +42,7 @@ export function createWakeSignal(clock: Clock): WakeSignal {
   let rung = false;
   let waiting: (() => void) | undefined;
   return {
-    ring: () => {
+    notify: () => {
       rung = true;
       waiting?.();
     },

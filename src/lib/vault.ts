@@ -6,11 +6,11 @@ import { HubError } from './hub-error.ts';
 /** Encrypts the secrets of the store: AES-256-GCM, each with a random nonce. */
 export interface Vault {
   /** False where there is no key and none can be made: then nothing can be sealed. */
-  readonly isClosed: boolean;
+  readonly canEncrypt: boolean;
   /** With the current key. @throws {SecretKeyError} where there is none */
-  seal(secret: string): string;
+  encrypt(secret: string): string;
   /** What was sealed with the current or a former key; what never was comes back as it is. @throws {SecretKeyError} */
-  open(sealed: string): string;
+  decrypt(sealed: string): string;
   /** Whether it is sealed with the current key. */
   isCurrent(sealed: string): boolean;
   /** A vault for something else: neither opens what the other sealed. Where there is no key, it has one of its own life. */
@@ -39,15 +39,15 @@ const tagLength = 16;
 export function createVault(source: KeySource | undefined, purpose = 'secrets of the store'): Vault {
   const list = (create: boolean) => (source?.read({ create }) ?? []).map((text) => deriveKey(text, purpose));
   return {
-    isClosed: source !== undefined,
+    canEncrypt: source !== undefined,
     rotate: source?.rotate,
     forPurpose: (other) => createVault(source ?? createEphemeralKeySource(), other),
-    seal: (secret) => {
+    encrypt: (secret) => {
       const [key] = list(true);
       if (key) return encrypt(secret, key);
       throw new SecretKeyError('SECRET_KEY_MISSING', missingKeyMessage);
     },
-    open: (sealed) => decrypt(sealed, list(false)),
+    decrypt: (sealed) => decrypt(sealed, list(false)),
     isCurrent: (sealed) => {
       const [key] = list(false);
       return key !== undefined && sealed.startsWith(`${ciphertextPrefix}${key.name}:`);
@@ -127,7 +127,10 @@ export function openKeyFile(database: string): KeySource {
 function rotateKeyFile(database: string): void {
   const file = getKeyFilePath(database);
   const [current] = readLines(file);
-  const beside = writeTemporaryKeyFile(database, [generateKey(), ...(current === undefined ? [] : [current])]);
+  const beside = writeTemporaryKeyFile(database, [
+    generateKey(),
+    ...(current === undefined ? [] : [current]),
+  ]);
   renameSync(beside, file);
 }
 

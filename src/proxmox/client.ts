@@ -1,15 +1,21 @@
-import { HubError } from '../lib/hub-error.ts';
 import type { Clock, Random } from '../lib/clock.ts';
+import { createLimiter, type Limiter } from '../lib/concurrency.ts';
+import { HubError } from '../lib/hub-error.ts';
 import type { Tracing } from '../telemetry/tracing.ts';
+import { isProxmoxError, type ProxmoxErrorCode } from './errors.ts';
 import type { Call } from './http/call.ts';
 import type { ProxmoxConnection } from './http/connection.ts';
-import { isProxmoxError, type ProxmoxErrorCode } from './errors.ts';
 import { createHttpsTransport } from './http/https-transport.ts';
-import { createLimiter, type Limiter } from '../lib/concurrency.ts';
-import { AuthBackoff, TicketSession, createTokenSession, type Authorization, type Session } from './session.ts';
 import { Requester, type ClientLogger, type ClientTimeouts, type ObservedCall } from './http/requester.ts';
 import { withRetries } from './http/retry.ts';
 import type { Transport } from './http/transport.ts';
+import {
+  AuthBackoff,
+  TicketSession,
+  createTokenSession,
+  type Authorization,
+  type Session,
+} from './session.ts';
 
 export interface ProxmoxClientOptions {
   connection: ProxmoxConnection;
@@ -97,12 +103,12 @@ class Client implements ProxmoxClient {
     const authorization = await this.#authorize(call);
     try {
       const result = await this.#requester.send(call, authorization);
-      this.#authBackoff.forget();
+      this.#authBackoff.reset();
       return result;
     } catch (error) {
       if (!isProxmoxError(error, 'UNAUTHENTICATED')) throw error;
-      if (!this.#session.refuse(authorization)) {
-        this.#authBackoff.remember(error.serverMessage);
+      if (!this.#session.invalidate(authorization)) {
+        this.#authBackoff.recordFailure(error.serverMessage);
         throw error;
       }
     }
@@ -113,7 +119,7 @@ class Client implements ProxmoxClient {
     try {
       return await this.#session.authorize(method, signal);
     } catch (error) {
-      if (isProxmoxError(error, 'UNAUTHENTICATED')) this.#authBackoff.remember(error.serverMessage);
+      if (isProxmoxError(error, 'UNAUTHENTICATED')) this.#authBackoff.recordFailure(error.serverMessage);
       throw error;
     }
   }

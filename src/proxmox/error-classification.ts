@@ -1,6 +1,6 @@
 import type { FailureClass, ProxmoxErrorCode, Retryable } from './errors.ts';
-import { findFailureReason, isSpecificReason } from './tasks/failure-reason.ts';
 import type { HttpMethod, TransportPhase } from './http/transport.ts';
+import { findFailureReason, isSpecificReason } from './tasks/failure-reason.ts';
 
 /** An answer with an HTTP status from 400 on, as far as its class depends on it. */
 export interface ErrorResponse {
@@ -24,7 +24,8 @@ export function classifyFailure({
   if (status === 403)
     return never(/pool '[^']*' does not exist/.test(message) ? 'POOL_NOT_FOUND' : 'FORBIDDEN');
   if (status === 595) return { code: 'NODE_UNREACHABLE', retryable: 'safe' };
-  if (status > 595 || [502, 503, 504].includes(status)) return classifyLostResponse(method, 'NODE_UNREACHABLE');
+  if (status > 595 || [502, 503, 504].includes(status))
+    return classifyLostResponse(method, 'NODE_UNREACHABLE');
   if (/not implemented/.test(message) && status === 501) return never('NOT_IMPLEMENTED');
   if (status !== 500 || /at character offset \d/.test(message)) return never('REQUEST_REFUSED');
   return classifyMessage(message) ?? serverError(method);
@@ -209,7 +210,7 @@ const rules: readonly Rule[] = [
 ];
 
 /** The class of the first rule that knows these words, or undefined. */
-export function classifyMessage(text: string): FailureClass | undefined {
+function classifyMessage(text: string): FailureClass | undefined {
   return rules.find(({ pattern }) => pattern.test(text))?.failure;
 }
 

@@ -50,7 +50,14 @@ export function isProxmoxError(error: unknown, ...codes: ProxmoxErrorCode[]): er
   return error instanceof ProxmoxError && (codes.length === 0 || codes.includes(error.code));
 }
 
-function formatMessage({ clusterId, method, path, status, serverMessage, advice }: ProxmoxErrorOptions): string {
+function formatMessage({
+  clusterId,
+  method,
+  path,
+  status,
+  serverMessage,
+  advice,
+}: ProxmoxErrorOptions): string {
   const answer = status === undefined ? serverMessage : `${status} ${serverMessage}`.trimEnd();
   const sentence = `Cluster ${clusterId}, ${method} ${decodePath(path)}: ${answer}`;
   return advice === undefined ? sentence : `${sentence}${/[.!]$/.test(sentence) ? '' : '.'} ${advice}`;

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { abortable } from '../lib/concurrency.ts';
-import { computeBackoff, type Backoff } from '../lib/backoff.ts';
 import { formatToken, parseToken } from '../lib/account.ts';
+import { computeBackoff, type Backoff } from '../lib/backoff.ts';
 import type { Clock } from '../lib/clock.ts';
+import { abortable } from '../lib/concurrency.ts';
 import { HubError } from '../lib/hub-error.ts';
 import { getCredentialsHint, isProxmoxError, ProxmoxError } from './errors.ts';
 import type { Call } from './http/call.ts';
@@ -24,7 +24,7 @@ export interface Session {
    * Tells that the server answered 401 to a request with this authorization. True when the request should be sent once
    * more with a new one.
    */
-  refuse(authorization: Authorization): boolean;
+  invalidate(authorization: Authorization): boolean;
 }
 
 /**
@@ -39,7 +39,7 @@ export function createTokenSession(text: string): Session {
     headers: { authorization: `PVEAPIToken=${plain}` },
     secrets: [plain, token.secret],
   };
-  return { authorize: async () => authorization, refuse: () => false };
+  return { authorize: async () => authorization, invalidate: () => false };
 }
 
 /** A ticket lives two hours; it is renewed by itself after an hour and a half. */
@@ -92,7 +92,7 @@ export class TicketSession implements Session {
     return { headers, secrets: [value, csrf] };
   }
 
-  refuse({ secrets }: Authorization): boolean {
+  invalidate({ secrets }: Authorization): boolean {
     // When another request has logged in meanwhile, its ticket is good for this one too.
     if (secrets[0] === this.#ticket?.value) this.#ticket = undefined;
     return true;
@@ -126,13 +126,14 @@ export class TicketSession implements Session {
     const { clock, user, send } = this.#options;
     const at = clock.now();
     const parameters = { username: user, password };
-    const got = await send({ method: 'POST', path: '/access/ticket', parameters, schema: ticketResponse }, [password]);
+    const got = await send({ method: 'POST', path: '/access/ticket', parameters, schema: ticketResponse }, [
+      password,
+    ]);
     if (got.needsSecondFactor) throw secondFactorError(this.#options);
     this.#ticket = { ...got, at };
     return this.#ticket;
   }
 }
-
 
 function secondFactorError({ clusterId, user }: TicketSessionOptions): ProxmoxError {
   return new ProxmoxError({
@@ -144,7 +145,6 @@ function secondFactorError({ clusterId, user }: TicketSessionOptions): ProxmoxEr
     advice: 'Use an API token.',
   });
 }
-
 
 const authBackoff: Backoff = { firstMs: 5 * 60_000, maxMs: 60 * 60_000 };
 
@@ -165,7 +165,7 @@ export class AuthBackoff {
     this.#clusterId = clusterId;
   }
 
-  remember(reason: string): void {
+  recordFailure(reason: string): void {
     if (this.#until > this.#clock.now()) return;
     this.#since = this.#clock.now();
     this.#until = this.#since + computeBackoff(this.#failures + 1, authBackoff);
@@ -173,7 +173,7 @@ export class AuthBackoff {
     this.#reason = reason;
   }
 
-  forget(): void {
+  reset(): void {
     this.#failures = 0;
     this.#until = 0;
   }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { channelResponse, errorResponse, nodesResponse, statsResponse, templateRow } from './responses.ts';
 import { channelParameters, clusterParameters, listParameters, nodesParameters } from './parameters.ts';
+import { channelResponse, errorResponse, nodesResponse, statsResponse, templateRow } from './responses.ts';
 
 /** A JSON Schema of draft 2020-12, or any other part of the document: plain JSON. */
 export type JsonObject = Readonly<Record<string, unknown>>;
@@ -50,7 +50,7 @@ function describePaths(): OpenApiDocument['paths'] {
         describePathParameter('channel', 'Name of a channel, or else of a version.'),
         ...describeQuery(channelParameters),
       ],
-      answer: 'Channel',
+      response: 'Channel',
       others: {
         404: describeResponse('Error', 'There is no such family, channel or node, or it is not there.'),
         410: describeResponse('Error', 'The version was revoked.'),
@@ -60,19 +60,19 @@ function describePaths(): OpenApiDocument['paths'] {
       operationId: 'listTemplates',
       summary: 'The templates that all filters fit.',
       parameters: describeQuery(listParameters),
-      answer: 'Templates',
+      response: 'Templates',
     }),
     '/api/templates/by-name/{name}': describeRead({
       operationId: 'listTemplatesByName',
       summary: 'Every instance of a template: the rows of that name, and the replicas of its originals.',
       parameters: [nameParameter, ...describeQuery(clusterParameters)],
-      answer: 'Templates',
+      response: 'Templates',
     }),
     '/api/templates/nodes': describeRead({
       operationId: 'showTemplateNodes',
       summary: 'The nodes that have the original with a VMID, or a replica of it.',
       parameters: describeQuery(nodesParameters, ['vmid']),
-      answer: 'NodeMap',
+      response: 'NodeMap',
       others: {
         404: describeResponse('Error', 'There is no original with that VMID.'),
       },
@@ -82,7 +82,7 @@ function describePaths(): OpenApiDocument['paths'] {
       operationId: 'showTemplateStats',
       summary: 'How many templates there are.',
       parameters: describeQuery(clusterParameters),
-      answer: 'Stats',
+      response: 'Stats',
     }),
   };
 }
@@ -92,23 +92,26 @@ interface RouteDescription {
   readonly operationId: string;
   readonly summary: string;
   readonly parameters: readonly JsonObject[];
-  readonly answer: SchemaName;
+  readonly response: SchemaName;
   /** Answers that only this route gives, by status. */
   readonly others?: JsonObject;
   readonly headers?: JsonObject;
 }
 
-function describeRead({ answer, others, headers: own, ...route }: RouteDescription): { get: JsonObject } {
+function describeRead({ response, others, headers: own, ...route }: RouteDescription): { get: JsonObject } {
   const tagged = { ETag: { $ref: '#/components/headers/ETag' }, ...own };
   return {
     get: {
       ...route,
       responses: {
-        200: { ...describeResponse(answer, route.summary), headers: tagged },
+        200: { ...describeResponse(response, route.summary), headers: tagged },
         304: { description: 'The answer whose ETag If-None-Match names is still true.' },
         400: describeResponse('Error', 'A parameter does not fit its type, or is missing.'),
         401: describeResponse('Error', 'The server asks for a token.'),
-        429: describeResponse('Error', 'Too many requests of one caller; Retry-After says when to ask again.'),
+        429: describeResponse(
+          'Error',
+          'Too many requests of one caller; Retry-After says when to ask again.',
+        ),
         ...others,
         500: describeResponse('Error', 'A fault of the server; its log tells more under the X-Request-Id.'),
       },
@@ -132,7 +135,10 @@ function describeQuery(parameters: z.ZodObject, required: readonly string[] = []
 function describeSchemas(): Record<SchemaName, JsonObject> {
   const registry = z.registry<{ id: SchemaName }>();
   for (const name of schemaNames) registry.add(schemas[name], { id: name });
-  const made = z.toJSONSchema(registry, { ...jsonSchemaOptions, uri: (id) => `#/components/schemas/${id}` }).schemas;
+  const made = z.toJSONSchema(registry, {
+    ...jsonSchemaOptions,
+    uri: (id) => `#/components/schemas/${id}`,
+  }).schemas;
   const describe = (name: SchemaName): JsonObject => {
     const { $schema: _dialect, $id: _id, ...schema } = made[name] ?? {};
     return schema;

@@ -114,7 +114,10 @@ export const emptyStats: z.output<typeof statsResponse> = {
 };
 
 /** Writes the map of nodes. On one node the original goes before a replica, and a lower id before a higher. */
-export function toNodesResponse({ nodes, ...distribution }: DistributionResult): z.input<typeof nodesResponse> {
+export function toNodesResponse({
+  nodes,
+  ...distribution
+}: DistributionResult): z.input<typeof nodesResponse> {
   const first = new Map<string, z.input<typeof nodesResponse>['nodes'][string]>();
   for (const { node, vmid, name, isOriginal, lastVerifiedAt } of nodes) {
     const key = node ?? unknownNode;
@@ -139,7 +142,7 @@ function sumByNode(counts: readonly { node: string | null; count: number }[]): R
 }
 
 /** Writes a time of GraphQL as the predecessor did: UTC, no zone, six digits of a second where they are not zero. */
-export function formatLegacyTime(at: string): string {
+function formatLegacyTime(at: string): string {
   const [seconds, fraction] = at.slice(0, -1).split('.');
   return fraction === '000' ? `${seconds}` : `${seconds}.${fraction}000`;
 }
@@ -239,7 +242,11 @@ export function readChannel(answer: string): ChannelLookup {
     .resolveTemplate;
   if (template && version !== null) return { found: { family, version, ...template } };
   const code = reasonCode ?? 'NOT_ON_NODE';
-  return { status: statusByReason[code] ?? 404, error: reason ?? 'It is not there any more; ask again.', code };
+  return {
+    status: statusByReason[code] ?? 404,
+    error: reason ?? 'It is not there any more; ask again.',
+    code,
+  };
 }
 
 /** Whether a client would rather have the VMID alone than JSON. */

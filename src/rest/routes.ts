@@ -1,7 +1,6 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import type { GraphqlContext } from '../graphql/context.ts';
 import type { OperationResult, Executor } from '../graphql/execution/executor.ts';
-import { emptyStats, extractList, extractPage, nodesResult, prefersText, readChannel, statsResult, toNodesResponse, type DistributionResult, type SerializedRows } from './responses.ts';
 import { documents } from './documents.ts';
 import {
   channelParameters,
@@ -13,6 +12,18 @@ import {
   readParameters,
   readText,
 } from './parameters.ts';
+import {
+  emptyStats,
+  extractList,
+  extractPage,
+  nodesResult,
+  prefersText,
+  readChannel,
+  statsResult,
+  toNodesResponse,
+  type DistributionResult,
+  type SerializedRows,
+} from './responses.ts';
 
 /** What a route answers. */
 export interface RestResponse {
@@ -40,7 +51,7 @@ export interface RestRoute {
   /** The tables that it reads, by Prisma's names. */
   readonly models: readonly string[];
   /** Answers a request. Faults of the server are thrown. */
-  answer(request: RestRequest): Promise<RestResponse>;
+  handle(request: RestRequest): Promise<RestResponse>;
 }
 
 /** The four routes of the predecessor, and that of channels. */
@@ -75,7 +86,7 @@ function createRoute(
     serializeResult(await executor.execute(operation, { variables, context, signal }));
   return {
     models: operation.models,
-    answer: (request) => handleParameterErrors(() => work(run, request)),
+    handle: (request) => handleParameterErrors(() => work(run, request)),
   };
 }
 
@@ -88,7 +99,11 @@ function serializeResult(answer: OperationResult): string {
   return JSON.stringify(answer.result);
 }
 
-function jsonResponse(status: number, value: unknown, headers?: Readonly<Record<string, string>>): RestResponse {
+function jsonResponse(
+  status: number,
+  value: unknown,
+  headers?: Readonly<Record<string, string>>,
+): RestResponse {
   return { status, json: JSON.stringify(value), ...(headers && { headers }) };
 }
 

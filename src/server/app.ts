@@ -8,9 +8,9 @@ import { getAccessScope, isHubAdmin, type Caller } from '../access/caller.ts';
 import { defaultLimits, type ServerTlsConfig } from '../config/config.ts';
 import { createContext } from '../graphql/context.ts';
 import { createExecutor } from '../graphql/execution/executor.ts';
-import { createPlanner } from '../graphql/sql/planner/planner.ts';
 import { createSchema } from '../graphql/schema/index.ts';
 import { createServerState } from '../graphql/server-state.ts';
+import { createPlanner } from '../graphql/sql/planner/planner.ts';
 import { createMigrationCheck } from '../store/migrations.ts';
 import { createScopedStore } from '../store/scoped-store.ts';
 import type { Store } from '../store/store.ts';
@@ -57,7 +57,7 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   const app = createFastify(settings);
   const revision = createTickCache(() => store.revision.current());
   app.addHook('onRequest', (_request, _reply, done) => {
-    revision.takeIn();
+    revision.onRequest();
     done();
   });
   const cache = createResponseCache({
@@ -68,7 +68,13 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   const registry = options.registry ?? new Registry();
   const storeMetrics = createStoreMetrics({ store, clock, logger, registry });
   const metrics = createServerMetrics(registry, storeMetrics.refresh);
-  const probes = { store, services, clock, scanInterval: settings.scanInterval ?? 0, checkMigrations: createMigrationCheck(store) };
+  const probes = {
+    store,
+    services,
+    clock,
+    scanInterval: settings.scanInterval ?? 0,
+    checkMigrations: createMigrationCheck(store),
+  };
   installRawBodyParser(app);
   installErrorHandlers(app, logger);
   metrics.install(app);
@@ -164,7 +170,7 @@ function installRawBodyParser(app: FastifyInstance): void {
 }
 
 /** Node's options for a server: plain HTTP, or HTTPS with a certificate. */
-export function transportOptions(
+function transportOptions(
   certificate: ServerTlsConfig | undefined,
   times: ServerOptions,
 ): { http: ServerOptions } | { https: ServerOptions & { cert: string; key: string } } {
@@ -183,7 +189,7 @@ export function replaceCertificate({ server }: FastifyInstance, { cert, key }: S
 const maxScopedStores = 100;
 
 /** Makes the function that gives each caller the store as it is for them. */
-export function createScopedStoreCache(store: Store): (caller: Caller) => Store {
+function createScopedStoreCache(store: Store): (caller: Caller) => Store {
   const cut = new LRUCache<string, Store>({ max: maxScopedStores });
   return (caller) => {
     if (isHubAdmin(caller)) return store;

@@ -3,11 +3,11 @@ import type { ServerTlsConfig, PersistedOperations } from '../config/config.ts';
 import type { OidcConfig } from '../config/oidc.ts';
 import type { SettingView } from '../graphql/server-state.ts';
 import type { Services } from '../graphql/services.ts';
-import type { Logger } from '../telemetry/logger.ts';
-import type { Store } from '../store/store.ts';
-import type { RequestLimits, StreamLimits } from './limits.ts';
 import type { Clock } from '../lib/clock.ts';
+import type { Store } from '../store/store.ts';
+import type { Logger } from '../telemetry/logger.ts';
 import type { Tracing } from '../telemetry/tracing.ts';
+import type { RequestLimits, StreamLimits } from './limits.ts';
 
 /** How the server is set up. */
 export interface ServerSettings {

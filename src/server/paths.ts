@@ -35,7 +35,7 @@ export const dashboardPages = [
 const dashboardPagePattern = new RegExp(`^/(?:(?:${dashboardPages.join('|')})(?:/[^?]*)?)?(?:\\?.*)?$`, 's');
 
 /** Whether a URL is a page or file of the dashboard. They hold no data: what they show, they ask for like any client. */
-export function isDashboardUrl(url: string): boolean {
+function isDashboardUrl(url: string): boolean {
   return url.startsWith(assetsPath) || dashboardPagePattern.test(url);
 }
 

@@ -1,10 +1,10 @@
 import type { AddressInfo } from 'node:net';
-import { isLoopback } from '../config/environment.ts';
-import { HubError } from '../lib/hub-error.ts';
-import { formatEndpoint } from '../lib/endpoint.ts';
-import type { Clock } from '../lib/clock.ts';
-import { createHttpApp, replaceCertificate, type HttpApp } from './app.ts';
 import type { ServerTlsConfig } from '../config/config.ts';
+import { isLoopback } from '../config/environment.ts';
+import type { Clock } from '../lib/clock.ts';
+import { formatEndpoint } from '../lib/endpoint.ts';
+import { HubError } from '../lib/hub-error.ts';
+import { createHttpApp, replaceCertificate, type HttpApp } from './app.ts';
 import type { HubServerOptions } from './options.ts';
 
 /** The HTTP server: GraphQL, the REST routes, health and metrics. */
@@ -16,7 +16,7 @@ export interface HubServer {
   /** Shows another certificate from now on. Nothing happens where the server speaks HTTP. */
   useCertificate(certificate: ServerTlsConfig): void;
   /** Answers nothing more from memory that it was asked before: what is configured has changed, and some answers tell it. */
-  forgetAnswers(): void;
+  clearResponseCache(): void;
   /** Ends streams, waits for requests under way, and closes. */
   close(): Promise<void>;
 }
@@ -53,7 +53,7 @@ export function createHubServer(options: HubServerOptions): HubServer {
       return { url, host, port };
     },
     useCertificate: (certificate) => replaceCertificate(app, certificate),
-    forgetAnswers: () => cache.clear(),
+    clearResponseCache: () => cache.clear(),
     close: async () => {
       closing.abort();
       await closeGracefully(app, options.clock);

@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
-import { replyError, replyJson, type Reply } from './response/reply.ts';
-import { serializeReply, writeSerializedReply } from './response/writer.ts';
 import type { ServerSettings } from './options.ts';
 import { livePath } from './paths.ts';
+import { replyError, replyJson, type Reply } from './response/reply.ts';
+import { serializeReply, writeSerializedReply } from './response/writer.ts';
 import { getListeningPort } from './server.ts';
 
 /** Answers in place of a server whose database does not answer yet. */

@@ -8,7 +8,7 @@ const tracedRouteClasses = new Set(['graphql', 'rest']);
 
 /** Follows requests from their headers to the end of their answers. Who does not trace pays nothing. */
 export function traceRequests(app: FastifyInstance, tracing: Tracing): void {
-  if (!tracing.isOn) return;
+  if (!tracing.isEnabled) return;
   /** Calls something within a request's span: Node reads bodies outside of it. */
   const within = new WeakMap<FastifyRequest, (work: () => void) => void>();
   app.addHook('onRequest', (request, reply, next) => {
@@ -17,7 +17,7 @@ export function traceRequests(app: FastifyInstance, tracing: Tracing): void {
     const kind = classifyRoute(route);
     if (!tracedRouteClasses.has(kind)) return next();
     const details = { 'http.request.method': method, 'http.route': route, 'template_hub.route_class': kind };
-    void tracing.follow({ name: `${method} ${route}`, kind: 'SERVER', headers, details }, async (tell) => {
+    void tracing.withSpan({ name: `${method} ${route}`, kind: 'SERVER', headers, details }, async (tell) => {
       within.set(request, AsyncLocalStorage.snapshot());
       next();
       await waitForEnd(reply, tell);

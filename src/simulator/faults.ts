@@ -187,7 +187,7 @@ export class FaultRegistry {
   }
 
   /** Like `find`, and counts: a fault that has struck `times` times is over. */
-  strike<K extends FaultKind>(
+  trigger<K extends FaultKind>(
     kind: K,
     fits: (fault: FaultByKind<K>) => boolean = () => true,
   ): FaultByKind<K> | undefined {

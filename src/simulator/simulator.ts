@@ -23,8 +23,8 @@ import { listenAll, type ListenOptions, type SimulatorAddress } from './http/lis
 import type { SimulatorRequest, SimulatorResponse } from './http/message.ts';
 import { Network } from './remote/network.ts';
 import { describeCluster } from './state.ts';
-import { worldSchema, type WorldInput } from './world/schema.ts';
 import { buildCluster } from './world/builder.ts';
+import { worldSchema, type WorldInput } from './world/schema.ts';
 import { snapshotCluster } from './world/snapshot.ts';
 
 export type { SimulatorAddress } from './http/listener.ts';

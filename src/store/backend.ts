@@ -10,7 +10,7 @@ export interface StoreBackend {
   readonly revision: Revision;
   readonly changes: ChangeFeed;
   /** Absent where the database has none. */
-  readonly signals?: Notifications;
+  readonly notifications?: Notifications;
   /** Names of the migrations that were applied at this start. */
   readonly appliedMigrations: readonly string[];
   /** Of SQLite: whether a write was refused. A full PostgreSQL tells its own administrator. */
@@ -39,7 +39,7 @@ export interface StandbyOptions {
   /** Its DATABASE_READ_URL, of PostgreSQL. */
   readonly standbyUrl: string;
   /** Told once when queries are read there, and once when they cannot be: why, and what to do. */
-  tell(fault: string | undefined): void;
+  onStatusChange(fault: string | undefined): void;
 }
 
 /** How queries are read where a standby answers them. */
@@ -47,7 +47,7 @@ export interface StandbyReader {
   /** Finds no less than what made kept answers old; where the standby cannot tell that, the database itself answers. */
   readonly prisma: PrismaClient;
   /** False while the standby cannot be used. */
-  isWell(): boolean;
+  isHealthy(): boolean;
 }
 
 /** A store, as far as it is read. */

@@ -34,7 +34,7 @@ export interface FeedRange {
   readonly after: string;
   readonly until: string;
   /** More things than this are not told. */
-  readonly most: number;
+  readonly limit: number;
 }
 
 /**

@@ -1,9 +1,9 @@
 import { listEndpointAliases, type ClusterEndpoints } from '../lib/endpoint.ts';
 import { describeUnknownCluster } from '../lib/suggestions.ts';
 import type { Database } from './database.ts';
+import { isUniqueViolation } from './errors.ts';
 import { sql, type Sql } from './sql/sql.ts';
 import type { Store } from './store.ts';
-import { isUniqueViolation } from './errors.ts';
 
 /** What the store keeps of a configured cluster: never its credentials. */
 export interface ConfiguredCluster extends ClusterEndpoints {
@@ -51,7 +51,10 @@ async function insertNewClusters(
   }
 }
 
-async function updateChangedClusters(database: Database, clusters: readonly ConfiguredCluster[]): Promise<void> {
+async function updateChangedClusters(
+  database: Database,
+  clusters: readonly ConfiguredCluster[],
+): Promise<void> {
   const rows = await database.cluster.findMany({ where: { configured: true } });
   const known = new Map(rows.map((row) => [row.id, row]));
   for (const { id, name, host, port } of clusters) {

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { getDatamodel } from '../../prisma/generated/pothos/types.ts';
-import { DatabaseError } from './errors.ts';
 import type { Database } from './database.ts';
+import { DatabaseError } from './errors.ts';
 import { resolveTableNames, type Tables } from './sql/tables.ts';
 import type { Store } from './store.ts';
 
@@ -90,7 +90,11 @@ async function copyTable(model: CopiedModel, source: Database, target: Database)
 }
 
 /** PostgreSQL does not look at numbers that it was given: the next row gets one after them. */
-async function resetSequences(target: Database, { tables }: Store, models: readonly CopiedModel[]): Promise<void> {
+async function resetSequences(
+  target: Database,
+  { tables }: Store,
+  models: readonly CopiedModel[],
+): Promise<void> {
   for (const { model } of models) {
     const table = tables.get(model);
     if (table?.columns.get('id')?.type !== 'Int') continue;
@@ -119,7 +123,7 @@ const modelKeysSchema = z.record(
 );
 
 /** The tables of a store in the order in which they can be filled: a row comes after those that it leads to. */
-export function listModels(tables: Tables): CopiedModel[] {
+function listModels(tables: Tables): CopiedModel[] {
   const described = modelKeysSchema.parse(getDatamodel().datamodel.models);
   const ordered = new Set<string>();
   const add = (model: string) => {
@@ -150,7 +154,7 @@ interface ModelDelegate {
 }
 
 /** Finds a table in a Prisma client or in one of its transactions. */
-export function getDelegate(database: object, { model }: CopiedModel): ModelDelegate {
+function getDelegate(database: object, { model }: CopiedModel): ModelDelegate {
   const delegate: unknown = Reflect.get(database, model.charAt(0).toLowerCase() + model.slice(1));
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Prisma has no common type for its model delegates.
   return delegate as ModelDelegate;
@@ -160,7 +164,7 @@ export function getDelegate(database: object, { model }: CopiedModel): ModelDele
 const batchSize = 500;
 
 /** Reads a table from its beginning to its end, in the order of its key. */
-export async function* readBatches(database: object, copied: CopiedModel): AsyncGenerator<Row[]> {
+async function* readBatches(database: object, copied: CopiedModel): AsyncGenerator<Row[]> {
   const orderBy = copied.key.map((name) => ({ [name]: 'asc' }));
   let last: Row | undefined;
   do {
@@ -182,7 +186,7 @@ function whereAfter(row: Row, key: readonly string[]): object {
 }
 
 /** Tells whether two tables have the same rows, whatever the order in which a database gives them. */
-export class TableDigest {
+class TableDigest {
   readonly #rows: string[] = [];
 
   get count(): number {

@@ -57,7 +57,11 @@ function diagnoseSqlite(file: string, error: unknown): Diagnosis {
       advice: 'End that program, or wait until it has finished.',
     };
   if (/^SQLITE_(CORRUPT|IOERR)/.test(code))
-    return { code: 'DATABASE_DAMAGED', reason: `it is damaged (${describeError(error)})`, advice: restoreAdvice };
+    return {
+      code: 'DATABASE_DAMAGED',
+      reason: `it is damaged (${describeError(error)})`,
+      advice: restoreAdvice,
+    };
   if (code === 'SQLITE_ERROR')
     return {
       code: 'DATABASE_FOREIGN',
@@ -88,7 +92,8 @@ const driverErrorSchema = z.object({
 });
 
 /** Whether a code of SQLite is the weather's, not the program's: no space, no right, no lock, a broken disk. */
-const isOperationalSqliteError = (code: string) => unwritableSqliteCodes.test(code) || code.startsWith('SQLITE_BUSY');
+const isOperationalSqliteError = (code: string) =>
+  unwritableSqliteCodes.test(code) || code.startsWith('SQLITE_BUSY');
 
 /** Kinds of Prisma's for a PostgreSQL that does not answer, as codes of the network. */
 const networkCodesByKind = new Map([
@@ -121,7 +126,11 @@ export function explainStoreError({ url, folder }: DatabaseAddress, error: unkno
 }
 
 /** Says why a database of PostgreSQL cannot be opened (or used), and what to do about it; the password is never shown. */
-export function explainPostgresqlError(url: string, error: unknown, deed: DatabaseAction = 'opened'): HubError {
+export function explainPostgresqlError(
+  url: string,
+  error: unknown,
+  deed: DatabaseAction = 'opened',
+): HubError {
   if (error instanceof HubError) return error;
   const { code, reason, advice } = diagnosePostgresql(unwrapAggregateError(error));
   const message = `The database ${describeDatabase(url)} cannot be ${deed}: ${reason}.\n${advice}`;
@@ -144,7 +153,10 @@ const postgresqlDiagnoses: readonly (readonly [RegExp, Diagnosis | ((words: stri
     /^(ENOTFOUND|EAI_AGAIN)$/,
     { code: 'DATABASE_UNREACHABLE', reason: 'the host has no address', advice: correctUrlAdvice },
   ],
-  [/^28/, { code: 'DATABASE_LOGIN', reason: 'it refuses the user or the password', advice: correctUrlAdvice }],
+  [
+    /^28/,
+    { code: 'DATABASE_LOGIN', reason: 'it refuses the user or the password', advice: correctUrlAdvice },
+  ],
   [
     /^3D000$/,
     {

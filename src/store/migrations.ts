@@ -21,7 +21,7 @@ export interface AppliedMigration {
 }
 
 /** The database does not fit this version of Template Hub. */
-export class MigrationError extends HubError {}
+class MigrationError extends HubError {}
 
 /** Layout of Prisma's book, so that `prisma migrate` understands a database that this runner made. */
 export const createMigrationsTableSql = `CREATE TABLE IF NOT EXISTS "_prisma_migrations" (
@@ -100,7 +100,10 @@ export const appliedMigrationsSchema = z.array(z.object({ name: z.string(), chec
 export function createMigrationCheck({
   prisma,
   provider,
-}: { prisma: PrismaClient; provider: DatabaseLocation['provider'] }): () => Promise<MigrationMismatch | undefined> {
+}: {
+  prisma: PrismaClient;
+  provider: DatabaseLocation['provider'];
+}): () => Promise<MigrationMismatch | undefined> {
   const migrations = readBundledMigrations(provider);
   return async () => {
     const rows = await prisma.$queryRawUnsafe(selectAppliedMigrationsSql);

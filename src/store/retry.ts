@@ -11,7 +11,9 @@ const reconnectDelayMs = 50;
  * What the driver says where a transaction lost against another one: a deadlock, an order that PostgreSQL cannot keep, or a
  * unique row that the other wrote in between.
  */
-const conflictCauseSchema = z.object({ kind: z.enum(['TransactionWriteConflict', 'UniqueConstraintViolation']) });
+const conflictCauseSchema = z.object({
+  kind: z.enum(['TransactionWriteConflict', 'UniqueConstraintViolation']),
+});
 
 /** Prisma wraps it where a statement failed, raw ones under another code; where the commit did, it comes as it is. */
 const conflictErrorSchema = z.union([
@@ -36,7 +38,8 @@ export async function retryTransaction<Result>(transact: TransactionAttempt<Resu
       });
     } catch (error) {
       const isCut = !isWorked && isBrokenConnection(error);
-      if (attempt === maxTransactionAttempts || !(isCut || conflictErrorSchema.safeParse(error).success)) throw error;
+      if (attempt === maxTransactionAttempts || !(isCut || conflictErrorSchema.safeParse(error).success))
+        throw error;
       // The pool may hold several connections that were broken at once.
       if (isCut) await delay(reconnectDelayMs);
     }
@@ -61,6 +64,6 @@ export async function retryRead<Result>(read: () => Promise<Result>): Promise<Re
 const brokenConnectionPattern = /57P01|connection terminated|closed the connection|ECONNRESET/i;
 
 /** Whether a statement failed because its connection broke. */
-export function isBrokenConnection(error: unknown): boolean {
+function isBrokenConnection(error: unknown): boolean {
   return brokenConnectionPattern.test(describeError(error));
 }

@@ -38,7 +38,11 @@ function createScopedClient(prisma: PrismaClient, cutting: ScopeContext): Prisma
           const narrowed = applyRowFilter(args, getRowFilter(model, cutting));
           // Who sees every cluster sees all that a relation leads to.
           if (cutting.scope.clusters === null) return query(narrowed);
-          return hideInaccessibleRelations(await query(scopeRelations(narrowed, model, cutting)), model, cutting);
+          return hideInaccessibleRelations(
+            await query(scopeRelations(narrowed, model, cutting)),
+            model,
+            cutting,
+          );
         },
       },
     },
@@ -62,7 +66,7 @@ export interface ScopeContext {
 }
 
 /** Returns the filter for the rows of a model that the caller may read. @throws {TypeError} if the model is unknown. */
-export function getRowFilter(model: string, { tables, scope }: ScopeContext): RowFilter {
+function getRowFilter(model: string, { tables, scope }: ScopeContext): RowFilter {
   const table = tables.get(model);
   const [column] = table?.columns.keys() ?? [];
   if (!table || column === undefined) throw new TypeError(`Unknown model ${model}`);
@@ -72,7 +76,7 @@ export function getRowFilter(model: string, { tables, scope }: ScopeContext): Ro
 }
 
 /** Narrows the relations that an operation reads as well: lists by what Prisma is told, of others the key is read. */
-export function scopeRelations<Args extends object>(args: Args, model: string, cutting: ScopeContext): Args {
+function scopeRelations<Args extends object>(args: Args, model: string, cutting: ScopeContext): Args {
   const { select, include } = selectionSchema.parse(args);
   const relations = cutting.tables.get(model)?.relations;
   const cutAll = (wanted: Readonly<Record<string, unknown>>) =>
@@ -97,14 +101,15 @@ function scopeRelation({ model, isList }: Relation, given: unknown, cutting: Sco
 }
 
 /** What was found, without the rows that relations to one row lead to though they are not there for the caller. */
-export function hideInaccessibleRelations(found: unknown, model: string, cutting: ScopeContext): unknown {
+function hideInaccessibleRelations(found: unknown, model: string, cutting: ScopeContext): unknown {
   if (Array.isArray(found)) return found.map((one) => hideInaccessibleRelations(one, model, cutting));
   const relations = cutting.tables.get(model)?.relations;
   if (typeof found !== 'object' || found === null || !relations) return found;
   const shown = Object.entries(found).map(([name, value]: [string, unknown]) => {
     const relation = relations.get(name);
     if (!relation || value === null) return [name, value];
-    const isThere = relation.isList || matchesFilter(rowSchema.parse(value), getRowFilter(relation.model, cutting));
+    const isThere =
+      relation.isList || matchesFilter(rowSchema.parse(value), getRowFilter(relation.model, cutting));
     return [name, isThere ? hideInaccessibleRelations(value, relation.model, cutting) : null];
   });
   return Object.fromEntries(shown);
@@ -121,7 +126,7 @@ const whereSchema = z.looseObject({ AND: z.unknown().optional() });
 export type RowFilter = Exclude<TableScope, 'none'>;
 
 /** Adds a restriction to the `where` of a Prisma operation. */
-export function applyRowFilter<Args extends object>(args: Args, cut: RowFilter): Args {
+function applyRowFilter<Args extends object>(args: Args, cut: RowFilter): Args {
   if (cut === 'all') return args;
   const given = whereSchema.parse(Reflect.get(args, 'where') ?? {});
   const also = { [cut.column]: { in: [...cut.values] } };

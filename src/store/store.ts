@@ -1,12 +1,18 @@
 import { existsSync } from 'node:fs';
 import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
-import { noNotifications, type Notifications, type StandbyOptions, type StandbyReader, type StoreBackend } from './backend.ts';
+import { createVault, openKeyFile, type KeySource, type Vault } from '../lib/vault.ts';
+import {
+  noNotifications,
+  type Notifications,
+  type StandbyOptions,
+  type StandbyReader,
+  type StoreBackend,
+} from './backend.ts';
 import type { ChangeFeed } from './change-feed.ts';
+import { parseDatabaseUrl, type DatabaseLocation } from './database-url.ts';
 import type { Database } from './database.ts';
 import { DatabaseError, explainPostgresqlError, explainSqliteError } from './errors.ts';
-import { parseDatabaseUrl, type DatabaseLocation } from './database-url.ts';
 import { readBundledMigrations } from './migrations.ts';
-import { createVault, openKeyFile, type KeySource, type Vault } from '../lib/vault.ts';
 import { retryTransaction } from './retry.ts';
 import type { Revision } from './revision.ts';
 import type { AccessScope } from './sql/access-scope.ts';
@@ -29,7 +35,7 @@ export interface Store {
   /** What is written, thing by thing: what streams are told by. */
   readonly changes: ChangeFeed;
   /** Between the processes on a PostgreSQL; SQLite has none. */
-  readonly signals: Notifications;
+  readonly notifications: Notifications;
   /**
    * One short transaction: reads and writes only, never a call to Proxmox inside. Where it conflicts with another one it is
    * done again, so `work` changes nothing but the database.
@@ -79,7 +85,7 @@ export async function openStore(options: OpenStoreOptions): Promise<Store> {
   const location = parseDatabaseUrl(options.url, options.folder);
   if (options.mustExist) requireFile(location);
   const backend = await openBackend(location, options);
-  const { prisma, queries, revision, changes, signals, appliedMigrations, writes } = backend;
+  const { prisma, queries, revision, changes, notifications, appliedMigrations, writes } = backend;
   return {
     prisma,
     queries,
@@ -88,7 +94,7 @@ export async function openStore(options: OpenStoreOptions): Promise<Store> {
     appliedMigrations,
     revision,
     changes,
-    signals: signals ?? noNotifications,
+    notifications: notifications ?? noNotifications,
     transaction: async (work) => {
       const result = await retryTransaction((onWorked) =>
         prisma.$transaction(async (database) => {

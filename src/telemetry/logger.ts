@@ -1,5 +1,12 @@
 import { Writable } from 'node:stream';
-import { pino, stdSerializers, stdTimeFunctions, type DestinationStream, type LevelWithSilent, type Logger } from 'pino';
+import {
+  pino,
+  stdSerializers,
+  stdTimeFunctions,
+  type DestinationStream,
+  type LevelWithSilent,
+  type Logger,
+} from 'pino';
 import pretty from 'pino-pretty';
 import type { HubError } from '../lib/hub-error.ts';
 import { rewriteCommandHints, type CommandHintOptions } from './command-hints.ts';
@@ -105,7 +112,7 @@ function ignoreError(): void {
 const controlCharacters = /\\[bfnrtu]|[\u007F-\u009F\u061C\u200E\u200F\u2028-\u202E\u2066-\u2069\uFEFF]/;
 
 /** A line of the log, whose texts may come from anywhere, without control characters in them; stacks keep their lines. */
-export function sanitizeLine(line: string): string {
+function sanitizeLine(line: string): string {
   if (!controlCharacters.test(line)) return line;
   const cleaned: unknown = JSON.parse(line, sanitizeValue);
   return `${JSON.stringify(cleaned)}\n`;

@@ -50,14 +50,14 @@ export function createTracing(
   });
   const tracer = provider.getTracer(manifest.name, manifest.version);
   return {
-    isOn: true,
-    follow: createWithSpan(tracer),
+    isEnabled: true,
+    withSpan: createWithSpan(tracer),
     // What could not be sent was told.
     close: () => provider.shutdown().catch(() => undefined),
   };
 }
 
-function createWithSpan(tracer: Tracer): Tracing['follow'] {
+function createWithSpan(tracer: Tracer): Tracing['withSpan'] {
   const places = new AsyncLocalStorage<SpanScope>();
   return async (span, work) => {
     const above = findParentScope(span, places.getStore());
@@ -104,7 +104,7 @@ function getErrorType(error: unknown): string {
 }
 
 /** Tells once that traces cannot be sent, and once that they are sent again: OpenTelemetry itself says nothing. */
-export function logExportFailures(exporter: SpanExporter, logger: TracingLogger): SpanExporter {
+function logExportFailures(exporter: SpanExporter, logger: TracingLogger): SpanExporter {
   let isFailing = false;
   return {
     export: (spans, done) =>

@@ -1,6 +1,5 @@
 import { noTracing, type Tracing, type TracingLogger } from './tracing.ts';
 
-
 /** What decides whether there is tracing; the rest of the standard variables is read by OpenTelemetry itself. */
 type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -29,14 +29,17 @@ export interface SpanOptions {
 }
 
 /** Adds what is only known once the work is under way. */
-export type AnnotateSpan = (more: { readonly about?: SpanSubject; readonly details?: SpanAttributes }) => void;
+export type AnnotateSpan = (more: {
+  readonly about?: SpanSubject;
+  readonly details?: SpanAttributes;
+}) => void;
 
 /** Follows what the hub does, for OpenTelemetry. */
 export interface Tracing {
   /** False: nobody looks, and what would only prepare a span need not be done. */
-  readonly isOn: boolean;
+  readonly isEnabled: boolean;
   /** Does the work within a span: what it does itself, also later, is below it. */
-  follow<Result>(span: SpanOptions, work: (tell: AnnotateSpan) => Promise<Result>): Promise<Result>;
+  withSpan<Result>(span: SpanOptions, work: (tell: AnnotateSpan) => Promise<Result>): Promise<Result>;
   /** Sends what was not sent yet, as far as that is soon done. */
   close(): Promise<void>;
 }
@@ -45,8 +48,8 @@ const ignoreAnnotation: AnnotateSpan = () => {};
 
 /** Follows nothing. */
 export const noTracing: Tracing = {
-  isOn: false,
-  follow: (_span, work) => work(ignoreAnnotation),
+  isEnabled: false,
+  withSpan: (_span, work) => work(ignoreAnnotation),
   close: () => Promise.resolve(),
 };
 

@@ -6,7 +6,13 @@ import type { Vault } from '../lib/vault.ts';
 import type { Store } from '../store/store.ts';
 import { decodeStandardSecret } from './input.ts';
 import { createChangeMessage, createEventMessage, type WebhookMessage } from './message.ts';
-import { claimNextDelivery, deactivateWebhook, releaseClaim, whereClaimed, type ClaimedDelivery } from './outbox.ts';
+import {
+  claimNextDelivery,
+  deactivateWebhook,
+  releaseClaim,
+  whereClaimed,
+  type ClaimedDelivery,
+} from './outbox.ts';
 import type { WebhookTransport } from './transport.ts';
 
 /** What the sender tells; a pino logger fits. */
@@ -48,7 +54,11 @@ export async function deliverInOrder(
   }
 }
 
-async function deliver(tools: DeliveryContext, delivery: ClaimedDelivery, signal: AbortSignal): Promise<void> {
+async function deliver(
+  tools: DeliveryContext,
+  delivery: ClaimedDelivery,
+  signal: AbortSignal,
+): Promise<void> {
   const { store, clock, send, timeLimitMs, logger } = tools;
   const { id, webhookId, attempts, webhook } = delivery;
   const message = await readMessage(store, delivery);
@@ -69,7 +79,10 @@ async function deliver(tools: DeliveryContext, delivery: ClaimedDelivery, signal
 }
 
 /** Undefined when what it tells of is no longer in the store. */
-async function readMessage({ prisma }: Store, delivery: ClaimedDelivery): Promise<WebhookMessage | undefined> {
+async function readMessage(
+  { prisma }: Store,
+  delivery: ClaimedDelivery,
+): Promise<WebhookMessage | undefined> {
   const { changeId, eventId } = delivery;
   if (eventId > 0) {
     const event = await prisma.hubEvent.findUnique({ where: { id: eventId } });
@@ -79,7 +92,10 @@ async function readMessage({ prisma }: Store, delivery: ClaimedDelivery): Promis
   return change ? createChangeMessage(delivery, change) : undefined;
 }
 
-async function failOrphanedDelivery({ store, clock }: DeliveryContext, { id }: ClaimedDelivery): Promise<void> {
+async function failOrphanedDelivery(
+  { store, clock }: DeliveryContext,
+  { id }: ClaimedDelivery,
+): Promise<void> {
   const data = { failedAt: new Date(clock.now()), lastError: 'What it tells of is no longer in the store.' };
   await store.prisma.webhookDelivery.updateMany({ where: { id, deliveredAt: null }, data });
 }
@@ -104,7 +120,7 @@ export interface DeliveryOutcome {
 export interface DeliveryAttempt {
   /** Its secret as it is in the store. */
   readonly webhook: { readonly url: string; readonly secret: string };
-  readonly vault: Pick<Vault, 'open'>;
+  readonly vault: Pick<Vault, 'decrypt'>;
   readonly message: WebhookMessage;
   readonly send: WebhookTransport;
   /** Epoch milliseconds. */
@@ -114,7 +130,7 @@ export interface DeliveryAttempt {
 }
 
 /** The receiver's word for "never again". */
-export const goneStatus = 410;
+const goneStatus = 410;
 
 /**
  * Signs and sends a message once. Rejects only with the signal's reason.
@@ -125,7 +141,7 @@ export const goneStatus = 410;
 export async function attemptDelivery(attempt: DeliveryAttempt): Promise<DeliveryOutcome> {
   const { webhook, vault, message, send, now, timeLimitMs, signal } = attempt;
   try {
-    const secret = vault.open(webhook.secret);
+    const secret = vault.decrypt(webhook.secret);
     const signer = new Webhook(decodeStandardSecret(secret) ?? Buffer.from(secret), { format: 'raw' });
     const headers = {
       'webhook-id': message.id,
@@ -167,7 +183,7 @@ export type DeliveryDecision = 'DELIVERED' | 'RETRY' | 'GIVEN_UP' | 'GONE';
  * Writes down what came of a try. One whose claim ran out meanwhile, or whose webhook was moved, can still tell of its
  * success, of nothing else.
  */
-export async function recordOutcome(
+async function recordOutcome(
   tools: DeliveryContext,
   delivery: ClaimedDelivery,
   outcome: DeliveryOutcome,

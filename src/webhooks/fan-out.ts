@@ -33,7 +33,11 @@ export async function enqueueDeliveries(tools: EnqueueContext): Promise<void> {
  * Queues what is next for one webhook and moves its cursor, in one transaction: each row is queued once, whoever does it.
  * Returns the new cursor, undefined when there is nothing to be done or another server does it.
  */
-function enqueueBatch({ store, clock }: EnqueueContext, webhookId: number, queue: DeliverySource): Promise<number | undefined> {
+function enqueueBatch(
+  { store, clock }: EnqueueContext,
+  webhookId: number,
+  queue: DeliverySource,
+): Promise<number | undefined> {
   return store.transaction(async (database) => {
     await lockEventTables(database, store.provider);
     const webhook = await database.webhook.findUnique({ where: { id: webhookId } });
@@ -51,7 +55,7 @@ function enqueueBatch({ store, clock }: EnqueueContext, webhookId: number, queue
     const createdAt = new Date(clock.now());
     const wanted = rows.filter((row) => row.wanted);
     await database.webhookDelivery.createMany({
-      data: wanted.map(({ id }) => ({ webhookId, createdAt, ...queue.name(id) })),
+      data: wanted.map(({ id }) => ({ webhookId, createdAt, ...queue.toDeliveryKeys(id) })),
     });
     return last.id;
   });
@@ -77,12 +81,18 @@ interface FilterSubject<Kind> {
 }
 
 /** Whether a webhook wants to be told of a change to a template. */
-export function matchesChange(webhook: WebhookFilter, { kind, clusterId }: FilterSubject<ChangeKind>): boolean {
+export function matchesChange(
+  webhook: WebhookFilter,
+  { kind, clusterId }: FilterSubject<ChangeKind>,
+): boolean {
   return matchesCluster(webhook, clusterId) && (matchesAllKinds(webhook) || isListed(webhook.kinds, kind));
 }
 
 /** Whether a webhook wants to be told of an event. */
-export function matchesEvent(webhook: WebhookFilter, { kind, clusterId }: FilterSubject<HubEventKind>): boolean {
+export function matchesEvent(
+  webhook: WebhookFilter,
+  { kind, clusterId }: FilterSubject<HubEventKind>,
+): boolean {
   return matchesCluster(webhook, clusterId) && (matchesAllKinds(webhook) || isListed(webhook.events, kind));
 }
 
@@ -111,7 +121,7 @@ export interface DeliverySource {
   /** The next rows after its cursor. */
   readNext(database: Database, webhook: Webhook): Promise<readonly SourceRow[]>;
   /** What a delivery holds of a row. */
-  name(id: number): { readonly changeId: number; readonly eventId: number };
+  toDeliveryKeys(id: number): { readonly changeId: number; readonly eventId: number };
 }
 
 /** Rows that one transaction looks at. */
@@ -132,7 +142,7 @@ const changeSource: DeliverySource = {
     });
     return rows.map((row) => ({ id: row.id, wanted: matchesChange(webhook, row) }));
   },
-  name: (changeId) => ({ changeId, eventId: 0 }),
+  toDeliveryKeys: (changeId) => ({ changeId, eventId: 0 }),
 };
 
 /** Events of clusters and runs. */
@@ -140,14 +150,18 @@ const eventSource: DeliverySource = {
   cursor: 'eventCursor',
   readNext: async (database, webhook) => {
     const where = { id: { gt: webhook.eventCursor } };
-    const rows = await database.hubEvent.findMany({ where, ...batchQuery, select: { ...select, kind: true } });
+    const rows = await database.hubEvent.findMany({
+      where,
+      ...batchQuery,
+      select: { ...select, kind: true },
+    });
     return rows.map((row) => ({ id: row.id, wanted: matchesEvent(webhook, row) }));
   },
-  name: (eventId) => ({ changeId: 0, eventId }),
+  toDeliveryKeys: (eventId) => ({ changeId: 0, eventId }),
 };
 
 /** What a run made is told before that the run is over. */
-export const deliverySources: readonly DeliverySource[] = [changeSource, eventSource];
+const deliverySources: readonly DeliverySource[] = [changeSource, eventSource];
 
 /**
  * Part of a transaction, first of all: waits until changes and events that others are writing are committed. PostgreSQL gives
@@ -160,7 +174,9 @@ export async function lockEventTables(database: Database, provider: Store['provi
 }
 
 /** Id of the newest change of a template; 0 where there is none. */
-export async function readLatestChangeId({ templateChange }: Pick<Database, 'templateChange'>): Promise<number> {
+export async function readLatestChangeId({
+  templateChange,
+}: Pick<Database, 'templateChange'>): Promise<number> {
   return (await templateChange.aggregate({ _max: { id: true } }))._max.id ?? 0;
 }
 

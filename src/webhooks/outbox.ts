@@ -38,7 +38,10 @@ export interface ClaimOptions {
  * when another server has it: later changes wait for it, so that they arrive in order. Who dies with a claim leaves
  * the delivery to others once the claim is over.
  */
-export async function claimNextDelivery({ prisma }: Store, claim: ClaimOptions): Promise<ClaimedDelivery | undefined> {
+export async function claimNextDelivery(
+  { prisma }: Store,
+  claim: ClaimOptions,
+): Promise<ClaimedDelivery | undefined> {
   const { webhookId, now, claimMs } = claim;
   const head = await prisma.webhookDelivery.findFirst({
     where: { ...pendingDeliveries, webhookId },

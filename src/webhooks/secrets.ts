@@ -13,12 +13,12 @@ export interface SecretEncryptionResult {
 export async function encryptWebhookSecrets(store: Store): Promise<SecretEncryptionResult> {
   const { prisma, vault } = store;
   const unreadable: number[] = [];
-  if (!vault.isClosed) return { sealed: 0, unreadable };
+  if (!vault.canEncrypt) return { sealed: 0, unreadable };
   const webhooks = await prisma.webhook.findMany({ select: { id: true, secret: true } });
   let sealed = 0;
   for (const { id, secret } of webhooks) {
     if (vault.isCurrent(secret)) continue;
-    const clear = tryDecrypt(() => vault.open(secret));
+    const clear = tryDecrypt(() => vault.decrypt(secret));
     if (clear === undefined) {
       unreadable.push(id);
       continue;
@@ -26,7 +26,7 @@ export async function encryptWebhookSecrets(store: Store): Promise<SecretEncrypt
     // Whoever gave it another secret meanwhile has sealed that.
     const changed = await prisma.webhook.updateMany({
       where: { id, secret },
-      data: { secret: vault.seal(clear) },
+      data: { secret: vault.encrypt(clear) },
     });
     sealed += changed.count;
   }
@@ -39,7 +39,7 @@ export async function encryptWebhookSecretsAtStartup(store: Store, logger: Encry
   const { sealed, unreadable } = await encryptWebhookSecrets(store);
   if (sealed > 0) logger.info({ webhooks: sealed }, 'Secrets of webhooks are sealed now');
   if (unreadable.length > 0) logger.warn({ webhooks: unreadable }, unreadableWarning);
-  if (!store.vault.isClosed && (await store.prisma.webhook.count()) > 0) logger.warn({}, plaintextWarning);
+  if (!store.vault.canEncrypt && (await store.prisma.webhook.count()) > 0) logger.warn({}, plaintextWarning);
 }
 
 /** What is told at the start; a pino logger fits. */

@@ -1,9 +1,14 @@
-import type { Store } from '../store/store.ts';
-import { createWakeSignal } from '../lib/concurrency.ts';
 import type { Clock, Random } from '../lib/clock.ts';
-import { findDueWebhooks, pruneDeliveries } from './outbox.ts';
-import { deliverInOrder, type DeliveryContext, type WebhookLogger, type WebhookRetryPolicy } from './delivery.ts';
+import { createWakeSignal } from '../lib/concurrency.ts';
+import type { Store } from '../store/store.ts';
+import {
+  deliverInOrder,
+  type DeliveryContext,
+  type WebhookLogger,
+  type WebhookRetryPolicy,
+} from './delivery.ts';
 import { enqueueDeliveries } from './fan-out.ts';
+import { findDueWebhooks, pruneDeliveries } from './outbox.ts';
 import type { WebhookTransport } from './transport.ts';
 
 /** Milliseconds, all optional. */
@@ -38,7 +43,7 @@ export interface WebhookSender {
   /** Breaks off tries under way; they are done again at the next start. */
   stop(): Promise<void>;
   /** There may be new changes: look now. */
-  nudge(): void;
+  wake(): void;
 }
 
 const defaultRetry: WebhookRetryPolicy = { attempts: 12, firstMs: 5000, maxMs: 60 * 60 * 1000 };
@@ -60,14 +65,14 @@ export function createWebhookSender(options: WebhookSenderOptions): WebhookSende
     start: () => {
       if (run) return;
       const end = new AbortController();
-      run = { end, over: watch(new Dispatcher(tools, end.signal, bell.ring), pollMs, end.signal) };
+      run = { end, over: watch(new Dispatcher(tools, end.signal, bell.notify), pollMs, end.signal) };
     },
     stop: async () => {
       run?.end.abort();
       await run?.over;
       run = undefined;
     },
-    nudge: bell.ring,
+    wake: bell.notify,
   };
 
   async function watch(rounds: Dispatcher, waitMs: number, signal: AbortSignal): Promise<void> {
@@ -113,7 +118,8 @@ class Dispatcher {
   }
 
   #dispatch(webhookId: number): void {
-    if (this.#inFlight.has(webhookId) || this.#inFlight.size >= maxConcurrency || this.#signal.aborted) return;
+    if (this.#inFlight.has(webhookId) || this.#inFlight.size >= maxConcurrency || this.#signal.aborted)
+      return;
     this.#inFlight.set(webhookId, this.#deliver(webhookId));
   }
 

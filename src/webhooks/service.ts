@@ -2,12 +2,23 @@ import type { Webhook } from '../../prisma/generated/sqlite/client.ts';
 import type { Clock } from '../lib/clock.ts';
 import { explainUnknownCluster } from '../store/clusters.ts';
 import type { Database } from '../store/database.ts';
-import { validateIdempotencyKey, findIdempotentResult, saveIdempotentResult, type IdempotentRequest } from '../store/idempotency.ts';
+import {
+  validateIdempotencyKey,
+  findIdempotentResult,
+  saveIdempotentResult,
+  type IdempotentRequest,
+} from '../store/idempotency.ts';
 import type { Store } from '../store/store.ts';
 import { attemptDelivery, type DeliveryOutcome } from './delivery.ts';
 import { WebhookError, webhookNotFoundError } from './errors.ts';
 import { lockEventTables, readLatestCursors, serializeKinds } from './fan-out.ts';
-import { createWebhookSchema, parseWebhookInput, updateWebhookSchema, type CreateWebhookInput, type UpdateWebhookInput } from './input.ts';
+import {
+  createWebhookSchema,
+  parseWebhookInput,
+  updateWebhookSchema,
+  type CreateWebhookInput,
+  type UpdateWebhookInput,
+} from './input.ts';
 import { createTestMessage } from './message.ts';
 import { deactivateWebhook, resetPendingDeliveries } from './outbox.ts';
 import type { WebhookTransport } from './transport.ts';
@@ -52,7 +63,7 @@ export interface CreateWebhookRequest extends CreateWebhookInput {
 }
 
 /** Makes a webhook that is told of what happens from now on. */
-export async function createWebhook(tools: WebhookServiceOptions, request: CreateWebhookRequest): Promise<Webhook> {
+async function createWebhook(tools: WebhookServiceOptions, request: CreateWebhookRequest): Promise<Webhook> {
   const { idempotencyKey, ...input } = request;
   const { url, secret, kinds, events, clusterId } = parseWebhookInput(createWebhookSchema, input);
   const asked = { url, secret, kinds: serializeKinds(kinds), clusterId };
@@ -66,7 +77,7 @@ export async function createWebhook(tools: WebhookServiceOptions, request: Creat
     const create = async () => {
       const cursors = await readLatestCursors(database);
       return database.webhook.create({
-        data: { ...data, secret: store.vault.seal(secret), ...cursors, createdAt: new Date(clock.now()) },
+        data: { ...data, secret: store.vault.encrypt(secret), ...cursors, createdAt: new Date(clock.now()) },
       });
     };
     if (idempotencyKey === undefined) return create();
@@ -98,7 +109,7 @@ async function createOnce(
 }
 
 /** Changes a webhook. What is queued already goes to its new URL, signed with its new secret, and does so at once. */
-export async function updateWebhook(
+async function updateWebhook(
   { store, clock }: WebhookServiceOptions,
   id: number,
   changes: UpdateWebhookInput,
@@ -117,7 +128,7 @@ export async function updateWebhook(
       where: { id },
       data: {
         ...others,
-        secret: secret && store.vault.seal(secret),
+        secret: secret && store.vault.encrypt(secret),
         active,
         kinds: kinds && serializeKinds(kinds),
         events: events && serializeKinds(events),
@@ -131,7 +142,7 @@ export async function updateWebhook(
 const testTimeoutMs = 5000;
 
 /** Sends a test message to a webhook, active or not; it is not tried again. */
-export async function testWebhook(
+async function testWebhook(
   { store, clock, send }: WebhookServiceOptions,
   id: number,
   signal = new AbortController().signal,
@@ -140,11 +151,19 @@ export async function testWebhook(
   if (webhook === null) throw webhookNotFoundError(id);
   const now = clock.now();
   const message = createTestMessage(id, now);
-  return attemptDelivery({ webhook, vault: store.vault, message, send, now, timeLimitMs: testTimeoutMs, signal });
+  return attemptDelivery({
+    webhook,
+    vault: store.vault,
+    message,
+    send,
+    now,
+    timeLimitMs: testTimeoutMs,
+    signal,
+  });
 }
 
 /** @throws WebhookError CLUSTER_NOT_FOUND when a cluster is named that is not there. */
-export async function requireCluster(
+async function requireCluster(
   database: Pick<Database, 'cluster'>,
   clusterId: string | null | undefined,
 ): Promise<void> {

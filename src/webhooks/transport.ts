@@ -4,8 +4,8 @@ import { Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import { isIP, type LookupFunction } from 'node:net';
 import got, { RequestError } from 'got';
-import { describeError, HubError } from '../lib/hub-error.ts';
 import type { AddressRule } from '../lib/address-rule.ts';
+import { describeError, HubError } from '../lib/hub-error.ts';
 
 /** One POST to a receiver. */
 export interface WebhookRequest {
@@ -46,7 +46,10 @@ class AddressNotAllowedError extends HubError {
  * Sends by got: no redirects, no repeats. Each time a connection of its own is made, to an address that was looked up and
  * judged for it: nobody can put another one behind the name in between.
  */
-export function createWebhookTransport(rule: AddressRule, lookUp: HostResolver = systemResolver): WebhookTransport {
+export function createWebhookTransport(
+  rule: AddressRule,
+  lookUp: HostResolver = systemResolver,
+): WebhookTransport {
   const dnsLookup = createLookup(rule, lookUp);
   return async (request) => {
     const host = new URL(request.url).hostname.replace(/^\[|\]$/g, '');

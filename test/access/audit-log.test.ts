@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createAuditLog } from '../../src/access/audit-log.ts';
 import { anonymousCaller, systemCaller } from '../../src/access/caller.ts';
-import { openStore, type Store } from '../../src/store/store.ts';
 import { systemClock } from '../../src/lib/clock.ts';
+import { openStore, type Store } from '../../src/store/store.ts';
 import { createTestDatabase } from '../support/database.ts';
 
 const minute = 60_000;
@@ -29,16 +29,16 @@ it('refusals are counted anew after a minute, and what is not counted yet is wri
   const book = createAuditLog({ store, clock, logger });
   const refusal = { origin: '10.0.0.9', what: 'GET /', code: 'UNAUTHENTICATED' };
   const refuse = (times: number) => {
-    for (let time = 0; time < times; time += 1) book.refuse(refusal);
+    for (let time = 0; time < times; time += 1) book.recordDenial(refusal);
   };
   refuse(3);
-  await book.settle();
+  await book.flush();
   now += minute - 1;
   refuse(1);
-  await book.settle();
+  await book.flush();
   now += 1;
   refuse(2);
-  await book.settle();
+  await book.flush();
   const rows = await store.prisma.auditEvent.findMany({ orderBy: { id: 'asc' } });
   expect(rows.map((row) => row.count)).toEqual([4, 2]);
 });
@@ -47,7 +47,7 @@ it('a mutation that throws is FAILED, and throws', async () => {
   const book = createAuditLog({ store, clock, logger });
   const work = () => Promise.reject(new Error('a bug'));
   const judge = (ended: object) => ({ outcome: 'error' in ended ? ('FAILED' as const) : ('DONE' as const) });
-  await expect(book.follow(asked, work, judge)).rejects.toThrow('a bug');
+  await expect(book.record(asked, work, judge)).rejects.toThrow('a bug');
   expect(await store.prisma.auditEvent.findFirst()).toMatchObject({ outcome: 'FAILED', who: 'command line' });
 });
 
@@ -58,10 +58,10 @@ it.each([
 ])('records other callers in full during a flood of denials for %s', async (who, caller) => {
   const audit = createAuditLog({ store, clock, logger });
   for (let index = 0; index < 110; index += 1)
-    audit.refuse({ caller, origin: `10.0.0.${index}`, what: `GET /${index}`, code: 'FORBIDDEN' });
+    audit.recordDenial({ caller, origin: `10.0.0.${index}`, what: `GET /${index}`, code: 'FORBIDDEN' });
   const denial = { origin: '10.0.1.1', what: 'removeReplicas', code: 'FORBIDDEN' };
-  audit.refuse({ ...denial, caller: { ...anonymousCaller, name: 'ci', tokenId: 2 } });
-  await audit.settle();
+  audit.recordDenial({ ...denial, caller: { ...anonymousCaller, name: 'ci', tokenId: 2 } });
+  await audit.flush();
   expect(await store.prisma.auditEvent.findMany({ orderBy: { id: 'asc' }, skip: 100 })).toMatchObject([
     { who, what: 'requests', count: 10 },
     { who: 'ci', tokenId: 2, ...denial },

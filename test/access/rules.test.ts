@@ -10,7 +10,14 @@ import {
   roles,
   accessScopeKey,
 } from '../../src/access/caller.ts';
-import { formatToken, generateTokenSecret, hashSecret, parseToken, validateToken, type StoredToken } from '../../src/access/token.ts';
+import {
+  formatToken,
+  generateTokenSecret,
+  hashSecret,
+  parseToken,
+  validateToken,
+  type StoredToken,
+} from '../../src/access/token.ts';
 import { getTableScope } from '../../src/store/sql/access-scope.ts';
 
 describe('the text of a token', () => {

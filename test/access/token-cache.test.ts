@@ -1,11 +1,11 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createTokenCache, type TokenCache } from '../../src/access/token-cache.ts';
 import { createTokenService } from '../../src/access/token-service.ts';
-import { openStore, type Store } from '../../src/store/store.ts';
 import { systemClock } from '../../src/lib/clock.ts';
+import { openStore, type Store } from '../../src/store/store.ts';
 
 let folder: string;
 let store: Store;
@@ -34,13 +34,13 @@ const make = () =>
   });
 
 it('knows its tokens until another process writes one, and through writes of other tables', async () => {
-  expect(book.known()).toBeUndefined();
+  expect(book.getIfFresh()).toBeUndefined();
   expect((await book.read()).size).toBe(0);
-  expect(book.known()?.size).toBe(0);
+  expect(book.getIfFresh()?.size).toBe(0);
   await other.prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: '10.0.0.1' } });
-  expect(book.known()?.size).toBe(0);
+  expect(book.getIfFresh()?.size).toBe(0);
   await make();
-  expect(book.known()).toBeUndefined();
+  expect(book.getIfFresh()).toBeUndefined();
   expect((await book.read()).size).toBe(1);
 });
 
@@ -60,8 +60,8 @@ it('the last use is written at most once a minute, and again once a clock was se
   const uses = createTokenCache({ store, revision: store.revision, clock, logger });
   const useAt = async (at: number) => {
     now = at;
-    uses.noteUse(row.id);
-    await uses.settle();
+    uses.recordUse(row.id);
+    await uses.flush();
     const found = await store.prisma.apiToken.findUniqueOrThrow({ where: { id: row.id } });
     return found.lastUsedAt?.getTime();
   };
@@ -74,7 +74,7 @@ it('the last use is written at most once a minute, and again once a clock was se
 
 it('a use that cannot be written is told in the log and hurts nobody', async () => {
   await store.prisma.$executeRawUnsafe('DROP TABLE api_tokens');
-  book.noteUse(1);
-  await book.settle();
+  book.recordUse(1);
+  await book.flush();
   expect(warnings).toEqual([expect.objectContaining({ token: 1 })]);
 });

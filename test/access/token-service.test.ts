@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createTokenService, type TokenService } from '../../src/access/token-service.ts';
 import { parseToken } from '../../src/access/token.ts';
-import { openStore, type Store } from '../../src/store/store.ts';
 import { ManualClock } from '../../src/lib/manual-clock.ts';
+import { openStore, type Store } from '../../src/store/store.ts';
 import { createTestDatabase } from '../support/database.ts';
 
 const clock = new ManualClock();

@@ -1,14 +1,14 @@
 /** Several servers whose clusters files are not the same: what any of them names is there, and nothing that people did is lost. */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { z } from 'zod';
+import { runConfigSync, recordConfigured } from '../../src/app/config-sync.ts';
+import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
 import type { Config } from '../../src/config/config.ts';
 import { Secret } from '../../src/config/secret.ts';
-import { createSilentLogger } from '../../src/telemetry/logger.ts';
-import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
-import { runConfigSync, recordConfigured } from '../../src/app/config-sync.ts';
+import { systemClock } from '../../src/lib/clock.ts';
 import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
 import { openStore } from '../../src/store/store.ts';
-import { systemClock } from '../../src/lib/clock.ts';
+import { createSilentLogger } from '../../src/telemetry/logger.ts';
 import { buildWorld, password, user } from '../features/replication/support/small-world.ts';
 import { createTestConfig } from '../support/config.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';

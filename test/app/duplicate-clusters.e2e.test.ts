@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
 import type { ClusterConfig } from '../../src/config/config.ts';
 import { Secret } from '../../src/config/secret.ts';
-import { createLogger } from '../../src/telemetry/logger.ts';
-import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
 import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
 import { startTcpProxy, type TcpProxy } from '../campaigns/fault/multi-server/tcp-proxy.ts';
 import { buildWorld, password, user } from '../features/replication/support/small-world.ts';
 import { createTestConfig } from '../support/config.ts';
@@ -107,7 +107,7 @@ it('one cluster under two entries is worked on by the first one alone, and the s
     _count: { templates: 0 },
   };
   expect(await read(first, 'b')).toMatchObject(held);
-  const findings = await first.services.doctor?.examine('b');
+  const findings = await first.services.doctor?.diagnose('b');
   expect(findings?.[0]).toMatchObject({ level: 'fail', message: held.lastErrorMessage });
 
   await first.replicator?.scan('b');

@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { z } from 'zod';
+import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
 import type { ClusterConfig, Config } from '../../src/config/config.ts';
 import { Secret } from '../../src/config/secret.ts';
-import { createLogger } from '../../src/telemetry/logger.ts';
-import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
 import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
-import { createScaledClock } from '../support/scaled-clock.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
 import { buildWorld, password, user } from '../features/replication/support/small-world.ts';
+import { createScaledClock } from '../support/scaled-clock.ts';
 import { startReceiver, type Receiver } from '../webhooks/support/receiver.ts';
 
 vi.setConfig({ testTimeout: 60_000 });

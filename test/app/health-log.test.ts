@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { HealthLog } from '../../src/app/health-log.ts';
 import { JobEvents } from '../../src/jobs/events.ts';
 import type { RunRow } from '../../src/jobs/rows.ts';
-import { HealthLog } from '../../src/app/health-log.ts';
 import { ManualClock } from '../../src/lib/manual-clock.ts';
 
 let told: string[];

@@ -22,7 +22,10 @@ const token = 'root@pam!hub=00000000-0000-0000-0000-000000000000';
 test('finishes the runs that version 0.1.0 started without repeating a copy', async () => {
   const { hub, simulator } = await openUpgradedHub();
   const { replicationRun: runs, replicationStep: steps, template: templates } = hub.store.prisma;
-  const interrupted = await steps.findMany({ where: { phase: { not: 'PLANNED' } }, orderBy: { clusterId: 'asc' } });
+  const interrupted = await steps.findMany({
+    where: { phase: { not: 'PLANNED' } },
+    orderBy: { clusterId: 'asc' },
+  });
   expect(interrupted).toMatchObject([
     { clusterId: 'class', kind: 'CLASS_BASE', phase: 'CLONING' },
     { clusterId: 'cloning', kind: 'REPLICA', phase: 'CLONING', upid: expect.any(String) },
@@ -34,14 +37,21 @@ test('finishes the runs that version 0.1.0 started without repeating a copy', as
   ]);
 
   await hub.start();
-  await expect.poll(() => runs.count({ where: { status: { not: 'FINISHED' } } }), { timeout: 50_000 }).toBe(0);
+  await expect
+    .poll(() => runs.count({ where: { status: { not: 'FINISHED' } } }), { timeout: 50_000 })
+    .toBe(0);
 
   expect(await steps.findMany({ where: { phase: { not: 'DONE' } } })).toEqual([]);
-  expect(await runs.count({ where: { id: { in: interrupted.map(({ runId }) => runId) }, outcome: 'SUCCEEDED' } })).toBe(6);
+  expect(
+    await runs.count({ where: { id: { in: interrupted.map(({ runId }) => runId) }, outcome: 'SUCCEEDED' } }),
+  ).toBe(6);
   // The counters start at zero when the simulator loads the snapshot.
   const clusters = simulator.state().clusters.map(({ id, guests, counts }) => ({
     id,
-    templates: guests.filter(({ template }) => template).map(({ node, vmid }) => `${node}/${vmid}`).toSorted(),
+    templates: guests
+      .filter(({ template }) => template)
+      .map(({ node, vmid }) => `${node}/${vmid}`)
+      .toSorted(),
     machines: guests.filter(({ template }) => !template).length,
     locked: guests.filter(({ lock }) => lock).length,
     ...counts,
@@ -75,7 +85,13 @@ async function openUpgradedHub() {
   onTestFinished(() => simulator.close());
 
   const clustersFile = {
-    clusters: addresses.map(({ cluster: id, host, port, fingerprint }) => ({ id, host, port, fingerprint, token })),
+    clusters: addresses.map(({ cluster: id, host, port, fingerprint }) => ({
+      id,
+      host,
+      port,
+      fingerprint,
+      token,
+    })),
     links: [{ from: 'source', to: 'target', token }],
   };
   writeFileSync(join(folder, 'clusters.json'), JSON.stringify(clustersFile));

@@ -1,8 +1,8 @@
 /** The help of every command there is, in this process. */
 import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
-import { createProgram } from '../../src/cli/program.ts';
 import { createProcessContext } from '../../src/cli/context.ts';
+import { createProgram } from '../../src/cli/program.ts';
 import { runHubInProcess } from './support.ts';
 
 /** The words of a command and of all below it. */

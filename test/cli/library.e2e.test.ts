@@ -1,6 +1,6 @@
+import { spawn } from 'node:child_process';
 /** Runs the examples of docs/library.md as they stand, on a store with the sample database's rows. */
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';

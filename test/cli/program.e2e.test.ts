@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { legacyClusters, createTempFolder, runHub, startHub } from './support.ts';
 import manifest from '../../package.json' with { type: 'json' };
+import { legacyClusters, createTempFolder, runHub, startHub } from './support.ts';
 
 let place: ReturnType<typeof createTempFolder>;
 

@@ -3,8 +3,8 @@ import { createServer, type Server } from 'node:http';
 import { stripVTControlCharacters } from 'node:util';
 import stringWidth from 'string-width';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { runOnTerminal } from './terminal.ts';
 import { findSample, createTempFolder, runHub, runHubInProcess } from './support.ts';
+import { runOnTerminal } from './terminal.ts';
 
 const place = createTempFolder();
 

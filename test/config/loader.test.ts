@@ -6,8 +6,8 @@ import { RE2JS } from 're2js';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { ConfigError } from '../../src/config/errors.ts';
-import { createPem } from '../support/certificates.ts';
 import { loadConfig, type LoadOptions } from '../../src/config/loader.ts';
+import { createPem } from '../support/certificates.ts';
 
 const legacy = {
   id: 'cluster1',

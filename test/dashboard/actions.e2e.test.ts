@@ -36,7 +36,7 @@ describe('somebody', { timeout: 120_000 }, () => {
     await sheet().getByText('Begun.').waitFor();
     await page.keyboard.press('Escape');
     await see('cancelled');
-    dashboard.hasten(200);
+    dashboard.speedUp(200);
     await press('Try again');
     await sheet().getByRole('button').last().click();
     await sheet().getByText('Begun.').waitFor();
@@ -132,6 +132,6 @@ describe('somebody', { timeout: 120_000 }, () => {
   });
 
   test('does all that without a request to others, or a breach of the policy', () => {
-    expect(dashboard.offences).toEqual([]);
+    expect(dashboard.violations).toEqual([]);
   });
 });

@@ -86,7 +86,7 @@ describe('in wide clusters with odd names', { timeout: 120_000 }, () => {
     }
   });
 
-  test('nothing breaks a rule', () => expect(dashboard.offences).toEqual([]));
+  test('nothing breaks a rule', () => expect(dashboard.violations).toEqual([]));
 });
 
 describe('a matrix longer than the page', { timeout: 60_000 }, () => {
@@ -109,7 +109,7 @@ describe('a matrix longer than the page', { timeout: 60_000 }, () => {
       .toBe('89.2');
     await rows.nth(60).scrollIntoViewIfNeeded();
     await expect.poll(() => countPlaces(60)).toBe(3);
-    expect(dashboard.offences).toEqual([]);
+    expect(dashboard.violations).toEqual([]);
     await dashboard.close();
   });
 });
@@ -123,7 +123,7 @@ describe('a server that does nothing', { timeout: 60_000 }, () => {
       await page.goto(`${dashboard.url}${path}`);
       await page.locator('main :is(.empty, .facts)').first().waitFor();
     }
-    expect(dashboard.offences).toEqual([]);
+    expect(dashboard.violations).toEqual([]);
     await dashboard.close();
   });
 
@@ -133,7 +133,7 @@ describe('a server that does nothing', { timeout: 60_000 }, () => {
     await page.getByText('read only').waitFor();
     await page.locator('main .empty').waitFor();
     expect(await page.locator('main').getByRole('button').count()).toBe(0);
-    expect(dashboard.offences).toEqual([]);
+    expect(dashboard.violations).toEqual([]);
     await dashboard.close();
   });
 });

@@ -62,6 +62,6 @@ describe('somebody', { timeout: 120_000 }, () => {
     await version('9000 in alpha').getByText('a key was left in it').waitFor();
     expect(await ask('stable')).toMatchObject({ status: 410 });
     expect(await version('9000 in alpha').getByRole('button').count()).toBe(0);
-    expect(dashboard.offences).toEqual([]);
+    expect(dashboard.violations).toEqual([]);
   });
 });

@@ -30,6 +30,6 @@ describe('a link between clusters', { timeout: 60_000 }, () => {
     await expect
       .poll(() => sheet.innerText(), { timeout: 12_000 })
       .toContain('finds no way into cluster south');
-    expect(dashboard.offences).toEqual([]);
+    expect(dashboard.violations).toEqual([]);
   });
 });

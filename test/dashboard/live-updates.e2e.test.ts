@@ -78,6 +78,6 @@ describe('a page stays current', { timeout: 120_000 }, () => {
   });
 
   test('without asking anybody else, or breaking its policy', () => {
-    expect(dashboard.offences).toEqual([]);
+    expect(dashboard.violations).toEqual([]);
   });
 });

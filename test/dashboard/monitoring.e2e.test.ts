@@ -54,7 +54,7 @@ describe('the matrix', { timeout: 120_000 }, () => {
   });
 
   test('its page asked nobody else, and broke no rule of its policy', () => {
-    expect(dashboard.offences).toEqual([]);
+    expect(dashboard.violations).toEqual([]);
   });
 });
 

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { z } from 'zod';
-import { findWorld, readWorld } from '../../src/simulator/world/schema.ts';
 import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
+import { findWorld, readWorld } from '../../src/simulator/world/schema.ts';
 import { createTempFolder, startHub, type RunningHub } from '../cli/support.ts';
 
 const run = promisify(execFile);

@@ -13,7 +13,7 @@ async function openClass(vmid: number, ...words: string[]): Promise<void> {
 }
 
 function students() {
-  const found = field.books().guests.filter(({ name }) => /^Rust-\d$/.test(name ?? ''));
+  const found = field.state().guests.filter(({ name }) => /^Rust-\d$/.test(name ?? ''));
   return found.map(({ node, running }) => ({ node, running }));
 }
 
@@ -45,7 +45,7 @@ describe('j: nodes that lack what the configuration names', { timeout: 90_000 },
     const { code, stderr } = await field.hub('class', 'deploy', '1');
     expect(code).toBe(1);
     expect(stderr).toMatch(/cannot use node pve2: machines could not be started: Node pve2 has no bridge/);
-    expect(field.books().counts.clones).toBe(0);
+    expect(field.state().counts.clones).toBe(0);
   });
 
   it('a class that does not is warned, and made', async () => {
@@ -89,8 +89,8 @@ describe('an original whose copies Proxmox would refuse', { timeout: 90_000 }, (
       expect(stderr).toMatch(reason);
       expect(code).toBe(1);
     }
-    expect(field.books().tasks).toEqual([]);
-    expect(await field.ask('class', 'show', '1')).toMatchObject({ state: 'DRAFT' });
+    expect(field.state().tasks).toEqual([]);
+    expect(await field.hubJson('class', 'show', '1')).toMatchObject({ state: 'DRAFT' });
   });
 
   it('f2: what cannot be moved is copied where it is, and another node is refused', async () => {

@@ -15,11 +15,11 @@ async function openClass(world: 'pm' | 'ha' | 'prot'): Promise<number> {
 }
 
 function find(name: string) {
-  return field.books().guests.filter((guest) => guest.name === name);
+  return field.state().guests.filter((guest) => guest.name === name);
 }
 
 function tasks(type: string): number {
-  return field.books().tasks.filter((task) => task.type === type).length;
+  return field.state().tasks.filter((task) => task.type === type).length;
 }
 
 async function grant(privilege: string): Promise<void> {
@@ -33,7 +33,7 @@ const run = (vmid: number, config: Record<string, string | null> = {}) =>
   field.control({ do: 'set-guest', vmid, running: true, config });
 
 function show() {
-  return field.ask('class', 'show', '1');
+  return field.hubJson('class', 'show', '1');
 }
 
 describe('pm: the account may not stop the old machine', { timeout: 120_000 }, () => {
@@ -95,7 +95,7 @@ describe('pm: the account may not stop the old machine', { timeout: 120_000 }, (
     expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }]);
     await grant('VM.PowerMgmt');
     expect((await field.hub('replicate', 'run')).code).toBe(0);
-    expect(field.books().guests.filter(({ vmid }) => vmid >= 10_000)).toEqual([]);
+    expect(field.state().guests.filter(({ vmid }) => vmid >= 10_000)).toEqual([]);
     expect(await show()).toMatchObject({ state: 'DELETED', leaving: [] });
   });
 });
@@ -131,7 +131,7 @@ describe('ha: a machine that HA manages', { timeout: 120_000 }, () => {
     });
     await field.control({ do: 'fault-off' });
     expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(0);
-    expect(field.books().guests.map(({ vmid }) => vmid)).toEqual([9000]);
+    expect(field.state().guests.map(({ vmid }) => vmid)).toEqual([9000]);
   });
 });
 
@@ -161,11 +161,11 @@ describe('prot: a machine that a person has protected', { timeout: 120_000 }, ()
   it('the teacher’s machine and the base are left as well', async () => {
     await openClass('prot');
     const [teacher] = find('Rust-teacher');
-    const base = field.books().guests.find(({ name }) => name?.startsWith('Rust-base'));
+    const base = field.state().guests.find(({ name }) => name?.startsWith('Rust-base'));
     for (const vmid of [teacher?.vmid ?? 0, base?.vmid ?? 0])
       await field.control({ do: 'set-guest', vmid, config: { protection: '1' } });
     expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(1);
-    const left = field.books().guests.filter(({ vmid }) => vmid >= 10_000);
+    const left = field.state().guests.filter(({ vmid }) => vmid >= 10_000);
     expect(new Set(left.map(({ vmid }) => vmid))).toEqual(new Set([teacher?.vmid, base?.vmid]));
     expect(left).toHaveLength(2);
     expect(left.every(({ config }) => config['protection'] === '1')).toBe(true);

@@ -35,11 +35,11 @@ async function openClass(world: 'pm' | 'ha' | 'prot', { change }: (typeof kinds)
 }
 
 function find(name: string) {
-  return field.books().guests.filter((guest) => guest.name === name);
+  return field.state().guests.filter((guest) => guest.name === name);
 }
 
 function stops(): number {
-  return field.books().tasks.filter(({ type }) => /^(?:qm|vz|ha)stop$/.test(type)).length;
+  return field.state().tasks.filter(({ type }) => /^(?:qm|vz|ha)stop$/.test(type)).length;
 }
 
 const change = (vmid: number, config: Record<string, string | null> = {}) =>
@@ -63,7 +63,7 @@ function allow(vmid: number): Promise<void> {
   return restrict(vmid, all);
 }
 
-const show = () => field.ask('class', 'show', '1');
+const show = () => field.hubJson('class', 'show', '1');
 
 describe.each(kinds)('a $kind that is to go and cannot', { timeout: 120_000 }, (kind) => {
   it('prot: stays where a person has protected it, with base and teacher', async () => {
@@ -76,7 +76,7 @@ describe.each(kinds)('a $kind that is to go and cannot', { timeout: 120_000 }, (
     expect(stops()).toBe(0);
     await field.control({ do: 'set-guest', vmid: old, config: { protection: null } });
     expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(0);
-    expect(field.books().guests.map(({ vmid }) => vmid)).toEqual([9000]);
+    expect(field.state().guests.map(({ vmid }) => vmid)).toEqual([9000]);
     expect(await show()).toMatchObject({ state: 'DELETED', leaving: [] });
   });
 
@@ -149,13 +149,13 @@ describe.each(kinds)('a $kind that is to go and cannot', { timeout: 120_000 }, (
     expect(JSON.stringify(await show())).toContain(String(old));
     await allow(old);
     await field.hub('class', 'delete', '1', '--yes');
-    expect(field.books().guests.map(({ vmid }) => vmid)).toEqual([9000]);
+    expect(field.state().guests.map(({ vmid }) => vmid)).toEqual([9000]);
     expect(await show()).toMatchObject({ state: 'DELETED', leaving: [] });
   });
 
   it('a base is no replica that could be removed by itself', async () => {
     await openClass('prot', kind);
-    const base = field.books().guests.find(({ template, vmid }) => template && vmid !== 9000)?.vmid ?? 0;
+    const base = field.state().guests.find(({ template, vmid }) => template && vmid !== 9000)?.vmid ?? 0;
     for (const more of [['--dry-run'], ['--yes']]) {
       const { code, stderr } = await field.hub('replicate', 'remove', String(base), ...more);
       expect(stderr).toMatch(/is a base of class 1, .*hub class delete/);

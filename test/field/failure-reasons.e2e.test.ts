@@ -25,8 +25,8 @@ async function runWith(fault: Fault) {
   const { code, stdout, stderr } = await field.hub('replicate', 'run');
   const [{ databaseId }] = z
     .tuple([z.object({ databaseId: z.int() })])
-    .parse(await field.ask('replicate', 'status', '--limit', '1'));
-  const run = runSchema.parse(await field.ask('replicate', 'status', String(databaseId)));
+    .parse(await field.hubJson('replicate', 'status', '--limit', '1'));
+  const run = runSchema.parse(await field.hubJson('replicate', 'status', String(databaseId)));
   return { code, output: stdout + stderr, run };
 }
 

@@ -22,7 +22,7 @@ function hideCopies(cluster: WorldCluster): WorldCluster {
 }
 
 function copies() {
-  return field.books().guests.filter(({ vmid }) => vmid !== 9000);
+  return field.state().guests.filter(({ vmid }) => vmid !== 9000);
 }
 
 describe('a copy that the account may not see', { timeout: 90_000 }, () => {
@@ -36,7 +36,7 @@ describe('a copy that the account may not see', { timeout: 90_000 }, () => {
     if (isCut) await field.control({ do: 'fault-on', fault: cut });
     for (const _run of [1, 2]) await field.hub('replicate', 'run');
     expect(copies()).toHaveLength(1);
-    expect(await field.ask('replicate', 'status', '1')).toMatchObject({
+    expect(await field.hubJson('replicate', 'status', '1')).toMatchObject({
       steps: [{ phase: 'FAILED', vmid: copies()[0]?.vmid, errorCode: 'FORBIDDEN' }],
     });
     const all = { path: '/', type: 'user', id: 'hub@pve', role: 'TemplateHub' } as const;

@@ -27,7 +27,7 @@ describe('replicate plan and run', () => {
       expect(stderr).toMatch(message);
       expect(code).toBe(1);
     }
-    expect(await field.ask('replicate', 'status')).toEqual([]);
+    expect(await field.hubJson('replicate', 'status')).toEqual([]);
   });
 
   it('tell that a VMID is a replica, or no template', async () => {
@@ -78,7 +78,7 @@ describe('class create', () => {
     const { code, stderr } = await field.hub('class', ...words);
     expect(stderr).toMatch(/^Cluster lab has no node "pve22"; did you mean "pve2"\?/);
     expect(code).toBe(1);
-    expect(await field.ask('class', 'list')).toEqual([]);
+    expect(await field.hubJson('class', 'list')).toEqual([]);
   });
 });
 

@@ -12,10 +12,10 @@ test('family show and doctor report versions that do not fit the order', async (
   onTestFinished(() => field.close());
   await field.hub('scan');
   const warning = expect.stringContaining('07-12-2026');
-  expect(await field.ask('family', 'show', 'ubuntu')).toMatchObject({
+  expect(await field.hubJson('family', 'show', 'ubuntu')).toMatchObject({
     remarks: expect.arrayContaining([warning]),
   });
-  expect(await field.ask('doctor')).toMatchObject([
+  expect(await field.hubJson('doctor')).toMatchObject([
     { checks: expect.arrayContaining([{ level: 'warn', subject: 'family ubuntu', message: warning }]) },
   ]);
 });

@@ -27,11 +27,11 @@ function grantToken(...entries: (Pick<Acl, 'path' | 'role'> & Partial<Acl>)[]) {
 }
 
 /** What each of the commands says and ends with. */
-async function tryAll({ hub, ask }: Field) {
+async function tryAll({ hub, hubJson }: Field) {
   const scan = await hub('scan');
   const plan = await hub('replicate', 'plan');
   const run = await hub('replicate', 'run');
-  const clusters = await ask('cluster', 'list');
+  const clusters = await hubJson('cluster', 'list');
   return { scan, plan, run, clusters, codes: [scan.code, plan.code, run.code] };
 }
 
@@ -64,7 +64,7 @@ describe('an account that sees no guests on a cluster that has nodes', { timeout
   it('fails its run once, without looking again and again', async () => {
     const lab = await open('n');
     await lab.hub('replicate', 'run');
-    expect(await lab.ask('replicate', 'status')).toMatchObject([
+    expect(await lab.hubJson('replicate', 'status')).toMatchObject([
       { outcome: 'FAILED', errorCode: 'NO_GUESTS_VISIBLE', stepsTotal: 0 },
     ]);
   });
@@ -77,7 +77,7 @@ describe('an account that sees no guests on a cluster that has nodes', { timeout
     const { scan, plan } = await tryAll(lab);
     expect(scan.stdout + scan.stderr).toMatch(noGuestsVisible);
     expect(plan.stdout).toMatch(/well/);
-    expect(await lab.ask('cluster', 'list')).toMatchObject([
+    expect(await lab.hubJson('cluster', 'list')).toMatchObject([
       { clusterId: 'lab', lastErrorCode: 'NO_GUESTS_VISIBLE' },
       { clusterId: 'well', lastErrorCode: null, templateCount: 2 },
     ]);
@@ -92,7 +92,7 @@ describe('an account that sees no guests on a cluster that has nodes', { timeout
       acl: { path: '/', type: 'token', id: token, role: 'NoAccess' },
     });
     expect((await lab.hub('scan')).code).toBe(1);
-    expect(await lab.ask('template', 'list')).toMatchObject([{ vmid: 9000, state: 'PRESENT' }]);
+    expect(await lab.hubJson('template', 'list')).toMatchObject([{ vmid: 9000, state: 'PRESENT' }]);
   });
 });
 
@@ -103,7 +103,7 @@ describe('all is well', () => {
     const lab = await open('n', { change: (cluster) => full({ ...cluster, guests: [] }) });
     const { scan, plan, run } = await tryAll(lab);
     expect([scan.code, plan.code, run.code]).toEqual([0, 0, 0]);
-    expect(await lab.ask('cluster', 'list')).toMatchObject([{ lastErrorCode: null }]);
+    expect(await lab.hubJson('cluster', 'list')).toMatchObject([{ lastErrorCode: null }]);
   });
 
   it('with containers only', async () => {

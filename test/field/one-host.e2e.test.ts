@@ -24,7 +24,7 @@ describe('clusters on one host with different ports', { timeout: 120_000 }, () =
       [9000, 100],
     ]);
     expect(await field.hub('scan')).toMatchObject({ code: 0, stderr: '' });
-    const rows = await field.ask('template', 'list');
+    const rows = await field.hubJson('template', 'list');
     expect(rows).toHaveLength(4);
   });
 

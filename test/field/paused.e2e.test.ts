@@ -25,7 +25,7 @@ describe('a paused cluster', () => {
     // The reason is told once, when it is seen.
     expect(stderr).toMatch(/^Run 1 had not finished after 5s\.\n.* See: hub replicate status 1\n$/);
     expect(`${stdout}${stderr}`.match(/is paused since/g)).toHaveLength(1);
-    expect(await field.ask('replicate', 'status')).toMatchObject([
+    expect(await field.hubJson('replicate', 'status')).toMatchObject([
       { databaseId: 1, status: 'QUEUED', waitingFor: { reason: 'PAUSED' } },
     ]);
     expect((await field.hub('replicate', 'status', '1')).stdout).toMatch(
@@ -65,7 +65,7 @@ describe('replicate remove', () => {
     expect(stderr).toBe(
       'This would remove 1 replica of cluster lab. Nobody can be asked here: add --yes if that is meant.\n',
     );
-    expect(await field.ask('replicate', 'remove', '100', '--dry-run')).toMatchObject({
+    expect(await field.hubJson('replicate', 'remove', '100', '--dry-run')).toMatchObject({
       remove: [{ vmid: 100, node: 'pve2' }],
       keep: [],
     });
@@ -80,6 +80,6 @@ describe('replicate remove', () => {
     const { code, stdout } = await field.hub('replicate', 'remove', '100', '--yes');
     expect(code).toBe(0);
     expect(stdout).toMatch(/ removal +command +succeeded +1\/1/);
-    expect(field.books().guests.map(({ vmid }) => vmid)).toEqual([9000]);
+    expect(field.state().guests.map(({ vmid }) => vmid)).toEqual([9000]);
   });
 });

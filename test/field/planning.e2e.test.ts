@@ -16,8 +16,8 @@ async function open(...given: Parameters<typeof openField>): Promise<Field> {
 }
 
 /** Copies that the cluster's tasks made or began, of any outcome. */
-function countCopies({ books }: Field): { clones: number; migrations: number } {
-  const { tasks } = books();
+function countCopies({ state }: Field): { clones: number; migrations: number } {
+  const { tasks } = state();
   const count = (type: string) => tasks.filter((task) => task.type === type).length;
   return { clones: count('qmclone'), migrations: count('qmigrate') };
 }
@@ -29,8 +29,8 @@ async function runThrice({ hub }: Field): Promise<(number | null)[]> {
   return codes;
 }
 
-function replicas({ books }: Field) {
-  return books().guests.filter(({ vmid }) => vmid < 9000);
+function replicas({ state }: Field) {
+  return state().guests.filter(({ vmid }) => vmid < 9000);
 }
 
 const planSchema = z.array(
@@ -50,8 +50,8 @@ const planSchema = z.array(
 );
 
 /** The lines that are not in place. */
-async function plan({ ask }: Field, ...words: string[]) {
-  const [only] = planSchema.parse(await ask('replicate', 'plan', ...words));
+async function plan({ hubJson }: Field, ...words: string[]) {
+  const [only] = planSchema.parse(await hubJson('replicate', 'plan', ...words));
   return (only?.lines ?? []).filter(({ state }) => state !== 'PRESENT');
 }
 
@@ -67,8 +67,8 @@ const stepsSchema = z.object({
   ),
 });
 
-async function listSteps({ ask }: Field, run: number) {
-  return stepsSchema.parse(await ask('replicate', 'status', String(run))).steps;
+async function listSteps({ hubJson }: Field, run: number) {
+  return stepsSchema.parse(await hubJson('replicate', 'status', String(run))).steps;
 }
 
 describe('a way that the planner knew and the step did not go', () => {

@@ -42,7 +42,7 @@ describe('an account that may make guests in a pool only', () => {
     expect(await lab.hub('doctor')).toMatchObject({ code: 0 });
     expect(await lab.hub('replicate', 'run')).toMatchObject({ code: 0 });
     const [world] = lab.simulator.snapshot().clusters;
-    const copy = lab.books().guests.find(({ node }) => node === 'pve2');
+    const copy = lab.state().guests.find(({ node }) => node === 'pve2');
     expect(copy).toMatchObject({ template: true });
     expect(world?.pools).toMatchObject([{ id: 'copies', guests: [copy?.vmid] }]);
     expect((await lab.hub('replicate', 'plan')).stdout).toContain('everything is in place');
@@ -52,7 +52,7 @@ describe('an account that may make guests in a pool only', () => {
     const lab = await open('n', { change: limitToPool });
     const reason = expect.stringMatching(/VM\.Allocate is missing on \/vms; .* name a pool in the policy/);
     const line = expect.objectContaining({ state: 'NOT_POSSIBLE', reasonCode: 'RIGHT_MISSING', reason });
-    expect(await lab.ask('replicate', 'plan')).toMatchObject([{ lines: expect.arrayContaining([line]) }]);
+    expect(await lab.hubJson('replicate', 'plan')).toMatchObject([{ lines: expect.arrayContaining([line]) }]);
     const { stdout } = await lab.hub('doctor');
     expect(stdout).toMatch(/✗ +rights .*VM\.Allocate.* missing on \/vms and below/);
   });

@@ -14,11 +14,11 @@ afterEach(() => field.close());
 const replica = 100;
 
 function find(vmid: number) {
-  return field.books().guests.find((guest) => guest.vmid === vmid);
+  return field.state().guests.find((guest) => guest.vmid === vmid);
 }
 
 function destroyed(): number {
-  return field.books().tasks.filter(({ type }) => type === 'qmdestroy').length;
+  return field.state().tasks.filter(({ type }) => type === 'qmdestroy').length;
 }
 
 async function outdate(): Promise<void> {
@@ -36,7 +36,7 @@ describe('prot: an outdated replica that somebody protected', () => {
     expect(find(replica)).toMatchObject({ config: { protection: '1' } });
     expect(find(101)).toMatchObject({ node: 'pve2', template: true });
     expect(destroyed()).toBe(0);
-    expect(await field.ask('replicate', 'plan')).toMatchObject([
+    expect(await field.hubJson('replicate', 'plan')).toMatchObject([
       { remove: [], keep: [{ vmid: replica, why: 'REPLACED', reasonCode: 'PROTECTED' }] },
     ]);
   });
@@ -46,7 +46,7 @@ describe('prot: an outdated replica that somebody protected', () => {
     await outdate();
     await field.hub('replicate', 'run');
     await field.control({ do: 'set-guest', vmid: replica, config: { protection: null } });
-    expect(await field.ask('replicate', 'plan')).toMatchObject([
+    expect(await field.hubJson('replicate', 'plan')).toMatchObject([
       { remove: [{ vmid: replica, why: 'REPLACED' }], keep: [] },
     ]);
     expect((await field.hub('replicate', 'run')).code).toBe(0);

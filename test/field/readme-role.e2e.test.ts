@@ -62,7 +62,7 @@ describe("the README's commands", () => {
     expect(await lab.hub('doctor')).toMatchObject({ code: 0 });
     expect(await lab.hub('scan')).toMatchObject({ code: 0 });
     expect(await lab.hub('replicate', 'run')).toMatchObject({ code: 0 });
-    expect(await lab.ask('replicate', 'status')).toMatchObject([{ outcome: 'SUCCEEDED', stepsDone: 1 }]);
+    expect(await lab.hubJson('replicate', 'status')).toMatchObject([{ outcome: 'SUCCEEDED', stepsDone: 1 }]);
   });
 
   it('name the role that the doctor gives', () => {
@@ -89,7 +89,9 @@ describe("the doctor's commands", () => {
       expect(second.code).toBe(0);
       expect(second.stdout).not.toContain('pvesm');
       expect((await lab.hub('replicate', 'run')).code).toBe(0);
-      expect(await lab.ask('replicate', 'status')).toMatchObject([{ outcome: 'SUCCEEDED', stepsDone: 1 }]);
+      expect(await lab.hubJson('replicate', 'status')).toMatchObject([
+        { outcome: 'SUCCEEDED', stepsDone: 1 },
+      ]);
     },
   );
 });

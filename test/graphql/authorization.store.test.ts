@@ -4,11 +4,11 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { getAccessScope, roles, type Caller } from '../../src/access/caller.ts';
 import { createTokenService } from '../../src/access/token-service.ts';
 import { createContext } from '../../src/graphql/context.ts';
-import { createPlanner } from '../../src/graphql/sql/planner/planner.ts';
 import { createSchema } from '../../src/graphql/schema/index.ts';
 import { createServerState } from '../../src/graphql/server-state.ts';
-import { createScopedStore } from '../../src/store/scoped-store.ts';
+import { createPlanner } from '../../src/graphql/sql/planner/planner.ts';
 import { systemClock as clock } from '../../src/lib/clock.ts';
+import { createScopedStore } from '../../src/store/scoped-store.ts';
 import { addAccessFixtures } from '../server/access/fixtures.ts';
 import { startHub, type StartedHub } from '../server/start-hub.ts';
 
@@ -97,7 +97,7 @@ async function runResolvers(query: string, caller: Caller, store = storeFor(call
 
 /** Returns undefined if the planner leaves the query to the resolvers. */
 async function runPlanner(query: string, caller: Caller, store = storeFor(caller)): Promise<unknown> {
-  const json = await planner.answer({
+  const json = await planner.execute({
     document: parse(query),
     variables: {},
     store,

@@ -26,7 +26,7 @@ export class FakeReplicator implements ReplicationService {
     ];
   }
 
-  async findHolds() {
+  async findRunWaits() {
     return new Map();
   }
 

@@ -1,9 +1,13 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import type { RunKind } from '../../src/jobs/rows.ts';
-import { createNoOpTasks, type NoOpCall } from '../features/replication/support/no-op-tasks.ts';
-import { createLaboratory, silentLogger, type Laboratory } from '../features/replication/support/laboratory.ts';
-import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
 import { createToken } from '../../src/jobs/identifiers.ts';
+import type { RunKind } from '../../src/jobs/rows.ts';
+import {
+  createLaboratory,
+  silentLogger,
+  type Laboratory,
+} from '../features/replication/support/laboratory.ts';
+import { createNoOpTasks, type NoOpCall } from '../features/replication/support/no-op-tasks.ts';
+import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
 
 let laboratory: Laboratory | undefined;
 

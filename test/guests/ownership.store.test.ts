@@ -3,8 +3,17 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { formatMarker } from '../../src/inventory/lineage/marker.ts';
 import { startGuest } from '../../src/proxmox/endpoints/guest-tasks.ts';
 import type { WorldInput } from '../../src/simulator/world/schema.ts';
-import { createLaboratory, type Laboratory, type LabServer } from '../features/replication/support/laboratory.ts';
-import { buildTemplate, buildWorld, clusterId, machine } from '../features/replication/support/small-world.ts';
+import {
+  createLaboratory,
+  type Laboratory,
+  type LabServer,
+} from '../features/replication/support/laboratory.ts';
+import {
+  buildTemplate,
+  buildWorld,
+  clusterId,
+  machine,
+} from '../features/replication/support/small-world.ts';
 
 let laboratory: Laboratory | undefined;
 afterEach(() => laboratory?.close());

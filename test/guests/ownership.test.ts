@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { fingerprintGuest, isComplete, classifyOwnership } from '../../src/guests/ownership.ts';
 import { formatCloneState, readCloneState } from '../../src/guests/step-state.ts';
-import { buildStep } from '../features/replication/support/rows.ts';
 import { buildGuestConfig, buildPresentGuest } from '../features/replication/support/inspections.ts';
+import { buildStep } from '../features/replication/support/rows.ts';
 
 const step = buildStep();
 const stub = { description: ' qmclone temporary file', lock: 'clone', scsi0: '' };
@@ -60,10 +60,10 @@ test('a copy is complete when it has every drive of its source in its size; CD d
   });
   const half = { scsi0: 'data:100/vm-100-disk-0.qcow2,size=2G' };
   expect(isComplete(buildGuestConfig(half), source)).toBe(false);
-  expect(isComplete(buildGuestConfig({ ...half, scsi1: 'data:100/vm-100-disk-1.qcow2,size=1G' }), source)).toBe(
-    true,
-  );
-  expect(isComplete(buildGuestConfig({ ...half, scsi1: 'data:100/vm-100-disk-1.qcow2,size=512M' }), source)).toBe(
-    false,
-  );
+  expect(
+    isComplete(buildGuestConfig({ ...half, scsi1: 'data:100/vm-100-disk-1.qcow2,size=1G' }), source),
+  ).toBe(true);
+  expect(
+    isComplete(buildGuestConfig({ ...half, scsi1: 'data:100/vm-100-disk-1.qcow2,size=512M' }), source),
+  ).toBe(false);
 });

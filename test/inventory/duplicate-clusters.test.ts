@@ -1,10 +1,14 @@
 /** Which entries of a clusters file are taken for one cluster, and when they are asked who they are. */
 import { beforeEach, expect, it } from 'vitest';
-import { createMemoryIdentityStore, DuplicateClusterGuard, type ClusterIdentityStore } from '../../src/inventory/duplicate-clusters.ts';
+import {
+  createMemoryIdentityStore,
+  DuplicateClusterGuard,
+  type ClusterIdentityStore,
+} from '../../src/inventory/duplicate-clusters.ts';
+import { ManualClock } from '../../src/lib/manual-clock.ts';
 import type { ProxmoxClient } from '../../src/proxmox/client.ts';
 import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import { ProxmoxError, type ProxmoxErrorCode } from '../../src/proxmox/errors.ts';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
 
 /** What a cluster says when it is asked who it is: its authority and its first node's address, a failure, or nothing at all. */
 type Said =
@@ -69,7 +73,7 @@ function open(given: Record<string, Said>): DuplicateClusterGuard {
     port: 8006,
     separate: typeof answer === 'object' && 'separate' in answer && answer.separate,
   }));
-  return new DuplicateClusterGuard({ entries, clients, book, clock });
+  return new DuplicateClusterGuard({ entries, clients, identityStore: book, clock });
 }
 
 /** Asks a cluster of such a process for its version: `ok`, or why not. */

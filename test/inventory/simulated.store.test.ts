@@ -1,19 +1,19 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { confirmObservation } from '../../src/inventory/scan/confirmation.ts';
-import { readTrackedTemplates } from '../../src/inventory/template-rows.ts';
 import { markDescription } from '../../src/inventory/lineage/marker.ts';
-import { observeCluster } from '../../src/inventory/scan/scanner.ts';
 import { recordObservation } from '../../src/inventory/record/recorder.ts';
-import { scanCluster, type ScannedCluster } from './support/scan.ts';
 import { createTemplateCache } from '../../src/inventory/scan/cache.ts';
+import { confirmObservation } from '../../src/inventory/scan/confirmation.ts';
+import { observeCluster } from '../../src/inventory/scan/scanner.ts';
+import { readTrackedTemplates } from '../../src/inventory/template-rows.ts';
 import { cloneGuest, convertToTemplate } from '../../src/proxmox/endpoints/guest-tasks.ts';
 import type { Transport } from '../../src/proxmox/http/transport.ts';
 import { waitForTask } from '../../src/proxmox/tasks/polling.ts';
 import type { Store } from '../../src/store/store.ts';
+import { propertyRuns } from '../support/property-runs.ts';
+import { scanCluster, type ScannedCluster } from './support/scan.ts';
 import { simulateCluster, type SimulatedCluster } from './support/simulated-cluster.ts';
 import { openTemporaryStore } from './support/temporary-store.ts';
-import { propertyRuns } from '../support/property-runs.ts';
 
 let lab: SimulatedCluster;
 let store: Store;
@@ -112,7 +112,11 @@ describe('scans of a simulated cluster', () => {
   it('lose nothing to an account that may see nothing', async () => {
     await scan();
     const before = await rows();
-    const guestsHidden = { ...scanned, client: lab.connect({ user: 'nobody@pve' }), cache: createTemplateCache() };
+    const guestsHidden = {
+      ...scanned,
+      client: lab.connect({ user: 'nobody@pve' }),
+      cache: createTemplateCache(),
+    };
     const { observation } = await scan(guestsHidden);
     expect(observation).toMatchObject({ reachable: true, templates: [], gone: [], complete: false });
     expect(await rows()).toEqual(before);

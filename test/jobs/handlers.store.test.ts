@@ -1,14 +1,18 @@
 import { expect, expectTypeOf, onTestFinished, test } from 'vitest';
-import type { StepKind } from '../../src/jobs/rows.ts';
 import type { StepHandler, ConcurrencyGroup, Engine, JobHandlers } from '../../src/jobs/handlers.ts';
-import { StepFailure } from '../../src/jobs/step-failure.ts';
-import { type LabServer, silentLogger, createLaboratory } from '../features/replication/support/laboratory.ts';
-import type { Random } from '../../src/lib/clock.ts';
+import type { StepKind } from '../../src/jobs/rows.ts';
+import { waitForRun, cancelRun } from '../../src/jobs/run-control.ts';
 import { createJobRuntime } from '../../src/jobs/runtime.ts';
-import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
+import { StepFailure } from '../../src/jobs/step-failure.ts';
 import { submitRun } from '../../src/jobs/submission.ts';
 import { startWorkers } from '../../src/jobs/worker.ts';
-import { waitForRun, cancelRun } from '../../src/jobs/run-control.ts';
+import type { Random } from '../../src/lib/clock.ts';
+import {
+  type LabServer,
+  silentLogger,
+  createLaboratory,
+} from '../features/replication/support/laboratory.ts';
+import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
 
 /** Prisma rejects values outside the schema's enum, so the new handler is registered under an existing value. */
 const kind: StepKind = 'REPLICA';
@@ -32,7 +36,8 @@ function createBuildHandler(calls: string[], onStarted: () => void): StepHandler
       },
       PREPARING: async ({ journal }, step) => {
         calls.push('verify');
-        if (step.attempts === 0) throw new StepFailure('retry', { code: 'TIMEOUT', message: 'Not ready yet.' });
+        if (step.attempts === 0)
+          throw new StepFailure('retry', { code: 'TIMEOUT', message: 'Not ready yet.' });
         return journal.writeStep(step, { phase: 'DONE' });
       },
       TAKING_BACK: ({ journal }, step) => {
@@ -53,8 +58,22 @@ function createEngine({ store, clients, clock }: LabServer, random: Random, step
   return {
     ...createJobRuntime({ store, clients, clock, random, logger: silentLogger }),
     handlers: {
-      steps: { REPLICA: step, TRANSFER: step, CLASS_BASE: step, CLASS_TEACHER: step, CLASS_STUDENT: step, REMOVE: step },
-      runs: { REPLICATION: run, REMOVAL: run, CLASS_DEPLOY: run, CLASS_STUDENTS: run, CLASS_RESET: run, CLASS_DELETE: run },
+      steps: {
+        REPLICA: step,
+        TRANSFER: step,
+        CLASS_BASE: step,
+        CLASS_TEACHER: step,
+        CLASS_STUDENT: step,
+        REMOVE: step,
+      },
+      runs: {
+        REPLICATION: run,
+        REMOVAL: run,
+        CLASS_DEPLOY: run,
+        CLASS_STUDENTS: run,
+        CLASS_RESET: run,
+        CLASS_DELETE: run,
+      },
     },
     scheduler: {
       isPaused: async () => false,
@@ -71,10 +90,27 @@ async function crashDuringBuild() {
   onTestFinished(() => lab.close());
   const calls: string[] = [];
   const server = lab.boot();
-  const first = createEngine(server, lab.random, createBuildHandler(calls, () => server.life.kill()));
+  const first = createEngine(
+    server,
+    lab.random,
+    createBuildHandler(calls, () => server.life.kill()),
+  );
   const parameters = JSON.stringify({ image: 'debian-13' });
-  const step = { kind, token: 'build', name: 'image', way: 'BUILD', targetNode: 'pve1', sourceVmid: 0, parameters };
-  const { id } = await submitRun(first, { kind: 'REPLICATION', clusterId, trigger: 'COMMAND', steps: [step] });
+  const step = {
+    kind,
+    token: 'build',
+    name: 'image',
+    way: 'BUILD',
+    targetNode: 'pve1',
+    sourceVmid: 0,
+    parameters,
+  };
+  const { id } = await submitRun(first, {
+    kind: 'REPLICATION',
+    clusterId,
+    trigger: 'COMMAND',
+    steps: [step],
+  });
   const execute = async (engine: Engine) => {
     await startWorkers(engine, { shares: false, signal: new AbortController().signal });
     return waitForRun(engine, id);
@@ -82,8 +118,18 @@ async function crashDuringBuild() {
   await lab.drive(execute(first), () => server.life.killed);
   const readStep = () => lab.store.prisma.replicationStep.findFirstOrThrow();
   expect(await readStep()).toMatchObject({ phase: 'STARTING', upid: 'build-task' });
-  const second = createEngine(lab.boot(), lab.random, createBuildHandler(calls, () => undefined));
-  return { lab, calls, readStep, cancel: () => cancelRun(second, id), resume: () => lab.drive(execute(second)) };
+  const second = createEngine(
+    lab.boot(),
+    lab.random,
+    createBuildHandler(calls, () => undefined),
+  );
+  return {
+    lab,
+    calls,
+    readStep,
+    cancel: () => cancelRun(second, id),
+    resume: () => lab.drive(execute(second)),
+  };
 }
 
 test('a new kind of step resumes in its stored phase after a crash, and is retried after a failure', async () => {

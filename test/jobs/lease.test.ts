@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { createProxmoxClient } from '../../src/proxmox/client.ts';
-import { stopTask } from '../../src/proxmox/endpoints/tasks.ts';
-import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import { guardClient, LeaseLostError } from '../../src/jobs/lease.ts';
 import { ManualClock } from '../../src/lib/manual-clock.ts';
+import { createProxmoxClient } from '../../src/proxmox/client.ts';
+import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
+import { stopTask } from '../../src/proxmox/endpoints/tasks.ts';
 
 test('what changes something is looked at when it is sent, not when it was asked for', async () => {
   const sent: string[] = [];

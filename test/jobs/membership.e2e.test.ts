@@ -1,16 +1,16 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { createProxmoxClient } from '../../src/proxmox/client.ts';
+import { createJobServices } from '../../src/app/job-services.ts';
 import type { Replicator } from '../../src/features/replication/types.ts';
 import { readServers } from '../../src/jobs/membership.ts';
+import { createProxmoxClient } from '../../src/proxmox/client.ts';
 import { createSimulator } from '../../src/simulator/simulator.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
-import { createScaledClock } from '../support/scaled-clock.ts';
-import { createSimulatorTransport } from '../proxmox/support/simulator-transport.ts';
-import { startPostgres, type PostgresServer } from '../support/postgres.ts';
 import { silentLogger } from '../features/replication/support/laboratory.ts';
 import { createRandom } from '../features/replication/support/random.ts';
 import { buildWorld, clusterId, password, user } from '../features/replication/support/small-world.ts';
-import { createJobServices } from '../../src/app/job-services.ts';
+import { createSimulatorTransport } from '../proxmox/support/simulator-transport.ts';
+import { startPostgres, type PostgresServer } from '../support/postgres.ts';
+import { createScaledClock } from '../support/scaled-clock.ts';
 
 // A minute of real time passes between two looks: what happens sooner was told.
 const clock = createScaledClock(2);

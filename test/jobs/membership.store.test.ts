@@ -1,7 +1,11 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readServers } from '../../src/jobs/membership.ts';
 import type { WorldInput } from '../../src/simulator/world/schema.ts';
-import { createLaboratory, type Laboratory, type LabServer } from '../features/replication/support/laboratory.ts';
+import {
+  createLaboratory,
+  type Laboratory,
+  type LabServer,
+} from '../features/replication/support/laboratory.ts';
 import { buildWorld } from '../features/replication/support/small-world.ts';
 
 const second = 1_000;

@@ -2,7 +2,11 @@ import { isDeepStrictEqual } from 'node:util';
 import { afterEach, expect, test, vi } from 'vitest';
 import { measureRun, measureStep, sumSteps } from '../../src/jobs/progress.ts';
 import type { RunRow, StepRow } from '../../src/jobs/rows.ts';
-import { createLaboratory, type Laboratory, type LabServer } from '../features/replication/support/laboratory.ts';
+import {
+  createLaboratory,
+  type Laboratory,
+  type LabServer,
+} from '../features/replication/support/laboratory.ts';
 import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
 
 let laboratory: Laboratory | undefined;

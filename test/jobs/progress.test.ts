@@ -124,9 +124,9 @@ test('disks whose sizes are not told are added up all the same', () => {
 
 test('the pace is that of the last twenty seconds', () => {
   const pace = createRateMeter();
-  expect(pace.look(0n, 0)).toBeUndefined();
-  expect(pace.look(1000n, 10_000)).toBe(100);
-  expect(pace.look(1000n, 10_000)).toBe(100);
-  for (let second = 11; second <= 40; second += 1) pace.look(1000n, second * 1000);
-  expect(pace.look(1000n, 41_000)).toBe(0);
+  expect(pace.sample(0n, 0)).toBeUndefined();
+  expect(pace.sample(1000n, 10_000)).toBe(100);
+  expect(pace.sample(1000n, 10_000)).toBe(100);
+  for (let second = 11; second <= 40; second += 1) pace.sample(1000n, second * 1000);
+  expect(pace.sample(1000n, 41_000)).toBe(0);
 });

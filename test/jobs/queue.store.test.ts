@@ -1,9 +1,13 @@
 import fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
+import { createToken } from '../../src/jobs/identifiers.ts';
 import { isRunnable } from '../../src/jobs/queue.ts';
 import type { RunRow } from '../../src/jobs/rows.ts';
-import { createToken } from '../../src/jobs/identifiers.ts';
-import { createLaboratory, type Laboratory, type LabServer } from '../features/replication/support/laboratory.ts';
+import {
+  createLaboratory,
+  type Laboratory,
+  type LabServer,
+} from '../features/replication/support/laboratory.ts';
 import { buildWorld, clusterId } from '../features/replication/support/small-world.ts';
 
 let laboratory: Laboratory | undefined;
@@ -61,7 +65,7 @@ test("one retrying run does not hold up another class's deployment", async () =>
   const waiting = await lab.store.prisma.replicationRun.findUniqueOrThrow({ where: { id: first.id } });
   expect(waiting.status).not.toBe('FINISHED');
   // In the middle of a try nothing holds it.
-  const findHold = async () => (await lab.drive(server.replicator.findHolds([first.id])))?.get(first.id);
+  const findHold = async () => (await lab.drive(server.replicator.findRunWaits([first.id])))?.get(first.id);
   const message: unknown = expect.stringContaining('VM is locked (backup)');
   await expect.poll(findHold).toMatchObject({ reason: 'NEXT_TRY', message });
   await lab.simulator.control({ do: 'fault-off', cluster: clusterId, id });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { computeOutcome } from '../../src/jobs/run-executor.ts';
 import type { StepPhase } from '../../src/jobs/rows.ts';
+import { computeOutcome } from '../../src/jobs/run-executor.ts';
 
 test.each<[StepPhase[], boolean, string]>([
   [[], false, 'SUCCEEDED'],

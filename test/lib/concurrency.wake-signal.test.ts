@@ -7,9 +7,9 @@ test('a ring ends the wait, and one that came before it is not lost', async () =
   const bell = createWakeSignal(clock);
   const { signal } = new AbortController();
   const waiting = bell.wait(1_000, signal);
-  bell.ring();
+  bell.notify();
   await waiting;
-  bell.ring();
+  bell.notify();
   await bell.wait(1_000, signal);
   expect(clock.sleeping).toBe(0);
 });

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { z } from 'zod';
 import { createScaledClock } from '../../src/cli/commands/demo/scaled-clock.ts';
-import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
-import type { SimulatorRequest } from '../../src/simulator/http/message.ts';
-import type { WorldInput } from '../../src/simulator/world/schema.ts';
 import { systemClock } from '../../src/lib/clock.ts';
+import type { SimulatorRequest } from '../../src/simulator/http/message.ts';
+import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
+import type { WorldInput } from '../../src/simulator/world/schema.ts';
 import { createTempFolder, runHub, startHub, type RunningHub } from '../cli/support.ts';
 import { buildWorld, user } from '../features/replication/support/small-world.ts';
 import { isSigned, startReceiver, type Receiver } from '../webhooks/support/receiver.ts';
@@ -182,7 +182,8 @@ it('of a full run no secret is in log, errors, answers, process list, database o
   expect(isAlive).toContain('serve --json --log-level trace');
   outputs.push(isAlive);
   await runCommands();
-  for (const path of ['/metrics', '/health', '/graphiql', '/openapi.json', '/']) outputs.push(await send(path));
+  for (const path of ['/metrics', '/health', '/graphiql', '/openapi.json', '/'])
+    outputs.push(await send(path));
   const found = () => findInFiles(secrets, place.folder, ['clusters.json']);
   expect(found()).toEqual([]);
   server.kill();

@@ -1,13 +1,21 @@
 import { describe, expect, test } from 'vitest';
-import { createProxmoxClient, type ProxmoxClient, type ProxmoxClientOptions } from '../../src/proxmox/client.ts';
-import type { ObservedCall } from '../../src/proxmox/http/requester.ts';
+import { createLimiter } from '../../src/lib/concurrency.ts';
+import { ManualClock } from '../../src/lib/manual-clock.ts';
+import {
+  createProxmoxClient,
+  type ProxmoxClient,
+  type ProxmoxClientOptions,
+} from '../../src/proxmox/client.ts';
 import { convertToTemplate } from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { listGuests } from '../../src/proxmox/endpoints/guests.ts';
 import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
-import { createLimiter } from '../../src/lib/concurrency.ts';
 import { ProxmoxError } from '../../src/proxmox/errors.ts';
-import { TransportError, type TransportRequest, type TransportResponse } from '../../src/proxmox/http/transport.ts';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
+import type { ObservedCall } from '../../src/proxmox/http/requester.ts';
+import {
+  TransportError,
+  type TransportRequest,
+  type TransportResponse,
+} from '../../src/proxmox/http/transport.ts';
 import type { Tracing } from '../../src/telemetry/tracing.ts';
 
 const minute = 60_000;
@@ -73,7 +81,9 @@ describe('tickets', () => {
   });
 
   test('refused for many requests at once: one new login serves them all', async () => {
-    const { client, logins } = withPassword({ onRequest: (count) => (count <= 5 ? unauthorized : undefined) });
+    const { client, logins } = withPassword({
+      onRequest: (count) => (count <= 5 ? unauthorized : undefined),
+    });
     await Promise.all(Array.from({ length: 5 }, () => getVersion(client)));
     expect(logins()).toEqual(['password', 'password']);
   });
@@ -104,7 +114,9 @@ describe('a refused credential', () => {
     '%s: is left alone, with a reason, then tried again',
     async (kind) => {
       const { client, clock, requests } =
-        kind === 'token' ? withToken(async () => unauthorized) : withPassword({ onLogin: () => unauthorized });
+        kind === 'token'
+          ? withToken(async () => unauthorized)
+          : withPassword({ onLogin: () => unauthorized });
       const errors = [await failure(getVersion(client)), await failure(getVersion(client))];
       expect(errors.map(({ code }) => code)).toEqual(['UNAUTHENTICATED', 'UNAUTHENTICATED']);
       expect(errors[1]?.message).toContain('is not sent again before');
@@ -253,8 +265,8 @@ test('each request is told of when it is over, one that was given up is not', as
 test('of a call that begins a task, and of no other, its UPID is told to who follows it', async () => {
   const told: unknown[] = [];
   const tracing: Tracing = {
-    isOn: true,
-    follow: (_span, work) => work((more) => told.push(more)),
+    isEnabled: true,
+    withSpan: (_span, work) => work((more) => told.push(more)),
     close: () => Promise.resolve(),
   };
   const { client } = withToken(async ({ method }) => okResponse(method === 'GET' ? version : template), {

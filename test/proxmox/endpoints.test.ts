@@ -6,9 +6,9 @@ import { getClusterStatus, getNextId } from '../../src/proxmox/endpoints/cluster
 import { getFeature, getGuestConfig, updateGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
 import * as guestTasks from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { getGuestStatus, listGuests } from '../../src/proxmox/endpoints/guests.ts';
+import { getNodeVersion, getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import { listStorageContent, listStorageDefinitions } from '../../src/proxmox/endpoints/storages.ts';
 import * as tasks from '../../src/proxmox/endpoints/tasks.ts';
-import { getNodeVersion, getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import { findSchemaViolations } from './support/api-schema.ts';
 import { createTestClient } from './support/recorded.ts';
 

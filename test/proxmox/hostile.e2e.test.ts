@@ -1,8 +1,8 @@
+import type { ServerResponse } from 'node:http';
 import { gzipSync } from 'node:zlib';
 import { afterEach, describe, expect, test } from 'vitest';
-import type { ServerResponse } from 'node:http';
-import { cloneGuest } from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { listClusterResources } from '../../src/proxmox/endpoints/cluster-resources.ts';
+import { cloneGuest } from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import { ProxmoxError } from '../../src/proxmox/errors.ts';
 import { watchMemory } from '../support/watch-memory.ts';

@@ -1,7 +1,16 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { flag, integer, listOf, maybe, maybeFlag, names, number, text } from '../../src/proxmox/lenient-schemas.ts';
+import {
+  flag,
+  integer,
+  listOf,
+  maybe,
+  maybeFlag,
+  names,
+  number,
+  text,
+} from '../../src/proxmox/lenient-schemas.ts';
 
 test('a number is the same as digits in a string', () => {
   fc.assert(

@@ -1,14 +1,22 @@
 import { createServer } from 'node:net';
 import { inspect } from 'node:util';
 import { afterEach, describe, expect, test } from 'vitest';
-import type { ProxmoxClient } from '../../src/proxmox/client.ts';
-import { cloneGuest, deleteGuest } from '../../src/proxmox/endpoints/guest-tasks.ts';
-import { updateGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
-import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
-import type { GuestAddress } from '../../src/proxmox/guests/address.ts';
-import { ProxmoxError } from '../../src/proxmox/errors.ts';
 import { systemClock } from '../../src/lib/clock.ts';
-import { connectTo, secrets, sendData, sendError, startRawServer, type Responder, type RawServer } from './support/raw-server.ts';
+import type { ProxmoxClient } from '../../src/proxmox/client.ts';
+import { updateGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
+import { cloneGuest, deleteGuest } from '../../src/proxmox/endpoints/guest-tasks.ts';
+import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
+import { ProxmoxError } from '../../src/proxmox/errors.ts';
+import type { GuestAddress } from '../../src/proxmox/guests/address.ts';
+import {
+  connectTo,
+  secrets,
+  sendData,
+  sendError,
+  startRawServer,
+  type Responder,
+  type RawServer,
+} from './support/raw-server.ts';
 
 const version = { version: '9.2.11', release: '9.2', repoid: 'ab12' };
 const upid = 'UPID:pve1:0035D677:03AB00C3:66DC5987:qmclone:9000:hub@pve!t:';

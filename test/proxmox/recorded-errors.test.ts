@@ -1,10 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { buildPath } from '../../src/proxmox/http/call.ts';
 import { classifyExitStatus, getTaskOutcome } from '../../src/proxmox/error-classification.ts';
 import { ProxmoxError, type ProxmoxErrorCode, type Retryable } from '../../src/proxmox/errors.ts';
+import { buildPath } from '../../src/proxmox/http/call.ts';
 import type { TransportResponse } from '../../src/proxmox/http/transport.ts';
-import { createTestClient, readRequest, recorded, toOldResponse, toResponse, type Exchange } from './support/recorded.ts';
+import {
+  createTestClient,
+  readRequest,
+  recorded,
+  toOldResponse,
+  toResponse,
+  type Exchange,
+} from './support/recorded.ts';
 
 /** What the recorded refusals mean, by the note of whoever reads them: status, words, class. */
 const expectations: readonly (readonly [number, RegExp, ProxmoxErrorCode, Retryable])[] = [

@@ -6,9 +6,9 @@ import { getClusterStatus, getNextId } from '../../src/proxmox/endpoints/cluster
 import { getGuestConfig, updateGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
 import * as guestTasks from '../../src/proxmox/endpoints/guest-tasks.ts';
 import { getGuestStatus, listGuests } from '../../src/proxmox/endpoints/guests.ts';
+import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import { listStorageDefinitions } from '../../src/proxmox/endpoints/storages.ts';
 import * as tasks from '../../src/proxmox/endpoints/tasks.ts';
-import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import type { GuestAddress } from '../../src/proxmox/guests/address.ts';
 import { createTestClient, readRequest, recorded, toResponse, type Exchange } from './support/recorded.ts';
 

@@ -4,12 +4,12 @@ import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, it } from 'vitest';
+import { createTemplateHub } from '../../src/app/main.ts';
 import type { ServerTlsConfig } from '../../src/config/config.ts';
 import { Secret } from '../../src/config/secret.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
-import { createTemplateHub } from '../../src/app/main.ts';
-import { createTestConfig } from '../support/config.ts';
 import { createKeyPair, fetchFingerprint } from '../support/certificates.ts';
+import { createTestConfig } from '../support/config.ts';
 import { startHub, type StartedHub } from './start-hub.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'template-hub-'));

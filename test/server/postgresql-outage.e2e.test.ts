@@ -1,7 +1,7 @@
 /** A PostgreSQL that goes away while a hub runs on it, and comes back. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startPostgres, type PostgresServer } from '../support/postgres.ts';
 import { explainStoreError } from '../../src/store/errors.ts';
+import { startPostgres, type PostgresServer } from '../support/postgres.ts';
 import { startHub, type StartedHub } from './start-hub.ts';
 
 let postgres: PostgresServer;

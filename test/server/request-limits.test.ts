@@ -3,9 +3,9 @@ import { createTokenService } from '../../src/access/token-service.ts';
 import { graphql } from '../../src/cli/api/graphql.ts';
 import { connectRemoteApi } from '../../src/cli/api/remote.ts';
 import { Secret } from '../../src/config/secret.ts';
+import { systemClock } from '../../src/lib/clock.ts';
 import { createRateLimiter } from '../../src/server/limits.ts';
 import type { Store } from '../../src/store/store.ts';
-import { systemClock } from '../../src/lib/clock.ts';
 import { createWebhookService } from '../../src/webhooks/service.ts';
 import { sendToLoopback } from '../webhooks/support/send-to-loopback.ts';
 import { apiToken } from './access/callers.ts';
@@ -141,7 +141,7 @@ describe('a server whose callers ask too much', () => {
       apiToken: new Secret(busy ?? ''),
       signal: new AbortController().signal,
     });
-    const read = () => api.ask(graphql('{ stats { totalTemplates } }'), {});
+    const read = () => api.request(graphql('{ stats { totalTemplates } }'), {});
     expect((await read()).stats.totalTemplates).toBeGreaterThan(0);
     await expect(read()).rejects.toMatchObject({
       code: 'TOO_MANY_REQUESTS',

@@ -3,8 +3,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { z } from 'zod';
-import { createScopedStore } from '../../src/store/scoped-store.ts';
 import { preferStandby } from '../../src/store/backend.ts';
+import { createScopedStore } from '../../src/store/scoped-store.ts';
 import { openStore } from '../../src/store/store.ts';
 import { startPostgres, type PostgresServer, type PostgresStandby } from '../support/postgres.ts';
 import { watchStatements } from '../support/watch-statements.ts';
@@ -29,7 +29,7 @@ beforeAll(async () => {
   hub = await startHub({
     databaseUrl,
     empty: true,
-    standby: { standbyUrl, tell: (fault) => told.push(fault) },
+    standby: { standbyUrl, onStatusChange: (fault) => told.push(fault) },
   });
   await other.store.prisma.template.create({ data: { id: 1, name: 'counted', vmid: 100 } });
   await vi.waitFor(() => expect(told).toEqual([undefined]), 10_000);
@@ -180,7 +180,7 @@ describe('a standby', () => {
     const standbyUrl = place();
     const store = await openStore({
       url: databaseUrl,
-      standby: { standbyUrl, tell: (fault) => heard.push(fault) },
+      standby: { standbyUrl, onStatusChange: (fault) => heard.push(fault) },
     });
     await expect.poll(() => heard).toEqual([expect.stringMatching(words)]);
     expect(await preferStandby(store).prisma.template.count()).toBe(1);

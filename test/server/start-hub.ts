@@ -3,14 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Registry } from 'prom-client';
 import { z } from 'zod';
-import type { Services } from '../../src/graphql/services.ts';
 import { importLegacy } from '../../src/features/legacy-import/service.ts';
-import { createLogger, type Logger } from '../../src/telemetry/logger.ts';
+import type { Services } from '../../src/graphql/services.ts';
+import { systemClock, type Clock } from '../../src/lib/clock.ts';
 import type { ServerSettings } from '../../src/server/options.ts';
 import { createHubServer } from '../../src/server/server.ts';
 import type { StandbyOptions } from '../../src/store/backend.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
-import { systemClock, type Clock } from '../../src/lib/clock.ts';
+import { createLogger, type Logger } from '../../src/telemetry/logger.ts';
 import { createTestDatabase, secretKeys } from '../support/database.ts';
 import { sqlPlanner } from '../support/sql-planner.ts';
 

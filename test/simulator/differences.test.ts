@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-
 import { beforeAll, describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { Lab, createCluster, type Reply } from './support.ts';

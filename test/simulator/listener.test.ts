@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { findWorld, parseWorld, readWorld } from '../../src/simulator/world/schema.ts';
 import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
+import { findWorld, parseWorld, readWorld } from '../../src/simulator/world/schema.ts';
 import { ServedLab } from './https-client.ts';
 
 const fieldFolder = new URL('../field/worlds/', import.meta.url);

@@ -26,7 +26,12 @@ async function breakAt(at: Break['at'], by: Break['by'], ms = 25_000) {
   const result = await sites.run('POST', send, { body: sites.parameters() });
   await sites.control({ do: 'wait-all-tasks' });
   const tunnel = sites.tasks('south').find(({ type }) => type === 'qmtunnel');
-  return { ...result, tunnel: tunnel?.exitStatus, north: describeGuest('north'), south: describeGuest('south') };
+  return {
+    ...result,
+    tunnel: tunnel?.exitStatus,
+    north: describeGuest('north'),
+    south: describeGuest('south'),
+  };
 }
 
 const ended = 'mtunnel exited unexpectedly';

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { ManualClock } from '../../src/lib/manual-clock.ts';
 import { createSimulator } from '../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../src/simulator/world/schema.ts';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
-import { Lab, seededRandom } from './support.ts';
 import { propertyRuns } from '../support/property-runs.ts';
+import { Lab, seededRandom } from './support.ts';
 
 function start(world: WorldInput) {
   return createSimulator({ world, clock: new ManualClock(), random: seededRandom() });

@@ -1,5 +1,4 @@
 import { gunzipSync } from 'node:zlib';
-
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { Lab, createCluster } from './support.ts';

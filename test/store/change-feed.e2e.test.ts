@@ -38,10 +38,10 @@ describe.each(Object.entries(places))('the change feed of %s', (_name, createUrl
   afterAll(() => store.close());
 
   /** What is noted since the last look, as texts. */
-  async function readNews(most = 100) {
+  async function readNews(limit = 100) {
     const after = place;
     place = await store.changes.findEnd(place);
-    const changed = await store.changes.read({ after, until: place, most });
+    const changed = await store.changes.read({ after, until: place, limit });
     return changed?.map(({ kind, key, clusterId }) => `${kind} ${key} ${clusterId}`).toSorted();
   }
 
@@ -103,7 +103,7 @@ describe.each(Object.entries(places))('the change feed of %s', (_name, createUrl
     expect(await readNews(1)).toBeUndefined();
     const until = place;
     for (const after of ['', 'x', '0a.1', '0a.5:3:', `${until}0000`, until.replace(/^[^.]+/, '0'), "';--"])
-      expect(await store.changes.read({ after, until, most: 100 }), after).toBeUndefined();
+      expect(await store.changes.read({ after, until, limit: 100 }), after).toBeUndefined();
   });
 
   test('goes on where it was after a restart', async () => {

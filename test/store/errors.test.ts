@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { createLogger } from '../../src/telemetry/logger.ts';
 import { explainStoreError } from '../../src/store/errors.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
 
 let folder: string;
 let store: Store;

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
-import { createLogger } from '../../src/telemetry/logger.ts';
 import { createTemplateHub } from '../../src/app/main.ts';
+import { ManualClock } from '../../src/lib/manual-clock.ts';
 import { createHistoryPruner, pruneHistory } from '../../src/store/history-pruner.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
-import { ManualClock } from '../../src/lib/manual-clock.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
 import { pruneDeliveries } from '../../src/webhooks/outbox.ts';
 import { createTestConfig } from '../support/config.ts';
 import { createTestDatabase } from '../support/database.ts';
@@ -185,7 +185,7 @@ it('removes pruned rows from the change feed without hiding later writes', async
   await prune();
   const until = await store.changes.findEnd();
   for (const after of [start, beforePruning]) {
-    const entries = await store.changes.read({ after, until, most: 10 });
+    const entries = await store.changes.read({ after, until, limit: 10 });
     expect(entries).toMatchObject([{ kind: 'TemplateChange', key: String(change) }]);
   }
 });

@@ -1,5 +1,9 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { validateIdempotencyKey, findIdempotentResult, saveIdempotentResult } from '../../src/store/idempotency.ts';
+import {
+  validateIdempotencyKey,
+  findIdempotentResult,
+  saveIdempotentResult,
+} from '../../src/store/idempotency.ts';
 import type { Store } from '../../src/store/store.ts';
 import { openTemporaryStore } from '../inventory/support/temporary-store.ts';
 
@@ -17,7 +21,9 @@ it('a key gives what it gave first, and is a conflict with another input', async
   expect(await findIdempotentResult(store.prisma, request)).toBeUndefined();
   await saveIdempotentResult(store.prisma, request, '[1]');
   expect(await findIdempotentResult(store.prisma, request)).toEqual({ result: '[1]' });
-  expect(await findIdempotentResult(store.prisma, { ...request, input: { vmid: 2 } })).toEqual({ conflict: true });
+  expect(await findIdempotentResult(store.prisma, { ...request, input: { vmid: 2 } })).toEqual({
+    conflict: true,
+  });
 });
 
 it('a key is not kept for ever: it is forgotten after 30 days', async () => {

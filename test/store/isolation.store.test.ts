@@ -59,6 +59,6 @@ it('shows planner statements committed rows only', async () => {
 it('does not move the change feed past a later write', async () => {
   const after = await duringRollback(() => store.changes.findEnd());
   await store.prisma.cluster.create(cluster('committed'));
-  const changes = await store.changes.read({ after, until: await store.changes.findEnd(), most: 10 });
+  const changes = await store.changes.read({ after, until: await store.changes.findEnd(), limit: 10 });
   expect(changes).toContainEqual(expect.objectContaining({ kind: 'Cluster', key: 'committed' }));
 });

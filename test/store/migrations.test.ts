@@ -17,7 +17,9 @@ describe('selectPending', () => {
   });
 
   it('refuses a migration that was applied in another form', () => {
-    expect(() => selectPendingMigrations([migration('1')], [{ name: '1', checksum: 'other' }])).toThrow(/another form/);
+    expect(() => selectPendingMigrations([migration('1')], [{ name: '1', checksum: 'other' }])).toThrow(
+      /another form/,
+    );
   });
 });
 

@@ -18,10 +18,10 @@ afterAll(async () => {
 test('what one process tells the others hear at once, also after their connections were cut', async () => {
   const [one, other] = stores;
   const heard: string[] = [];
-  const stop = other?.signals.listen((word) => heard.push(word));
+  const stop = other?.notifications.listen((word) => heard.push(word));
   // Whoever begins to listen is told that something may have been missed.
   await expect.poll(() => heard).toEqual(['']);
-  await one?.signals.send('replication/lab');
+  await one?.notifications.send('replication/lab');
   await expect.poll(() => heard).toEqual(['', 'replication/lab']);
 
   await one?.prisma.$queryRawUnsafe(
@@ -29,7 +29,7 @@ test('what one process tells the others hear at once, also after their connectio
     heartbeatQuery,
   );
   await expect.poll(() => heard).toEqual(['', 'replication/lab', '']);
-  await one?.signals.send('servers');
+  await one?.notifications.send('servers');
   await expect.poll(() => heard.at(-1)).toBe('servers');
   stop?.();
 });

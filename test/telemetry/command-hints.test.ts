@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createProgram } from '../../src/cli/program.ts';
 import { detectCommandName, createProcessContext } from '../../src/cli/context.ts';
+import { createProgram } from '../../src/cli/program.ts';
 import { rewriteCommandHints, cliCommandNames } from '../../src/telemetry/command-hints.ts';
 
 test('every command can be named in a hint', () => {

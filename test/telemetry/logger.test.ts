@@ -66,9 +66,12 @@ it('goes on when a line cannot be written', () => {
   expect(() => logger.info('x')).not.toThrow();
 });
 
-it.each(['json', 'pretty'] as const)('adds one error listener to an output that %s loggers share', (format) => {
-  const output = new PassThrough();
-  createLogger({ level: 'info', format, output });
-  createLogger({ level: 'info', format, output });
-  expect(output.listenerCount('error')).toBe(1);
-});
+it.each(['json', 'pretty'] as const)(
+  'adds one error listener to an output that %s loggers share',
+  (format) => {
+    const output = new PassThrough();
+    createLogger({ level: 'info', format, output });
+    createLogger({ level: 'info', format, output });
+    expect(output.listenerCount('error')).toBe(1);
+  },
+);

@@ -14,6 +14,6 @@ it.each([
 ])('with %j tracing is on: %s', async (environment, isOn) => {
   const silent = { info: () => undefined, warn: () => undefined };
   const tracing = await loadTracing(environment, silent);
-  expect(tracing.isOn).toBe(isOn);
+  expect(tracing.isEnabled).toBe(isOn);
   await tracing.close();
 });

@@ -79,7 +79,10 @@ describe('a name', () => {
   });
 
   it('may stand for anything where WEBHOOK_ALLOW has it', async () => {
-    const send = createWebhookTransport(createAddressRule(['Rebound.example.org']), serveName(['127.0.0.1']).lookUp);
+    const send = createWebhookTransport(
+      createAddressRule(['Rebound.example.org']),
+      serveName(['127.0.0.1']).lookUp,
+    );
     expect(await send({ ...request, url: url() })).toEqual({ status: 204 });
   });
 });

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { WebhookTransport } from '../../src/webhooks/transport.ts';
 import { createWebhookSender } from '../../src/webhooks/sender.ts';
+import type { WebhookTransport } from '../../src/webhooks/transport.ts';
 import { driveUntil } from '../features/replication/support/drive-until.ts';
 import { Life } from '../features/replication/support/life.ts';
 import { openOutbox, type Outbox } from './support/outbox.ts';

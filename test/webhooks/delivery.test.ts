@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { z } from 'zod';
-import { isSigned, startReceiver, type ReceivedRequest, type Receiver } from './support/receiver.ts';
 import { openOutbox, secret, type Outbox } from './support/outbox.ts';
+import { isSigned, startReceiver, type ReceivedRequest, type Receiver } from './support/receiver.ts';
 
 let outbox: Outbox;
 let receiver: Receiver;
@@ -198,7 +198,7 @@ test('a nudge wakes the sender before its time', async () => {
   const sender = outbox.startSender({ intervals: { pollMs: 1e12 } });
   await outbox.clock.advance(1);
   await outbox.addChanges({});
-  sender.nudge();
+  sender.wake();
   await outbox.until(areAllOver);
   expect(receiver.requests).toHaveLength(1);
 });
@@ -250,7 +250,8 @@ test.each(['url', 'secret'] as const)(
   'a webhook whose %s was put right is told at once of what waits, with all tries before it',
   async (key) => {
     const right = { url: `${receiver.url}/right`, secret: `${secret}, a better one` };
-    const isRight = (request: ReceivedRequest) => request.path.endsWith('/right') || isSigned(request, right.secret);
+    const isRight = (request: ReceivedRequest) =>
+      request.path.endsWith('/right') || isSigned(request, right.secret);
     receiver.react = (request, before) => (isRight(request) ? (before === 1 ? 500 : 200) : 401);
     const { id } = await outbox.createWebhook(receiver.url);
     await outbox.addChanges({}, {});

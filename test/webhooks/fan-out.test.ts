@@ -30,7 +30,9 @@ test('one that names only changes is told of no event, and the other way round; 
     fc.property(fc.array(kind), fc.array(eventKind), kind, eventKind, (kinds, events, change, event) => {
       const webhook = { kinds: serializeKinds(kinds), events: serializeKinds(events), clusterId: null };
       const isOpen = kinds.length === 0 && events.length === 0;
-      expect(matchesChange(webhook, { kind: change, clusterId: 'lab' })).toBe(isOpen || kinds.includes(change));
+      expect(matchesChange(webhook, { kind: change, clusterId: 'lab' })).toBe(
+        isOpen || kinds.includes(change),
+      );
       expect(matchesEvent(webhook, { kind: event, clusterId: 'lab' })).toBe(isOpen || events.includes(event));
     }),
   );

@@ -32,9 +32,9 @@ test('what a scan sees and a run makes is told, in the order it happened', async
   try {
     sender.start();
     const server = laboratory.boot();
-    server.replicator.events.on('template', () => sender.nudge());
+    server.replicator.events.on('template', () => sender.wake());
     await laboratory.settle(server);
-    sender.nudge();
+    sender.wake();
     const changes = await store.prisma.templateChange.findMany({ orderBy: { id: 'asc' } });
     expect(new Set(changes.map(({ kind }) => kind))).toEqual(new Set(['APPEARED', 'REPLICATED']));
     const expected = [...changes.map(({ kind }) => kind), 'RUN_FINISHED'];

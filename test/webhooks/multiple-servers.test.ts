@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { claimNextDelivery } from '../../src/webhooks/outbox.ts';
 import { enqueueDeliveries } from '../../src/webhooks/fan-out.ts';
+import { claimNextDelivery } from '../../src/webhooks/outbox.ts';
 import { openOutbox, type Outbox } from './support/outbox.ts';
 import { startReceiver, type Receiver } from './support/receiver.ts';
 import { sendToLoopback } from './support/send-to-loopback.ts';

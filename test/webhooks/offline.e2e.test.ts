@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { expect, test } from 'vitest';
-import type { Config } from '../../src/config/config.ts';
-import { createLogger } from '../../src/telemetry/logger.ts';
 import { createTemplateHub, type TemplateHub } from '../../src/app/main.ts';
+import type { Config } from '../../src/config/config.ts';
 import { openStore } from '../../src/store/store.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
 import { startReceiver } from './support/receiver.ts';
 
 const secret = 'a secret of the tests that nobody else knows';

@@ -4,10 +4,10 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { loadConfig } from '../../src/config/loader.ts';
-import { createLogger } from '../../src/telemetry/logger.ts';
 import { createTemplateHub } from '../../src/app/main.ts';
+import { loadConfig } from '../../src/config/loader.ts';
 import { openStore } from '../../src/store/store.ts';
+import { createLogger } from '../../src/telemetry/logger.ts';
 import { createTempFolder, runHubInProcess } from '../cli/support.ts';
 import { isSigned, startReceiver, type Receiver } from './support/receiver.ts';
 

@@ -10,7 +10,7 @@ export interface ApiClient {
    *
    * @throws {CommandFailed} when there is no answer or it holds errors.
    */
-  ask<Data, Input extends Variables>(
+  request<Data, Input extends Variables>(
     document: TadaDocumentNode<Data, Input>,
     variables: NoInfer<Input>,
   ): Promise<Data>;

@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
 import { loadStoreConfig } from '../../config/loader.ts';
-import { Secret } from '../../config/secret.ts';
 import { requireSecrets } from '../../config/secret-sources.ts';
+import { Secret } from '../../config/secret.ts';
 import { createLogger } from '../../telemetry/logger.ts';
-import { addStoreOptions, loadSettings, overrideEnvironment, type SettingOptions } from '../settings.ts';
 import type { CliContext } from '../context.ts';
+import { addStoreOptions, loadSettings, overrideEnvironment, type SettingOptions } from '../settings.ts';
 import type { ApiClient } from './client.ts';
 import { connectRemoteApi } from './remote.ts';
 
@@ -60,7 +60,9 @@ function openApi(options: ApiOptions, surroundings: CliContext & ApiRequirements
     );
   }
   const { runsJobs, needsClusters } = surroundings;
-  return runsJobs || needsClusters ? openApplicationApi(options, surroundings) : openStoreOnlyApi(options, surroundings);
+  return runsJobs || needsClusters
+    ? openApplicationApi(options, surroundings)
+    : openStoreOnlyApi(options, surroundings);
 }
 
 /** Only the store: neither clusters nor credentials are needed. */
@@ -95,7 +97,10 @@ async function openStoreOnlyApi(options: ApiOptions, surroundings: CliContext): 
  * A composed hub that listens nowhere and asks for nothing by itself; where the command needs work to be done, it takes
  * up what is queued. Warnings and errors go to the error output.
  */
-async function openApplicationApi(options: ApiOptions, surroundings: CliContext & ApiRequirements): Promise<ApiClient> {
+async function openApplicationApi(
+  options: ApiOptions,
+  surroundings: CliContext & ApiRequirements,
+): Promise<ApiClient> {
   const settings = loadSettings(surroundings, options);
   const config = {
     ...settings,

@@ -5,12 +5,12 @@ import { createAuditLog } from '../../access/audit-log.ts';
 import { systemCaller } from '../../access/caller.ts';
 import { createContext } from '../../graphql/context.ts';
 import { createSchema } from '../../graphql/schema/index.ts';
-import type { Services } from '../../graphql/services.ts';
 import { createServerState } from '../../graphql/server-state.ts';
-import type { Store } from '../../store/store.ts';
+import type { Services } from '../../graphql/services.ts';
 import type { Clock } from '../../lib/clock.ts';
-import { parseResponse } from './graphql.ts';
+import type { Store } from '../../store/store.ts';
 import { readResult, type ApiClient } from './client.ts';
+import { parseResponse } from './graphql.ts';
 
 /** The API on a store of this process, without limits of pages, cost and time. */
 export function createLocalApi(options: {
@@ -24,7 +24,7 @@ export function createLocalApi(options: {
   const server = createServerState({ store, clock });
   const audit = createAuditLog({ store, clock, logger: silentLogger });
   return {
-    ask: async (document, variableValues) => {
+    request: async (document, variableValues) => {
       const contextValue = createContext({
         store,
         services,

@@ -2,11 +2,11 @@ import { print } from '@0no-co/graphql.web';
 import { z } from 'zod';
 import { isLoopback } from '../../config/environment.ts';
 import type { Secret } from '../../config/secret.ts';
-import { describeError } from '../../lib/hub-error.ts';
 import { formatEndpoint, parseEndpoint } from '../../lib/endpoint.ts';
+import { describeError } from '../../lib/hub-error.ts';
 import { CommandFailed } from '../errors.ts';
-import { parseResponse } from './graphql.ts';
 import { readResult, type ApiClient } from './client.ts';
+import { parseResponse } from './graphql.ts';
 
 /** Which server is asked, and as whom. */
 export interface RemoteApiOptions {
@@ -32,7 +32,7 @@ export function connectRemoteApi(options: RemoteApiOptions): ApiClient {
     ...(options.apiToken && { authorization: `Bearer ${options.apiToken.reveal()}` }),
   };
   return {
-    ask: async (document, variables) => {
+    request: async (document, variables) => {
       const body = JSON.stringify({ query: print(document), variables });
       const response = await send(endpoint, { method: 'POST', headers, body, signal: options.signal });
       return readResult(await readJson(response, endpoint), document);
@@ -94,7 +94,8 @@ async function readJson(response: Response, endpoint: string): Promise<unknown> 
   const text = await response.text();
   try {
     const answer = parseResponse(text);
-    if (response.status === 401 || response.status === 403) throw authError(response.status, answer, endpoint);
+    if (response.status === 401 || response.status === 403)
+      throw authError(response.status, answer, endpoint);
     if (response.status === 429) throw rateLimitError(answer, endpoint);
     return answer;
   } catch (error) {

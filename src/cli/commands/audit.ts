@@ -1,14 +1,14 @@
 import { InvalidArgumentError, type Command } from 'commander';
-import { graphql, type ResultOf } from '../api/graphql.ts';
 import { AuditOutcome } from '../../../prisma/generated/sqlite/enums.ts';
 import type { ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
-import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
-import { styled, type Text } from '../output/text.ts';
-import { createTable, toDateCell } from '../output/table.ts';
+import { graphql, type ResultOf } from '../api/graphql.ts';
 import { parsePositiveInt, parseDurationArgument } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
 import { pluralize, formatEnum } from '../output/format.ts';
+import { createTable, toDateCell } from '../output/table.ts';
+import { styled, type Text } from '../output/text.ts';
+import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
 interface AuditOptions extends ApiOptions {
   readonly limit: number;
@@ -74,7 +74,7 @@ async function readEvents(
 ): Promise<AuditEventView[]> {
   const from = since === undefined ? undefined : new Date(clock.now() - since).toISOString();
   const variables = { first: Math.min(limit, 100), who, what, outcome, since: from };
-  return (await api.ask(auditDocument, variables)).auditEvents.nodes;
+  return (await api.request(auditDocument, variables)).auditEvents.nodes;
 }
 
 function describeEvents(events: readonly AuditEventView[]): Block[] {
@@ -87,7 +87,10 @@ function describeEvents(events: readonly AuditEventView[]): Block[] {
     formatOutcome(one),
     one.runId,
   ]);
-  return [createTable(['when', 'who', 'from', 'what', 'outcome', 'run'], rows), pluralize(events.length, 'event')];
+  return [
+    createTable(['when', 'who', 'from', 'what', 'outcome', 'run'], rows),
+    pluralize(events.length, 'event'),
+  ];
 }
 
 function formatOutcome({ outcome, code }: AuditEventView): Text {

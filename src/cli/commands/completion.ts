@@ -1,6 +1,6 @@
 import { Argument, type Command } from 'commander';
-import { writeText } from '../output/writer.ts';
 import type { CliContext } from '../context.ts';
+import { writeText } from '../output/writer.ts';
 
 /** `hub completion bash|zsh`: a script for the shell. */
 export function registerCompletion(program: Command, { stdout }: CliContext): void {

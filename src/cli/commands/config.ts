@@ -2,11 +2,11 @@ import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
 import { formatEndpoint } from '../../lib/endpoint.ts';
 import { redactUrl } from '../../lib/url-redaction.ts';
-import { addStoreOptions, loadSettings, type SettingOptions } from '../settings.ts';
-import { noClustersError } from '../errors.ts';
-import { writeJson, writeLine } from '../output/writer.ts';
 import type { CliContext } from '../context.ts';
+import { noClustersError } from '../errors.ts';
 import { pluralize } from '../output/format.ts';
+import { writeJson, writeLine } from '../output/writer.ts';
+import { addStoreOptions, loadSettings, type SettingOptions } from '../settings.ts';
 
 interface ConfigOptions extends SettingOptions {
   readonly json?: boolean;

@@ -1,24 +1,28 @@
 import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
-import type { DoctorCheck, Diagnosis } from '../../features/doctor/types.ts';
-import { diagnoseCluster } from '../../features/doctor/diagnosis.ts';
-import { checkLinks } from '../../features/doctor/checks/links.ts';
-import { checkLeftoverGuests } from '../../features/doctor/checks/leftover-guests.ts';
-import { withDiagnosticClient, withDuplicateClusterGuard } from '../../features/doctor/client.ts';
-import { replicationPolicySchema, type ReplicationPolicy } from '../../features/replication/policy/policy.ts';
+import {
+  checkLeftoverGuests,
+  checkLinks,
+  diagnoseCluster,
+  withDiagnosticClient,
+  withDuplicateClusterGuard,
+  type Diagnosis,
+  type DoctorCheck,
+} from '../../features/doctor/index.ts';
+import { replicationPolicySchema, type ReplicationPolicy } from '../../features/replication/index.ts';
 import { describeWorldReadable } from '../../lib/file-permissions.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { DatabaseError } from '../../store/errors.ts';
 import type { Store } from '../../store/store.ts';
 import { withApi } from '../api/connection.ts';
 import { graphql } from '../api/graphql.ts';
-import { fetchLinkPlans, type LinkPlanView } from './links.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
 import { createTable } from '../output/table.ts';
 import { styled } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { addStoreOptions, loadSettings, selectConfiguredClusters, type SettingOptions } from '../settings.ts';
+import { fetchLinkPlans, type LinkPlanView } from './links.ts';
 
 interface DoctorOptions extends SettingOptions {
   readonly cluster?: string;
@@ -100,12 +104,14 @@ const databaseStateDocument = graphql(`
  * Returns the leftover guests and family warnings in the database as checks for each cluster. A missing database is not a
  * failure, because the first scan creates it.
  */
-export async function checkDatabaseState(
+async function checkDatabaseState(
   options: SettingOptions,
   surroundings: CliContext,
 ): Promise<(clusterId: string) => DoctorCheck[]> {
   try {
-    const { clusters, families } = await withApi(options, surroundings, (api) => api.ask(databaseStateDocument, {}));
+    const { clusters, families } = await withApi(options, surroundings, (api) =>
+      api.request(databaseStateDocument, {}),
+    );
     const guests = new Map(clusters.map(({ clusterId, looseGuests }) => [clusterId, looseGuests]));
     const warnings = families.flatMap(({ name, remarks }) =>
       remarks.map((message): DoctorCheck => ({ level: 'warn', subject: `family ${name}`, message })),
@@ -120,13 +126,10 @@ export async function checkDatabaseState(
 }
 
 /** Has both ends of all links looked at. That takes a store; one that is not there is not made for a look. */
-export async function tryFetchLinkPlans(
-  options: SettingOptions,
-  surroundings: CliContext,
-): Promise<LinkPlanView[]> {
+async function tryFetchLinkPlans(options: SettingOptions, surroundings: CliContext): Promise<LinkPlanView[]> {
   try {
     await withApi(options, surroundings, (api) =>
-      api.ask(
+      api.request(
         graphql(`
           {
             __typename
@@ -146,7 +149,7 @@ export async function tryFetchLinkPlans(
  * The policies that were set by `hub replicate policy set` or the API, by cluster id: they hold instead of those of the clusters
  * file. None where there is no database to read; `examineBooks` tells of that.
  */
-export async function readStoredPolicies(
+async function readStoredPolicies(
   { databaseUrl: url }: Pick<Config, 'databaseUrl'>,
   folder: string,
 ): Promise<ReadonlyMap<string, ReplicationPolicy>> {
@@ -173,7 +176,7 @@ export async function readStoredPolicies(
 }
 
 /** Warns of files with secrets that every user of this machine can read. */
-export function checkFilePermissions(openFiles: readonly string[]): DoctorCheck[] {
+function checkFilePermissions(openFiles: readonly string[]): DoctorCheck[] {
   return openFiles.map((file) => ({
     level: 'warn',
     subject: 'files',

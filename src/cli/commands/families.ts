@@ -54,13 +54,13 @@ async function printFamilies(options: ApiOptions, surroundings: CliContext): Pro
     `,
     [familyFields],
   );
-  const { families } = await withApi(options, surroundings, (api) => api.ask(document, {}));
+  const { families } = await withApi(options, surroundings, (api) => api.request(document, {}));
   if (options.json) writeJson(surroundings.stdout, families);
   else writeBlocks(surroundings, describeFamilies(families));
 }
 
 async function printFamily(name: string, options: ApiOptions, surroundings: CliContext): Promise<void> {
-  const { family } = await withApi(options, surroundings, (api) => api.ask(familyDocument, { name }));
+  const { family } = await withApi(options, surroundings, (api) => api.request(familyDocument, { name }));
   if (!family)
     throw new CommandFailed('FAMILY_NOT_FOUND', `there is no family ${name}; see: hub family list`);
   if (options.json) writeJson(surroundings.stdout, family);
@@ -91,7 +91,7 @@ async function saveFamily(file: string, options: SaveOptions, surroundings: CliC
     }
   `);
   const { payload } = await withApi(options, { ...surroundings, needsClusters: true }, (api) =>
-    api.ask(document, { input }),
+    api.request(document, { input }),
   );
   throwOnUserErrors(payload.userErrors);
   const found = payload.members ?? [];
@@ -133,7 +133,7 @@ async function removeFamily(name: string, options: ApiOptions, surroundings: Cli
     }
   `);
   const { payload } = await withApi(options, { ...surroundings, needsClusters: true }, (api) =>
-    api.ask(document, { input: { name } }),
+    api.request(document, { input: { name } }),
   );
   throwOnUserErrors(payload.userErrors);
   if (options.json) writeJson(surroundings.stdout, { name });
@@ -147,7 +147,7 @@ interface MoveOptions extends ApiOptions {
 }
 
 /** `hub family promote`, `rollback` and `revoke`. */
-export function registerChannelCommands(group: Command, surroundings: CliContext): void {
+function registerChannelCommands(group: Command, surroundings: CliContext): void {
   const promote = group
     .command('promote')
     .description('point a channel to a version')
@@ -157,7 +157,7 @@ export function registerChannelCommands(group: Command, surroundings: CliContext
     .option('--force', 'also to a version that is not ready');
   addMoveOptions(promote).action((family: string, version: string, channel: string, options: MoveOptions) => {
     const input = { family, version, channel, force: options.force ?? false, ...toMoveInput(options) };
-    return moveChannel((api) => api.ask(promoteDocument, { input }), { options, surroundings });
+    return moveChannel((api) => api.request(promoteDocument, { input }), { options, surroundings });
   });
   const rollback = group
     .command('rollback')
@@ -165,10 +165,13 @@ export function registerChannelCommands(group: Command, surroundings: CliContext
     .argument('<family>', 'name of the family')
     .argument('<channel>', 'the channel');
   addMoveOptions(rollback).action((family: string, channel: string, options: MoveOptions) =>
-    moveChannel((api) => api.ask(rollbackDocument, { input: { family, channel, ...toMoveInput(options) } }), {
-      options,
-      surroundings,
-    }),
+    moveChannel(
+      (api) => api.request(rollbackDocument, { input: { family, channel, ...toMoveInput(options) } }),
+      {
+        options,
+        surroundings,
+      },
+    ),
   );
   const revoke = group
     .command('revoke')
@@ -261,7 +264,7 @@ async function revokeVersion(
   `);
   const input = { ...about, reason: options.reason ?? '', dryRun: options.dryRun ?? false };
   const { payload } = await withApi(options, { ...surroundings, needsClusters: true }, (api) =>
-    api.ask(document, { input }),
+    api.request(document, { input }),
   );
   throwOnUserErrors(payload.userErrors);
   if (options.json) return writeJson(surroundings.stdout, payload.revocation);
@@ -277,7 +280,7 @@ async function revokeVersion(
 }
 
 /** What commands ask of a family. */
-export const familyFields = graphql(`
+const familyFields = graphql(`
   fragment FamilyFields on Family {
     name
     isInFile
@@ -322,7 +325,7 @@ export const familyDocument = graphql(
 export type FamilyView = NonNullable<ResultOf<typeof familyDocument>['family']>;
 
 /** Families for people: a table with where their channels point. */
-export function describeFamilies(families: readonly Omit<FamilyView, 'versions'>[]): Block[] {
+function describeFamilies(families: readonly Omit<FamilyView, 'versions'>[]): Block[] {
   if (families.length === 0) return ['There are no families. Make one: hub family save <file>'];
   const rows = families.map(({ name, channels }) => [
     name,
@@ -332,7 +335,7 @@ export function describeFamilies(families: readonly Omit<FamilyView, 'versions'>
 }
 
 /** A family for people: its versions, the newest first, with the channels that point to them. */
-export function describeFamilyDetails({ channels, versions, remarks }: FamilyView): Block[] {
+function describeFamilyDetails({ channels, versions, remarks }: FamilyView): Block[] {
   if (versions.length === 0) return ['It has no versions yet.', ...remarks];
   const rows = versions.map(({ name, state, readySince, revokedReason, originals }) => [
     name,

@@ -3,7 +3,12 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { loadStoreConfig } from '../../config/loader.ts';
-import type { ImportCounts, ImportNote, ImportReport, ReplicaCandidate } from '../../features/legacy-import/report.ts';
+import type {
+  ImportCounts,
+  ImportNote,
+  ImportReport,
+  ReplicaCandidate,
+} from '../../features/legacy-import/index.ts';
 import { parseDatabaseUrl } from '../../store/database-url.ts';
 import type { CliContext } from '../context.ts';
 import { pluralize } from '../output/format.ts';
@@ -35,7 +40,7 @@ async function importFile(
 ): Promise<void> {
   const environment = overrideEnvironment(surroundings.environment, options);
   const { databaseUrl, clusters } = loadStoreConfig({ environment, folder: surroundings.folder });
-  const { importLegacy } = await import('../../features/legacy-import/service.ts');
+  const { importLegacy } = await import('../../features/legacy-import/index.ts');
   const { openStore } = await import('../../store/store.ts');
   const place = options.dryRun ? copyDatabase(databaseUrl, surroundings.folder) : { url: databaseUrl };
   try {
@@ -69,7 +74,7 @@ function copyDatabase(url: string, folder: string): { url: string; folder?: stri
 const maxNotes = 20;
 
 /** An import's report for people, line by line. */
-export function describeImport(report: ImportReport): string[] {
+function describeImport(report: ImportReport): string[] {
   const verb = report.dryRun ? 'Would take' : 'Took';
   return [
     `${verb} from ${report.file}: ${listCounts(report.taken)}`,

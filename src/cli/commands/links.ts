@@ -49,7 +49,7 @@ async function printLinks(options: ApiOptions, surroundings: CliContext): Promis
     [linkFields],
   );
   const { links } = await withApi(options, { ...surroundings, needsClusters: true }, (api) =>
-    api.ask(document, {}),
+    api.request(document, {}),
   );
   if (options.json) writeJson(surroundings.stdout, links);
   else writeBlocks(surroundings, describeLinks(links));
@@ -78,7 +78,7 @@ function isBlocked({ errorCode, entries }: LinkPlanView): boolean {
 }
 
 /** The fields that commands print with `--json`. */
-export const linkFields = graphql(`
+const linkFields = graphql(`
   fragment LinkFields on ClusterLink {
     fromClusterId
     toClusterId
@@ -128,7 +128,7 @@ export const linkPlanFields = graphql(`
 export type LinkPlanView = ResultOf<typeof linkPlanFields>;
 
 /** All links, and what only an administrator can clear away. */
-export function describeLinks(links: readonly ResultOf<typeof linkFields>[]): Block[] {
+function describeLinks(links: readonly ResultOf<typeof linkFields>[]): Block[] {
   if (links.length === 0) return ['No links: write them into the clusters file (docs/links.md).'];
   const rows = links.map(({ fromClusterId, toClusterId, entries, copies, transfers }) => [
     fromClusterId,
@@ -145,7 +145,7 @@ export function describeLinks(links: readonly ResultOf<typeof linkFields>[]): Bl
 }
 
 /** What would be sent, and why not more. `all` = also what is in place or not wanted. */
-export function describeLinkPlan(plan: LinkPlanView, all: boolean): Block[] {
+function describeLinkPlan(plan: LinkPlanView, all: boolean): Block[] {
   const { lines, errorMessage } = plan;
   const isWork = ({ bytes, state }: LinkPlanView['lines'][number]) =>
     bytes !== null || state === 'BEING_MADE';
@@ -171,14 +171,17 @@ export function describeLinkPlan(plan: LinkPlanView, all: boolean): Block[] {
       ]),
     ),
     ...(errorMessage === null || all ? stuck : []).map(({ state, sourceName, sourceVmid, reason }) =>
-      createNote(styled('yellow', '!'), `${formatEnum(state)}: ${sourceName} (${sourceVmid}): ${reason ?? ''}`),
+      createNote(
+        styled('yellow', '!'),
+        `${formatEnum(state)}: ${sourceName} (${sourceVmid}): ${reason ?? ''}`,
+      ),
     ),
     ...[...warnings].map((message) => createNote(styled('yellow', '!'), `warning: ${message}`)),
   ];
 }
 
 /** Whether a link could send, and what is to be done where it could not. */
-export function describeEndpoints(plan: LinkPlanView): Block[] {
+function describeEndpoints(plan: LinkPlanView): Block[] {
   const { entries, errorMessage } = plan;
   return [
     [styled('bold', formatLinkName(plan)), errorMessage === null ? '' : `: ${errorMessage}`],
@@ -224,7 +227,7 @@ export async function fetchLinkPlans(
 ): Promise<LinkPlanView[]> {
   const input = { fromClusterId: from, toClusterId: to };
   const { planLinks } = await withApi(options, { ...surroundings, needsClusters: true }, (api) =>
-    api.ask(planLinksDocument, { input }),
+    api.request(planLinksDocument, { input }),
   );
   throwOnUserErrors(planLinks.userErrors);
   return planLinks.plans;

@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
-import { writeBlocks, writeJson } from '../output/writer.ts';
-import { addWatchOptions, followRuns, assertRunsSucceeded, requestRuns } from './replication/run-watcher.ts';
 import type { CliContext } from '../context.ts';
+import { writeBlocks, writeJson } from '../output/writer.ts';
 import { printScan, scanClusters } from './clusters/scan.ts';
+import { addWatchOptions, followRuns, assertRunsSucceeded, requestRuns } from './replication/run-watcher.ts';
 import { describeStats, readStats } from './stats.ts';
 
 interface MigrateOptions extends ApiOptions {

@@ -103,7 +103,7 @@ const backOff = { firstMs: 1000, maxMs: 10_000 };
  * Opens a hub, and tries again for as long as its database does not answer; /livez and /readyz are answered meanwhile.
  * Undefined: the process was asked to end first.
  */
-export async function openWithRetry(options: OpenWithRetryOptions): Promise<TemplateHub | undefined> {
+async function openWithRetry(options: OpenWithRetryOptions): Promise<TemplateHub | undefined> {
   const { config, logger, clock, random, signal, open } = options;
   let waiting: StartupServer | undefined;
   let told = '';

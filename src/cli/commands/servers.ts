@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
-import { graphql } from '../api/graphql.ts';
-import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import type { ApiClient } from '../api/client.ts';
-import { writeBlocks, writeJson } from '../output/writer.ts';
-import { createTable, toDateCell } from '../output/table.ts';
+import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
+import { graphql } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { pluralize } from '../output/format.ts';
+import { createTable, toDateCell } from '../output/table.ts';
+import { writeBlocks, writeJson } from '../output/writer.ts';
 
 /** `hub servers`: who shares the clusters of the database. */
 export function registerServers(program: Command, surroundings: CliContext): void {
@@ -41,7 +41,7 @@ async function listServers(api: ApiClient) {
       }
     }
   `);
-  const { servers } = await api.ask(document, {});
+  const { servers } = await api.request(document, {});
   return servers.map(({ clusters, ...server }) => ({
     ...server,
     clusters: clusters.map(({ clusterId }) => clusterId),

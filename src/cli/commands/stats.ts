@@ -1,13 +1,13 @@
 import type { Command } from 'commander';
-import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
 import type { ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
-import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
-import { createNote, styled } from '../output/text.ts';
-import { createTable } from '../output/table.ts';
-import { formatBytes, pluralize } from '../output/format.ts';
+import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
+import { formatBytes, pluralize } from '../output/format.ts';
+import { createTable } from '../output/table.ts';
+import { createNote, styled } from '../output/text.ts';
+import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
 interface StatsOptions extends ApiOptions {
   readonly cluster?: string;
@@ -58,7 +58,7 @@ export function registerStats(program: Command, surroundings: CliContext): void 
 
 /** The figures of one cluster or all. */
 export async function readStats(api: ApiClient, clusterId?: string): Promise<StatsView> {
-  const { stats, clusters } = await api.ask(statsDocument, { clusterId });
+  const { stats, clusters } = await api.request(statsDocument, { clusterId });
   const counted = clusters.filter((cluster) => clusterId === undefined || cluster.clusterId === clusterId);
   return { ...stats, clusters: counted };
 }

@@ -116,7 +116,7 @@ const distributionDocument = graphql(`
 async function printNodes(vmid: number, options: ListOptions, surroundings: CliContext): Promise<void> {
   const variables = { vmid, clusterId: options.cluster };
   const answer = await withApi(options, surroundings, async (api) => {
-    const found = await api.ask(distributionDocument, variables);
+    const found = await api.request(distributionDocument, variables);
     if (!found.nodeDistribution) await assertClusterAndNodeExist(api, options);
     return found;
   });
@@ -163,7 +163,7 @@ const resolveDocument = graphql(`
 `);
 
 /** `hub template resolve`: the VMID to clone from, and nothing else. */
-export function registerResolve(group: Command, surroundings: CliContext): void {
+function registerResolve(group: Command, surroundings: CliContext): void {
   const resolve = group
     .command('resolve')
     .description('the VMID to clone from, and nothing else')
@@ -186,7 +186,7 @@ async function printVmid(name: string, options: ResolveOptions, surroundings: Cl
   const [family = '', ...rest] = name.split('@');
   const channel = rest.join('@') || 'latest';
   const { resolveTemplate: found } = await withApi(options, surroundings, (api) =>
-    api.ask(resolveDocument, { family, channel, node, clusterId }),
+    api.request(resolveDocument, { family, channel, node, clusterId }),
   );
   if (found.vmid === null)
     throw new CommandFailed(found.reasonCode ?? 'TEMPLATE_NOT_FOUND', found.reason ?? 'there is none');
@@ -244,11 +244,11 @@ const pageDocument = graphql(
 export type TemplateFilter = VariablesOf<typeof pageDocument>['where'];
 
 /** All templates that fit a filter of the API, page after page. */
-export async function listTemplates(api: ApiClient, where: TemplateFilter): Promise<TemplateView[]> {
+async function listTemplates(api: ApiClient, where: TemplateFilter): Promise<TemplateView[]> {
   const templates: TemplateView[] = [];
   let after: string | null = null;
   do {
-    const page: ResultOf<typeof pageDocument> = await api.ask(pageDocument, { where, after });
+    const page: ResultOf<typeof pageDocument> = await api.request(pageDocument, { where, after });
     templates.push(...page.templates.nodes);
     after = page.templates.pageInfo.hasNextPage ? page.templates.pageInfo.endCursor : null;
   } while (after !== null);
@@ -256,7 +256,7 @@ export async function listTemplates(api: ApiClient, where: TemplateFilter): Prom
 }
 
 /** Templates for people: a table, and how many of which kind they are. */
-export function describeTemplates(templates: readonly TemplateView[]): Block[] {
+function describeTemplates(templates: readonly TemplateView[]): Block[] {
   if (templates.length === 0) return ['No template fits.'];
   return [
     createTable(
@@ -293,7 +293,7 @@ function summarizeTemplates(templates: readonly TemplateView[]): string {
 }
 
 /** Everything of a template, one fact a line. */
-export function describeTemplateDetails(template: TemplateView, now: number): Block[] {
+function describeTemplateDetails(template: TemplateView, now: number): Block[] {
   const size = template.diskBytes === null ? null : formatBytes(template.diskBytes);
   const moment = (time: string | null) =>
     time === null ? null : `${formatRelative(new Date(time), now)} (${time})`;

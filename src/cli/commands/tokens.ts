@@ -46,10 +46,10 @@ const listDocument = graphql(
 );
 
 /** All tokens, in the order they were made. */
-export async function listTokens(api: ApiClient): Promise<TokenView[]> {
+async function listTokens(api: ApiClient): Promise<TokenView[]> {
   const tokens: TokenView[] = [];
   for (let after: string | null = null; ;) {
-    const answer: ResultOf<typeof listDocument> = await api.ask(listDocument, { after });
+    const answer: ResultOf<typeof listDocument> = await api.request(listDocument, { after });
     tokens.push(...answer.apiTokens.nodes);
     const { hasNextPage, endCursor } = answer.apiTokens.pageInfo;
     if (!hasNextPage) return tokens;
@@ -58,7 +58,7 @@ export async function listTokens(api: ApiClient): Promise<TokenView[]> {
 }
 
 /** Tokens for people. */
-export function describeTokens(tokens: readonly TokenView[]): Block[] {
+function describeTokens(tokens: readonly TokenView[]): Block[] {
   return [
     createTable(
       ['token', 'name', 'role', 'clusters', 'state', 'expires', 'last used'],
@@ -111,7 +111,11 @@ export function registerToken(program: Command, surroundings: CliContext): void 
     .argument('<name>', 'whose it is, or what it is for')
     .option('--role <role>', 'viewer, operator or admin', parseRole, 'VIEWER')
     .option('--cluster <id...>', 'there are only these clusters for its owner')
-    .option('--expires <duration>', 'good for so long, such as 12h or 30d (default: 90d)', parseDurationArgument)
+    .option(
+      '--expires <duration>',
+      'good for so long, such as 12h or 30d (default: 90d)',
+      parseDurationArgument,
+    )
     .addHelpText('after', createHelp);
   addApiOptions(create).action((name: string, options: TokenOptions) =>
     createToken(name, options, surroundings),
@@ -128,7 +132,11 @@ export function registerToken(program: Command, surroundings: CliContext): void 
     .command('rotate')
     .description('give a token another secret, and show it this once')
     .argument('<token>', 'number of the token', parsePositiveInt)
-    .option('--expires <duration>', 'good for so long from now on; as before when absent', parseDurationArgument);
+    .option(
+      '--expires <duration>',
+      'good for so long from now on; as before when absent',
+      parseDurationArgument,
+    );
   addApiOptions(rotate).action((id: number, options: Omit<TokenOptions, 'role'>) =>
     rotateToken(id, options, surroundings),
   );
@@ -194,7 +202,7 @@ const revokeDocument = graphql(
 async function createToken(name: string, options: TokenOptions, surroundings: CliContext): Promise<void> {
   const { role, cluster: clusterIds, expires = defaultLifetimeMs } = options;
   const input = { name, role, clusterIds, expiresAt: toExpiryTime(expires, surroundings) };
-  await issueToken((api) => api.ask(createDocument, { input }), options, surroundings);
+  await issueToken((api) => api.request(createDocument, { input }), options, surroundings);
 }
 
 async function rotateToken(
@@ -205,7 +213,7 @@ async function rotateToken(
   const { expires } = options;
   const expiresAt = expires === undefined ? undefined : toExpiryTime(expires, surroundings);
   const input = { id: String(id), expiresAt };
-  await issueToken((api) => api.ask(rotateDocument, { input }), options, surroundings);
+  await issueToken((api) => api.request(rotateDocument, { input }), options, surroundings);
 }
 
 function toExpiryTime(life: number, { clock }: CliContext): string {
@@ -232,7 +240,7 @@ async function issueToken(
 
 async function revokeToken(id: number, options: ApiOptions, surroundings: CliContext): Promise<void> {
   const { payload } = await withApi(options, surroundings, (api) =>
-    api.ask(revokeDocument, { input: { id: String(id) } }),
+    api.request(revokeDocument, { input: { id: String(id) } }),
   );
   throwOnUserErrors(payload.userErrors);
   if (options.json) writeJson(surroundings.stdout, payload.apiToken);

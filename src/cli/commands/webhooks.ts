@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
 import { ChangeKind, HubEventKind } from '../../../prisma/generated/sqlite/enums.ts';
-import { readTextFile } from '../../config/text-file.ts';
 import { requireSecrets } from '../../config/secret-sources.ts';
+import { readTextFile } from '../../config/text-file.ts';
 import { throwOnUserErrors, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, type InputOf, type ResultOf } from '../api/graphql.ts';
@@ -76,8 +76,16 @@ function registerTestAndDelete(group: Command, surroundings: CliContext): void {
 
 function addWebhookOptions(command: Command): Command {
   return command
-    .option('--kind <kind...>', 'of these kinds of changes, such as replicated', collectEnumValues(ChangeKind))
-    .option('--event <kind...>', 'of these kinds of events, such as run_failed', collectEnumValues(HubEventKind))
+    .option(
+      '--kind <kind...>',
+      'of these kinds of changes, such as replicated',
+      collectEnumValues(ChangeKind),
+    )
+    .option(
+      '--event <kind...>',
+      'of these kinds of events, such as run_failed',
+      collectEnumValues(HubEventKind),
+    )
     .option('--cluster <id>', 'only of this cluster')
     .option('--secret-file <path>', 'a file that holds the secret');
 }
@@ -128,7 +136,7 @@ export type WebhookView = ResultOf<typeof webhookFields>;
 export type WebhookDetails = ResultOf<typeof detailsDocument>['webhooks'][number];
 
 /** All webhooks. */
-export async function listWebhooks(api: ApiClient): Promise<WebhookView[]> {
+async function listWebhooks(api: ApiClient): Promise<WebhookView[]> {
   const document = graphql(
     `
       query {
@@ -139,7 +147,7 @@ export async function listWebhooks(api: ApiClient): Promise<WebhookView[]> {
     `,
     [webhookFields],
   );
-  return (await api.ask(document, {})).webhooks;
+  return (await api.request(document, {})).webhooks;
 }
 
 const detailsDocument = graphql(
@@ -174,17 +182,17 @@ const detailsDocument = graphql(
 );
 
 /** One webhook with its latest deliveries; undefined where there is none of this number. */
-export async function findWebhook(
+async function findWebhook(
   api: ApiClient,
   webhookId: number,
   first: number,
 ): Promise<WebhookDetails | undefined> {
-  const { webhooks } = await api.ask(detailsDocument, { first });
+  const { webhooks } = await api.request(detailsDocument, { first });
   return webhooks.find(({ databaseId }) => databaseId === webhookId);
 }
 
 /** Webhooks for people. */
-export function describeWebhooks(webhooks: readonly WebhookView[]): Block[] {
+function describeWebhooks(webhooks: readonly WebhookView[]): Block[] {
   if (webhooks.length === 0) return [];
   return [
     createTable(
@@ -203,7 +211,7 @@ export function describeWebhooks(webhooks: readonly WebhookView[]): Block[] {
 }
 
 /** A webhook with what it was told. */
-export function describeWebhookDetails(one: WebhookDetails): Block[] {
+function describeWebhookDetails(one: WebhookDetails): Block[] {
   const deliveries = one.deliveries.nodes;
   return [
     ...describeWebhooks([one]).slice(0, 1),
@@ -220,12 +228,17 @@ export function describeWebhookDetails(one: WebhookDetails): Block[] {
         toDateCell(delivery.createdAt),
       ]),
     ),
-    deliveries.length === 0 ? 'Nothing was told yet.' : pluralize(deliveries.length, 'delivery', 'deliveries'),
+    deliveries.length === 0
+      ? 'Nothing was told yet.'
+      : pluralize(deliveries.length, 'delivery', 'deliveries'),
   ];
 }
 
 /** What was told, and of which template, run or cluster. */
-function deliverySubjectCells({ change, event }: WebhookDetails['deliveries']['nodes'][number]): [Cell, Cell] {
+function deliverySubjectCells({
+  change,
+  event,
+}: WebhookDetails['deliveries']['nodes'][number]): [Cell, Cell] {
   if (change) return [formatEnum(change.kind), change.name];
   if (!event) return [null, null];
   return [formatEnum(event.kind), event.runId === null ? event.clusterId : `run ${event.runId}`];
@@ -283,15 +296,11 @@ const updateDocument = graphql(
 );
 
 /** Makes a webhook, with a secret that is given or made up. */
-export async function createWebhook(
-  url: string,
-  options: WebhookOptions,
-  surroundings: CliContext,
-): Promise<void> {
+async function createWebhook(url: string, options: WebhookOptions, surroundings: CliContext): Promise<void> {
   const given = readSecret(options, surroundings);
   const secret = given ?? `whsec_${randomBytes(24).toString('base64')}`;
   const input = { url, secret, kinds: options.kind, events: options.event, clusterId: options.cluster };
-  const { payload } = await withApi(options, surroundings, (api) => api.ask(createDocument, { input }));
+  const { payload } = await withApi(options, surroundings, (api) => api.request(createDocument, { input }));
   throwOnUserErrors(payload.userErrors);
   const made = payload.webhook;
   if (options.json)
@@ -304,7 +313,7 @@ export async function createWebhook(
 }
 
 /** Changes what is given of a webhook. */
-export async function updateWebhook(
+async function updateWebhook(
   webhookId: number,
   options: WebhookOptions,
   surroundings: CliContext,
@@ -323,7 +332,7 @@ export async function updateWebhook(
       'Say what is to change: --url, --kind, --event, --cluster, --secret-file, --on or --off.',
     );
   const input = { id: String(webhookId), ...changes };
-  const { payload } = await withApi(options, surroundings, (api) => api.ask(updateDocument, { input }));
+  const { payload } = await withApi(options, surroundings, (api) => api.request(updateDocument, { input }));
   throwOnUserErrors(payload.userErrors);
   const changed = payload.webhook;
   if (options.json) writeJson(surroundings.stdout, changed);
@@ -354,13 +363,9 @@ const testDocument = graphql(`
 `);
 
 /** Sends a test message, and fails when the receiver does not take it. */
-export async function testWebhook(
-  webhookId: number,
-  options: ApiOptions,
-  surroundings: CliContext,
-): Promise<void> {
+async function testWebhook(webhookId: number, options: ApiOptions, surroundings: CliContext): Promise<void> {
   const answer = await withApi(options, surroundings, (api) =>
-    api.ask(testDocument, { input: { id: String(webhookId) } }),
+    api.request(testDocument, { input: { id: String(webhookId) } }),
   );
   throwOnUserErrors(answer.testWebhook.userErrors);
   const outcome = answer.testWebhook.test;
@@ -387,13 +392,13 @@ const deleteDocument = graphql(`
 `);
 
 /** Deletes a webhook. */
-export async function deleteWebhook(
+async function deleteWebhook(
   webhookId: number,
   options: ApiOptions,
   surroundings: CliContext,
 ): Promise<void> {
   const answer = await withApi(options, surroundings, (api) =>
-    api.ask(deleteDocument, { input: { id: String(webhookId) } }),
+    api.request(deleteDocument, { input: { id: String(webhookId) } }),
   );
   throwOnUserErrors(answer.deleteWebhook.userErrors);
   if (options.json) writeJson(surroundings.stdout, { deleted: webhookId });

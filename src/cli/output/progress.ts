@@ -4,7 +4,15 @@ import stringWidth from 'string-width';
 import type { Clock } from '../../lib/clock.ts';
 import { toPrintable } from '../../telemetry/printable.ts';
 import type { TextOutput } from '../context.ts';
-import { formatBytesDone, formatEnum, formatRate, formatTimeRemaining, formatTransfer, joinParts, type TransferProgress } from './format.ts';
+import {
+  formatBytesDone,
+  formatEnum,
+  formatRate,
+  formatTimeRemaining,
+  formatTransfer,
+  joinParts,
+  type TransferProgress,
+} from './format.ts';
 import { styled, renderLine, type Line } from './text.ts';
 import { writeLine } from './writer.ts';
 
@@ -45,7 +53,7 @@ export function formatStepTarget(step: {
 export interface ProgressView {
   show(step: StepView): void;
   /** A line above whatever moves. */
-  say(line: string): void;
+  log(line: string): void;
   /** Shows what has not been shown yet, and stops. */
   end(): void;
 }
@@ -53,7 +61,7 @@ export interface ProgressView {
 /** Phases after which a step does not move any more. */
 const terminalPhases = new Set(['DONE', 'FAILED', 'CANCELLED']);
 
-export function isTerminalPhase(phase: string): boolean {
+function isTerminalPhase(phase: string): boolean {
   return terminalPhases.has(phase);
 }
 
@@ -70,14 +78,14 @@ const drawIntervalMs = 100;
  * A bar for each step under way with bytes, rate and time left, and one for all together; what has ended becomes a line
  * above. No line is wider than the terminal.
  */
-export function createBarView(output: TextOutput, clock: Clock): ProgressView {
+function createBarView(output: TextOutput, clock: Clock): ProgressView {
   const update = createLogUpdate(output);
   let bars: readonly Line[] = [];
   const showBars = () => {
     if (bars.length === 0) update.clear();
     else update(bars.map((line) => renderLine(line, output)).join('\n'));
   };
-  const say = (line: Line) => {
+  const log = (line: Line) => {
     update.persist(renderLine(line, output));
     showBars();
   };
@@ -102,10 +110,11 @@ export function createBarView(output: TextOutput, clock: Clock): ProgressView {
     show: (step) => {
       const before = steps.get(step.id);
       steps.set(step.id, step);
-      if (isTerminalPhase(step.phase) && !(before && isTerminalPhase(before.phase))) say(describeFinishedStep(step));
+      if (isTerminalPhase(step.phase) && !(before && isTerminalPhase(before.phase)))
+        log(describeFinishedStep(step));
       drawSoon();
     },
-    say,
+    log,
     end: () => {
       over.abort();
       bars = [];
@@ -134,7 +143,11 @@ function renderBars(steps: readonly StepView[], width: number): Line[] {
 function renderStepBar(step: StepView, width: number): string {
   const { bytesDone: done, bytesTotal: total, bytesPerSecond, errorMessage, percent } = step;
   const transfer = { done, total, bytesPerSecond };
-  const [share, pace, left] = [formatBytesDone(transfer), formatRate(transfer), formatTimeRemaining(transfer)];
+  const [share, pace, left] = [
+    formatBytesDone(transfer),
+    formatRate(transfer),
+    formatTimeRemaining(transfer),
+  ];
   const phase = formatEnum(step.phase);
   const title = `${toPrintable(step.name)} → ${toPrintable(step.targetNode)}`;
   const details = errorMessage
@@ -183,7 +196,7 @@ function describeFinishedStep({ phase, name, targetNode, errorMessage }: StepVie
  * One line whenever a step reaches another phase or another quarter of its bytes, and one for all together whenever
  * those reach another quarter.
  */
-export function createPlainView(output: TextOutput): ProgressView {
+function createPlainView(output: TextOutput): ProgressView {
   const steps = new Map<StepView['id'], StepView>();
   const shown = new Map<StepView['id'], string>();
   let quarter = 0;
@@ -206,7 +219,7 @@ export function createPlainView(output: TextOutput): ProgressView {
       showStep(step);
       showSums();
     },
-    say: (line) => writeLine(output, line),
+    log: (line) => writeLine(output, line),
     end: () => {
       steps.clear();
       shown.clear();
@@ -237,7 +250,7 @@ export interface StepTotals {
 }
 
 /** Adds steps up. */
-export function sumSteps(steps: Iterable<StepView>): StepTotals {
+function sumSteps(steps: Iterable<StepView>): StepTotals {
   let sums = { steps: 0, ended: 0, bytesDone: 0n, bytesTotal: 0n, bytesPerSecond: 0 };
   for (const step of steps) {
     const hasEnded = isTerminalPhase(step.phase);
@@ -255,18 +268,18 @@ export function sumSteps(steps: Iterable<StepView>): StepTotals {
 }
 
 /** Percent of the bytes, or of the steps where nothing is copied. */
-export function totalPercent({ steps, ended, bytesDone, bytesTotal }: StepTotals): number {
+function totalPercent({ steps, ended, bytesDone, bytesTotal }: StepTotals): number {
   if (bytesTotal > 0n) return Number((bytesDone * 100n) / bytesTotal);
   return steps > 0 ? Math.floor((ended * 100) / steps) : 0;
 }
 
 /** `3 of 8 steps, 56.4 of 94.0 GiB, 410 MiB/s, 1m 32s left`; what is not known is left out. */
-export function describeTotals(sums: StepTotals): string {
+function describeTotals(sums: StepTotals): string {
   return joinParts([countSteps(sums), formatTransfer(toTransfer(sums))]);
 }
 
 /** The same in fewer and fewer words. */
-export function describeTotalsBriefly(sums: StepTotals): string[] {
+function describeTotalsBriefly(sums: StepTotals): string[] {
   const transfer = toTransfer(sums);
   return [
     describeTotals(sums),

@@ -26,7 +26,7 @@ export function toDateCell(time: string | null | undefined): Date | null {
 }
 
 /** Nothing is to be seen in such a cell. */
-export function isEmptyCell(cell: Cell): boolean {
+function isEmptyCell(cell: Cell): boolean {
   return cell === null || cell === undefined || cell === '';
 }
 
@@ -84,7 +84,7 @@ export interface RenderOptions {
 interface Column {
   readonly heading: string;
   readonly cells: readonly Text[];
-  readonly toRight: boolean;
+  readonly alignRight: boolean;
 }
 
 /** A text is not wrapped into less than this. */
@@ -127,7 +127,7 @@ function readColumns({ headings, rows }: Table, { now }: RenderOptions): Column[
     return {
       heading: heading.toUpperCase(),
       cells: cells.map((cell) => formatCell(cell, now)),
-      toRight: cells.some((cell) => typeof cell === 'number' || typeof cell === 'bigint'),
+      alignRight: cells.some((cell) => typeof cell === 'number' || typeof cell === 'bigint'),
     };
   });
 }
@@ -139,18 +139,25 @@ function formatCell(cell: Cell, now: number): Text {
   return typeof cell === 'object' && cell !== null ? mapText(cell, toPrintable) : toPrintable(String(cell));
 }
 
-function measure({ heading, cells, toRight }: Column): { natural: number; least: number } {
+function measure({ heading, cells, alignRight }: Column): { natural: number; least: number } {
   const natural = Math.max(stringWidth(heading), ...cells.map((cell) => stringWidth(plainText(cell))));
-  return { natural, least: toRight ? natural : Math.min(natural, Math.max(minColumnWidth, heading.length)) };
+  return {
+    natural,
+    least: alignRight ? natural : Math.min(natural, Math.max(minColumnWidth, heading.length)),
+  };
 }
 
-function renderColumns(columns: readonly Column[], widths: readonly number[], { output }: RenderOptions): string[] {
+function renderColumns(
+  columns: readonly Column[],
+  widths: readonly number[],
+  { output }: RenderOptions,
+): string[] {
   const fit = (cell: Text, column: number) =>
     wrapAnsi(renderText(cell, output), widths[column] ?? 1, { hard: true });
   const table = new CliTable({
     head: columns.map(({ heading }) => renderText(styled('bold', heading), output)),
     chars: noBorders,
-    colAligns: columns.map(({ toRight }) => (toRight ? 'right' : 'left')),
+    colAligns: columns.map(({ alignRight }) => (alignRight ? 'right' : 'left')),
     colWidths: [...widths],
     style: { head: [], border: [], 'padding-left': 0, 'padding-right': 0 },
   });

@@ -25,7 +25,7 @@ export function styled(style: Style, text: string): Styled {
 }
 
 /** Gives a text another wording, and leaves its look. */
-export function mapText(text: Text, change: (words: string) => string): Text {
+export function mapText(text: Text, change: (message: string) => string): Text {
   return typeof text === 'string' ? change(text) : { ...text, text: change(text.text) };
 }
 
@@ -36,9 +36,9 @@ export function plainText(text: Text): string {
 
 /** A text as it is written: without control characters; with colours on a terminal, unless NO_COLOR is set. */
 export function renderText(text: Text, output: TextOutput): string {
-  const words = rewriteCommandHints(toPrintable(plainText(text)), output);
-  if (typeof text === 'string') return words;
-  return styleText(text.style, words, { stream: output, validateStream: true });
+  const message = rewriteCommandHints(toPrintable(plainText(text)), output);
+  if (typeof text === 'string') return message;
+  return styleText(text.style, message, { stream: output, validateStream: true });
 }
 
 /** A line as it is written. */
@@ -50,12 +50,12 @@ export function renderLine(line: Line, output: TextOutput): string {
 /** A sentence with a mark before it, wrapped between words where it is longer than the terminal is wide. */
 export interface Note {
   readonly mark: Text;
-  readonly words: string;
+  readonly message: string;
 }
 
 /** A sentence with a mark (or a name) before it. */
-export function createNote(mark: Text, words: string): Note {
-  return { mark, words };
+export function createNote(mark: Text, message: string): Note {
+  return { mark, message };
 }
 
 /** Words are not wrapped into less than this. */
@@ -63,12 +63,12 @@ const minWrapWidth = 8;
 
 /** A note as lines: what does not fit goes below, as far in as the words began. */
 export function renderNote(
-  { mark, words }: Note,
+  { mark, message }: Note,
   { output, width }: { output: TextOutput; width: number | undefined },
 ): string[] {
   const indent = stringWidth(plainText(mark)) + 1;
   const room = width === undefined ? undefined : Math.max(minWrapWidth, width - indent);
-  const [first = '', ...rest] = wrap(rewriteCommandHints(toPrintable(words), output), room);
+  const [first = '', ...rest] = wrap(rewriteCommandHints(toPrintable(message), output), room);
   return [`${renderText(mark, output)} ${first}`, ...rest.map((line) => `${' '.repeat(indent)}${line}`)];
 }
 

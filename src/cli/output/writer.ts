@@ -1,7 +1,7 @@
 import { describeError } from '../../lib/hub-error.ts';
 import type { CliContext, TextOutput } from '../context.ts';
-import { renderLine, renderNote, type Line, type Note } from './text.ts';
 import { renderTable, type RenderOptions, type Table } from './table.ts';
+import { renderLine, renderNote, type Line, type Note } from './text.ts';
 
 /** What a command has to say to people: lines, tables, and sentences that may be long. */
 export type Block = Line | Table | Note;

@@ -14,9 +14,9 @@ export function useAction() {
     errors: [],
   });
   /** Whether it was done. */
-  const run = async (act: Action): Promise<boolean> => {
+  const run = async (action: Action): Promise<boolean> => {
     setState({ isBusy: true, errors: [] });
-    const errors = await act().catch(toFieldErrors);
+    const errors = await action().catch(toFieldErrors);
     setState({ isBusy: false, errors });
     return errors.length === 0;
   };
@@ -31,14 +31,14 @@ export function toFieldErrors(error: unknown): FieldError[] {
 }
 
 interface ActionButtonProps {
-  readonly act: Action;
+  readonly action: Action;
   readonly children: ComponentChildren;
   readonly isPrimary?: boolean;
   readonly isDisabled?: boolean;
 }
 
 /** A button that has something done at once, and tells beside it when that was not possible. */
-export function ActionButton({ act, children, isPrimary, isDisabled }: ActionButtonProps) {
+export function ActionButton({ action, children, isPrimary, isDisabled }: ActionButtonProps) {
   const { isBusy, errors, run } = useAction();
   return (
     <>
@@ -46,7 +46,7 @@ export function ActionButton({ act, children, isPrimary, isDisabled }: ActionBut
         type="button"
         class={isPrimary ? 'primary' : undefined}
         disabled={isBusy || isDisabled}
-        onClick={() => void run(act)}
+        onClick={() => void run(action)}
       >
         {children}
       </button>

@@ -105,8 +105,10 @@ export function TextField(props: TextFieldProps) {
 export type OptionLabels<Value extends string> = Readonly<Record<Value, string>>;
 
 /** One of several values. */
-export function SelectField<Value extends string>(props: FieldBinding<Value> & { words: OptionLabels<Value> }) {
-  const { name, label, hint, value, change, words } = props;
+export function SelectField<Value extends string>(
+  props: FieldBinding<Value> & { labels: OptionLabels<Value> },
+) {
+  const { name, label, hint, value, change, labels } = props;
   const id = useId();
   return (
     <div class="field">
@@ -116,10 +118,10 @@ export function SelectField<Value extends string>(props: FieldBinding<Value> & {
         aria-describedby={`${id}-more`}
         value={value}
         onChange={({ currentTarget }) => {
-          if (isOption(words, currentTarget.value)) change(currentTarget.value);
+          if (isOption(labels, currentTarget.value)) change(currentTarget.value);
         }}
       >
-        {Object.entries(words).map(([word, text]) => (
+        {Object.entries(labels).map(([word, text]) => (
           <option key={word} value={word}>
             {String(text)}
           </option>
@@ -148,16 +150,18 @@ export function CheckField({ name, label, hint, value, change }: FieldBinding<bo
 }
 
 /** Any of several values. */
-export function ChecksField<Value extends string>(props: FieldBinding<readonly Value[]> & { words: OptionLabels<Value> }) {
-  const { value, change, words, ...frame } = props;
+export function ChecksField<Value extends string>(
+  props: FieldBinding<readonly Value[]> & { labels: OptionLabels<Value> },
+) {
+  const { value, change, labels, ...frame } = props;
   const toggle = (word: string) => {
-    if (!isOption(words, word)) return;
+    if (!isOption(labels, word)) return;
     change(value.includes(word) ? value.filter((other) => other !== word) : [...value, word]);
   };
   return (
     <FieldGroup {...frame}>
       <div class="checks">
-        {Object.entries(words).map(([word, text]) => (
+        {Object.entries(labels).map(([word, text]) => (
           <label key={word} class="check">
             <input
               type="checkbox"
@@ -172,6 +176,6 @@ export function ChecksField<Value extends string>(props: FieldBinding<readonly V
   );
 }
 
-function isOption<Value extends string>(words: OptionLabels<Value>, text: string): text is Value {
-  return Object.hasOwn(words, text);
+function isOption<Value extends string>(labels: OptionLabels<Value>, text: string): text is Value {
+  return Object.hasOwn(labels, text);
 }

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useId, useRef, useState } from 'preact/hooks';
-import { RequestError } from '../live/client.ts';
 import { Sheet } from '../components/sheet.tsx';
+import { RequestError } from '../live/client.ts';
 import { sheetTexts as texts } from '../texts/common.ts';
 import { useAction, UserErrors, type Action, type UserError } from './action.tsx';
 import { FieldErrorsContext } from './fields.tsx';
@@ -33,14 +33,23 @@ interface ActionSheetProps<Plan> {
   nameToConfirm?(plan: Plan): string | undefined;
   /** Whether anything is left to be done by this plan. */
   hasWork?(plan: Plan): boolean;
-  ask(asking: ActionRequest): Promise<ActionResult<Plan>>;
+  submit(asking: ActionRequest): Promise<ActionResult<Plan>>;
   describe(plan: Plan): ComponentChildren;
   onClose(): void;
 }
 
 /** What an action would do, told by the server before it is done, and the button that does it. */
 export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
-  const { title, start = texts.start, isDestructive, nameToConfirm, hasWork, ask, describe, onClose } = props;
+  const {
+    title,
+    start = texts.start,
+    isDestructive,
+    nameToConfirm,
+    hasWork,
+    submit,
+    describe,
+    onClose,
+  } = props;
   const key = useRef(crypto.getRandomValues(new Uint32Array(4)).join('-'));
   const [outcome, setOutcome] = useState<ActionResult<Plan>>();
   const [fault, setFault] = useState<string>();
@@ -51,7 +60,7 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
     setPhase(dryRun ? 'planning' : 'starting');
     setFault(undefined);
     try {
-      const answered = await ask({ dryRun, idempotencyKey: key.current, confirm: typed || undefined });
+      const answered = await submit({ dryRun, idempotencyKey: key.current, confirm: typed || undefined });
       setOutcome(answered);
       setPhase(dryRun || answered.userErrors.length > 0 ? 'planned' : 'begun');
     } catch (error) {
@@ -108,17 +117,17 @@ interface FormSheetProps {
   readonly start: string;
   readonly isDestructive?: boolean;
   readonly children: ComponentChildren;
-  readonly act: Action;
+  readonly action: Action;
   onClose(): void;
 }
 
 /** A small form, or a question, over the page; it closes when what it is for was done. */
-export function FormSheet({ title, start, isDestructive, children, act, onClose }: FormSheetProps) {
+export function FormSheet({ title, start, isDestructive, children, action, onClose }: FormSheetProps) {
   const { isBusy, errors, run } = useAction();
   const form = useId();
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
-    if (await run(act)) onClose();
+    if (await run(action)) onClose();
   };
   const button = (
     <button form={form} class={isDestructive ? 'danger' : 'primary'} disabled={isBusy}>

@@ -14,7 +14,7 @@ export interface Preview<Plan> extends PreviewResult<Plan> {
 
 /** How a preview is asked for. */
 interface PreviewOptions<Input, Plan> {
-  ask(input: Input): Promise<PreviewResult<Plan>>;
+  load(input: Input): Promise<PreviewResult<Plan>>;
   /** Milliseconds that the input has to stay the same before. */
   readonly delay: number;
 }
@@ -22,7 +22,7 @@ interface PreviewOptions<Input, Plan> {
 /** Asks what an input would lead to, again with each change; nothing without an input. */
 export function usePreview<Input, Plan>(
   input: Input | undefined,
-  { ask, delay }: PreviewOptions<Input, Plan>,
+  { load, delay }: PreviewOptions<Input, Plan>,
 ): Preview<Plan> {
   const [preview, setPreview] = useState<Preview<Plan>>({ plan: null, errors: [], isLoading: false });
   useEffect(() => {
@@ -33,7 +33,7 @@ export function usePreview<Input, Plan>(
     let isWanted = true;
     setPreview((before) => ({ ...before, isLoading: true }));
     const foresee = async () => {
-      const next = await ask(input).catch((error: unknown) => ({
+      const next = await load(input).catch((error: unknown) => ({
         plan: null,
         errors: toFieldErrors(error),
       }));

@@ -1,7 +1,7 @@
 import { now } from '../live/connection.ts';
 import type { ClusterRow } from '../live/fragments.ts';
-import { Age } from './time.tsx';
 import { clusterStatusLabels, clustersTexts as texts } from '../texts/clusters.ts';
+import { Age } from './time.tsx';
 
 type ClusterSummary = Pick<ClusterRow, 'status' | 'paused' | 'quorate' | 'lastScanAt'>;
 
@@ -13,7 +13,13 @@ function isStale(lastScanAt: string | null, interval: number | null, time: numbe
 }
 
 /** How a cluster is, in words: whether it answers, and what is out of the ordinary. */
-export function ClusterTags({ cluster, scanInterval }: { cluster: ClusterSummary; scanInterval: number | null }) {
+export function ClusterTags({
+  cluster,
+  scanInterval,
+}: {
+  cluster: ClusterSummary;
+  scanInterval: number | null;
+}) {
   return (
     <span class="tags">
       <span class={`tag ${statusClasses[cluster.status]}`}>{clusterStatusLabels[cluster.status]}</span>

@@ -41,7 +41,9 @@ export function formatDuration(milliseconds: number): string {
 export function formatAge(time: number, now: number): string {
   const seconds = (time - now) / 1000;
   const [unit, length] = units.find(([, size]) => Math.abs(seconds) >= size) ?? units[5];
-  return Math.abs(seconds) < 5 ? ageFormat.format(0, 'second') : ageFormat.format(Math.trunc(seconds / length), unit);
+  return Math.abs(seconds) < 5
+    ? ageFormat.format(0, 'second')
+    : ageFormat.format(Math.trunc(seconds / length), unit);
 }
 
 export function formatDateTime(time: number): string {

@@ -6,7 +6,10 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 const historyParameters = ['view', 'new'];
 
 /** Returns the URL's query parameters and a function that updates them. An empty value removes a parameter. */
-export function useSearchParams(): [Record<string, string>, (changed: Record<string, string | undefined>) => void] {
+export function useSearchParams(): [
+  Record<string, string>,
+  (changed: Record<string, string | undefined>) => void,
+] {
   const { query, route } = useLocation();
   const change = (changed: Record<string, string | undefined>) => {
     const parameters = new URLSearchParams(location.search);

@@ -27,7 +27,12 @@ export function ProgressBar({ percent, label }: { percent: number; label: string
 }
 
 /** 1.2 of 8 GiB, 190 MiB/s, 40s left: as far as it is known. */
-export function TransferStats({ bytesDone, bytesTotal, bytesPerSecond, estimatedEndAt }: Omit<CopyProgress, 'percent'>) {
+export function TransferStats({
+  bytesDone,
+  bytesTotal,
+  bytesPerSecond,
+  estimatedEndAt,
+}: Omit<CopyProgress, 'percent'>) {
   const parts = [
     Number(bytesTotal) > 0 && `${formatBytes(bytesDone)} of ${formatBytes(bytesTotal)}`,
     bytesPerSecond !== null && formatRate(bytesPerSecond),

@@ -3,7 +3,7 @@ import type { QueryState } from '../live/queries.ts';
 import { queryTexts as texts } from '../texts/common.ts';
 
 interface QueryResultProps<Data> {
-  readonly answer: QueryState<Data> & { refetch(): Promise<void> };
+  readonly result: QueryState<Data> & { refetch(): Promise<void> };
   children(data: Data): ComponentChildren;
 }
 
@@ -11,15 +11,15 @@ interface QueryResultProps<Data> {
  * What was answered, or why it was not; while it is asked again, and when that fails, what was known stays. That the
  * server is away, and how old everything is, the frame says for the whole page.
  */
-export function QueryResult<Data>({ answer, children }: QueryResultProps<Data>) {
-  const { data, fault, isLoading, refetch } = answer;
+export function QueryResult<Data>({ result, children }: QueryResultProps<Data>) {
+  const { data, error, isLoading, refetch } = result;
   const isToldElsewhere =
-    fault?.code === 'SIGNED_OUT' || (fault?.code === 'SERVER_AWAY' && data !== undefined);
+    error?.code === 'SIGNED_OUT' || (error?.code === 'SERVER_AWAY' && data !== undefined);
   return (
     <>
-      {fault && !isToldElsewhere && (
+      {error && !isToldElsewhere && (
         <p class="notice bad" role="alert">
-          {fault.code === 'SERVER_AWAY' ? texts.serverUnavailable : fault.message}{' '}
+          {error.code === 'SERVER_AWAY' ? texts.serverUnavailable : error.message}{' '}
           <button type="button" onClick={() => void refetch()}>
             {texts.again}
           </button>

@@ -22,10 +22,10 @@ const outlines: Readonly<Record<DisplayState, string>> = {
 };
 
 /** The sign of a state; beside it, or in the name of what it stands in, there is always the word. */
-export function StateIcon({ look }: { look: DisplayState }) {
+export function StateIcon({ state }: { state: DisplayState }) {
   return (
-    <svg class={`icon look-${look}`} viewBox="0 0 16 16" aria-hidden="true">
-      <path d={outlines[look]} />
+    <svg class={`icon look-${state}`} viewBox="0 0 16 16" aria-hidden="true">
+      <path d={outlines[state]} />
     </svg>
   );
 }

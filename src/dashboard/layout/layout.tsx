@@ -1,17 +1,17 @@
 import type { ComponentChildren } from 'preact';
 import { useLocation } from 'preact-iso/router';
 import { useEffect, useRef } from 'preact/hooks';
+import { formatDateTime, formatRate } from '../components/format.ts';
 import icon from '../icon.svg';
 import { activeRuns } from '../live/active-runs.ts';
 import { connectionStatus, dataUpdatedAt } from '../live/connection.ts';
-import { printMainQuery } from '../live/queries.ts';
 import type { RunRow } from '../live/fragments.ts';
-import { scheme, type ColorScheme } from './color-scheme.ts';
+import { printMainQuery } from '../live/queries.ts';
 import { hasGraphiql, isReadOnly, session, signOut } from '../live/session.ts';
-import { formatDateTime, formatRate } from '../components/format.ts';
 import { layoutTexts as texts } from '../texts/layout.ts';
-import { KeyboardShortcuts, overlay } from './shortcuts.tsx';
+import { scheme, type ColorScheme } from './color-scheme.ts';
 import { pages } from './pages.ts';
+import { KeyboardShortcuts, overlay } from './shortcuts.tsx';
 
 /** What stands around every page: where one is, what runs, and how current it is. */
 export function Layout({ children }: { children: ComponentChildren }) {
@@ -26,7 +26,7 @@ export function Layout({ children }: { children: ComponentChildren }) {
     document.querySelector('nav [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [path]);
   // Asked as soon as there is a frame: who looks, and which server it is.
-  void session.answer.value;
+  void session.state.value;
   return (
     <>
       <a class="skip" href="#content">
@@ -73,8 +73,8 @@ export function Layout({ children }: { children: ComponentChildren }) {
 }
 
 /** What runs now, on every page. */
-export function ActiveRunsLink() {
-  const runs = activeRuns.answer.value.data?.filter(({ status }) => status === 'RUNNING') ?? [];
+function ActiveRunsLink() {
+  const runs = activeRuns.state.value.data?.filter(({ status }) => status === 'RUNNING') ?? [];
   if (runs.length === 0) return null;
   const sum = (read: (run: RunRow) => number) => runs.reduce((all, run) => all + read(run), 0);
   const rate = sum(({ bytesPerSecond }) => bytesPerSecond ?? 0);
@@ -88,7 +88,7 @@ export function ActiveRunsLink() {
 }
 
 /** Whether what is shown is true now, in a word; where it is not, since when. */
-export function ConnectionIndicator() {
+function ConnectionIndicator() {
   const state = connectionStatus.value;
   document.documentElement.classList.toggle('stale', state === 'offline');
   return (
@@ -102,8 +102,8 @@ export function ConnectionIndicator() {
 const schemes: readonly ColorScheme[] = ['system', 'light', 'dark'];
 
 /** Who looks at the page, and what they choose for themselves. */
-export function UserMenu() {
-  const { data } = session.answer.value;
+function UserMenu() {
+  const { data } = session.state.value;
   return (
     <>
       <button type="button" class="plain" popovertarget="you" title={texts.yours}>
@@ -135,7 +135,7 @@ export function UserMenu() {
 }
 
 /** Leads to GraphiQL with what the page asks. It is written when somebody is about to follow the link. */
-export function GraphiqlLink() {
+function GraphiqlLink() {
   const aim = ({ currentTarget }: { readonly currentTarget: HTMLAnchorElement }) => {
     currentTarget.href = `/graphiql?${new URLSearchParams({ query: printMainQuery() })}`;
   };

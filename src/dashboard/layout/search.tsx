@@ -1,8 +1,8 @@
 import { useLocation } from 'preact-iso/router';
 import { useRef, useState } from 'preact/hooks';
+import { Sheet } from '../components/sheet.tsx';
 import { graphql, type ResultOf } from '../live/graphql.ts';
 import { useQuery } from '../live/queries.ts';
-import { Sheet } from '../components/sheet.tsx';
 import { searchTexts as texts } from '../texts/layout.ts';
 import { runKindLabels } from '../texts/states.ts';
 import { pages } from './pages.ts';
@@ -93,7 +93,12 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
   );
 }
 
-function toSearchResults({ templates, clusters, classes, replicationRun }: ResultOf<typeof searchDocument>): SearchResult[] {
+function toSearchResults({
+  templates,
+  clusters,
+  classes,
+  replicationRun,
+}: ResultOf<typeof searchDocument>): SearchResult[] {
   return [
     ...templates.nodes.map(({ name, vmid, clusterId }) => ({
       path: `/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`,

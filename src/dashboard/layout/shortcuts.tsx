@@ -4,14 +4,14 @@ import { useEffect } from 'preact/hooks';
 import { Fact } from '../components/fact.tsx';
 import { Sheet } from '../components/sheet.tsx';
 import { shortcutTexts as texts } from '../texts/layout.ts';
-import { SearchDialog } from './search.tsx';
 import { pages } from './pages.ts';
+import { SearchDialog } from './search.tsx';
 
 /** What rows of lists are known by: the first link of each, or its box. */
 const rowSelector = 'main :is(tbody th a, .card h3 a, .card li > a, .timeline span > a, .students input)';
 
 /** Leads to the next row of the lists of a page, or to the one before. */
-export function moveRowFocus(step: 1 | -1): void {
+function moveRowFocus(step: 1 | -1): void {
   const here = document.activeElement ?? document.body;
   const side = step === 1 ? Node.DOCUMENT_POSITION_FOLLOWING : Node.DOCUMENT_POSITION_PRECEDING;
   const found = [...document.querySelectorAll<HTMLElement>(rowSelector)].filter(
@@ -21,12 +21,12 @@ export function moveRowFocus(step: 1 | -1): void {
 }
 
 /** Selects the row that one is in, or takes it back. */
-export function toggleFocusedRow(): void {
+function toggleFocusedRow(): void {
   document.activeElement?.closest('tr, li')?.querySelector<HTMLElement>('[type=checkbox]')?.click();
 }
 
 /** Leads to the page's search, where it has one. */
-export function focusSearch(): boolean {
+function focusSearch(): boolean {
   const search = document.querySelector<HTMLElement>('main [type=search]');
   search?.focus();
   return search !== null;

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
-import { findLoginUrl, signIn } from '../live/session.ts';
 import { Sheet } from '../components/sheet.tsx';
+import { findLoginUrl, signIn } from '../live/session.ts';
 import { signInTexts as texts } from '../texts/layout.ts';
 
 /** Asks who looks, over the page: what was on it stays. */

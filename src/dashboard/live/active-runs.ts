@@ -1,8 +1,8 @@
 import { send } from './client.ts';
+import { runFields, type RunRow } from './fragments.ts';
 import { graphql } from './graphql.ts';
 import { patchActiveRuns } from './patch-runs.ts';
 import { createLiveQuery } from './queries.ts';
-import { runFields, type RunRow } from './fragments.ts';
 
 const activeRunsDocument = graphql(
   `
@@ -25,7 +25,7 @@ const activeRunsDocument = graphql(
 /** The runs that are under way or wait, kept up to date for every page: the frame shows them, too. */
 export const activeRuns = createLiveQuery<readonly RunRow[]>({
   kinds: ['runs', 'clusters'],
-  ask: async () => {
+  fetch: async () => {
     const { running, queued } = await send(activeRunsDocument, {});
     return [...running.nodes, ...queued.nodes];
   },

@@ -1,5 +1,5 @@
-import { graphql, type ResultOf } from './graphql.ts';
 import { templateFields, clusterFields, runFields, stepFields } from './fragments.ts';
+import { graphql, type ResultOf } from './graphql.ts';
 
 /** What every page is told of, of each thing its newest state. */
 export const activityDocument = graphql(

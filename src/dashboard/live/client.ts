@@ -63,7 +63,10 @@ export interface ResponseError {
 }
 
 /** Why an answer is none. */
-export function toRequestError({ status, statusText }: Response, errors: readonly ResponseError[] = []): RequestError {
+function toRequestError(
+  { status, statusText }: Response,
+  errors: readonly ResponseError[] = [],
+): RequestError {
   const [first] = errors;
   const code = status === 401 ? 'SIGNED_OUT' : (first?.extensions?.code ?? 'UNKNOWN');
   return new RequestError(code, first?.message ?? `${status} ${statusText}`);

@@ -26,4 +26,6 @@ export const connectionStatus = computed<ConnectionStatus>(() => {
 });
 
 /** When what is shown was true, epoch milliseconds. */
-export const dataUpdatedAt = computed(() => (disconnectedSince.value === undefined ? now.value : lastResponseAt.value));
+export const dataUpdatedAt = computed(() =>
+  disconnectedSince.value === undefined ? now.value : lastResponseAt.value,
+);

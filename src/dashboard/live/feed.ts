@@ -2,8 +2,8 @@ import { print } from '@0no-co/graphql.web';
 import { activityDocument, listActivityKinds } from './activity.ts';
 import { disconnectedSince, lastResponseAt, isSignedOut } from './connection.ts';
 import { refetchAll, scheduleRefetchAll, notifyQueries } from './queries.ts';
-import type { StreamEvent } from './stream.ts';
 import type { TabMessage } from './stream-worker.ts';
+import type { StreamEvent } from './stream.ts';
 
 /** Without the stream everything on the page is asked again so often, milliseconds. */
 const pollIntervalMs = 5000;
@@ -39,7 +39,7 @@ export interface Feed {
 }
 
 /** Opens the stream: one for all tabs where the browser lets them share a worker, else one of this tab. */
-export function openFeed(query: string, tell: (notice: StreamEvent) => void): Feed {
+function openFeed(query: string, tell: (notice: StreamEvent) => void): Feed {
   installTrustedTypesPolicy();
   const port = startWorker();
   port.addEventListener('message', (event: Event) => {
@@ -76,7 +76,7 @@ declare global {
 }
 
 /** Has the browser load this server's own files as scripts, and refuse all others: the page's policy asks for that. */
-export function installTrustedTypesPolicy(): void {
+function installTrustedTypesPolicy(): void {
   globalThis.trustedTypes?.createPolicy('default', {
     createScriptURL: (url) => {
       const { origin, pathname } = new URL(url, location.href);

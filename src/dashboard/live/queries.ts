@@ -10,14 +10,14 @@ import { lastResponseAt, isSignedOut } from './connection.ts';
 export interface QueryState<Data> {
   readonly data?: Data;
   /** Why the last try had no answer. */
-  readonly fault?: RequestError;
+  readonly error?: RequestError;
   readonly isLoading: boolean;
 }
 
 /** A question of a page. */
 export interface LiveQueryOptions<Data> {
   /** Asks the server; `tell` shows a part of the answer, where nothing is shown yet. */
-  ask(tell: (part: Data) => void): Promise<Data>;
+  fetch(tell: (part: Data) => void): Promise<Data>;
   /** What makes the answer old. */
   readonly kinds: readonly ActivityKind[];
   /** Takes over what the stream tells, where it tells all that the answer has; `undefined` where it does not. */
@@ -30,7 +30,7 @@ export interface LiveQueryOptions<Data> {
 
 /** Something that was asked and is kept up to date until it is closed. */
 export interface LiveQuery<Data> {
-  readonly answer: ReadonlySignal<QueryState<Data>>;
+  readonly state: ReadonlySignal<QueryState<Data>>;
   refetch(): Promise<void>;
   close(): void;
 }
@@ -39,7 +39,7 @@ export interface LiveQuery<Data> {
 const refetchDelayMs = 1000;
 
 interface ActiveQuery {
-  hear(activity: Activity, kinds: ReadonlySet<ActivityKind>): void;
+  onActivity(activity: Activity, kinds: ReadonlySet<ActivityKind>): void;
   refetch(): Promise<void>;
   /** The same, a moment later: once for all that happens until then. */
   scheduleRefetch(): void;
@@ -51,7 +51,7 @@ const activeQueries = new Set<ActiveQuery>();
 /** Asks, and keeps the answer up to date by what the stream tells. */
 export function createLiveQuery<Data>(options: LiveQueryOptions<Data>): LiveQuery<Data> {
   const { kinds, patch, reuse } = options;
-  const answer = signal<QueryState<Data>>({ isLoading: true });
+  const state = signal<QueryState<Data>>({ isLoading: true });
   /** What was told since the question was sent: the answer may be older. */
   let heard: Activity[] = [];
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -59,16 +59,16 @@ export function createLiveQuery<Data>(options: LiveQueryOptions<Data>): LiveQuer
 
   const take = (data: Data): void => {
     const newest = heard.reduce<Data>((known, activity) => patch?.(known, activity) ?? known, data);
-    const { data: before } = answer.peek();
+    const { data: before } = state.peek();
     const shown = before !== undefined && reuse ? reuse(before, newest) : newest;
-    answer.value = { data: shown, isLoading: asking !== undefined };
+    state.value = { data: shown, isLoading: asking !== undefined };
   };
   const ask = async (): Promise<void> => {
     heard = [];
-    const isFirst = answer.peek().data === undefined;
-    answer.value = { ...answer.peek(), isLoading: true };
+    const isFirst = state.peek().data === undefined;
+    state.value = { ...state.peek(), isLoading: true };
     try {
-      const data = await options.ask((part) => isFirst && take(part));
+      const data = await options.fetch((part) => isFirst && take(part));
       asking = undefined;
       batch(() => {
         take(data);
@@ -79,7 +79,7 @@ export function createLiveQuery<Data>(options: LiveQueryOptions<Data>): LiveQuer
       asking = undefined;
       const fault = error instanceof RequestError ? error : new RequestError('PAGE_FAULT', String(error));
       if (fault.code === 'SIGNED_OUT') isSignedOut.value = true;
-      answer.value = { ...answer.peek(), fault, isLoading: false };
+      state.value = { ...state.peek(), error: fault, isLoading: false };
     }
   };
   const refetch = (): Promise<void> => (asking ??= ask());
@@ -94,19 +94,19 @@ export function createLiveQuery<Data>(options: LiveQueryOptions<Data>): LiveQuer
     refetch,
     write: options.write,
     scheduleRefetch,
-    hear: (activity, told) => {
+    onActivity: (activity, told) => {
       if (asking) heard.push(activity);
-      const { data } = answer.peek();
+      const { data } = state.peek();
       const patched = data === undefined ? undefined : patch?.(data, activity);
       if (patched !== undefined) {
-        if (patched !== data) answer.value = { ...answer.peek(), data: patched };
+        if (patched !== data) state.value = { ...state.peek(), data: patched };
       } else if (kinds.some((kind) => told.has(kind))) scheduleRefetch();
     },
   };
   activeQueries.add(self);
   void refetch();
   return {
-    answer,
+    state,
     refetch,
     close: () => {
       activeQueries.delete(self);
@@ -118,7 +118,7 @@ export function createLiveQuery<Data>(options: LiveQueryOptions<Data>): LiveQuer
 /** Has every question on the page hear what happened. */
 export function notifyQueries(activity: Activity, kinds: ReadonlySet<ActivityKind>): void {
   batch(() => {
-    for (const question of activeQueries) question.hear(activity, kinds);
+    for (const question of activeQueries) question.onActivity(activity, kinds);
   });
 }
 
@@ -163,11 +163,11 @@ export function useQuery<Data, Variables extends object>(
 ): QueryState<Data> & Pick<LiveQuery<Data>, 'refetch'> {
   const options: LiveQueryOptions<Data> = {
     ...upkeep,
-    ask: () => send(document, variables),
+    fetch: () => send(document, variables),
     write: () => printQuery(document, variables),
   };
-  const { answer, refetch } = useLiveQuery(options, [document, JSON.stringify(variables)]);
-  return { ...answer.value, refetch };
+  const { state, refetch } = useLiveQuery(options, [document, JSON.stringify(variables)]);
+  return { ...state.value, refetch };
 }
 
 /** A document with its variables in it, laid out to be read: somebody can ask it as it is. */

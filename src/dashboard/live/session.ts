@@ -24,9 +24,9 @@ const roles = ['VIEWER', 'OPERATOR', 'ADMIN'] as const;
 type Role = (typeof roles)[number];
 
 /** Who looks at the page, and which server it is. Asked again after signing in, and whenever clusters change. */
-export const session = createLiveQuery({ kinds: ['clusters'], ask: () => send(sessionDocument, {}) });
+export const session = createLiveQuery({ kinds: ['clusters'], fetch: () => send(sessionDocument, {}) });
 
-const sessionData = computed(() => session.answer.value.data);
+const sessionData = computed(() => session.state.value.data);
 
 /** Whether the server only shows what is stored: nothing can be done. */
 export const isReadOnly = computed(() => sessionData.value?.server.mode === 'OFFLINE');

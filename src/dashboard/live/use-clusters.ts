@@ -1,5 +1,5 @@
-import { graphql, type ResultOf } from './graphql.ts';
 import { clusterFields } from './fragments.ts';
+import { graphql, type ResultOf } from './graphql.ts';
 import { useQuery } from './queries.ts';
 
 const allClustersDocument = graphql(

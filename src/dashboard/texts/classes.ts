@@ -16,12 +16,13 @@ export const classStateLabels: Readonly<Record<ClassState, readonly [word: strin
   DELETED: ['deleted', ''],
 };
 
-export const machineStateLabels: Readonly<Record<MachineState, readonly [word: string, look: DisplayState]>> = {
-  PRESENT: ['there', 'PRESENT'],
-  PLANNED: ['to be made', 'WAITING'],
-  MISSING: ['gone', 'MISSING'],
-  IMPORTED: ['not seen yet', 'UNKNOWN'],
-};
+export const machineStateLabels: Readonly<Record<MachineState, readonly [word: string, look: DisplayState]>> =
+  {
+    PRESENT: ['there', 'PRESENT'],
+    PLANNED: ['to be made', 'WAITING'],
+    MISSING: ['gone', 'MISSING'],
+    IMPORTED: ['not seen yet', 'UNKNOWN'],
+  };
 
 const roleLabels: Readonly<Record<Role, string>> = {
   BASE: 'base',

@@ -1,5 +1,5 @@
-import type { ClusterRow } from '../live/fragments.ts';
 import { formatNumber } from '../components/format.ts';
+import type { ClusterRow } from '../live/fragments.ts';
 import { pluralize } from './common.ts';
 
 export const clusterStatusLabels: Readonly<Record<ClusterRow['status'], string>> = {

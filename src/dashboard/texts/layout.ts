@@ -24,7 +24,8 @@ export const layoutTexts = {
   signOut: 'Sign out',
   scheme: { system: 'As the system', light: 'Light', dark: 'Dark' },
   schemeLabel: 'Colours',
-  running: (runs: number, copies: number) => `${pluralize(runs, 'run')}, ${pluralize(copies, 'copy', 'copies')}`,
+  running: (runs: number, copies: number) =>
+    `${pluralize(runs, 'run')}, ${pluralize(copies, 'copy', 'copies')}`,
   currency: {
     live: 'live',
     asking: 'asking every 5 s',

@@ -8,7 +8,10 @@ const are = (what: string) => (many: number) => `${formatNumber(many)} ${many ==
 const maxNamed = 3;
 
 /** "beta2 and beta3 are offline"; empty where there are none. */
-function formatSubjects(names: readonly string[], { things, one, more }: Record<'things' | 'one' | 'more', string>) {
+function formatSubjects(
+  names: readonly string[],
+  { things, one, more }: Record<'things' | 'one' | 'more', string>,
+) {
   const [first] = names;
   if (first === undefined) return '';
   if (names.length === 1) return `${first} ${one}`;

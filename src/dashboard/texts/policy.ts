@@ -1,5 +1,5 @@
-import type { IncludeMode, Policy, PolicyForm, TagRule } from '../pages/clusters/policy-form.ts';
 import type { PlanState } from '../pages/clusters/plan-difference.ts';
+import type { IncludeMode, Policy, PolicyForm, TagRule } from '../pages/clusters/policy-form.ts';
 import { pluralize } from './common.ts';
 
 const patterns = 'Separated by commas; * stands for any characters.';
@@ -76,7 +76,10 @@ export const policyChoices = {
     FOLLOW: 'follow those of the original',
     OWN: 'are not those of the original',
   } satisfies Record<TagRule, string>,
-  templates: { ALL: 'all', LISTED: 'those that fit any of these lists' } satisfies Record<IncludeMode, string>,
+  templates: { ALL: 'all', LISTED: 'those that fit any of these lists' } satisfies Record<
+    IncludeMode,
+    string
+  >,
   nodes: { ALL: 'all', LISTED: 'those that are listed' } satisfies Record<IncludeMode, string>,
 };
 

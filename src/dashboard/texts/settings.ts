@@ -1,4 +1,11 @@
-import type { ApiToken, AuditEvent, Delivery, TokenForm, Webhook, WebhookForm } from '../pages/settings/documents.ts';
+import type {
+  ApiToken,
+  AuditEvent,
+  Delivery,
+  TokenForm,
+  Webhook,
+  WebhookForm,
+} from '../pages/settings/documents.ts';
 import { pluralize } from './common.ts';
 
 export const roleLabels: Readonly<Record<ApiToken['role'], string>> = {

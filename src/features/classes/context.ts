@@ -5,7 +5,7 @@ import { isProxmoxError, type ProxmoxErrorCode } from '../../proxmox/errors.ts';
 import { computeRetryDelay, withRetries } from '../../proxmox/http/retry.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import type { Replicator, ScanReport } from '../replication/types.ts';
+import type { Replicator, ScanReport } from '../replication/index.ts';
 import { ClassError } from './errors.ts';
 import type { ClassRow } from './model.ts';
 

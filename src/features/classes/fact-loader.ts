@@ -1,12 +1,16 @@
-import { findHostBlocker, findPrivilegeBlocker, findStartBlockers } from '../../guests/preconditions/blockers.ts';
-import { createStorageMap } from '../../guests/preconditions/storage.ts';
+import {
+  createStorageMap,
+  findHostBlocker,
+  findPrivilegeBlocker,
+  findStartBlockers,
+  readReservedVmids,
+} from '../../guests/index.ts';
+import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { findMeasurement } from '../../inventory/measurements.ts';
 import type { ObservedStorage } from '../../inventory/observation.ts';
-import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Database } from '../../store/database.ts';
-import { readReservedVmids } from '../../guests/phases/allocate.ts';
 import { findManagedBaseVmids, readBases } from './bases.ts';
 import { getRetryingClient, refreshInventory, type ClassContext, type DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
@@ -32,8 +36,8 @@ export async function loadClassFacts(context: ClassContext, found: DeployableCla
   const source = { ...original, cloneBlocker };
   const { machines, taken } = await syncMachines(context.store, client, found.id);
   const claimed = await readReservedVmids(prisma, clusterId);
-  const leaving = await inspectPendingRemovals(context.store, client, found.id);
-  const isLeaving = ({ vmid }: { vmid: number }) => leaving.some((guest) => guest.vmid === vmid);
+  const pendingRemovals = await inspectPendingRemovals(context.store, client, found.id);
+  const isLeaving = ({ vmid }: { vmid: number }) => pendingRemovals.some((guest) => guest.vmid === vmid);
   return {
     order,
     source,
@@ -42,7 +46,7 @@ export async function loadClassFacts(context: ClassContext, found: DeployableCla
     teacherPresent: hasTeacher(machines),
     bases: (await readBaseFacts(prisma, found)).filter((base) => !isLeaving(base)),
     students: listStudents(machines),
-    leaving,
+    pendingRemovals,
   };
 }
 
@@ -83,8 +87,15 @@ async function readNodeFacts(
   const rows = await readNodes(database, clusterId, source.kind);
   const nodes = rows.filter(({ online }) => online).map(({ name }) => name);
   const asked = { vmids: order.vmids, clusterId, pool };
-  const { cloneBlocker, nodes: known } = await readBlockers(database, client, { order: asked, source, nodes });
-  return { cloneBlocker, nodes: rows.map((node) => ({ ...node, startBlockers: [], ...known.get(node.name) })) };
+  const { cloneBlocker, nodes: known } = await readBlockers(database, client, {
+    order: asked,
+    source,
+    nodes,
+  });
+  return {
+    cloneBlocker,
+    nodes: rows.map((node) => ({ ...node, startBlockers: [], ...known.get(node.name) })),
+  };
 }
 
 function toClassSpec(found: DeployableClass): ClassSpec {
@@ -169,7 +180,7 @@ export interface CloneBlockers {
 }
 
 /** What Proxmox would refuse, and what machines would miss. What cannot be asked is not known, and not told. */
-export async function readBlockers(
+async function readBlockers(
   database: Pick<Database, 'storage'>,
   client: ProxmoxClient,
   { order, source, nodes }: BlockerQuery,

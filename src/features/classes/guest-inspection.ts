@@ -1,9 +1,14 @@
+import {
+  checkRemoval,
+  checkRepurposed,
+  describeHidden,
+  findLinkedClones,
+  inspectVmid,
+  type DeletionBlocker,
+  type PresentGuest,
+} from '../../guests/index.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import { findLinkedClones } from '../../guests/removal/linked-clones.ts';
-import { describeHidden, inspectVmid, type PresentGuest } from '../../guests/inspection.ts';
-import { checkRemoval, type DeletionBlocker } from '../../guests/removal/blockers.ts';
-import { checkRepurposed } from '../../guests/ownership.ts';
 
 /**
  * What was seen of a guest before it is removed:
@@ -34,7 +39,10 @@ export interface InspectionTarget {
 }
 
 /** Looks at a guest of a class, wherever in the cluster it is. Changes nothing. */
-export async function inspectClassGuest(client: ProxmoxClient, wanted: InspectionTarget): Promise<ClassGuestInspection> {
+export async function inspectClassGuest(
+  client: ProxmoxClient,
+  wanted: InspectionTarget,
+): Promise<ClassGuestInspection> {
   try {
     const guest = await inspectVmid(client, wanted.vmid);
     if (guest.state === 'absent') return { status: 'GONE' };
@@ -57,7 +65,7 @@ async function inspectPresentGuest(
   const { node } = address;
   if (marker?.classId !== classId || (await checkRepurposed({ client, halfMade }, guest)))
     return { status: 'OTHER', node };
-  const blocker = await checkRemoval({ client, guest, stop: true, halfMade, passClones: true });
+  const blocker = await checkRemoval({ client, guest, stop: true, halfMade, ignoreClones: true });
   const children = config.template ? await findLinkedClones({ client }, address) : [];
   return { status: 'OURS', node, blocker, children };
 }

@@ -6,4 +6,19 @@
  * class are removed; a guest whose removal is blocked is tracked in `leftover-guests.ts` until it is gone.
  */
 
-export {};
+export { findClass } from './context.ts';
+export { ClassError } from './errors.ts';
+export { finishClassRun, planPendingRemovals } from './handlers/class-run.ts';
+export { classBaseStepHandler, classMachineStepHandler } from './handlers/class-steps.ts';
+export { deleteGuestRecords, isAttached } from './handlers/guest-records.ts';
+export type { ClassResult } from './operations/submission.ts';
+export type {
+  ClassPlan,
+  IncompleteGuest,
+  PlannedGuest,
+  PlannedGuestRemoval,
+  RetainedGuest,
+} from './plan/types.ts';
+export { createClassService, type ClassService } from './service.ts';
+export { findIncompleteGuests } from './state.ts';
+export { reconcileUntrackedGuests } from './untracked-guests.ts';

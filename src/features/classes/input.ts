@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { vmidSchema } from '../../lib/vmid.ts';
 import { parseInput } from '../../lib/validation.ts';
+import { vmidSchema } from '../../lib/vmid.ts';
 import { ClassError } from './errors.ts';
 import { validateNamePattern } from './plan/names.ts';
 

@@ -4,8 +4,8 @@ import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { inspectClassGuest, type ClassGuestInspection } from './guest-inspection.ts';
 import type { MachineRow } from './model.ts';
-import type { GuestRole } from './plan/types.ts';
 import type { ClassGuest } from './plan/deletion.ts';
+import type { GuestRole } from './plan/types.ts';
 
 export type LeftoverGuestRow = LooseGuest;
 
@@ -63,12 +63,18 @@ export function toPendingRemoval(
 }
 
 /** The guest is gone, or is nobody's of ours any more. */
-export async function deleteLeftoverRecord(database: LeftoverGuestTable, { clusterId, vmid }: GuestKey): Promise<void> {
+export async function deleteLeftoverRecord(
+  database: LeftoverGuestTable,
+  { clusterId, vmid }: GuestKey,
+): Promise<void> {
   await database.looseGuest.deleteMany({ where: { clusterId, vmid } });
 }
 
 /** What is to go of a class. */
-export function readPendingRemovals(database: LeftoverGuestTable, classId: number): Promise<LeftoverGuestRow[]> {
+export function readPendingRemovals(
+  database: LeftoverGuestTable,
+  classId: number,
+): Promise<LeftoverGuestRow[]> {
   return database.looseGuest.findMany({ where: { classId, state: 'LEAVING' }, orderBy: { vmid: 'asc' } });
 }
 

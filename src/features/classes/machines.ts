@@ -1,9 +1,9 @@
+import { isVmidFree, inspectVmid } from '../../guests/index.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listClusterResources, type GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import { isVmidFree, inspectVmid } from '../../guests/inspection.ts';
 import type { MachineRow } from './model.ts';
 import type { StudentFacts } from './plan/facts.ts';
 
@@ -66,7 +66,9 @@ async function findChange(
   if (row.vmid === null || row.clusterId === null) return undefined;
   const guest = guests.get(row.vmid);
   if (guest === undefined)
-    return row.state !== 'MISSING' && (await isVmidFree(client, row.vmid)) ? { state: 'MISSING', node: row.node } : undefined;
+    return row.state !== 'MISSING' && (await isVmidFree(client, row.vmid))
+      ? { state: 'MISSING', node: row.node }
+      : undefined;
   if (guest.node === row.node && row.state === 'PRESENT') return undefined;
   return { state: 'PRESENT', node: guest.node };
 }

@@ -32,7 +32,10 @@ export function parseClassSettings({ settings }: { settings: string }): ClassSet
 }
 
 /** The text of the row with some settings changed; unknown keys stay. */
-export function mergeClassSettings({ settings }: { settings: string }, change: Partial<ClassSettings>): string {
+export function mergeClassSettings(
+  { settings }: { settings: string },
+  change: Partial<ClassSettings>,
+): string {
   return JSON.stringify({ ...z.record(z.string(), z.unknown()).parse(JSON.parse(settings)), ...change });
 }
 

@@ -1,14 +1,14 @@
 import { fingerprintGeneration, isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import type { Disk } from '../../proxmox/guests/disks.ts';
 import { getFeature, getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import type { Disk } from '../../proxmox/guests/disks.ts';
 import { parseHostRequirements } from '../../proxmox/guests/host-requirements.ts';
 import type { Database } from '../../store/database.ts';
 import { ClassError } from './errors.ts';
+import type { TemplateRow } from './model.ts';
 import type { DriveUse, SourceDrive, SourceFacts } from './plan/facts.ts';
 import type { SourceTemplate } from './plan/types.ts';
-import type { TemplateRow } from './model.ts';
 
 const mebibyte = 1024 ** 2;
 

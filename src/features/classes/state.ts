@@ -8,7 +8,10 @@ import type { IncompleteGuest } from './plan/types.ts';
  * What a class is, from what is there. Undefined while one of its runs is under way. A class that something of is still
  * to go is DEGRADED, and DELETED is one of which nothing is left that was made for it.
  */
-export async function computeClassState(database: Database, classId: number): Promise<ClassState | undefined> {
+export async function computeClassState(
+  database: Database,
+  classId: number,
+): Promise<ClassState | undefined> {
   const found = await database.class.findUnique({ where: { id: classId } });
   if (found === null || (await hasActiveRun(database, classId))) return undefined;
   const last = await database.replicationRun.findFirst({ where: { classId }, orderBy: { id: 'desc' } });

@@ -1,15 +1,14 @@
-import type { VmidRange } from './plan/vmid-range.ts';
+import { inspectVmid, readClaimedVmids, type PresentGuest } from '../../guests/index.ts';
 import type { Marker } from '../../inventory/lineage/marker.ts';
-import { toRowKind } from '../../inventory/template-rows.ts';
 import { listOnlineNodes, type ClusterObservation, type ObservedGuest } from '../../inventory/observation.ts';
+import { toRowKind } from '../../inventory/template-rows.ts';
+import type { StepRow } from '../../jobs/index.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
-import type { StepRow } from '../../jobs/rows.ts';
-import { inspectVmid, type PresentGuest } from '../../guests/inspection.ts';
-import { readClaimedVmids } from '../../guests/phases/allocate.ts';
+import type { RecordedScan } from '../replication/index.ts';
 import { markForRemoval, deleteLeftoverRecord } from './leftover-guests.ts';
 import type { ClassRow, MachineRow } from './model.ts';
-import type { RecordedScan } from '../replication/runtime.ts';
+import type { VmidRange } from './plan/vmid-range.ts';
 
 /** A guest with our marker. */
 interface MarkedGuest extends PresentGuest {
@@ -28,13 +27,17 @@ export async function reconcileUntrackedGuests(stock: RecordedScan, now: Date): 
     if (guest === undefined) continue;
     await store.transaction(async (database) => {
       const named = await readTrackedVmids(database, observation.clusterId);
-      if (!named.has(vmid)) await recordUntrackedGuest(database, guest, { clusterId: observation.clusterId, now });
+      if (!named.has(vmid))
+        await recordUntrackedGuest(database, guest, { clusterId: observation.clusterId, now });
     });
   }
 }
 
 /** A guest that cannot be read now is looked at after another scan. */
-async function readMarkedGuest({ client, signal }: RecordedScan, vmid: number): Promise<MarkedGuest | undefined> {
+async function readMarkedGuest(
+  { client, signal }: RecordedScan,
+  vmid: number,
+): Promise<MarkedGuest | undefined> {
   try {
     const sight = await inspectVmid(client, vmid, signal);
     if (sight.state !== 'present' || sight.marker === undefined) return undefined;
@@ -59,7 +62,10 @@ async function pruneUnknownGuests({ store, client, signal, observation }: Record
   }
 }
 
-async function releaseIfGone({ store, client, signal, observation }: RecordedScan, vmid: number): Promise<void> {
+async function releaseIfGone(
+  { store, client, signal, observation }: RecordedScan,
+  vmid: number,
+): Promise<void> {
   try {
     const { state } = await inspectVmid(client, vmid, signal);
     if (state !== 'absent') return;
@@ -75,7 +81,11 @@ interface RecordContext {
   now: Date;
 }
 
-async function recordUntrackedGuest(database: Database, guest: MarkedGuest, { clusterId, now }: RecordContext): Promise<void> {
+async function recordUntrackedGuest(
+  database: Database,
+  guest: MarkedGuest,
+  { clusterId, now }: RecordContext,
+): Promise<void> {
   const { address, config, marker } = guest;
   const { vmid, node } = address;
   const facts = await readFacts(database, guest, clusterId);
@@ -124,7 +134,10 @@ interface UntrackedGuestRecord {
 }
 
 /** @returns false when somebody else has just done it. */
-async function adopt(database: Database, { guest, facts, clusterId }: UntrackedGuestRecord): Promise<boolean> {
+async function adopt(
+  database: Database,
+  { guest, facts, clusterId }: UntrackedGuestRecord,
+): Promise<boolean> {
   const { vmid, node } = guest.address;
   const { classId, name, kind } = facts.step ?? {};
   const baseVmid = kind === 'CLASS_STUDENT' ? guest.marker.source : null;
@@ -137,7 +150,13 @@ async function adopt(database: Database, { guest, facts, clusterId }: UntrackedG
 
 async function recordLeftoverGuest(
   database: Database,
-  { guest, facts, verdict, clusterId, now }: UntrackedGuestRecord & { verdict: UntrackedGuestAction; now: Date },
+  {
+    guest,
+    facts,
+    verdict,
+    clusterId,
+    now,
+  }: UntrackedGuestRecord & { verdict: UntrackedGuestAction; now: Date },
 ): Promise<void> {
   const { address, config, marker } = guest;
   const { vmid, node, kind } = address;
@@ -191,9 +210,15 @@ export type UntrackedGuestAction = 'ADOPT' | 'RETURNED' | 'REMOVE' | 'REPORT';
  * The rule for guests of ours that nothing stands for. Only the token of a step that this database has proves that they
  * were made here: numbers of classes are the same in every database. Pure.
  */
-export function decideUntrackedGuestAction({ step, removed = false, found, slot }: UntrackedGuest): UntrackedGuestAction {
+export function decideUntrackedGuestAction({
+  step,
+  removed = false,
+  found,
+  slot,
+}: UntrackedGuest): UntrackedGuestAction {
   const isMachine = step?.kind === 'CLASS_STUDENT' || step?.kind === 'CLASS_TEACHER';
-  if (step === undefined || found === undefined || (!isMachine && step.kind !== 'CLASS_BASE')) return 'REPORT';
+  if (step === undefined || found === undefined || (!isMachine && step.kind !== 'CLASS_BASE'))
+    return 'REPORT';
   const isWanted = found.state !== 'DELETED' && found.state !== 'DELETING';
   const isFree = slot !== undefined && (slot.vmid === null || slot.state === 'MISSING');
   if (isMachine && isWanted && isFree && step.phase === 'DONE') return 'ADOPT';
@@ -227,7 +252,7 @@ export async function findCandidates(
 }
 
 /** Ids that some row stands for. */
-export async function readTrackedVmids(database: Database, clusterId: string): Promise<Set<number>> {
+async function readTrackedVmids(database: Database, clusterId: string): Promise<Set<number>> {
   const where = { clusterId };
   const [machines, templates, loose, claimed] = await Promise.all([
     database.classMachine.findMany({

@@ -12,7 +12,7 @@ export interface DiagnosticClientOptions {
 }
 
 /** A client of one cluster that asks everything once. */
-export function createDiagnosticClient(
+function createDiagnosticClient(
   cluster: ClusterConfig,
   { clock, random }: Pick<DiagnosticClientOptions, 'clock' | 'random'>,
 ): ProxmoxClient {
@@ -40,8 +40,8 @@ export async function withDuplicateClusterGuard<T>(
   work: (guard: DuplicateClusterGuard['guard']) => Promise<T>,
 ): Promise<T> {
   const clients = new Map(clusters.map((cluster) => [cluster.id, createDiagnosticClient(cluster, tools)]));
-  const book = createMemoryIdentityStore([...clients.keys()]);
-  const twins = new DuplicateClusterGuard({ entries: clusters, clients, book, clock: tools.clock });
+  const identityStore = createMemoryIdentityStore([...clients.keys()]);
+  const twins = new DuplicateClusterGuard({ entries: clusters, clients, identityStore, clock: tools.clock });
   try {
     return await work((client) => twins.guard(client));
   } finally {

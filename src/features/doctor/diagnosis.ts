@@ -6,14 +6,24 @@ import { getClusterStatus, type ClusterStatus } from '../../proxmox/endpoints/cl
 import { getVersion } from '../../proxmox/endpoints/nodes.ts';
 import { listStorageDefinitions, type StorageDefinition } from '../../proxmox/endpoints/storages.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import { replicationPolicySchema, type ReplicationPolicy } from '../replication/policy/policy.ts';
-import type { DoctorCheck } from './types.ts';
-import { tryRequest, type RequestResult } from './client.ts';
-import { checkReplicaNames, checkVmids, diagnosePlan, readVmidRange, scanForDoctor } from './checks/replicas.ts';
-import { checkStorages, listNodesWithoutStorage, listImageStorages } from './checks/storages.ts';
+import { replicationPolicySchema, type ReplicationPolicy } from '../replication/index.ts';
 import { checkClocks, readNodeTimes } from './checks/clocks.ts';
+import {
+  listRequirements,
+  listRolePrivileges,
+  listTemplateRequirements,
+} from './checks/privilege-requirements.ts';
 import { checkPrivileges, readAccount, readAccountPrivileges } from './checks/privileges.ts';
-import { listRequirements, listRolePrivileges, listTemplateRequirements } from './checks/privilege-requirements.ts';
+import {
+  checkReplicaNames,
+  checkVmids,
+  diagnosePlan,
+  readVmidRange,
+  scanForDoctor,
+} from './checks/replicas.ts';
+import { checkStorages, listNodesWithoutStorage, listImageStorages } from './checks/storages.ts';
+import { tryRequest, type RequestResult } from './client.ts';
+import type { DoctorCheck } from './types.ts';
 
 /** What several checks look at. An answer that could not be had fails those checks that ask for it. */
 interface DiagnosisContext {
@@ -42,7 +52,11 @@ export async function diagnoseCluster(
   if ('failure' in found)
     return [{ level: 'fail', subject: 'connection', message: describeError(found.failure) }, ...trust];
   const { version } = found.value;
-  const reached: DoctorCheck = { level: 'ok', subject: 'connection', message: `Proxmox VE ${version} answers` };
+  const reached: DoctorCheck = {
+    level: 'ok',
+    subject: 'connection',
+    message: `Proxmox VE ${version} answers`,
+  };
   const [status, definitions, observation] = await Promise.all([
     tryRequest(getClusterStatus(client)),
     tryRequest(listStorageDefinitions(client)),
@@ -93,7 +107,8 @@ async function diagnosePrivileges(findings: DiagnosisContext): Promise<DoctorChe
   const general = listRequirements({
     version,
     storages: images.map(({ storage }) => storage),
-    storagesHidden: images.length === 0 || listNodesWithoutStorage(images, listOnlineNodes(findings)).length > 0,
+    storagesHidden:
+      images.length === 0 || listNodesWithoutStorage(images, listOnlineNodes(findings)).length > 0,
     pool: policy.pool,
     templates: observation.templates,
   });
@@ -164,7 +179,8 @@ export function checkCertificate(
 ): DoctorCheck[] {
   if (end === undefined) return [];
   const day = new Date(end).toISOString().slice(0, 10);
-  if (end - now >= expiryWarningMs) return [{ level: 'ok', subject: 'certificate', message: `valid until ${day}` }];
+  if (end - now >= expiryWarningMs)
+    return [{ level: 'ok', subject: 'certificate', message: `valid until ${day}` }];
   const verb = end > now ? 'ends' : 'ended';
   const message = `${verb} on ${day}: Proxmox VE renews its own in the last two weeks, any other you renew`;
   const commands = tls.mode === 'fingerprint' ? [`hub cluster pin ${id}   # once it is renewed`] : [];

@@ -5,4 +5,9 @@
  * that depend on it. `service.ts` adds the checks for links and leftover guests, and shares one diagnosis between concurrent callers.
  */
 
-export {};
+export { checkLeftoverGuests } from './checks/leftover-guests.ts';
+export { checkLinks } from './checks/links.ts';
+export { withDiagnosticClient, withDuplicateClusterGuard } from './client.ts';
+export { diagnoseCluster } from './diagnosis.ts';
+export { createDoctor, type Doctor, type DoctorOptions } from './service.ts';
+export type { Diagnosis, DoctorCheck } from './types.ts';

@@ -1,15 +1,15 @@
 import type { ClusterConfig } from '../../config/config.ts';
 import type { DuplicateClusterGuard } from '../../inventory/duplicate-clusters.ts';
-import { describeUnknownCluster } from '../../lib/suggestions.ts';
-import type { ReplicationPolicy } from '../replication/policy/policy.ts';
-import { JobError } from '../../jobs/errors.ts';
-import type { Store } from '../../store/store.ts';
+import { JobError } from '../../jobs/index.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
-import type { DoctorCheck } from './types.ts';
-import { diagnoseCluster } from './diagnosis.ts';
-import { checkLinks, type LinkDiagnosis } from './checks/links.ts';
+import { describeUnknownCluster } from '../../lib/suggestions.ts';
+import type { Store } from '../../store/store.ts';
+import type { ReplicationPolicy } from '../replication/index.ts';
 import { checkLeftoverGuests } from './checks/leftover-guests.ts';
+import { checkLinks, type LinkDiagnosis } from './checks/links.ts';
 import { withDiagnosticClient } from './client.ts';
+import { diagnoseCluster } from './diagnosis.ts';
+import type { DoctorCheck } from './types.ts';
 
 /** Finds what keeps replication from working. */
 export interface Doctor {
@@ -20,7 +20,7 @@ export interface Doctor {
    *
    * @throws {ReplicationError} CLUSTER_NOT_FOUND
    */
-  examine(clusterId: string, sees?: (clusterId: string) => boolean): Promise<readonly DoctorCheck[]>;
+  diagnose(clusterId: string, sees?: (clusterId: string) => boolean): Promise<readonly DoctorCheck[]>;
 }
 
 /** What a doctor works with. */
@@ -31,7 +31,7 @@ export interface DoctorOptions {
   /** The policy that holds for a cluster; undefined for the one in its entry. */
   findPolicy(clusterId: string): Promise<ReplicationPolicy | undefined>;
   /** Looks at the links that lead away from a cluster. */
-  examineLinks(clusterId: string): Promise<readonly LinkDiagnosis[]>;
+  diagnoseLinks(clusterId: string): Promise<readonly LinkDiagnosis[]>;
   readonly clock: Clock;
   readonly random: Random;
 }
@@ -40,9 +40,10 @@ export interface DoctorOptions {
 export function createDoctor(options: DoctorOptions): Doctor {
   const looks = new Map<string, Promise<DiagnosisResult>>();
   return {
-    examine: async (clusterId, sees = () => true) => {
+    diagnose: async (clusterId, sees = () => true) => {
       const cluster = findCluster(options, clusterId);
-      const look = looks.get(clusterId) ?? runDiagnosis(cluster, options).finally(() => looks.delete(clusterId));
+      const look =
+        looks.get(clusterId) ?? runDiagnosis(cluster, options).finally(() => looks.delete(clusterId));
       looks.set(clusterId, look);
       const { checks, links, leftovers } = await look;
       const told = links.filter(({ toClusterId }) => sees(toClusterId));
@@ -69,8 +70,10 @@ interface DiagnosisResult {
 async function runDiagnosis(cluster: ClusterConfig, options: DoctorOptions): Promise<DiagnosisResult> {
   const { id } = cluster;
   const policy = await options.findPolicy(id);
-  const checks = await withDiagnosticClient(cluster, options, (client) => diagnoseCluster(cluster, client, policy));
-  const links = await options.examineLinks(id);
+  const checks = await withDiagnosticClient(cluster, options, (client) =>
+    diagnoseCluster(cluster, client, policy),
+  );
+  const links = await options.diagnoseLinks(id);
   const guests = await options.store.prisma.looseGuest.findMany({
     where: { clusterId: id },
     orderBy: { vmid: 'asc' },

@@ -1,10 +1,16 @@
 import { z } from 'zod';
 import { NodeState, PlanVerdictStatus, TemplateState } from '../../../prisma/generated/sqlite/enums.ts';
-import { computePlacementStatus, hasPlacements, isPlacementNode, selectDecision, selectReplica } from '../replication/placement-status.ts';
 import { encodeColumns } from '../../store/sql/json-codec.ts';
 import { RowRef, type SqlTarget } from '../../store/sql/row-ref.ts';
 import { all, sql, type Sql } from '../../store/sql/sql.ts';
 import type { Store } from '../../store/store.ts';
+import {
+  computePlacementStatus,
+  hasPlacements,
+  isPlacementNode,
+  selectDecision,
+  selectReplica,
+} from '../replication/index.ts';
 
 /** The originals that are not everywhere where they are wanted, by the numbers of their rows. */
 export interface Coverage {
@@ -40,7 +46,9 @@ export async function readCoverage(store: Pick<Store, 'prisma'> & SqlTarget): Pr
   return { lacking, unknown };
 }
 
-function classifyGroup([nodeState, nodeErrorCode, guest, verdict, verdictCode]: z.output<typeof placementFacts>) {
+function classifyGroup([nodeState, nodeErrorCode, guest, verdict, verdictCode]: z.output<
+  typeof placementFacts
+>) {
   const facts = { nodeState, nodeErrorCode, guest, phase: null, verdict, verdictCode };
   switch (computePlacementStatus(facts)) {
     case 'PRESENT':
@@ -59,7 +67,7 @@ function classifyGroup([nodeState, nodeErrorCode, guest, verdict, verdictCode]: 
 
 function selectGroups(target: SqlTarget): Sql {
   const original = new RowRef(target, 'Template', 't');
-  const node = original.beside('Node');
+  const node = original.sibling('Node');
   const place = { original, node };
   const isHome = sql`${node.column('name')} = ${original.column('node')}`;
   const replica = selectReplica(place, (one) => one.column('state'));

@@ -6,4 +6,40 @@
  * with channels and policies, and `handlers/` connects retention and revocation to replication runs.
  */
 
-export {};
+export { recordConfiguredFamilies, type FamilyMember, type SavedFamily } from './definitions.ts';
+export { FamilyError } from './errors.ts';
+export {
+  auditOriginalFailure,
+  auditOriginalRemoved,
+  authorizeOriginalRemoval,
+  listOriginalRemovals,
+} from './handlers/original-removal.ts';
+export { createRevokedCloneTracker } from './handlers/revoked-clones.ts';
+export {
+  findVersionInstance,
+  resolveTemplate,
+  type Resolution,
+  type ResolutionRequest,
+} from './plan/resolution.ts';
+export { computeVersionState } from './plan/versions.ts';
+export { createFamilyReconciler } from './reconciler.ts';
+export type { ChannelMoveResult, RevocationResult } from './releases.ts';
+export { loadFamilyLookup } from './repository.ts';
+export {
+  collectResolutionFacts,
+  parseResolutionFact,
+  readResolutionFacts,
+  selectResolvedVersion,
+  type ResolutionFact,
+} from './resolution-query.ts';
+export { createFamilyService, type FamilyService } from './service.ts';
+export { familySchema } from './spec.ts';
+export { createTagReconciler } from './tags/reconciler.ts';
+export {
+  listVisibleChannelMoves,
+  listVisibleFamilies,
+  listVisibleVersions,
+  type ChannelView,
+  type FamilyView,
+  type VersionView,
+} from './views.ts';

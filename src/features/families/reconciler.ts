@@ -3,15 +3,24 @@ import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { readCoverage, type Coverage } from './coverage.ts';
 import { computeDesiredFamily, type DesiredFamily } from './plan/desired-state.ts';
-import { countLocks, lockFamilies, readFamilies, readOriginals, type StoredOriginal } from './repository.ts';
 import { assignOriginals } from './plan/membership.ts';
 import { findOriginalsToRemove } from './plan/retention.ts';
-import { diffRemovalNotices, isChanged, readRemovalNotices, writeFamilies, writeMembers, writeRemovalNotices, type Membership, type RemovalNoticeChanges } from './state-writer.ts';
+import { countLocks, lockFamilies, readFamilies, readOriginals, type StoredOriginal } from './repository.ts';
+import {
+  diffRemovalNotices,
+  isChanged,
+  readRemovalNotices,
+  writeFamilies,
+  writeMembers,
+  writeRemovalNotices,
+  type Membership,
+  type RemovalNoticeChanges,
+} from './state-writer.ts';
 
 /** Keeps families true to what is there. */
 export interface FamilyReconciler {
   /** Something may have changed: they are looked at as soon as the last look is over. */
-  nudge(): void;
+  trigger(): void;
   /** Resolves when nobody looks any more. */
   settled(): Promise<void>;
 }
@@ -40,7 +49,7 @@ export function createFamilyReconciler({ store, clock, logger }: FamilyReconcile
     looking = undefined;
   };
   return {
-    nudge: () => {
+    trigger: () => {
       isWanted = true;
       looking ??= look();
     },
@@ -72,7 +81,7 @@ export function createChangeDetector({ store, clock }: { store: Store; clock: Cl
     place = until;
     if (after !== undefined && !isRested) {
       if (after === until) return false;
-      const changed = await store.changes.read({ after, until, most: maxChanges });
+      const changed = await store.changes.read({ after, until, limit: maxChanges });
       if (changed?.every(({ kind }) => kind === 'Cluster' || kind === 'Family')) return false;
     }
     askedAt = now;

@@ -42,7 +42,10 @@ export interface ChannelMoveResult {
 }
 
 /** @throws {FamilyError} */
-export function promoteVersion({ store, clock }: FamilyContext, promotion: PromotionRequest): Promise<ChannelMoveResult> {
+export function promoteVersion(
+  { store, clock }: FamilyContext,
+  promotion: PromotionRequest,
+): Promise<ChannelMoveResult> {
   const now = clock.now();
   return store.transaction(async (database) => {
     await lockFamilies(database);
@@ -68,7 +71,10 @@ export function promoteVersion({ store, clock }: FamilyContext, promotion: Promo
 }
 
 /** @throws {FamilyError} */
-export function rollbackChannel({ store, clock }: FamilyContext, rollback: RollbackRequest): Promise<ChannelMoveResult> {
+export function rollbackChannel(
+  { store, clock }: FamilyContext,
+  rollback: RollbackRequest,
+): Promise<ChannelMoveResult> {
   const now = clock.now();
   return store.transaction(async (database) => {
     await lockFamilies(database);
@@ -123,7 +129,10 @@ interface Move {
   readonly now: number;
 }
 
-async function moveChannel(database: Database, { family, request, to, now }: Move): Promise<ChannelMoveResult> {
+async function moveChannel(
+  database: Database,
+  { family, request, to, now }: Move,
+): Promise<ChannelMoveResult> {
   const { channel, who, reason, dryRun = false } = request;
   const before = family.channels.find(({ name }) => name === channel);
   const nameOf = (id: number | null | undefined) => family.versions.find((one) => one.id === id)?.name;
@@ -179,7 +188,10 @@ export interface RevocationResult {
 }
 
 /** Revokes a version; `latest` goes to another one by itself. @throws {FamilyError} */
-export async function revokeVersion(tools: FamilyContext, revocation: RevocationRequest): Promise<RevocationResult> {
+export async function revokeVersion(
+  tools: FamilyContext,
+  revocation: RevocationRequest,
+): Promise<RevocationResult> {
   const { store, clock } = tools;
   const { reason, who, dryRun = false } = revocation;
   if (reason.trim() === '')

@@ -1,13 +1,13 @@
-import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { FamilyChannel, FamilyVersion } from '../../../prisma/generated/sqlite/client.ts';
+import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
 import { didYouMean } from '../../lib/suggestions.ts';
+import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../store/database.ts';
 import { FamilyError } from './errors.ts';
 import type { Original } from './plan/membership.ts';
-import { parseStoredFamily, type FamilySpec } from './spec.ts';
-import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
 import { createAssigner } from './plan/membership.ts';
 import { isValidVersion } from './plan/versions.ts';
+import { parseStoredFamily, type FamilySpec } from './spec.ts';
 
 /** A family as the store has it. */
 export interface StoredFamily {

@@ -29,7 +29,16 @@ const time = z
 
 const factSchemas = {
   INSTANCE: z
-    .tuple([z.int(), z.int(), z.string(), z.string(), z.string(), sqlBoolean, sqlBoolean, z.literal('INSTANCE')])
+    .tuple([
+      z.int(),
+      z.int(),
+      z.string(),
+      z.string(),
+      z.string(),
+      sqlBoolean,
+      sqlBoolean,
+      z.literal('INSTANCE'),
+    ])
     .transform(([id, vmid, name, clusterId, node, isReplica, isCertain, kind]) => ({
       kind,
       id,
@@ -73,7 +82,10 @@ export function collectResolutionFacts(
 const factRows = z.array(z.object({ facts: z.string() }));
 
 /** Reads by one statement what there is for the caller of what a request leads to. */
-export async function readResolutionFacts(store: Store, request: ResolutionRequest): Promise<ResolutionFacts> {
+export async function readResolutionFacts(
+  store: Store,
+  request: ResolutionRequest,
+): Promise<ResolutionFacts> {
   const version = selectResolvedVersion(request, store, () => sql`''`);
   const statement = sql`${version} UNION ALL ${selectClusters(store, request)}`;
   const rows = factRows.parse(await store.prisma.$queryRaw(statement));
@@ -117,7 +129,7 @@ export function selectResolvedVersion(
 }
 
 function isUnambiguous(template: RowRef, { clusterId }: ResolutionValues): Sql {
-  const [cluster, node] = [template.beside('Cluster'), template.beside('Node')];
+  const [cluster, node] = [template.sibling('Cluster'), template.sibling('Node')];
   const isConfigured = sql`${cluster.column('id')} = ${template.column('clusterId')} AND ${cluster.column('configured')} = TRUE`;
   const elsewhere = node.exists(
     sql`${node.column('name')} = ${template.column('node')} AND ${node.column('clusterId')} <> ${template.column('clusterId')}`,
@@ -131,7 +143,7 @@ function isUnambiguous(template: RowRef, { clusterId }: ResolutionValues): Sql {
 
 /** Its row goes when Proxmox has removed it; nobody is to clone from it any more before. */
 function isBeingRemoved(template: RowRef): Sql {
-  const step = template.beside('ReplicationStep');
+  const step = template.sibling('ReplicationStep');
   return step.exists(
     all([
       sql`${step.column('clusterId')} = ${template.column('clusterId')}`,
@@ -157,7 +169,7 @@ function selectChannelTarget(target: SqlTarget, { family: name, channel: wanted 
 /** A caller who is restricted to some clusters sees only the versions that have an original there. */
 function isVersionVisible(version: RowRef): Sql {
   if (!version.target.scope?.clusters) return sql`TRUE`;
-  const template = version.beside('Template');
+  const template = version.sibling('Template');
   return template.exists(sql`${template.column('versionId')} = ${version.column('id')}`);
 }
 
@@ -165,7 +177,7 @@ function isVersionVisible(version: RowRef): Sql {
 function isFamilyVisible(target: SqlTarget): Sql {
   if ((target.scope?.clusters ?? null) === null) return sql`TRUE`;
   const version = new RowRef(target, 'FamilyVersion', 's');
-  const template = version.beside('Template');
+  const template = version.sibling('Template');
   return sql`EXISTS (SELECT 1 FROM ${version.from} JOIN ${template.from}
     ON ${template.column('versionId')} = ${version.column('id')} WHERE ${version.column('familyId')} = pointed.family)`;
 }
@@ -173,7 +185,7 @@ function isFamilyVisible(target: SqlTarget): Sql {
 /** The clusters that have the node, or the cluster itself where no node is named. */
 function selectClusters(target: SqlTarget, { node: name, clusterId }: ResolutionValues): Sql {
   const cluster = new RowRef(target, 'Cluster', 'k');
-  const node = cluster.beside('Node');
+  const node = cluster.sibling('Node');
   const isCluster = isProvided(clusterId) ? [sql`${cluster.column('id')} = ${clusterId}`] : [];
   const isNode = sql`${node.column('clusterId')} = ${cluster.column('id')} AND ${node.column('name')} = ${name ?? null}`;
   const hasNode = isProvided(name) ? [node.exists(isNode)] : [];

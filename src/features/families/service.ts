@@ -1,5 +1,15 @@
 import { removeFamily, saveFamily, type FamilyChange, type SavedFamily } from './definitions.ts';
-import { promoteVersion, revokeVersion, rollbackChannel, type ChannelMoveResult, type FamilyContext, type PromotionRequest, type RevocationRequest, type RevocationResult, type RollbackRequest } from './releases.ts';
+import {
+  promoteVersion,
+  revokeVersion,
+  rollbackChannel,
+  type ChannelMoveResult,
+  type FamilyContext,
+  type PromotionRequest,
+  type RevocationRequest,
+  type RevocationResult,
+  type RollbackRequest,
+} from './releases.ts';
 
 /** What can be asked for about families. Each request is checked first; refused ones change nothing. */
 export interface FamilyService {

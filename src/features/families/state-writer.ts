@@ -1,7 +1,7 @@
 import type { HubEventKind } from '../../../prisma/generated/sqlite/enums.ts';
 import type { Database } from '../../store/database.ts';
-import type { DesiredFamily, DesiredVersion } from './plan/desired-state.ts';
 import { latestChannel } from './plan/channels.ts';
+import type { DesiredFamily, DesiredVersion } from './plan/desired-state.ts';
 import type { RemovalNotice } from './plan/retention.ts';
 
 /** Rows that are written by one statement. */
@@ -113,7 +113,9 @@ async function deleteVersions(database: Database, judged: readonly DesiredFamily
     return family.versions.filter(({ id }) => !kept.has(id)).map(({ id }) => id);
   });
   for (let start = 0; start < gone.length; start += versionBatchSize)
-    await database.familyVersion.deleteMany({ where: { id: { in: gone.slice(start, start + versionBatchSize) } } });
+    await database.familyVersion.deleteMany({
+      where: { id: { in: gone.slice(start, start + versionBatchSize) } },
+    });
 }
 
 function findStoredLatest({ channels, versions }: DesiredFamily['family']) {

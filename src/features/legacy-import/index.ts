@@ -5,4 +5,5 @@
  * it repaired or skipped.
  */
 
-export {};
+export type { ImportCounts, ImportNote, ImportReport, ReplicaCandidate } from './report.ts';
+export { importLegacy, type ImportOptions } from './service.ts';

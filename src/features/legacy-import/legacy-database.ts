@@ -105,7 +105,7 @@ interface TableInfo {
 }
 
 /** Throws when there is a table made by a module of SQLite: reading it would run what the file chooses. */
-export function rejectVirtualTables(database: Database.Database, file: string): void {
+function rejectVirtualTables(database: Database.Database, file: string): void {
   const virtual = database
     .prepare<[], { name: string }>(
       "SELECT name FROM sqlite_schema WHERE type = 'table' AND sql LIKE 'CREATE VIRTUAL%'",
@@ -120,7 +120,7 @@ export function rejectVirtualTables(database: Database.Database, file: string): 
 }
 
 /** Reads the tables that an import may need. Throws a LegacyFileError when they hold more than the predecessor's can. */
-export function readTables(database: Database.Database, file: string): LegacyTables {
+function readTables(database: Database.Database, file: string): LegacyTables {
   const tables = database
     .prepare<[], TableInfo>("SELECT name, type, wr FROM pragma_table_list WHERE schema = 'main'")
     .all()
@@ -144,7 +144,11 @@ function readTable(database: Database.Database, { name, wr }: TableInfo, file: s
 }
 
 /** What is too much in a table, measured by SQLite before anything is taken into memory. */
-function findExceededLimit(database: Database.Database, table: string, columns: readonly string[]): string | undefined {
+function findExceededLimit(
+  database: Database.Database,
+  table: string,
+  columns: readonly string[],
+): string | undefined {
   const sizes = columns.map((column) => `coalesce(max(octet_length(${quote(column)})), 0)`);
   const measured = database
     .prepare<[], number[]>(`SELECT ${['count(*)', ...sizes].join(', ')} FROM ${quote(table)}`)

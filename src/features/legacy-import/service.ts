@@ -2,10 +2,10 @@ import type { Clock } from '../../lib/clock.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import { convertLegacy, type ClusterDraft } from './plan/conversion.ts';
-import { findReplicaCandidates } from './plan/replica-candidates.ts';
 import { readLegacyTables, type LegacyTables } from './legacy-database.ts';
+import { convertLegacy, type ClusterDraft } from './plan/conversion.ts';
 import { mergeLegacy, type ImportPlan } from './plan/merge.ts';
+import { findReplicaCandidates } from './plan/replica-candidates.ts';
 import type { ImportNotes, ImportReport } from './report.ts';
 import { readStoredContent } from './stored-content.ts';
 
@@ -55,17 +55,13 @@ async function importTables(
 }
 
 /** Writes a plan; the caller's transaction makes it all or nothing. */
-export async function writeImport(
-  database: Database,
-  plan: ImportPlan,
-  provider: Store['provider'],
-): Promise<void> {
+async function writeImport(database: Database, plan: ImportPlan, provider: Store['provider']): Promise<void> {
   await database.cluster.createMany({
     data: plan.clusters.map(({ id, name, host, port }) => ({ id, name, host, port })),
   });
   await database.class.createMany({ data: [...plan.classes] });
   for (const data of chunk(plan.templates)) await database.template.createMany({ data });
-  for (const { id, data } of plan.completions) await database.template.update({ where: { id }, data });
+  for (const { id, data } of plan.updates) await database.template.update({ where: { id }, data });
   for (const data of chunk(plan.machines)) await database.classMachine.createMany({ data });
   if (plan.templates.length > 0)
     await advanceSequence(database, provider, 'templates', plan.highestIds.templates);

@@ -1,17 +1,16 @@
-import { readTrackedTemplates, readTemplateRows } from '../../inventory/template-rows.ts';
+import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
-import { observeCluster } from '../../inventory/scan/scanner.ts';
 import { createTemplateCache, type TemplateCache } from '../../inventory/scan/cache.ts';
 import { confirmObservation } from '../../inventory/scan/confirmation.ts';
+import { observeCluster } from '../../inventory/scan/scanner.ts';
+import { readTrackedTemplates, readTemplateRows } from '../../inventory/template-rows.ts';
+import { JobError, type JobLogger } from '../../jobs/index.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Store } from '../../store/store.ts';
-import { JobError } from '../../jobs/errors.ts';
-import type { JobLogger } from '../../jobs/runtime.ts';
 import type { LinkEndpoint, Link } from './link.ts';
 import type { LinkSide } from './plan/types.ts';
-import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
 
 export interface LinksOptions {
   readonly links: readonly Link[];

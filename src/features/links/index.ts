@@ -6,4 +6,14 @@
  * from the configuration file.
  */
 
-export {};
+export { createLinkContext, type LinkContext, type LinksOptions } from './context.ts';
+export { replicateAfterTransfers } from './handlers/follow-up.ts';
+export { planTransferSteps } from './handlers/run-steps.ts';
+export { createTransferStepHandler } from './handlers/transfer.ts';
+export { linkRulesSchema, mapName, type Link, type LinkEndpoint } from './link.ts';
+export type { LinkPlanResult } from './plan-loader.ts';
+export { checkLinkEndpoints, type LinkEndpointStatus } from './plan/privileges.ts';
+export type { LinkPlacement } from './plan/types.ts';
+export type { LinkKey } from './repository.ts';
+export { createLinkService, diagnoseLinks, type LinkService } from './service.ts';
+export { recordStaleLocks } from './stale-locks.ts';

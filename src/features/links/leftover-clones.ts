@@ -1,10 +1,10 @@
-import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
+import { inspectVmid, type PresentGuest, type GuestInspection } from '../../guests/index.ts';
 import type { Marker } from '../../inventory/lineage/marker.ts';
+import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
+import { finalPhases } from '../../jobs/index.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import { finalPhases } from '../../jobs/rows.ts';
-import { inspectVmid, type PresentGuest, type GuestInspection } from '../../guests/inspection.ts';
 import type { Store } from '../../store/store.ts';
 
 /** A guest of a transfer. */

@@ -1,6 +1,5 @@
 import { z } from 'zod';
-import { InvalidPolicyError } from '../replication/policy/validation.ts';
-import { replicationPolicySchema } from '../replication/policy/policy.ts';
+import { InvalidPolicyError, replicationPolicySchema } from '../replication/index.ts';
 
 /** How the source's nodes get into the other cluster. It stands in the clusters file only, as every secret does. */
 export interface LinkAccess {

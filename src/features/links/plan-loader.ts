@@ -1,21 +1,25 @@
-import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
+import { readCloneState, readFailureCode, readReservedVmids } from '../../guests/index.ts';
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
+import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { unlessScanSuperseded } from '../../inventory/record/recorder.ts';
+import { finalPhases } from '../../jobs/index.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions, type Permissions } from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus, getNextId } from '../../proxmox/endpoints/cluster.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import { finalPhases } from '../../jobs/rows.ts';
-import type { PlanRequest } from '../replication/plan/types.ts';
-import { readRetired } from '../replication/scan.ts';
-import { readFailureCode, readCloneState } from '../../guests/step-state.ts';
-import { readReservedVmids } from '../../guests/phases/allocate.ts';
-import { confirmLinkedCluster, getClient, loadLinkSide, observeLinkedCluster, type LinkContext } from './context.ts';
+import { readRetired, type PlanRequest } from '../replication/index.ts';
+import {
+  confirmLinkedCluster,
+  getClient,
+  loadLinkSide,
+  observeLinkedCluster,
+  type LinkContext,
+} from './context.ts';
 import { mapName, type Link, type LinkEndpoint } from './link.ts';
+import { planLink } from './plan/planner.ts';
 import { toNetworkPath } from './plan/privileges.ts';
 import type { EndpointFacts, LinkPlan, LinkPlanInput, RejectedTransfer } from './plan/types.ts';
-import { planLink } from './plan/planner.ts';
 import { recordStaleLocks } from './stale-locks.ts';
 
 export interface LinkPlanOptions {
@@ -36,7 +40,11 @@ export interface LinkPlanResult {
  * Looks at both ends and plans. A plan that has something to send is made again by what the target's nodes say: with a
  * lost database nothing else would tell that a copy is there already.
  */
-export async function loadLinkPlan(tools: LinkContext, link: Link, survey: LinkPlanOptions): Promise<LinkPlanResult> {
+export async function loadLinkPlan(
+  tools: LinkContext,
+  link: Link,
+  survey: LinkPlanOptions,
+): Promise<LinkPlanResult> {
   const target = await observeLinkedCluster(tools, link.to, survey.signal);
   const input = await loadPlanInput(tools, { link, target, survey });
   const plan = planLink(input);
@@ -52,26 +60,34 @@ interface PlanInputQuery {
   survey: LinkPlanOptions;
 }
 
-async function loadPlanInput(tools: LinkContext, { link, target, survey }: PlanInputQuery): Promise<LinkPlanInput> {
+async function loadPlanInput(
+  tools: LinkContext,
+  { link, target, survey }: PlanInputQuery,
+): Promise<LinkPlanInput> {
   const { observation, request, signal } = survey;
   const { prisma } = tools.store;
   const names = listNames(observation, link);
   await unlessScanSuperseded(tools.store, target, (store) =>
-    recordStaleLocks({ store, client: getClient(tools, link.to), observation: target, signal }, new Date(tools.clock.now())),
+    recordStaleLocks(
+      { store, client: getClient(tools, link.to), observation: target, signal },
+      new Date(tools.clock.now()),
+    ),
   );
   const cluster = await prisma.cluster.findUnique({ where: { id: link.to }, select: { paused: true } });
   const leftovers = await prisma.looseGuest.findMany({ where: { clusterId: link.to, role: 'TRANSFER' } });
-  const [source, end, entries, bridges, firstVmid, claimed, running, rejections, retired] = await Promise.all([
-    loadLinkSide(tools, observation),
-    loadLinkSide(tools, target),
-    probeEndpoints(tools, { link, paths: listPaths(names), signal }),
-    readBridges(tools, { link, target, survey }),
-    readFirstVmid(tools, link, signal),
-    readReservedVmids(prisma, link.to),
-    readRunning(tools, link),
-    readRejectedTransfers(tools, link),
-    readRetired(prisma, link.from),
-  ]);
+  const [source, end, entries, bridges, firstVmid, claimed, running, rejections, retired] = await Promise.all(
+    [
+      loadLinkSide(tools, observation),
+      loadLinkSide(tools, target),
+      probeEndpoints(tools, { link, paths: listPaths(names), signal }),
+      readBridges(tools, { link, target, survey }),
+      readFirstVmid(tools, link, signal),
+      readReservedVmids(prisma, link.to),
+      readRunning(tools, link),
+      readRejectedTransfers(tools, link),
+      readRetired(prisma, link.from),
+    ],
+  );
   return {
     link,
     source: { ...source, isRoot: getClient(tools, link.from).isRoot },
@@ -131,7 +147,10 @@ async function readRunning({ store }: LinkContext, { from, to }: Link): Promise<
 }
 
 /** The last transfer of each original, where it was refused in a way that a repeat does not change. */
-async function readRejectedTransfers({ store }: LinkContext, { from, to }: Link): Promise<RejectedTransfer[]> {
+async function readRejectedTransfers(
+  { store }: LinkContext,
+  { from, to }: Link,
+): Promise<RejectedTransfer[]> {
   const steps = await store.prisma.replicationStep.findMany({
     where: { clusterId: from, remoteClusterId: to, phase: { in: ['DONE', 'FAILED'] } },
     orderBy: { id: 'asc' },

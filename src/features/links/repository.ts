@@ -1,6 +1,6 @@
 import type { LinkState } from '../../../prisma/generated/sqlite/client.ts';
+import { JobError } from '../../jobs/index.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
-import { JobError } from '../../jobs/errors.ts';
 import type { LinkContext } from './context.ts';
 import { linkRulesSchema, parseLinkRules, type Link, type LinkRules } from './link.ts';
 
@@ -17,11 +17,14 @@ export async function readLinks({ links, store, logger }: ReadContext): Promise<
 }
 
 /** The same way with other rules. Pure. */
-export function applyRules({ from, to, token, fingerprint, entries }: Link, rules: LinkRules): Link {
+function applyRules({ from, to, token, fingerprint, entries }: Link, rules: LinkRules): Link {
   return { from, to, token, fingerprint, entries, ...rules };
 }
 
-function parseStored({ fromId, toId, rules }: LinkState, logger: ReadContext['logger']): LinkRules | undefined {
+function parseStored(
+  { fromId, toId, rules }: LinkState,
+  logger: ReadContext['logger'],
+): LinkRules | undefined {
   const parsed = linkRulesSchema.safeParse(JSON.parse(rules ?? '{}'));
   if (parsed.success) return parsed.data;
   const faults = parsed.error.issues;

@@ -1,7 +1,7 @@
-import { findNextRunTime } from '../replication/policy/timing.ts';
 import type { Database } from '../../store/database.ts';
-import type { Link } from './link.ts';
+import { findNextRunTime } from '../replication/index.ts';
 import type { LinksOptions } from './context.ts';
+import type { Link } from './link.ts';
 import type { LinkPlan, LinkReasonCode } from './plan/types.ts';
 import { toLinkStateKey } from './repository.ts';
 
@@ -38,7 +38,11 @@ export async function findDueSlot(
 }
 
 /** Whether a turn ends with this plan: it goes on while something that is passing keeps a template from being sent. Pure. */
-export function isSlotComplete({ since }: ScheduleSlot, { lines }: Pick<LinkPlan, 'lines'>, now: number): boolean {
+export function isSlotComplete(
+  { since }: ScheduleSlot,
+  { lines }: Pick<LinkPlan, 'lines'>,
+  now: number,
+): boolean {
   const waits = lines.some(({ reason }) => reason !== undefined && transientReasons.has(reason.code));
   return !waits || now - since >= maxSlotMs;
 }

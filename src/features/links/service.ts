@@ -1,8 +1,16 @@
 import { confirmLinkedCluster, observeLinkedCluster, type LinkContext } from './context.ts';
 import type { Link } from './link.ts';
-import { checkLinkEndpoints } from './plan/privileges.ts';
-import { filterLinks, previewRules, readLinks, resetRules, setRules, type LinkFilter, type LinkKey } from './repository.ts';
 import { loadLinkPlan, type LinkPlanResult } from './plan-loader.ts';
+import { checkLinkEndpoints } from './plan/privileges.ts';
+import {
+  filterLinks,
+  previewRules,
+  readLinks,
+  resetRules,
+  setRules,
+  type LinkFilter,
+  type LinkKey,
+} from './repository.ts';
 
 /** Links as the API asks for them. */
 export interface LinkService {
@@ -13,7 +21,7 @@ export interface LinkService {
   /** Sets the rules of a link, in place of the clusters file's. @throws InvalidPolicyError, ReplicationError */
   set(name: LinkKey, rules: unknown): Promise<Link>;
   /** The link as other rules would have it, and what they would lead to. @throws InvalidPolicyError, ReplicationError */
-  tryOut(name: LinkKey, rules: unknown): Promise<{ readonly link: Link; readonly plan: LinkPlanResult }>;
+  preview(name: LinkKey, rules: unknown): Promise<{ readonly link: Link; readonly plan: LinkPlanResult }>;
   /** Lets the clusters file's rules hold again. @throws ReplicationError */
   reset(name: LinkKey): Promise<Link>;
 }
@@ -28,7 +36,7 @@ export function createLinkService(tools: LinkContext): LinkService {
     list: () => readLinks(tools),
     plan: async (ends) => Promise.all(filterLinks(await readLinks(tools), ends).map(plan)),
     set: (name, rules) => setRules(tools, name, rules),
-    tryOut: async (name, rules) => {
+    preview: async (name, rules) => {
       const link = await previewRules(tools, name, rules);
       return { link, plan: await plan(link) };
     },
@@ -53,11 +61,11 @@ export async function diagnoseLinks(service: LinkService, from: string): Promise
 }
 
 function toDiagnosis({ plan, input }: LinkPlanResult): LinkDiagnosis {
-  const { to: toClusterId, held, lines } = plan;
+  const { to: toClusterId, blocker, lines } = plan;
   return {
     toClusterId,
-    errorCode: held?.code ?? null,
-    errorMessage: held?.message ?? null,
+    errorCode: blocker?.code ?? null,
+    errorMessage: blocker?.message ?? null,
     entries: checkLinkEndpoints(input).map(({ address, fault }) => ({ address, fault: fault ?? null })),
     lines: lines.map(({ status: state, reason }) => ({ state, reason: reason?.message ?? null })),
   };

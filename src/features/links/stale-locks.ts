@@ -1,12 +1,10 @@
-import { toRowKind } from '../../inventory/template-rows.ts';
+import { cloneTypes, inspectVmid, readClaimedVmids, type GuestInspection } from '../../guests/index.ts';
 import { listOnlineNodes, type ClusterObservation, type ObservedGuest } from '../../inventory/observation.ts';
+import { toRowKind } from '../../inventory/template-rows.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import { inspectVmid, type GuestInspection } from '../../guests/inspection.ts';
-import { cloneTypes } from '../../guests/tasks.ts';
-import { readClaimedVmids } from '../../guests/phases/allocate.ts';
+import type { RecordedScan } from '../replication/index.ts';
 import { hasRunningTask, toTransferClone } from './leftover-clones.ts';
-import type { RecordedScan } from '../replication/runtime.ts';
 
 /**
  * After a scan: what broken copies and transfers have left locked in a cluster, at either end of a link. No API account may
@@ -33,11 +31,15 @@ export async function recordStaleLocks(stock: RecordedScan, now: Date): Promise<
     const found = await diagnoseLock(stock, guest);
     // By now its id may be another guest's, which nobody is to remove.
     if (known && found === 'NONE') await deleteLeftoverRecords(store, [known]);
-    if (!known && typeof found === 'object') await recordStaleLock(stock, { guest, reason: found.reason, now });
+    if (!known && typeof found === 'object')
+      await recordStaleLock(stock, { guest, reason: found.reason, now });
   }
 }
 
-async function deleteLeftoverRecords(store: RecordedScan['store'], rows: readonly { id: number }[]): Promise<void> {
+async function deleteLeftoverRecords(
+  store: RecordedScan['store'],
+  rows: readonly { id: number }[],
+): Promise<void> {
   const id = { in: rows.map((row) => row.id) };
   await store.transaction(({ looseGuest }) => looseGuest.deleteMany({ where: { id } }));
 }
@@ -49,7 +51,10 @@ interface StaleLock {
 }
 
 /** Two scans may find it at once: it is booked, and told, once. */
-async function recordStaleLock({ store, observation }: RecordedScan, { guest, reason, now }: StaleLock): Promise<void> {
+async function recordStaleLock(
+  { store, observation }: RecordedScan,
+  { guest, reason, now }: StaleLock,
+): Promise<void> {
   const { clusterId } = observation;
   const { vmid, node } = guest;
   const place = { clusterId, vmid, node, name: guest.name ?? `VM ${vmid}` };
@@ -80,12 +85,12 @@ export type LockDiagnosis = { reason: string } | 'NONE' | 'UNKNOWN';
 /** Locks that copies and transfers hold. */
 const copyLocks: ReadonlySet<string | undefined> = new Set(['clone', 'create', 'migrate']);
 
-export function hasCopyLock({ lock }: Pick<ObservedGuest, 'lock'>): boolean {
+function hasCopyLock({ lock }: Pick<ObservedGuest, 'lock'>): boolean {
   return copyLocks.has(lock);
 }
 
 /** Says why a guest with such a lock keeps it. */
-export async function diagnoseLock(stock: RecordedScan, guest: ObservedGuest): Promise<LockDiagnosis> {
+async function diagnoseLock(stock: RecordedScan, guest: ObservedGuest): Promise<LockDiagnosis> {
   try {
     return guest.lock === 'create' ? await diagnoseStub(stock, guest) : await diagnoseClone(stock, guest);
   } catch (error) {

@@ -1,6 +1,6 @@
 import type { Database } from '../../store/database.ts';
-import { inQuietHours } from './policy/timing.ts';
 import { replicationPolicySchema, type EffectivePolicy, type ReplicationPolicy } from './policy/policy.ts';
+import { inQuietHours } from './policy/timing.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 
 /** The policy that holds for a cluster now; a paused cluster's is paused. */
@@ -55,7 +55,11 @@ interface StoredPolicy {
   updatedAt: Date;
 }
 
-function choosePolicy(engine: ReplicationRuntime, clusterId: string, stored: StoredPolicy | null): EffectivePolicy {
+function choosePolicy(
+  engine: ReplicationRuntime,
+  clusterId: string,
+  stored: StoredPolicy | null,
+): EffectivePolicy {
   const policy = stored === null ? undefined : parseStored(engine, stored);
   if (stored !== null && policy !== undefined) {
     return { clusterId, policy, source: 'STORED', storedAt: stored.updatedAt };

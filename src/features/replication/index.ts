@@ -4,4 +4,73 @@
  * the Replicator, through which the API and other features request, inspect and cancel runs.
  */
 
-export {};
+export { replicaStepHandler } from './handlers/replica-step.ts';
+export { createReplicationRunHandler } from './handlers/replication-run.ts';
+export {
+  computePlacementStatus,
+  formerMemberCode,
+  hasPlacements,
+  isPlacementNode,
+  noGuestsVisibleCode,
+  selectDecision,
+  selectLatestStep,
+  selectReplica,
+  type PlacementStatus,
+} from './placement-status.ts';
+export {
+  buildClusterModel,
+  type ClusterModel,
+  type ObservedPlanTemplate,
+  type PlanTemplate,
+} from './plan/cluster-model.ts';
+export { findSourceBlocker, isRequested } from './plan/placement-rules.ts';
+export { planReplication } from './plan/planner.ts';
+export type {
+  DeferralReason,
+  PendingOriginalRemoval,
+  PlanInput,
+  PlannedPlacement,
+  PlannedPlacementStatus,
+  PlanRequest,
+  PlanRow,
+} from './plan/types.ts';
+export {
+  defaultPolicy,
+  replicationPolicySchema,
+  type EffectivePolicy,
+  type ReplicationPolicy,
+} from './policy/policy.ts';
+export { formatReplicaName, sanitizeGuestName } from './policy/replica-name.ts';
+export {
+  channelTagPrefix,
+  computeReplicaTags,
+  normalizeTag,
+  type ReplicaTags,
+} from './policy/replica-tags.ts';
+export { matchesSelector, type SelectableTemplate } from './policy/selection.ts';
+export { findNextRunTime, findQuietEnd } from './policy/timing.ts';
+export { InvalidPolicyError, validatePolicy, type PolicyIssue } from './policy/validation.ts';
+export { readRunWaits, type RunWait } from './run-waits.ts';
+export {
+  createReplicationRuntime,
+  type PlannedStepSpec,
+  type PlannerContext,
+  type PlannerResult,
+  type RecordedScan,
+  type ReplicationHooks,
+  type ReplicationRuntime,
+  type ReplicatorOptions,
+} from './runtime.ts';
+export { readRetired } from './scan.ts';
+export { createReplicator } from './service.ts';
+export type {
+  DeferredRemoval,
+  PlanLine,
+  PlanPreview,
+  PolicyChangeResult,
+  RemovalResult,
+  ReplicaRemoval,
+  Replicator,
+  ScanReport,
+  Schedule,
+} from './types.ts';

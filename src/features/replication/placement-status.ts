@@ -4,9 +4,9 @@ import type {
   StepPhase,
   TemplateState,
 } from '../../../prisma/generated/sqlite/enums.ts';
+import { isNotReused } from '../../inventory/lineage/sql.ts';
 import type { RowRef } from '../../store/sql/row-ref.ts';
 import { all, sql, type Sql } from '../../store/sql/sql.ts';
-import { isNotReused } from '../../inventory/lineage/sql.ts';
 
 /** What is the case for an original on a node. */
 export type PlacementStatus =
@@ -75,7 +75,7 @@ export function selectReplica(
   { original, node }: { original: RowRef; node: RowRef },
   write: (replica: RowRef) => Sql,
 ): Sql {
-  const replica = node.beside('Template');
+  const replica = node.sibling('Template');
   const isThere = all([
     sql`${replica.column('clusterId')} = ${original.column('clusterId')}`,
     sql`${replica.column('sourceVmid')} = ${original.column('vmid')}`,
@@ -96,7 +96,7 @@ export function selectLatestStep(
   { original, node }: { original: RowRef; node: RowRef },
   write: (step: RowRef) => Sql,
 ): Sql {
-  const step = node.beside('ReplicationStep');
+  const step = node.sibling('ReplicationStep');
   const copiesThere = all([
     sql`${step.column('clusterId')} = ${original.column('clusterId')}`,
     sql`${step.column('sourceVmid')} = ${original.column('vmid')}`,
@@ -111,7 +111,7 @@ export function selectDecision(
   { original, node }: { original: RowRef; node: RowRef },
   write: (verdict: RowRef) => Sql,
 ): Sql {
-  const verdict = node.beside('PlanVerdict');
+  const verdict = node.sibling('PlanVerdict');
   const isAbout = all([
     sql`${verdict.column('clusterId')} = ${original.column('clusterId')}`,
     sql`${verdict.column('sourceVmid')} = ${original.column('vmid')}`,

@@ -1,13 +1,13 @@
 import { toRowKind } from '../../inventory/template-rows.ts';
-import { getCluster, type EngineCluster } from '../../jobs/runtime.ts';
-import type { PlannedPlacement, PlannedStep, PlanRequest } from './plan/types.ts';
+import { getCluster, type EngineCluster } from '../../jobs/index.ts';
 import { isRequested } from './plan/placement-rules.ts';
+import type { PlannedPlacement, PlannedStep, PlanRequest } from './plan/types.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
-import type { PlanPreview, PlanLine, ReplicationRequest } from './types.ts';
 import { describeRemovals, partitionRemovals } from './removals.ts';
-import { scanAndPlan, type ClusterPlan } from './scan.ts';
 import { validateRequest } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
+import { scanAndPlan, type ClusterPlan } from './scan.ts';
+import type { PlanPreview, PlanLine, ReplicationRequest } from './types.ts';
 
 /**
  * What a request would do: surveys the clusters, writes what was seen, begins nothing.
@@ -35,8 +35,8 @@ async function toPreview(
   { plan, observation }: ClusterPlan,
   request: PlanRequest,
 ): Promise<PlanPreview> {
-  const { held, removals, laterRemovals } = plan;
-  const error = held === undefined ? {} : { errorCode: held.code, errorMessage: held.message };
+  const { blocker, removals, laterRemovals } = plan;
+  const error = blocker === undefined ? {} : { errorCode: blocker.code, errorMessage: blocker.message };
   const asked = plan.placements.filter(({ sourceVmid: vmid, node }) =>
     isRequested(request, { source: { vmid }, node }),
   );

@@ -1,11 +1,16 @@
-import { runIdempotent } from '../../jobs/submission.ts';
-import { previewPlan } from './plan-preview.ts';
+import {
+  getCluster,
+  runIdempotent,
+  wakeWorker,
+  type EngineCluster,
+  type JobRuntime,
+} from '../../jobs/index.ts';
 import { applyPause, readPolicies } from './effective-policy.ts';
-import { getCluster, wakeWorker, type EngineCluster, type JobRuntime } from '../../jobs/runtime.ts';
+import { previewPlan } from './plan-preview.ts';
 import type { EffectivePolicy, ReplicationPolicy } from './policy/policy.ts';
 import { findUnknownPolicyNames, validatePolicy } from './policy/validation.ts';
-import type { PolicyChange, PolicyChangeResult } from './types.ts';
 import type { ReplicationRuntime } from './runtime.ts';
+import type { PolicyChange, PolicyChangeResult } from './types.ts';
 
 /**
  * Stores the policy of a cluster: from the next plan on it stands over the clusters file's, as a whole. A dry run stores
@@ -13,7 +18,10 @@ import type { ReplicationRuntime } from './runtime.ts';
  * @throws InvalidPolicyError
  * @throws ReplicationError CLUSTER_NOT_FOUND, IDEMPOTENCY_CONFLICT
  */
-export async function setPolicy(engine: ReplicationRuntime, change: PolicyChange): Promise<PolicyChangeResult> {
+export async function setPolicy(
+  engine: ReplicationRuntime,
+  change: PolicyChange,
+): Promise<PolicyChangeResult> {
   const { clusterId, idempotencyKey, dryRun = false } = change;
   const cluster = getCluster(engine, clusterId);
   const policy = validatePolicy(change.policy);
@@ -61,7 +69,11 @@ async function checkPolicyNames(
     state: { not: 'MISSING' },
   } as const;
   const templates = await prisma.template.findMany({ where: originals, select: { vmid: true, name: true } });
-  return findUnknownPolicyNames(policy, { nodes: listNames(nodes), storages: listNames(storages), templates });
+  return findUnknownPolicyNames(policy, {
+    nodes: listNames(nodes),
+    storages: listNames(storages),
+    templates,
+  });
 }
 
 async function storePolicy(

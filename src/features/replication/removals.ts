@@ -1,19 +1,28 @@
 import type { Template } from '../../../prisma/generated/sqlite/client.ts';
-import { describeHidden, inspectVmid } from '../../guests/inspection.ts';
-import { checkOriginalRemoval, checkRemoval } from '../../guests/removal/blockers.ts';
-import { findConfirmationError } from '../../guests/removal/confirmation.ts';
+import {
+  checkOriginalRemoval,
+  checkRemoval,
+  checkRepurposed,
+  describeHidden,
+  findConfirmationError,
+  inspectVmid,
+  toNewStep,
+  toRemoveStepSpec,
+  type RemovalTarget,
+  type RetiredOriginal,
+} from '../../guests/index.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
-import { JobError } from '../../jobs/errors.ts';
-import type { Engine } from '../../jobs/handlers.ts';
-import { createToken } from '../../jobs/identifiers.ts';
+import {
+  createToken,
+  getCluster,
+  JobError,
+  submitRun,
+  type Engine,
+  type EngineCluster,
+} from '../../jobs/index.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import { submitRun } from '../../jobs/submission.ts';
-import { getCluster, type EngineCluster } from '../../jobs/runtime.ts';
-import { toNewStep, toRemoveStepSpec, type RemovalTarget } from '../../guests/step-spec.ts';
-import type { RetiredOriginal } from '../../guests/step-state.ts';
 import type { DeferredRemoval, KeepReason, RemovalRequest, RemovalResult, ReplicaRemoval } from './types.ts';
-import { checkRepurposed } from '../../guests/ownership.ts';
 
 type RequestedRemoval = RemovalTarget & ReplicaRemoval;
 
@@ -69,16 +78,10 @@ function toRequestedRemoval(
   { clusterId, vmid }: { clusterId: string; vmid: number },
 ): RequestedRemoval {
   if (row === undefined || row.node === null) {
-    throw new JobError(
-      'TEMPLATE_NOT_FOUND',
-      `Cluster ${clusterId} has no template ${vmid}; scan it first.`,
-    );
+    throw new JobError('TEMPLATE_NOT_FOUND', `Cluster ${clusterId} has no template ${vmid}; scan it first.`);
   }
   if (!row.isReplica || row.sourceVmid === null) {
-    throw new JobError(
-      'NOT_A_REPLICA',
-      `Template ${vmid} is an original; only replicas are removed.`,
-    );
+    throw new JobError('NOT_A_REPLICA', `Template ${vmid} is an original; only replicas are removed.`);
   }
   if (row.isClassTemplate) {
     const owner = row.classId === null ? 'a class' : `class ${row.classId}`;

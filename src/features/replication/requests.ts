@@ -1,19 +1,28 @@
 import { z } from 'zod';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { readTemplateRows } from '../../inventory/template-rows.ts';
-import { JobError } from '../../jobs/errors.ts';
-import type { ManualTrigger, RunRow } from '../../jobs/rows.ts';
+import {
+  announceRuns,
+  getCluster,
+  JobError,
+  runIdempotent,
+  type EngineCluster,
+  type JobRuntime,
+  type ManualTrigger,
+  type RunRow,
+} from '../../jobs/index.ts';
 import { didYouMean } from '../../lib/suggestions.ts';
 import type { Database } from '../../store/database.ts';
-import { runIdempotent } from '../../jobs/submission.ts';
-import { announceRuns, getCluster, type EngineCluster, type JobRuntime } from '../../jobs/runtime.ts';
 import type { PlacementKey } from './plan/types.ts';
-import type { ReplicationRequest } from './types.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import { scanOnce } from './scan.ts';
+import type { ReplicationRequest } from './types.ts';
 
 /** Asks for runs of every cluster that a request means. @throws ReplicationError */
-export async function requestReplication(engine: ReplicationRuntime, request: ReplicationRequest): Promise<RunRow[]> {
+export async function requestReplication(
+  engine: ReplicationRuntime,
+  request: ReplicationRequest,
+): Promise<RunRow[]> {
   const ids = request.clusterId === undefined ? [...engine.clusters.keys()] : [request.clusterId];
   const clusters = ids.map((id) => getCluster(engine, id));
   const { idempotencyKey, ...input } = request;
@@ -52,7 +61,7 @@ export async function queueReplication(engine: JobRuntime, request: ClusterReque
  * A request that comes while a run of its kind (asked for by somebody, or by the clock) is queued becomes part of it; one
  * that runs already is not changed any more.
  */
-export async function joinOrQueue(
+async function joinOrQueue(
   { clock }: JobRuntime,
   database: Database,
   { clusterId, request }: ClusterRequest,
@@ -82,7 +91,11 @@ export async function joinOrQueue(
 }
 
 /** Retries a replication run by planning the same scope again. */
-export async function retryReplication(engine: JobRuntime, run: RunRow, trigger: ManualTrigger): Promise<RunRow> {
+export async function retryReplication(
+  engine: JobRuntime,
+  run: RunRow,
+  trigger: ManualTrigger,
+): Promise<RunRow> {
   const { vmids, nodes, places } = storedRequestSchema.parse(JSON.parse(run.request));
   // Its names were checked when it was asked for, of several clusters perhaps.
   return queueReplication(engine, {
@@ -128,7 +141,10 @@ function mergePlacements(a: readonly PlacementKey[], b: readonly PlacementKey[])
   return [...new Map([...a, ...b].map((place) => [`${place.vmid} ${place.node}`, place])).values()];
 }
 
-function mergeLists<Item>(a: readonly Item[] | undefined, b: readonly Item[] | undefined): Item[] | undefined {
+function mergeLists<Item>(
+  a: readonly Item[] | undefined,
+  b: readonly Item[] | undefined,
+): Item[] | undefined {
   return a === undefined || b === undefined ? undefined : [...new Set([...a, ...b])];
 }
 
@@ -233,7 +249,10 @@ function findUnknownName(known: readonly ClusterNames[], scope: RequestScope): J
   return new JobError('NODE_NOT_FOUND', message, { field });
 }
 
-function describeVmid(vmid: number, { known, where }: { known: readonly ClusterNames[]; where: string }): string {
+function describeVmid(
+  vmid: number,
+  { known, where }: { known: readonly ClusterNames[]; where: string },
+): string {
   const copies = known.find(({ replicas }) => replicas.has(vmid));
   const source = copies?.replicas.get(vmid);
   if (copies)

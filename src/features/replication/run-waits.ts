@@ -1,7 +1,5 @@
 import type { Cluster, Lease } from '../../../prisma/generated/sqlite/client.ts';
-import { isOwnerDead } from '../../jobs/identifiers.ts';
-import { clusterLeaseName } from '../../jobs/lease.ts';
-import { finalPhases, type RunRow, type StepRow } from '../../jobs/rows.ts';
+import { clusterLeaseName, finalPhases, isOwnerDead, type RunRow, type StepRow } from '../../jobs/index.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Store } from '../../store/store.ts';
 import type { EffectivePolicy, ReplicationPolicy } from './policy/policy.ts';
@@ -19,7 +17,10 @@ export interface RunWaitSources {
 }
 
 /** What holds runs, by their numbers; nothing for those that are over, under way, or about to begin. */
-export async function readRunWaits(sources: RunWaitSources, runIds: readonly number[]): Promise<Map<number, RunWait>> {
+export async function readRunWaits(
+  sources: RunWaitSources,
+  runIds: readonly number[],
+): Promise<Map<number, RunWait>> {
   const { prisma } = sources.store;
   const runs = await prisma.replicationRun.findMany({
     where: { id: { in: [...runIds] }, status: { not: 'FINISHED' } },
@@ -131,7 +132,9 @@ export function findRunWait(facts: RunWaitFacts): RunWait | undefined {
   if (dead !== undefined) return dead;
   const isMoving = steps.some(({ phase, notBefore }) => phase !== 'PLANNED' && !isLater(notBefore, now));
   if (isMoving) return undefined;
-  return findPause(facts) ?? (run.status === 'QUEUED' ? findQueue(facts) : undefined) ?? findRetryBackoff(facts);
+  return (
+    findPause(facts) ?? (run.status === 'QUEUED' ? findQueue(facts) : undefined) ?? findRetryBackoff(facts)
+  );
 }
 
 function isLater(notBefore: Date | null, now: number): boolean {

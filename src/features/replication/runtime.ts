@@ -1,15 +1,20 @@
-import { type JobIntervals, type JobRuntimeOptions, type JobRuntime, createJobRuntime } from '../../jobs/runtime.ts';
+import type { StepSpec } from '../../guests/index.ts';
 import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
-import type { PendingOriginalRemoval, DeferralReason, PlanRequest } from './plan/types.ts';
-import { type Limiter, createLimiter } from '../../lib/concurrency.ts';
-import type { RunContext } from '../../jobs/handlers.ts';
-import type { Store } from '../../store/store.ts';
-import type { ProxmoxClient } from '../../proxmox/client.ts';
-import type { Random } from '../../lib/clock.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
-import type { StepSpec } from '../../guests/step-spec.ts';
-import type { StepPhase } from '../../jobs/rows.ts';
+import {
+  createJobRuntime,
+  type JobIntervals,
+  type JobRuntime,
+  type JobRuntimeOptions,
+  type RunContext,
+  type StepPhase,
+} from '../../jobs/index.ts';
+import type { Random } from '../../lib/clock.ts';
+import { type Limiter, createLimiter } from '../../lib/concurrency.ts';
+import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
+import type { Store } from '../../store/store.ts';
+import type { PendingOriginalRemoval, DeferralReason, PlanRequest } from './plan/types.ts';
 
 /** Intervals in milliseconds. */
 export interface ReplicationIntervals extends JobIntervals {
@@ -36,7 +41,9 @@ export interface ReplicationHooks {
   /** Loads the families, which decide whether a template may replace the copies of another. */
   loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
   /** Lists the originals that are pending removal, each with its blocker if it has one. */
-  listOriginalRemovals(clusterId: string): Promise<readonly (PendingOriginalRemoval & { stays?: DeferralReason })[]>;
+  listOriginalRemovals(
+    clusterId: string,
+  ): Promise<readonly (PendingOriginalRemoval & { stays?: DeferralReason })[]>;
 }
 
 /** The job runtime, extended with the settings for scanning and planning. */
@@ -56,7 +63,10 @@ export interface ReplicationRunContext extends Omit<RunContext, 'engine'> {
 const maxConcurrentScans = 8;
 
 /** Applies the defaults to the options. */
-export function createReplicationRuntime(options: ReplicatorOptions, hooks: ReplicationHooks): ReplicationRuntime {
+export function createReplicationRuntime(
+  options: ReplicatorOptions,
+  hooks: ReplicationHooks,
+): ReplicationRuntime {
   const runtime = createJobRuntime(options);
   return {
     ...runtime,
@@ -87,9 +97,9 @@ export type PlannedStepSpec = StepSpec & { readonly adoptedIn?: StepPhase };
 
 /** What a part of the house adds to a pass. */
 export interface PlannerResult {
-  readonly orders: readonly PlannedStepSpec[];
+  readonly steps: readonly PlannedStepSpec[];
   /** Called in the transaction that writes the orders as steps: what holds only once they are there. */
-  also?(database: Database): Promise<void>;
+  onCreated?(database: Database): Promise<void>;
 }
 
 /** A scan of a cluster that was recorded. */

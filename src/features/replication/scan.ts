@@ -1,27 +1,25 @@
+import { readFailureCode } from '../../guests/index.ts';
 import { readClusterFacts, type ClusterFacts } from '../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
-import { recordObservation, unlessScanSuperseded, type RecordSummary } from '../../inventory/record/recorder.ts';
+import {
+  recordObservation,
+  unlessScanSuperseded,
+  type RecordSummary,
+} from '../../inventory/record/recorder.ts';
 import { confirmObservation } from '../../inventory/scan/confirmation.ts';
 import { observeCluster } from '../../inventory/scan/scanner.ts';
-import {
-  readTrackedTemplates,
-  readTemplateRows,
-  type ClusterKey,
-} from '../../inventory/template-rows.ts';
-import { guardStore, type Lease } from '../../jobs/lease.ts';
-import { finalPhases } from '../../jobs/rows.ts';
+import { readTrackedTemplates, readTemplateRows, type ClusterKey } from '../../inventory/template-rows.ts';
+import { finalPhases, guardStore, type EngineCluster, type Lease } from '../../jobs/index.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
-import type { EngineCluster } from '../../jobs/runtime.ts';
+import { readPolicy } from './effective-policy.ts';
 import { diffPlacementDecisions } from './plan/decisions.ts';
 import { planReplication } from './plan/planner.ts';
 import type { PastRejection, Plan, PlanRequest } from './plan/types.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
-import { readPolicy } from './effective-policy.ts';
 import type { ReplicationRunContext, ReplicationRuntime } from './runtime.ts';
-import { readFailureCode } from '../../guests/step-state.ts';
 
 export interface ScanOptions {
   engine: ReplicationRuntime;
@@ -32,7 +30,7 @@ export interface ScanOptions {
   /** While a lease is held: what is recorded is written under it. */
   lease?: Pick<Lease, 'guard'>;
   /** Where the cluster waits until others are read; the engine's unless told. */
-  places?: Pick<Limiter, 'run'>;
+  limiter?: Pick<Limiter, 'run'>;
   signal?: AbortSignal;
 }
 
@@ -53,8 +51,8 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   const policy = options.policy ?? (await readPolicy(engine, cluster.id));
   const first = await observe(options);
   // What was refused before may be possible by now: only what is read next can tell.
-  const draft = await computePlan(options, { observation: first, policy, anew: true });
-  if (isIdle(draft) && (request === undefined || draft.held !== undefined)) {
+  const draft = await computePlan(options, { observation: first, policy, ignoreRejections: true });
+  if (isIdle(draft) && (request === undefined || draft.blocker !== undefined)) {
     await record(options, first);
     const plan = await computePlan(options, { observation: first, policy });
     // What was recorded may have told something new: that a template was none in between, say.
@@ -87,7 +85,7 @@ async function readFacts(
   { observation, policy }: PlanSources,
 ): Promise<ClusterFacts | undefined> {
   const { cluster, signal } = options;
-  const { steps } = await computePlan(options, { observation, policy, anew: true });
+  const { steps } = await computePlan(options, { observation, policy, ignoreRejections: true });
   if (steps.length === 0) return undefined;
   const vmids = new Set(steps.flatMap(({ sourceVmid, copyVmid }) => [sourceVmid, copyVmid]));
   const guests = observation.templates.flatMap(({ vmid, details }) =>
@@ -102,7 +100,7 @@ export function scanOnce(
   options: ScanOptions,
 ): Promise<{ observation: ClusterObservation; summary: RecordSummary }> {
   const { engine, cluster } = options;
-  return engine.tracing.follow({ name: 'scan', about: { cluster: cluster.id } }, async () => {
+  return engine.tracing.withSpan({ name: 'scan', about: { cluster: cluster.id } }, async () => {
     const observation = await observe(options);
     return { observation, summary: await record(options, observation) };
   });
@@ -111,12 +109,12 @@ export function scanOnce(
 async function observe({
   engine,
   cluster,
-  places = engine.scanLimiter,
+  limiter = engine.scanLimiter,
   signal,
 }: ScanOptions): Promise<ClusterObservation> {
   const { client, cache, id: clusterId } = cluster;
   const known = await readTrackedTemplates(engine.store.prisma, await readKey(engine, clusterId));
-  return observeCluster({ client, clusterId, known, cache, clock: engine.clock, places, signal });
+  return observeCluster({ client, clusterId, known, cache, clock: engine.clock, limiter, signal });
 }
 
 /** Where a later scan is recorded already nothing follows from this one, and nobody is told of it. */
@@ -153,24 +151,24 @@ interface PlanSources {
   policy: ReplicationPolicy;
   facts?: ClusterFacts;
   /** As if nothing had been refused before. */
-  anew?: boolean;
+  ignoreRejections?: boolean;
 }
 
 async function computePlan(
   { engine, cluster, request }: ScanOptions,
-  { anew = false, ...basis }: PlanSources,
+  { ignoreRejections = false, ...basis }: PlanSources,
 ): Promise<Plan> {
   const { prisma } = engine.store;
   const unfinished = { clusterId: cluster.id, phase: { notIn: [...finalPhases] } };
-  const [rows, running, refusals, retired, leaving, findFamily] = await Promise.all([
+  const [rows, running, rejections, retired, leaving, findFamily] = await Promise.all([
     readTemplateRows(prisma, await readKey(engine, cluster.id)),
     prisma.replicationStep.findMany({ where: unfinished }),
-    anew ? [] : readRejections(prisma, cluster.id),
+    ignoreRejections ? [] : readRejections(prisma, cluster.id),
     readRetired(prisma, cluster.id),
-    engine.hooks.listOriginalRemovals( cluster.id),
+    engine.hooks.listOriginalRemovals(cluster.id),
     engine.hooks.loadFamilyLookup(cluster.id),
   ]);
-  return planReplication({ ...basis, rows, running, refusals, retired, leaving, findFamily, request });
+  return planReplication({ ...basis, rows, running, rejections, retired, leaving, findFamily, request });
 }
 
 function readKey({ store }: ReplicationRuntime, id: string): Promise<ClusterKey & { name: string }> {
@@ -179,7 +177,7 @@ function readKey({ store }: ReplicationRuntime, id: string): Promise<ClusterKey 
 }
 
 /** Copies that were refused for good, the last of each source and node, unless a later one was made. */
-export async function readRejections(
+async function readRejections(
   database: Pick<Database, 'replicationStep'>,
   clusterId: string,
 ): Promise<PastRejection[]> {

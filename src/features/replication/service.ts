@@ -1,21 +1,29 @@
-import { cancelRun, retryRun, waitForRun, waitUntilSettled } from '../../jobs/run-control.ts';
-import { requestReplication } from './requests.ts';
-import { resetPolicy, setPaused, setPolicy } from './policy-changes.ts';
-import { previewPlan } from './plan-preview.ts';
-import { removeReplicas } from './removals.ts';
-import { submitRun } from '../../jobs/submission.ts';
-import { getCluster } from '../../jobs/runtime.ts';
-import { readRunWaits, type RunWait } from './run-waits.ts';
-import { readProgress } from '../../jobs/progress.ts';
+import { toNewStep } from '../../guests/index.ts';
+import {
+  cancelRun,
+  getCluster,
+  readProgress,
+  retryRun,
+  startWorkers,
+  Stopped,
+  submitRun,
+  waitForRun,
+  waitUntilSettled,
+  withClusterLease,
+  type ClusterScheduler,
+  type Engine,
+  type JobHandlers,
+} from '../../jobs/index.ts';
 import { isPausedOrQuiet, readPolicies, readPolicy } from './effective-policy.ts';
+import { previewPlan } from './plan-preview.ts';
+import { resetPolicy, setPaused, setPolicy } from './policy-changes.ts';
+import { removeReplicas } from './removals.ts';
+import { requestReplication } from './requests.ts';
+import { readRunWaits, type RunWait } from './run-waits.ts';
+import type { ReplicationRuntime } from './runtime.ts';
+import { refreshPlan, scanOnce } from './scan.ts';
 import { readSchedule, runTimers } from './timers.ts';
 import type { Replicator, ScanReport } from './types.ts';
-import { refreshPlan, scanOnce } from './scan.ts';
-import { withClusterLease } from '../../jobs/heartbeat.ts';
-import { Stopped, type ClusterScheduler, type Engine, type JobHandlers } from '../../jobs/handlers.ts';
-import type { ReplicationRuntime } from './runtime.ts';
-import { toNewStep } from '../../guests/step-spec.ts';
-import { startWorkers } from '../../jobs/worker.ts';
 
 /** Makes a replicator; nothing happens until it is started. */
 export function createReplicator(runtime: ReplicationRuntime, handlers: JobHandlers): Replicator {
@@ -40,7 +48,7 @@ export function createReplicator(runtime: ReplicationRuntime, handlers: JobHandl
     removeReplicas: (request) => removeReplicas(engine, request),
     submit: async (run) => submitRun(engine, { ...run, steps: run.steps.map(toNewStep) }),
     progress: (runId) => readProgress(engine, runId),
-    findHolds: (runIds) => findRunWaits(engine, runIds),
+    findRunWaits: (runIds) => findRunWaits(engine, runIds),
     finished: (runId, waiting) => waitForRun(engine, runId, waiting),
     steps: (runId) =>
       engine.store.prisma.replicationStep.findMany({ where: { runId }, orderBy: { id: 'asc' } }),

@@ -1,9 +1,8 @@
-import { LeaseLostError, clusterLeaseName } from '../../jobs/lease.ts';
+import { clusterLeaseName, LeaseLostError, type EngineCluster } from '../../jobs/index.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
-import type { EngineCluster } from '../../jobs/runtime.ts';
+import { readPolicies, readPolicy } from './effective-policy.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { findNextRunTime, findNextScanTime, findQuietEnd, inQuietHours } from './policy/timing.ts';
-import { readPolicies, readPolicy } from './effective-policy.ts';
 import { queueReplication } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import { scanOnce } from './scan.ts';
@@ -40,15 +39,19 @@ async function hasUnfinishedRun({ store }: ReplicationRuntime, clusterId: string
  * Another server scans a cluster that went to it while this one waited for its turn to read, or read: what this one saw is not
  * written then.
  */
-async function scanIfAssigned(engine: ReplicationRuntime, cluster: EngineCluster, signal: AbortSignal): Promise<void> {
+async function scanIfAssigned(
+  engine: ReplicationRuntime,
+  cluster: EngineCluster,
+  signal: AbortSignal,
+): Promise<void> {
   const assertOurs = async () => {
     if (!cluster.isAssigned()) throw new LeaseLostError(clusterLeaseName(cluster.id));
   };
-  const places: Pick<Limiter, 'run'> = {
+  const limiter: Pick<Limiter, 'run'> = {
     run: (read, aborted) => engine.scanLimiter.run(() => assertOurs().then(read), aborted),
   };
   try {
-    await scanOnce({ engine, cluster, places, lease: { guard: assertOurs }, signal });
+    await scanOnce({ engine, cluster, limiter, lease: { guard: assertOurs }, signal });
   } catch (error) {
     if (!(error instanceof LeaseLostError)) throw error;
   }
@@ -73,7 +76,7 @@ export interface DueTimes {
 }
 
 /** The same for one cluster that is configured here. In quiet hours it is worth a look each minute whether they are over. */
-export async function readDueTimes(engine: ReplicationRuntime, clusterId: string): Promise<DueTimes> {
+async function readDueTimes(engine: ReplicationRuntime, clusterId: string): Promise<DueTimes> {
   const [cluster, policy] = await Promise.all([
     engine.store.prisma.cluster.findUnique({ where: { id: clusterId }, select: timerColumns }),
     readPolicy(engine, clusterId),
@@ -88,7 +91,10 @@ export async function readDueTimes(engine: ReplicationRuntime, clusterId: string
 }
 
 /** When the timers begin something next on one of these clusters. */
-export async function readSchedule(engine: ReplicationRuntime, clusterIds: readonly string[]): Promise<Schedule> {
+export async function readSchedule(
+  engine: ReplicationRuntime,
+  clusterIds: readonly string[],
+): Promise<Schedule> {
   const { store, intervals } = engine;
   const known = clusterIds.filter((id) => engine.clusters.has(id));
   const clusters = await store.prisma.cluster.findMany({

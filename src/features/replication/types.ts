@@ -1,10 +1,16 @@
-import type { OriginalBlocker } from '../../guests/removal/blockers.ts';
-import type { StepSpec } from '../../guests/step-spec.ts';
-import type { JobEvents } from '../../jobs/events.ts';
-import type { LeaseRequest, LeasedResources } from '../../jobs/heartbeat.ts';
-import type { RunProgress } from '../../jobs/progress.ts';
-import type { GuestKind, ManualTrigger, RunRow, RunTrigger, StepRow } from '../../jobs/rows.ts';
-import type { RunSpec } from '../../jobs/submission.ts';
+import type { OriginalBlocker, StepSpec } from '../../guests/index.ts';
+import type {
+  GuestKind,
+  JobEvents,
+  LeasedResources,
+  LeaseRequest,
+  ManualTrigger,
+  RunProgress,
+  RunRow,
+  RunSpec,
+  RunTrigger,
+  StepRow,
+} from '../../jobs/index.ts';
 import type { DeferralReason, PlacementKey, PlannedPlacementStatus } from './plan/types.ts';
 import type { EffectivePolicy } from './policy/policy.ts';
 import type { RunWait } from './run-waits.ts';
@@ -181,7 +187,7 @@ export interface Replicator {
   /** A run's progress and estimate. @throws ReplicationError RUN_NOT_FOUND */
   progress(runId: number): Promise<RunProgress>;
   /** What holds runs that are not finished, by their numbers: the others are under way, or about to begin. */
-  findHolds(runIds: readonly number[]): Promise<ReadonlyMap<number, RunWait>>;
+  findRunWaits(runIds: readonly number[]): Promise<ReadonlyMap<number, RunWait>>;
   /** Resolves when the run has finished. */
   finished(runId: number, options?: { signal?: AbortSignal }): Promise<RunRow>;
   /** Steps of a run in their order. */

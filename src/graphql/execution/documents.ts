@@ -1,11 +1,25 @@
 import { MaxTokensParserWLexer } from '@escape.tech/graphql-armor-max-tokens';
-import { GraphQLError, Kind, NoFragmentCyclesRule, NoSchemaIntrospectionCustomRule, NoUnusedFragmentsRule, specifiedRules, UniqueFragmentNamesRule, validate, type DocumentNode, type GraphQLSchema, type OperationDefinitionNode, type SelectionSetNode, type ValidationRule } from 'graphql';
+import {
+  GraphQLError,
+  Kind,
+  NoFragmentCyclesRule,
+  NoSchemaIntrospectionCustomRule,
+  NoUnusedFragmentsRule,
+  specifiedRules,
+  UniqueFragmentNamesRule,
+  validate,
+  type DocumentNode,
+  type GraphQLSchema,
+  type OperationDefinitionNode,
+  type SelectionSetNode,
+  type ValidationRule,
+} from 'graphql';
 import { LRUCache } from 'lru-cache';
 import { isStorable, unstorableMessage } from '../../lib/validation.ts';
 import { RequestError } from '../errors.ts';
 import { findModels } from '../sql/table-dependencies.ts';
-import { createLimitCheck, limits } from './limits.ts';
 import { redactErrorMessage } from './error-masking.ts';
+import { createLimitCheck, limits } from './limits.ts';
 
 /** One operation that may be executed. */
 export interface PreparedOperation {
@@ -159,7 +173,7 @@ function withCode(error: GraphQLError, code: string, names: boolean): GraphQLErr
  * Counts the fields at the root of a document's operation, those in fragments included, each answer's name once: the same
  * field twice is executed once.
  */
-export function countRootFields(document: DocumentNode): number {
+function countRootFields(document: DocumentNode): number {
   const names = new Set<string>();
   const spread = new Set<string>();
   const fragments = new Map(

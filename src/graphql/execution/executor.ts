@@ -12,10 +12,15 @@ import type { Logger } from '../../telemetry/logger.ts';
 import { readTimeUncached, toQueryContext, type GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
 import type { Planner } from '../sql/planner/planner.ts';
-import { createCostEstimator, type CostEstimator, type CostResult } from './limits.ts';
+import {
+  createPreparer,
+  selectOperation,
+  type PreparedDocument,
+  type PreparedOperation,
+} from './documents.ts';
 import { maskError } from './error-masking.ts';
-import { createPreparer, selectOperation, type PreparedDocument, type PreparedOperation } from './documents.ts';
 import { createEventExecutor, type ExecuteEvent } from './event-executor.ts';
+import { createCostEstimator, type CostEstimator, type CostResult } from './limits.ts';
 
 /** Longest time that an operation may take, milliseconds. Mutations may have to wait for Proxmox, queries never do. */
 export const timeLimits = { query: 10_000, mutation: 60_000 } as const;
@@ -132,7 +137,7 @@ async function tryPlanner(
   const release = deadlines.watch(timeLimits.query, () => late.reject(timeoutError(timeLimits.query)));
   try {
     const { unlimited } = context;
-    const work = planner.answer({
+    const work = planner.execute({
       document,
       variables,
       store: context.store,
@@ -267,7 +272,7 @@ interface Deadline {
  * Makes the watch over all work of a server. It looks at everything every half second, as a timer for each request
  * would cost more than most requests do; while there is nothing to watch it sleeps for good.
  */
-export function createDeadlines(clock: Clock): Deadlines {
+function createDeadlines(clock: Clock): Deadlines {
   const watched = new Set<Deadline>();
   let looking = false;
   async function look(): Promise<void> {

@@ -2,7 +2,19 @@ import { maxAliasesRule } from '@escape.tech/graphql-armor-max-aliases';
 import { maxDepthRule } from '@escape.tech/graphql-armor-max-depth';
 import { maxDirectivesRule } from '@escape.tech/graphql-armor-max-directives';
 import { complexityFromQuery } from '@pothos/plugin-complexity';
-import { GraphQLError, introspectionFromSchema, Kind, validate, visit, type DocumentNode, type FieldNode, type GraphQLSchema, type SelectionNode, type ValidationContext, type ValidationRule } from 'graphql';
+import {
+  GraphQLError,
+  introspectionFromSchema,
+  Kind,
+  validate,
+  visit,
+  type DocumentNode,
+  type FieldNode,
+  type GraphQLSchema,
+  type SelectionNode,
+  type ValidationContext,
+  type ValidationRule,
+} from 'graphql';
 import { RequestError } from '../errors.ts';
 import { redactErrorMessage, type RedactionOptions } from './error-masking.ts';
 
@@ -102,7 +114,7 @@ function checkCost(cost: number): CostResult {
 }
 
 /** Creates the error for an exceeded limit. `reason` is a sentence that names the limit. */
-export function tooComplex(reason: string): RequestError {
+function tooComplex(reason: string): RequestError {
   return new RequestError('OPERATION_TOO_COMPLEX', `The operation is too complex: ${reason}`);
 }
 

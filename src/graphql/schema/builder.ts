@@ -9,10 +9,10 @@ import { getDatamodel } from '../../../prisma/generated/pothos/types.ts';
 import { describeCaller, hasRole, isHubAdmin } from '../../access/caller.ts';
 import type { GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
+import { parseGlobalId } from '../ids.ts';
 import { describeRoot } from '../sql/descriptors.ts';
 import { pageSize } from '../sql/pagination.ts';
 import { auditPlugin, columnsPlugin, idempotencyPlugin } from './plugins.ts';
-import { parseGlobalId } from '../ids.ts';
 
 /** How many items a list without a page size is taken to have when costs are counted. */
 const listCost = 5;
@@ -63,7 +63,7 @@ export const builder = new SchemaBuilder<{
     unauthorizedError: (_parent, { caller, origin, audit }, { fieldName, parentType }) => {
       // Mutations are in the books anyway.
       if (parentType.name !== 'Mutation')
-        audit?.refuse({ caller, origin, what: fieldName, code: 'FORBIDDEN' });
+        audit?.recordDenial({ caller, origin, what: fieldName, code: 'FORBIDDEN' });
       return new RequestError('FORBIDDEN', `${fieldName} is not for ${describeCaller(caller)}`);
     },
   },

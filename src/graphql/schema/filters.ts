@@ -1,7 +1,7 @@
 import type { InputRef } from '@pothos/core';
+import type { FilterFields, Where } from '../sql/filters.ts';
 import { builder } from './builder.ts';
 import * as enums from './enums.ts';
-import type { FilterFields, Where } from '../sql/filters.ts';
 
 const operatorDescriptions = {
   eq: 'Equal to this.',
@@ -78,13 +78,25 @@ export const BooleanFilter = builder.inputType('BooleanFilter', {
   }),
 });
 
-export const TemplateStateFilter = defineEnumFilter(enums.TemplateState, 'What the state of a template has to be. All given words must hold.');
+export const TemplateStateFilter = defineEnumFilter(
+  enums.TemplateState,
+  'What the state of a template has to be. All given words must hold.',
+);
 
-export const GuestKindFilter = defineEnumFilter(enums.GuestKind, 'What kind of guest it has to be. All given words must hold.');
+export const GuestKindFilter = defineEnumFilter(
+  enums.GuestKind,
+  'What kind of guest it has to be. All given words must hold.',
+);
 
-export const NodeStateFilter = defineEnumFilter(enums.NodeState, 'What the state of a node has to be. All given words must hold.');
+export const NodeStateFilter = defineEnumFilter(
+  enums.NodeState,
+  'What the state of a node has to be. All given words must hold.',
+);
 
-export const ClassStateFilter = defineEnumFilter(enums.ClassState, 'What the state of a class has to be. All given words must hold.');
+export const ClassStateFilter = defineEnumFilter(
+  enums.ClassState,
+  'What the state of a class has to be. All given words must hold.',
+);
 
 /** Adds the input type of a filter: AND, OR and NOT beside its fields. */
 export function defineFilterInput(name: string, description: string, fields: FilterFields): InputRef<Where> {

@@ -1,4 +1,4 @@
-import { maxUnconfirmedRemovals } from '../../guests/removal/confirmation.ts';
+import { maxUnconfirmedRemovals } from '../../guests/index.ts';
 
 /** The key argument of mutations that must not be done twice. */
 export const idempotencyKeyDescription =

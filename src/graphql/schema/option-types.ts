@@ -26,7 +26,11 @@ export type OptionFields<Shape> = Readonly<Record<keyof Shape, OptionField>>;
 export function defineOptionTypes<Shape extends z.ZodRawShape>(
   name: string,
   { shape }: { readonly shape: Shape },
-  { description, inputDescription = description, fields }: { description: string; inputDescription?: string; fields: OptionFields<NoInfer<Shape>> },
+  {
+    description,
+    inputDescription = description,
+    fields,
+  }: { description: string; inputDescription?: string; fields: OptionFields<NoInfer<Shape>> },
 ) {
   return {
     output: builder.objectRef<Values>(name).implement({
@@ -45,7 +49,9 @@ export function defineOptionEnum<Value extends string>(
   name: string,
   { description, values }: { description: string; values: Record<Value, string> },
 ) {
-  const entries = Object.entries<string>(values).map(([value, text]) => [value.toUpperCase(), { value, description: text }] as const);
+  const entries = Object.entries<string>(values).map(
+    ([value, text]) => [value.toUpperCase(), { value, description: text }] as const,
+  );
   const ref = builder.enumType(name, { description, values: Object.fromEntries(entries) });
   return { output: ref, input: ref };
 }
@@ -56,7 +62,11 @@ interface OptionGroup {
 }
 
 /** Returns an output field per option. A field is nullable if its option is optional and has no default. */
-export function deriveOutputFields<Parent>(t: ObjectFieldBuilder<Types, Parent>, group: OptionGroup, getValues: (parent: Parent) => Values) {
+export function deriveOutputFields<Parent>(
+  t: ObjectFieldBuilder<Types, Parent>,
+  group: OptionGroup,
+  getValues: (parent: Parent) => Values,
+) {
   return mapOptions(group, ({ name, type, isList, isOptional, description, outputNote }) =>
     t.field({
       type: isList ? [type.output] : type.output,
@@ -69,17 +79,27 @@ export function deriveOutputFields<Parent>(t: ObjectFieldBuilder<Types, Parent>,
 
 /** Returns an input field per option. The zod schema, not GraphQL, applies the defaults. */
 export function deriveInputFields(t: InputFieldBuilder<Types, 'InputObject'>, group: OptionGroup) {
-  return mapOptions(group, ({ type, isList, isRequired, description, inputDescription = description, inputNote }) =>
-    t.field({
-      type: isList ? [type.input] : type.input,
-      required: isRequired,
-      description: inputNote ? `${inputDescription} ${inputNote}` : inputDescription,
-    }),
+  return mapOptions(
+    group,
+    ({ type, isList, isRequired, description, inputDescription = description, inputNote }) =>
+      t.field({
+        type: isList ? [type.input] : type.input,
+        required: isRequired,
+        description: inputNote ? `${inputDescription} ${inputNote}` : inputDescription,
+      }),
   );
 }
 
-function mapOptions<Field>({ shape, fields }: OptionGroup, createField: (option: ReturnType<typeof inspectOption>) => Field): Record<string, Field> {
-  return Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, createField(inspectOption(name, shape[name], field))]));
+function mapOptions<Field>(
+  { shape, fields }: OptionGroup,
+  createField: (option: ReturnType<typeof inspectOption>) => Field,
+): Record<string, Field> {
+  return Object.fromEntries(
+    Object.entries(fields).map(([name, field]) => [
+      name,
+      createField(inspectOption(name, shape[name], field)),
+    ]),
+  );
 }
 
 function inspectOption(name: string, schema: unknown, field: OptionField) {
@@ -103,7 +123,9 @@ function toScalar(name: string, schema: unknown): 'Boolean' | 'Float' | 'Int' | 
   if (schema instanceof z.ZodString) return 'String';
   if (schema instanceof z.ZodBoolean) return 'Boolean';
   if (schema instanceof z.ZodNumber) return z.toJSONSchema(schema).type === 'integer' ? 'Int' : 'Float';
-  throw new TypeError(`Cannot derive a GraphQL type for the option "${name}": it is not a scalar. Set its type.`);
+  throw new TypeError(
+    `Cannot derive a GraphQL type for the option "${name}": it is not a scalar. Set its type.`,
+  );
 }
 
 function describeDefault(value: unknown, schema: unknown): string | undefined {

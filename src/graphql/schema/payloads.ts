@@ -1,14 +1,14 @@
 import type { ObjectFieldsShape } from '@pothos/core';
 import { AccessError } from '../../access/errors.ts';
-import { ClassError } from '../../features/classes/errors.ts';
+import { ClassError } from '../../features/classes/index.ts';
+import { FamilyError } from '../../features/families/index.ts';
+import { JobError } from '../../jobs/index.ts';
 import { HubError } from '../../lib/hub-error.ts';
-import { FamilyError } from '../../features/families/errors.ts';
-import { JobError } from '../../jobs/errors.ts';
 import { IdempotencyKeyError } from '../../store/idempotency.ts';
 import { WebhookError } from '../../webhooks/errors.ts';
-import { builder } from './builder.ts';
 import type { GraphqlContext } from '../context.ts';
 import type { Services } from '../services.ts';
+import { builder } from './builder.ts';
 
 /** Codes of errors that the caller of a mutation can mend, with what they mean. */
 const codes = {
@@ -119,7 +119,10 @@ interface PayloadOptions<Result> {
 }
 
 /** Defines the payload type of a mutation: the given fields and `userErrors`. Resolve it with `runMutation`. */
-export function definePayload<Result>(name: string, { description, fields, errorsDescription }: PayloadOptions<Result>) {
+export function definePayload<Result>(
+  name: string,
+  { description, fields, errorsDescription }: PayloadOptions<Result>,
+) {
   const ref = builder.objectRef<MutationResult<Result>>(name);
   builder.objectType(ref, { description, fields });
   builder.objectField(ref, 'userErrors', (t) =>

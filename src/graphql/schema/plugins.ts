@@ -41,7 +41,7 @@ class AuditPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
       const { audit, caller, origin } = context as GraphqlContext;
       const input = 'input' in args ? args.input : undefined;
       const work = async (): Promise<unknown> => resolve(parent, args, context, info);
-      return audit ? audit.follow({ caller, origin, what: field.name, input }, work, toOutcome) : work();
+      return audit ? audit.record({ caller, origin, what: field.name, input }, work, toOutcome) : work();
     };
   }
 }
@@ -62,7 +62,9 @@ function toErrorOutcome(error: unknown): AuditResult {
   return { outcome: code === 'FORBIDDEN' ? 'REFUSED' : 'FAILED', code };
 }
 
-const keyedArguments = z.object({ input: z.looseObject({ idempotencyKey: z.string().refine(isValidIdempotencyKey) }) });
+const keyedArguments = z.object({
+  input: z.looseObject({ idempotencyKey: z.string().refine(isValidIdempotencyKey) }),
+});
 
 /**
  * Replaces the `idempotencyKey` of every mutation with a hash of the caller and the key, so that a caller cannot replay or

@@ -15,13 +15,13 @@ interface AggregateOptions<Args, Values, Row, Source> {
   /** @throws {RequestError} BAD_USER_INPUT */
   read(args: Args): Values;
   needsResolver?(rows: readonly Row[], values: Values): boolean;
-  arrange(rows: readonly Row[], values: Values): Source | null;
+  aggregate(rows: readonly Row[], values: Values): Source | null;
 }
 
 /** Describes something that is arranged from columns of the rows of a list. */
 export function defineAggregate<Args, Values, Row extends { readonly id: number }, Source>(
   list: RowList<Values>,
-  { columns, conditions = {}, read, needsResolver, arrange }: AggregateOptions<Args, Values, Row, Source>,
+  { columns, conditions = {}, read, needsResolver, aggregate }: AggregateOptions<Args, Values, Row, Source>,
 ): AggregateRead<Args, Values, Row, Source> {
   const names = [...columns, ...Object.keys(conditions)];
   return {
@@ -45,7 +45,7 @@ export function defineAggregate<Args, Values, Row extends { readonly id: number 
       return row as Row;
     },
     // Sorted here: SQLite takes longer to make ready for that than for all else.
-    arrange: (rows, values) => arrange(rows.toSorted(byId), values),
+    aggregate: (rows, values) => aggregate(rows.toSorted(byId), values),
   };
 }
 
@@ -53,7 +53,9 @@ function byId(left: { readonly id: number }, right: { readonly id: number }): nu
   return left.id - right.id;
 }
 
-export const aggregateResultSchema = z.tuple([z.object({ facts: z.string(), written: z.string().nullable() })]);
+export const aggregateResultSchema = z.tuple([
+  z.object({ facts: z.string(), written: z.string().nullable() }),
+]);
 
 const everyField = { selects: () => true, write: () => sql`''` };
 
@@ -66,7 +68,7 @@ export async function resolveAggregate<Args, Values, Row, Source>(
   const values = read.read(args);
   const statement = collectRows(read.select(values, store, everyField));
   const [{ facts }] = aggregateResultSchema.parse(await store.prisma.$queryRaw(statement));
-  return read.arrange(parseAggregateRows(read, facts, store), values);
+  return read.aggregate(parseAggregateRows(read, facts, store), values);
 }
 
 /** Reads the facts of all rows from what `collectRows` gave. */

@@ -1,5 +1,5 @@
-import * as enums from '../../../prisma/generated/sqlite/enums.ts';
 import { z } from 'zod';
+import * as enums from '../../../prisma/generated/sqlite/enums.ts';
 import { isStorable } from '../../lib/validation.ts';
 import { encodeColumns } from '../../store/sql/json-codec.ts';
 import type { RowRef, SqlTarget } from '../../store/sql/row-ref.ts';
@@ -114,7 +114,9 @@ function readBigInt(value: string): bigint | undefined {
 /** What the rows fulfil that come after a position. */
 export function isAfter(position: Position, orders: Orders, row: RowRef): Sql {
   const ways = orders.map((order, place) => {
-    const agreeing = orders.slice(0, place).map((one, index) => columnEquals(row, one, position[index] ?? null));
+    const agreeing = orders
+      .slice(0, place)
+      .map((one, index) => columnEquals(row, one, position[index] ?? null));
     return all([...agreeing, isBeyond(row, order, position[place] ?? null)]);
   });
   return all([...writeIndexBound(position, orders, row), any(ways)]);

@@ -2,8 +2,8 @@ import type { GraphQLObjectType } from 'graphql';
 import type { ColumnValue } from '../../store/sql/json-codec.ts';
 import type { RowRef, SqlTarget } from '../../store/sql/row-ref.ts';
 import type { Sql } from '../../store/sql/sql.ts';
-import type { Orders, RowList } from './rows.ts';
 import type { PageArguments, PagedList } from './pagination.ts';
+import type { Orders, RowList } from './rows.ts';
 
 /** Columns of a row by Prisma's names. */
 export type ColumnValues = Readonly<Record<string, ColumnValue>>;
@@ -109,7 +109,7 @@ export interface AggregateRead<Args = never, Values = unknown, Row = unknown, So
    * The tables (by Prisma's names) that all facts are of, where it takes long to read them: they are kept until one of
    * these is written, or one of what is selected of their rows.
    */
-  readonly keep?: readonly string[];
+  readonly cacheModels?: readonly string[];
   /** @throws {RequestError} BAD_USER_INPUT */
   read(args: Args): Values;
   /** Writes the SELECT that gives, of each row, its `facts` as JSON and the text `written`; in any order. */
@@ -121,7 +121,7 @@ export interface AggregateRead<Args = never, Values = unknown, Row = unknown, So
    */
   needsResolver?(rows: readonly Row[], values: Values): boolean;
   /** null when there is nothing. */
-  arrange(rows: readonly Row[], values: Values): Source | null;
+  aggregate(rows: readonly Row[], values: Values): Source | null;
 }
 
 /**

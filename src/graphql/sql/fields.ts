@@ -5,8 +5,8 @@ import { all, type SqlValue } from '../../store/sql/sql.ts';
 import { readTimeUncached, type GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
 import { parseIdArguments, type IdArguments } from '../ids.ts';
-import { equalColumns } from './rows.ts';
 import { describeField, exposesColumn, type ColumnValues, type RowsRead } from './descriptors.ts';
+import { equalColumns } from './rows.ts';
 
 /**
  * Describes a field whose value follows from columns of its row alone, and from the time where that is asked for (epoch
@@ -18,7 +18,8 @@ export function computed<Row, Value>(
 ) {
   return {
     select,
-    resolve: (parent: Row, _args: object, context: GraphqlContext) => compute(parent, () => readTimeUncached(context)),
+    resolve: (parent: Row, _args: object, context: GraphqlContext) =>
+      compute(parent, () => readTimeUncached(context)),
     extensions: describeField({
       kind: 'computed',
       columns: Object.keys(select),
@@ -57,14 +58,18 @@ export function crossClusterField<
     extensions: exposesColumn(column),
     resolve: (row: Row, _args: object, { store }: GraphqlContext): Row[Column] | null => {
       const clusterId: unknown = Reflect.get(row, clusterColumn);
-      const isHidden = store.scope && typeof clusterId === 'string' && !canAccessCluster(store.scope, clusterId);
+      const isHidden =
+        store.scope && typeof clusterId === 'string' && !canAccessCluster(store.scope, clusterId);
       return isHidden ? null : row[column];
     },
   };
 }
 
 /** Describes a field that shows one row of a table, named by its global id or its number; `word` is what people call it. */
-export function defineLookupById(model: string, word: string): RowsRead<IdArguments, { readonly id: SqlValue }> {
+export function defineLookupById(
+  model: string,
+  word: string,
+): RowsRead<IdArguments, { readonly id: SqlValue }> {
   return {
     kind: 'one',
     list: {

@@ -73,7 +73,7 @@ export function writeWhere(where: Where, row: RowRef, fields: FilterFields): Sql
 }
 
 /** Whether something is an object with words or fields. */
-export function isGroup(given: FilterValue): given is FilterObject {
+function isGroup(given: FilterValue): given is FilterObject {
   return typeof given === 'object' && given !== null && !Array.isArray(given) && !(given instanceof Date);
 }
 
@@ -100,7 +100,8 @@ export function writeOperators(words: FilterOperators, row: RowRef, name: string
   const parts = listComparisons(words, column).map(holds);
   if (isDefined(words.in)) parts.push(holds(isOneOf(column, words.in)));
   if (isDefined(words.contains)) parts.push(holds(sql`${substringPosition(row, name, words.contains)} > 0`));
-  if (isDefined(words.startsWith)) parts.push(holds(sql`${substringPosition(row, name, words.startsWith)} = 1`));
+  if (isDefined(words.startsWith))
+    parts.push(holds(sql`${substringPosition(row, name, words.startsWith)} = 1`));
   if (isDefined(words.ne)) parts.push(not(holds(sql`${column} = ${words.ne}`)));
   if (isDefined(words.notIn)) parts.push(not(holds(isOneOf(column, words.notIn))));
   if (isDefined(words.isNull)) parts.push(words.isNull ? sql`${column} IS NULL` : sql`${column} IS NOT NULL`);
@@ -117,7 +118,7 @@ function listComparisons(words: FilterOperators, column: Sql): Sql[] {
 }
 
 /** The opposite of a condition that is never unknown. */
-export function not(condition: Sql): Sql {
+function not(condition: Sql): Sql {
   return sql`NOT ${all([condition])}`;
 }
 
@@ -146,7 +147,8 @@ export function validateFilter(where: Where, fields: FilterFields): void {
     const { part, level } = next;
     parts += 1;
     if (level > maxDepth) rejectFilter(`groups of a filter lie at most ${maxDepth} levels deep`);
-    if (parts > maxParts) rejectFilter(`a filter has at most ${maxParts} parts: use "in", or split the query`);
+    if (parts > maxParts)
+      rejectFilter(`a filter has at most ${maxParts} parts: use "in", or split the query`);
     for (const inner of listGroups(part, next.fields)) queue.push({ ...inner, level: level + 1 });
   }
 }

@@ -1,8 +1,8 @@
 import { RowRef, type SqlTarget } from '../../store/sql/row-ref.ts';
 import { all, type Sql } from '../../store/sql/sql.ts';
 import { RequestError } from '../errors.ts';
-import { isDefined } from './filters.ts';
 import { isAfter, readCursor, type Position } from './cursors.ts';
+import { isDefined } from './filters.ts';
 import { reverseOrder, type Orders, type RowQuery } from './rows.ts';
 
 /** How many rows a page has when nobody says, and how many at most. */

@@ -6,7 +6,14 @@ import type { Store } from '../../store/store.ts';
 import type { GraphqlContext } from '../context.ts';
 import { writeCursor, writePosition } from './cursors.ts';
 import type { RowsRead } from './descriptors.ts';
-import { toPage, queryPage, parsePageRequest, type PageRequest, type PageArguments, type PagedList } from './pagination.ts';
+import {
+  toPage,
+  queryPage,
+  parsePageRequest,
+  type PageRequest,
+  type PageArguments,
+  type PagedList,
+} from './pagination.ts';
 import { loadKeyed, loadList, writeCount, writeRowQuery, type KeyedRow, type RowsToLoad } from './rows.ts';
 
 /** A request for rows, as a resolver gets it. */

@@ -45,7 +45,8 @@ function readsProgress(field: GraphQLField<unknown, unknown>): boolean {
 }
 
 function findTypeModels(type: GraphQLNamedType, schema: GraphQLSchema): string[] {
-  if (isAbstractType(type)) return schema.getPossibleTypes(type).flatMap((one) => findTypeModels(one, schema));
+  if (isAbstractType(type))
+    return schema.getPossibleTypes(type).flatMap((one) => findTypeModels(one, schema));
   if (!isObjectType(type)) return [];
   const { model } = type.extensions;
   if (model !== undefined) return [model];

@@ -1,7 +1,7 @@
 import { LRUCache } from 'lru-cache';
 import { accessScopeKey, type Caller } from '../../access/caller.ts';
-import type { Store } from '../../store/store.ts';
 import type { Clock } from '../../lib/clock.ts';
+import type { Store } from '../../store/store.ts';
 import { findActivity, type Activity } from './activity-query.ts';
 import { StepChangeTracker } from './step-change-tracker.ts';
 
@@ -13,7 +13,7 @@ const maxCacheSize = 1_000_000;
 /** What happens, for all streams of a server: found once for all who see the same and were told the same. */
 export interface ActivityFeed {
   /** Looks at the store now: who begins is told what is written by now. */
-  look(): Promise<void>;
+  poll(): Promise<void>;
   /** Calls `notify` whenever something was written. Returns what ends that. */
   listen(notify: () => void): () => void;
   /**
@@ -39,7 +39,7 @@ export function createActivityFeed({ store, clock }: { store: Store; clock: Cloc
   let underWay: Promise<void> | undefined;
 
   /** One look at a time: the end never moves back. */
-  function look(): Promise<void> {
+  function poll(): Promise<void> {
     underWay ??= lookOnce().finally(() => (underWay = undefined));
     return underWay;
   }
@@ -60,7 +60,7 @@ export function createActivityFeed({ store, clock }: { store: Store; clock: Cloc
     for (;;) {
       await clock.sleep(pollIntervalMs);
       if (listeners.size === 0) break;
-      await look().catch(ignorePollError);
+      await poll().catch(ignorePollError);
     }
     end = undefined;
     revision = undefined;
@@ -68,7 +68,7 @@ export function createActivityFeed({ store, clock }: { store: Store; clock: Cloc
   }
 
   return {
-    look,
+    poll,
     listen: (notify) => {
       listeners.add(notify);
       if (!looking) void keepLooking();

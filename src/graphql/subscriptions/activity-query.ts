@@ -42,7 +42,7 @@ export async function findActivity(question: ActivityQuery): Promise<Activity> {
   const nothing = { ...noRows, cursor: until, at: new Date(now) };
   const unknown = { ...nothing, complete: false };
   const changed =
-    after === undefined ? undefined : await store.changes.read({ after, until, most: maxChanges });
+    after === undefined ? undefined : await store.changes.read({ after, until, limit: maxChanges });
   if (!changed) return unknown;
   const families = await findFamilies(store, caller, listIds(changed, 'Family'));
   if (!families) return unknown;
@@ -138,7 +138,7 @@ interface TemplateLocation {
 }
 
 /** Templates that are to be shown anew: those that changed, and the originals whose placements may be others; and those that are gone. */
-export async function findAffectedTemplates(
+async function findAffectedTemplates(
   prisma: PrismaClient,
   { templates, changeIds, stepIds, clusterIds, most, affectsPlacements }: ChangedRows,
 ): Promise<{ readonly shown: number[]; readonly removed: number[] }> {

@@ -45,7 +45,7 @@ export const runTables = ['replication_runs', 'replication_steps'];
 
 /** A run at a moment, told by a text that is another whenever the run or one of its steps changed. */
 export interface RunState {
-  readonly text: string;
+  readonly fingerprint: string;
   /** No further state will come: it is finished, or not there. */
   readonly final: boolean;
 }
@@ -67,18 +67,18 @@ export function createRunStates(store: Store): RunStates {
 
 async function readState({ prisma }: Store, runId: number): Promise<RunState> {
   const run = await prisma.replicationRun.findUnique({ where: { id: runId } });
-  if (!run) return { text: 'none', final: true };
+  if (!run) return { fingerprint: 'none', final: true };
   const steps = await prisma.replicationStep.aggregate({
     where: { runId },
     _max: { updatedAt: true },
     _sum: { bytesDone: true },
   });
   const { updatedAt, status, outcome, stepsDone, stepsFailed } = run;
-  const text = JSON.stringify(
+  const fingerprint = JSON.stringify(
     [updatedAt, status, outcome, stepsDone, stepsFailed, steps._max, steps._sum],
     writeBigInt,
   );
-  return { text, final: status === 'FINISHED' };
+  return { fingerprint, final: status === 'FINISHED' };
 }
 
 /** JSON knows no big integers. */

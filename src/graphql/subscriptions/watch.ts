@@ -6,7 +6,7 @@ export interface WatchOptions {
   /** Longest pause between two looks, milliseconds. */
   readonly interval: number;
   /** Shortest pause between two looks, milliseconds: what happens more often is told as it is then. None by default. */
-  readonly rest?: number;
+  readonly throttle?: number;
   /** Ends the watch. */
   readonly signal?: AbortSignal;
   /** Registers what to call when something happened; returns the function that ends it. */
@@ -21,7 +21,7 @@ export interface WatchOptions {
 export async function* watch({
   clock,
   interval,
-  rest = 0,
+  throttle = 0,
   signal,
   listen,
 }: WatchOptions): AsyncGenerator<void> {
@@ -35,7 +35,7 @@ export async function* watch({
     for (;;) {
       if (signal?.aborted) return;
       yield;
-      if (rest > 0) await sleepUnlessAborted(clock, rest, signal);
+      if (throttle > 0) await sleepUnlessAborted(clock, throttle, signal);
       if (!pending) await waitForNotification({ clock, interval, signal }, (notify) => (wake = notify));
       pending = false;
     }

@@ -1,13 +1,17 @@
-import { formatCloneState, readCloneState } from '../step-state.ts';
-import type { StepContext } from '../../jobs/handlers.ts';
-import { finalPhases, type StepRow } from '../../jobs/rows.ts';
-import { StepFailure } from '../../jobs/step-failure.ts';
-import { findPredecessorError, startedColumns } from '../../jobs/step-state.ts';
+import {
+  finalPhases,
+  findPredecessorError,
+  startedColumns,
+  StepFailure,
+  type StepContext,
+  type StepRow,
+} from '../../jobs/index.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
 import { getNextId } from '../../proxmox/endpoints/cluster.ts';
 import type { Database } from '../../store/database.ts';
 import { isVmidFree } from '../inspection.ts';
+import { formatCloneState, readCloneState } from '../step-state.ts';
 import { findConflictingVolumes, addVolumeAdvice, type UnreferencedVolume } from '../volumes.ts';
 
 /**
@@ -44,7 +48,10 @@ async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: n
     const vmid = await pickVmid(client, { range: state.recipe.vmids, claimed, signal });
     const inTheWay = await findConflictingVolumes(context, step, vmid);
     if (inTheWay.length > 0) {
-      state = addVolumeAdvice({ ...state, avoid: [...state.avoid, vmid] }, await filterUnreported(context, inTheWay));
+      state = addVolumeAdvice(
+        { ...state, avoid: [...state.avoid, vmid] },
+        await filterUnreported(context, inTheWay),
+      );
       continue;
     }
     const ours = await journal.transaction(async (database) => {

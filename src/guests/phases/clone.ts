@@ -1,15 +1,28 @@
+import {
+  StepFailure,
+  toFailure,
+  type FailureReason,
+  type StepContext,
+  type StepRow,
+} from '../../jobs/index.ts';
 import { cloneGuest, type CloneParameters } from '../../proxmox/endpoints/guest-tasks.ts';
 import { ProxmoxError } from '../../proxmox/errors.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
+import { describeCopy, readSource, readSourceIfSame, type CopySource } from '../clone-source.ts';
 import { countCloned } from '../copy-progress.ts';
-import type { StepRow } from '../../jobs/rows.ts';
-import { awaitTask, cloneSourceNodes, cloneSourceVmid, cloneTypes, describeTaskFailure, hasCloned, isRetryableTask, isSuccess } from '../tasks.ts';
+import { describeHidden, inspectVmid, type PresentGuest, type GuestInspection } from '../inspection.ts';
 import { awaitUnlock, classifyOwnership, ensureMarked, fingerprintGuest, isComplete } from '../ownership.ts';
 import { formatCloneState, readCloneState, requireVmid } from '../step-state.ts';
-import type { StepContext } from '../../jobs/handlers.ts';
-import { StepFailure, toFailure, type FailureReason } from '../../jobs/step-failure.ts';
-import { describeHidden, inspectVmid, type PresentGuest, type GuestInspection } from '../inspection.ts';
-import { describeCopy, readSource, readSourceIfSame, type CopySource } from '../clone-source.ts';
+import {
+  awaitTask,
+  cloneSourceNodes,
+  cloneSourceVmid,
+  cloneTypes,
+  describeTaskFailure,
+  hasCloned,
+  isRetryableTask,
+  isSuccess,
+} from '../tasks.ts';
 
 /**
  * CLONING: the intent is written. Waits for the task where it is known, then looks at the id that was claimed: what is
@@ -154,6 +167,10 @@ function mayOwnStub(context: StepContext, step: StepRow, result: TaskResult | un
 
 /** A clone to our id is under way, or was: we wait for its end. */
 async function awaitClone(context: StepContext, step: StepRow): Promise<StepRow> {
-  await awaitUnlock(context, step, { types: cloneTypes, nodes: cloneSourceNodes(step), vmid: cloneSourceVmid(step) });
+  await awaitUnlock(context, step, {
+    types: cloneTypes,
+    nodes: cloneSourceNodes(step),
+    vmid: cloneSourceVmid(step),
+  });
   return step;
 }

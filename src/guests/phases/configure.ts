@@ -1,9 +1,8 @@
+import type { StepContext, StepPhase, StepRow } from '../../jobs/index.ts';
 import { updateGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
-import { formatCloneState, nextPhase, readCloneState, type CloneOptions } from '../step-state.ts';
 import { isCopiedOnce } from '../copy-progress.ts';
-import type { StepPhase, StepRow } from '../../jobs/rows.ts';
-import type { StepContext } from '../../jobs/handlers.ts';
 import { findOwnGuest } from '../ownership.ts';
+import { formatCloneState, nextPhase, readCloneState, type CloneOptions } from '../step-state.ts';
 
 const emptyDrive = 'none,media=cdrom';
 

@@ -1,15 +1,13 @@
 import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
-import { convertToTemplate } from '../../proxmox/endpoints/guest-tasks.ts';
+import { StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
 import { getFeature, getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import { convertToTemplate } from '../../proxmox/endpoints/guest-tasks.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
-import type { StepRow } from '../../jobs/rows.ts';
-import { awaitTask, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
-import type { StepContext } from '../../jobs/handlers.ts';
-import { StepFailure } from '../../jobs/step-failure.ts';
 import type { PresentGuest } from '../inspection.ts';
-import { nextPhase, readCloneState } from '../step-state.ts';
 import { findOwnGuest } from '../ownership.ts';
+import { nextPhase, readCloneState } from '../step-state.ts';
+import { awaitTask, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
 
 const convertTypes = ['qmtemplate', 'vztemplate'];
 

@@ -1,13 +1,12 @@
+import type { StepContext, StepRow } from '../../jobs/index.ts';
 import { migrateGuest, type MigrateParameters } from '../../proxmox/endpoints/guest-tasks.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
 import { countCloned } from '../copy-progress.ts';
-import type { StepRow } from '../../jobs/rows.ts';
-import { awaitTask, describeTaskFailure, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
-import type { StepContext } from '../../jobs/handlers.ts';
-import { findUnreferencedVolumes, addVolumeAdvice } from '../volumes.ts';
 import type { PresentGuest } from '../inspection.ts';
-import { formatCloneState, nextPhase, readCloneState } from '../step-state.ts';
 import { findOwnGuest } from '../ownership.ts';
+import { formatCloneState, nextPhase, readCloneState } from '../step-state.ts';
+import { awaitTask, describeTaskFailure, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
+import { findUnreferencedVolumes, addVolumeAdvice } from '../volumes.ts';
 
 /** MIGRATING: brings the guest to its node, unless it is there. Where it is decides, not how the task ended. */
 export async function migratePhase(context: StepContext, step: StepRow): Promise<StepRow> {
@@ -22,7 +21,11 @@ export async function migratePhase(context: StepContext, step: StepRow): Promise
 }
 
 /** The guest has moved; whether everything that belongs to moving was done, the former node's storages tell. */
-async function finishMigration(context: StepContext, step: StepRow, result: TaskResult | undefined): Promise<StepRow> {
+async function finishMigration(
+  context: StepContext,
+  step: StepRow,
+  result: TaskResult | undefined,
+): Promise<StepRow> {
   if (result !== undefined && !isSuccess(result)) {
     const { message } = describeTaskFailure(result);
     context.logger.warn({ stepId: step.id, vmid: step.vmid }, `arrived in spite of: ${message}`);
@@ -47,7 +50,11 @@ async function adoptMigration(
   return running && journal.writeStep(step, { upid: running.upid });
 }
 
-async function startMigration(context: StepContext, step: StepRow, { address }: PresentGuest): Promise<StepRow> {
+async function startMigration(
+  context: StepContext,
+  step: StepRow,
+  { address }: PresentGuest,
+): Promise<StepRow> {
   const { client, journal, signal } = context;
   const bytesDone = countCloned(step);
   const upid = await migrateGuest(client, address, { ...describeMigration(step), signal });

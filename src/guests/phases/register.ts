@@ -1,8 +1,7 @@
-import { readCloneState, requireVmid } from '../step-state.ts';
-import type { PhaseHandler, StepContext } from '../../jobs/handlers.ts';
 import { readClusterAddress } from '../../inventory/template-rows.ts';
-import type { StepRow } from '../../jobs/rows.ts';
+import type { PhaseHandler, StepContext, StepRow } from '../../jobs/index.ts';
 import type { Database } from '../../store/database.ts';
+import { readCloneState, requireVmid } from '../step-state.ts';
 
 /** Records the result of a step, in the transaction that marks it DONE. Must be idempotent. */
 export type ResultWriter = (database: Database, step: StepRow, now: Date) => Promise<void>;

@@ -1,18 +1,16 @@
 import { fromRowKind } from '../../inventory/template-rows.ts';
+import { StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
+import { computeBackoff } from '../../lib/backoff.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { stopTask } from '../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
-import { computeBackoff } from '../../lib/backoff.ts';
-import type { StepRow } from '../../jobs/rows.ts';
-import { awaitTask, cloneSourceNodes, hasCloned, isCloning } from '../tasks.ts';
-import { awaitUnlock, classifyOwnership, detectManualStart } from '../ownership.ts';
-import { formatCloneState, readCloneState, requireVmid, type CloneState } from '../step-state.ts';
-import type { StepContext } from '../../jobs/handlers.ts';
-import { beginDeletion } from '../removal/deletion.ts';
-import { StepFailure } from '../../jobs/step-failure.ts';
-import { addAdvice, findUnreferencedVolumes, addVolumeAdvice } from '../volumes.ts';
 import { describeHidden, inspectVmid, type PresentGuest } from '../inspection.ts';
+import { awaitUnlock, classifyOwnership, detectManualStart } from '../ownership.ts';
+import { beginDeletion } from '../removal/deletion.ts';
+import { formatCloneState, readCloneState, requireVmid, type CloneState } from '../step-state.ts';
+import { awaitTask, cloneSourceNodes, hasCloned, isCloning } from '../tasks.ts';
+import { addAdvice, findUnreferencedVolumes, addVolumeAdvice } from '../volumes.ts';
 
 const lockingTaskTypes = ['qmigrate', 'vzmigrate', 'qmtemplate', 'vztemplate', 'qmdestroy', 'vzdestroy'];
 
@@ -35,7 +33,11 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
     await awaitLock(context, step);
     return step;
   }
-  return finishRollback(context, step, addVolumeAdvice(readCloneState(step), await findUnreferencedVolumes(context, step)));
+  return finishRollback(
+    context,
+    step,
+    addVolumeAdvice(readCloneState(step), await findUnreferencedVolumes(context, step)),
+  );
 }
 
 /** What is under way is stopped (it cleans up after itself), except what removes it, and a migration that is as good as over. */

@@ -1,14 +1,13 @@
+import type { StepContext, StepRow } from '../../jobs/index.ts';
 import { createSnapshot, startGuest } from '../../proxmox/endpoints/guest-tasks.ts';
 import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
-import type { StepRow } from '../../jobs/rows.ts';
-import { awaitTask, failWithoutEffect, isSuccess } from '../tasks.ts';
-import type { StepContext } from '../../jobs/handlers.ts';
+import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import type { PresentGuest } from '../inspection.ts';
 import { findOwnGuest } from '../ownership.ts';
 import { readCloneState } from '../step-state.ts';
+import { awaitTask, failWithoutEffect, isSuccess } from '../tasks.ts';
 
 const startTypes = ['qmsnapshot', 'vzsnapshot', 'qmstart', 'vzstart'];
 
@@ -40,7 +39,11 @@ function wasStarted(result: TaskResult | undefined): boolean {
   return result !== undefined && isSuccess(result) && parseUpid(result.upid).type.endsWith('start');
 }
 
-async function startTask(context: StepContext, step: StepRow, begin: () => Promise<string>): Promise<StepRow> {
+async function startTask(
+  context: StepContext,
+  step: StepRow,
+  begin: () => Promise<string>,
+): Promise<StepRow> {
   try {
     return await context.journal.writeStep(step, { upid: await begin() });
   } catch (error) {

@@ -1,4 +1,8 @@
-import { listClonePrivileges, type ClusterFacts, type GuestRequirements } from '../../inventory/cluster-facts.ts';
+import {
+  listClonePrivileges,
+  type ClusterFacts,
+  type GuestRequirements,
+} from '../../inventory/cluster-facts.ts';
 import type { ObservedNode } from '../../inventory/observation.ts';
 import type { RequiredFile } from '../../proxmox/guests/host-requirements.ts';
 import type { Reason, Warning } from './reasons.ts';
@@ -18,7 +22,10 @@ export interface HostBlockerInput {
 /** Why Proxmox would refuse to clone or move a guest because of what it has of its host; undefined when nothing is known. */
 export function findHostBlocker(input: HostBlockerInput): Reason | undefined {
   return (
-    findLocalDevice(input) ?? findMissingPrivilege(input) ?? findMissingMapping(input) ?? findMissingIso(input)
+    findLocalDevice(input) ??
+    findMissingPrivilege(input) ??
+    findMissingMapping(input) ??
+    findMissingIso(input)
   );
 }
 
@@ -40,8 +47,8 @@ function findMissingPrivilege({ vmid, guest, facts }: HostBlockerInput): Reason 
     ({ path, privilege }) => facts.privileges.get(path)?.has(privilege) === false,
   );
   if (!missing) return undefined;
-  const { key, what, path, privilege } = missing;
-  const message = `${key} of template ${vmid} is ${what}, and the account lacks ${privilege} on ${path}, without which Proxmox refuses every clone; give it that right (hub doctor has the command), or take ${key} out of the template`;
+  const { key, description, path, privilege } = missing;
+  const message = `${key} of template ${vmid} is ${description}, and the account lacks ${privilege} on ${path}, without which Proxmox refuses every clone; give it that right (hub doctor has the command), or take ${key} out of the template`;
   return { code: 'RIGHT_MISSING', message };
 }
 
@@ -65,13 +72,13 @@ function findMissingIso({ vmid, guest, facts }: HostBlockerInput): Reason | unde
 }
 
 /** Why a node cannot take anything now. */
-export function findNodeBlocker(
-  node: ObservedNode,
-  { facts }: { facts?: ClusterFacts },
-): Reason | undefined {
+export function findNodeBlocker(node: ObservedNode, { facts }: { facts?: ClusterFacts }): Reason | undefined {
   if (node.state === 'OFFLINE') return { code: 'NODE_OFFLINE', message: `Node ${node.name} is offline` };
   if (node.state === 'UNKNOWN') {
-    return { code: 'NODE_UNKNOWN', message: node.failure?.message ?? `Node ${node.name} sends no statistics` };
+    return {
+      code: 'NODE_UNKNOWN',
+      message: node.failure?.message ?? `Node ${node.name} sends no statistics`,
+    };
   }
   if (facts?.maintenance.has(node.name)) {
     const message = `Node ${node.name} is in maintenance (HA): it gets no copies until that ends`;

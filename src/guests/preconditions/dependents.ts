@@ -1,5 +1,5 @@
+import { finalPhases } from '../../jobs/index.ts';
 import type { Database } from '../../store/database.ts';
-import { finalPhases } from '../../jobs/rows.ts';
 
 /** What the store knows that keeps an original from being removed, as words for programs. */
 export type DependentCode = 'HAS_REPLICAS' | 'USED_BY_CLASS' | 'BEING_COPIED';
@@ -40,7 +40,10 @@ export async function findDependentBlocker(
 }
 
 /** Replicas go first, by the rules that hold for them. */
-export function describeDependentCopies(vmid: number, copies: readonly { readonly vmid: number }[]): DependentBlocker {
+export function describeDependentCopies(
+  vmid: number,
+  copies: readonly { readonly vmid: number }[],
+): DependentBlocker {
   const list = copies.map((copy) => copy.vmid).join(', ');
   return {
     code: 'HAS_REPLICAS',

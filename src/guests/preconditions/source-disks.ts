@@ -1,7 +1,7 @@
 import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import type { ObservedStorage } from '../../inventory/observation.ts';
-import type { Disk } from '../../proxmox/guests/disks.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
+import type { Disk } from '../../proxmox/guests/disks.ts';
 import type { Reason } from './reasons.ts';
 import type { SpaceUse } from './space.ts';
 import { getStorageKey, getVolumeFormat, type StorageMap, type VolumeFormat } from './storage.ts';
@@ -35,7 +35,12 @@ export function resolveCopySource(
     const storage = disk.storage === undefined ? undefined : storages.find(node, disk.storage);
     if (disk.storage === undefined) return { reason: describeHostDisk(disk, node) };
     if (!storage?.active) return { reason: describeUnavailableStorage(disk.storage, node) };
-    copied.push({ drive: disk.drive, storage, format: getVolumeFormat(disk, storage.type), size: disk.size ?? 0 });
+    copied.push({
+      drive: disk.drive,
+      storage,
+      format: getVolumeFormat(disk, storage.type),
+      size: disk.size ?? 0,
+    });
   }
   const cds = disks.flatMap(({ cdrom, drive, storage }) =>
     cdrom && storage !== undefined ? [{ drive, storage }] : [],

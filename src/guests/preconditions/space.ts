@@ -1,7 +1,7 @@
 import { filesize } from 'filesize';
 import type { ObservedStorage } from '../../inventory/observation.ts';
-import { getStorageKey, isThinStorage } from './storage.ts';
 import { blockedBy, type Reason, type Warning } from './reasons.ts';
+import { getStorageKey, isThinStorage } from './storage.ts';
 
 /** Bytes that a step puts on a storage; storages by their keys as `getStorageKey` makes them. */
 export interface SpaceUse {
@@ -25,9 +25,9 @@ export interface SpaceDemand {
 /** What is free, less what the steps planned so far will take. */
 export interface SpaceLedger {
   /** Why the route does not fit, or what it promises beyond what is free; with no reason its space is taken. */
-  take(demand: SpaceDemand): { reason: Reason } | { warnings: Warning[] };
+  reserve(demand: SpaceDemand): { reason: Reason } | { warnings: Warning[] };
   /** Bytes of a storage that are free and promised to nobody; below 0 where more is promised. */
-  measureLeft(key: string): number | undefined;
+  getUnreservedBytes(key: string): number | undefined;
 }
 
 /** A storage's room, and what was promised of it. */
@@ -53,11 +53,11 @@ export function createSpaceLedger(storages: readonly ObservedStorage[], overcomm
     return account && checkSpace({ key, uses, code, account, used, overcommit });
   };
   return {
-    measureLeft(key) {
+    getUnreservedBytes(key) {
       const account = accounts.get(key);
       return account && account.free - sum([...account.reserved.values()].map(({ bytes }) => bytes));
     },
-    take(demand) {
+    reserve(demand) {
       const permanent = [...Map.groupBy(demand.permanent, ({ key }) => key)].map(
         ([key, uses]) => [key, judge(key, uses, 'NO_SPACE')] as const,
       );
@@ -109,7 +109,10 @@ function checkSpace({ key, uses, code, account, used, overcommit }: SpaceCheckIn
   return { warnings: [{ code: 'OVERCOMMITTED', message }], account: next };
 }
 
-function addReservations({ reserved }: StorageBalance, uses: readonly SpaceUse[]): StorageBalance['reserved'] {
+function addReservations(
+  { reserved }: StorageBalance,
+  uses: readonly SpaceUse[],
+): StorageBalance['reserved'] {
   const next = new Map(reserved);
   for (const { from, target, bytes } of uses) {
     const group = `${from} ${target}`;
@@ -140,7 +143,9 @@ function getUsedBytes(storages: readonly ObservedStorage[]): Map<string, number>
   return new Map(
     storages.flatMap((storage) => {
       const { total, available } = storage;
-      return total === undefined || available === undefined ? [] : [[getStorageKey(storage), total - available]];
+      return total === undefined || available === undefined
+        ? []
+        : [[getStorageKey(storage), total - available]];
     }),
   );
 }

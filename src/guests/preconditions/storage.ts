@@ -1,7 +1,7 @@
 import type { ObservedStorage } from '../../inventory/observation.ts';
 import { compareStrings } from '../../lib/compare.ts';
-import type { Disk } from '../../proxmox/guests/disks.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
+import type { Disk } from '../../proxmox/guests/disks.ts';
 
 /** The storages of a cluster, found by node and name. */
 export interface StorageMap {
@@ -32,7 +32,11 @@ export function acceptsDisks(storage: ObservedStorage, kind: GuestKind): boolean
 }
 
 /** One name for what is one disk behind it: a shared storage is the same from every node. */
-export function getStorageKey({ node, name, shared }: Pick<ObservedStorage, 'node' | 'name' | 'shared'>): string {
+export function getStorageKey({
+  node,
+  name,
+  shared,
+}: Pick<ObservedStorage, 'node' | 'name' | 'shared'>): string {
   return shared ? name : `${node}/${name}`;
 }
 

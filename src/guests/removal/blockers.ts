@@ -1,5 +1,3 @@
-import type { RetiredOriginal } from '../step-state.ts';
-import { findClonesOfOriginal, findLinkedClones } from './linked-clones.ts';
 import { fingerprintGeneration } from '../../inventory/lineage/generation.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions } from '../../proxmox/endpoints/access.ts';
@@ -9,6 +7,8 @@ import { listNodeTasks, type TaskRow } from '../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import type { PresentGuest } from '../inspection.ts';
+import type { RetiredOriginal } from '../step-state.ts';
+import { findClonesOfOriginal, findLinkedClones } from './linked-clones.ts';
 
 export interface RemovalCheck {
   client: ProxmoxClient;
@@ -18,7 +18,7 @@ export interface RemovalCheck {
   /** It was never finished: a protection on it was inherited from its source, nobody meant it. */
   halfMade?: boolean;
   /** Linked clones do not count: the caller sees to them. */
-  passClones?: boolean;
+  ignoreClones?: boolean;
   /** What hangs on it, where the caller has looked. */
   clones?: readonly number[];
   signal?: AbortSignal;
@@ -30,12 +30,12 @@ export async function checkRemoval(search: RemovalCheck): Promise<DeletionBlocke
 }
 
 async function readFacts(search: RemovalCheck): Promise<RemovalFacts> {
-  const { client, guest, stop, halfMade = false, passClones = false, signal } = search;
+  const { client, guest, stop, halfMade = false, ignoreClones = false, signal } = search;
   const { address, config } = guest;
   const [{ status, haManaged }, jobs, clones, lock] = await Promise.all([
     getGuestStatus(client, address, { signal }),
     listJobs(search),
-    search.clones ?? (config.template && !passClones ? findLinkedClones({ client, signal }, address) : []),
+    search.clones ?? (config.template && !ignoreClones ? findLinkedClones({ client, signal }, address) : []),
     readLock(search),
   ]);
   const running = status === 'running';
@@ -49,7 +49,7 @@ async function readFacts(search: RemovalCheck): Promise<RemovalFacts> {
     clones,
     running,
     stop,
-    missingRights: await findMissingPrivileges(search, [...needed, ...unprotect]),
+    missingPrivileges: await findMissingPrivileges(search, [...needed, ...unprotect]),
     lock,
   };
 }
@@ -164,7 +164,7 @@ export interface RemovalFacts {
   /** It may be stopped when it runs. */
   stop: boolean;
   /** Privileges that its removal needs and that the account does not hold. */
-  missingRights: readonly string[];
+  missingPrivileges: readonly string[];
   lock?: LockFacts;
 }
 
@@ -183,7 +183,12 @@ export function findDeletionBlocker(facts: RemovalFacts): DeletionBlocker | unde
   return findProtection(facts) ?? findUse(facts) ?? findPrivilegeBlocker(facts) ?? findLock(facts);
 }
 
-function findProtection({ address, isProtected, haManaged, jobs }: RemovalFacts): DeletionBlocker | undefined {
+function findProtection({
+  address,
+  isProtected,
+  haManaged,
+  jobs,
+}: RemovalFacts): DeletionBlocker | undefined {
   const { vmid, kind, node } = address;
   const [tool, type] = kind === 'qemu' ? ['qm', 'vm'] : ['pct', 'ct'];
   if (isProtected) {
@@ -210,10 +215,14 @@ function findUse({ address, clones, running, stop }: RemovalFacts): DeletionBloc
   return { code: 'RUNNING', message: `Guest ${vmid} is running; it is not removed.` };
 }
 
-function findPrivilegeBlocker({ address, missingRights, running }: RemovalFacts): DeletionBlocker | undefined {
-  if (missingRights.length === 0) return undefined;
+function findPrivilegeBlocker({
+  address,
+  missingPrivileges,
+  running,
+}: RemovalFacts): DeletionBlocker | undefined {
+  if (missingPrivileges.length === 0) return undefined;
   const { vmid, node } = address;
-  const rights = missingRights.join(' and ');
+  const rights = missingPrivileges.join(' and ');
   const state = running ? ', which runs,' : '';
   const message = `Guest ${vmid} on ${node}${state} stays as it is: the account lacks ${rights} on /vms/${vmid}.`;
   return { code: 'FORBIDDEN', message };

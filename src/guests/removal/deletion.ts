@@ -1,15 +1,13 @@
+import { StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
 import { getClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { updateGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { deleteGuest, stopGuest } from '../../proxmox/endpoints/guest-tasks.ts';
 import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
-import { parseUpid } from '../../proxmox/tasks/upid.ts';
-import type { StepRow } from '../../jobs/rows.ts';
-import type { StepContext } from '../../jobs/handlers.ts';
-import { StepFailure } from '../../jobs/step-failure.ts';
-import type { PresentGuest } from '../inspection.ts';
-import { checkOriginalRemoval, checkRemoval } from './blockers.ts';
-import type { RetiredOriginal } from '../step-state.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
+import { parseUpid } from '../../proxmox/tasks/upid.ts';
+import type { PresentGuest } from '../inspection.ts';
+import type { RetiredOriginal } from '../step-state.ts';
+import { checkOriginalRemoval, checkRemoval } from './blockers.ts';
 
 export interface Deletion {
   guest: PresentGuest;
@@ -36,7 +34,9 @@ export async function beginDeletion(
   const { client, journal, signal } = context;
   const { guest, stop, halfMade, original } = deletion;
   await checkQuorum(context);
-  const obstacle = original ? await checkOriginalRemoval({ client, signal, guest, original }) : await checkRemoval({ client, signal, guest, stop, halfMade });
+  const obstacle = original
+    ? await checkOriginalRemoval({ client, signal, guest, original })
+    : await checkRemoval({ client, signal, guest, stop, halfMade });
   if (obstacle !== undefined) throw new StepFailure('leave', obstacle);
   if (!original && (await getGuestStatus(client, guest.address, { signal })).status === 'running') {
     checkStopped(step, guest);
@@ -49,7 +49,7 @@ export async function beginDeletion(
 }
 
 /** @throws StepFailure NO_QUORUM */
-export async function checkQuorum({ client, signal }: Pick<StepContext, 'client' | 'signal'>): Promise<void> {
+async function checkQuorum({ client, signal }: Pick<StepContext, 'client' | 'signal'>): Promise<void> {
   const { quorate } = await getClusterStatus(client, { signal });
   if (quorate) return;
   const message = 'The cluster has no quorum: nothing is removed until it has.';

@@ -70,7 +70,9 @@ export async function findClonesOfOriginal(
   const found = await Promise.all(
     others.map(async ({ kind, node, vmid }) => {
       const other = await findGuestConfig(client, { kind, node, vmid }, signal);
-      return other && isClonedFrom({ vmid, config: other }, { vmid: address.vmid, config, silent }) ? [vmid] : [];
+      return other && isClonedFrom({ vmid, config: other }, { vmid: address.vmid, config, silent })
+        ? [vmid]
+        : [];
     }),
   );
   return found.flat().sort((a, b) => a - b);
@@ -82,7 +84,10 @@ interface GuestFacts {
 }
 
 /** Whether a guest was made of an original. `silent`: storages of the original whose volumes do not tell. */
-export function isClonedFrom(guest: GuestFacts, original: GuestFacts & { readonly silent: readonly string[] }): boolean {
+export function isClonedFrom(
+  guest: GuestFacts,
+  original: GuestFacts & { readonly silent: readonly string[] },
+): boolean {
   if (referencesBase(guest.config, original.vmid)) return true;
   if (parseMarker(guest.config.description, guest.vmid)?.source === original.vmid) return true;
   const isSameAge = guest.config.createdAt === original.config.createdAt;

@@ -1,23 +1,43 @@
-import { parseUpid } from '../../proxmox/tasks/upid.ts';
-import type { StepRow } from '../../jobs/rows.ts';
-import { awaitTask, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
-import { formatRemoveState, readRemoveOptions, readRemoveState, requireVmid, type RetiredOriginal } from '../step-state.ts';
-import type { ConcurrencyGroup, StepContext, StepHandler } from '../../jobs/handlers.ts';
-import { beginDeletion } from './deletion.ts';
-import { StepFailure } from '../../jobs/step-failure.ts';
-import { describeHidden, inspectVmid, type PresentGuest } from '../inspection.ts';
-import { findLeftoverVolumes, addVolumeAdvice } from '../volumes.ts';
-import { checkRepurposed } from '../ownership.ts';
-import type { Database } from '../../store/database.ts';
-import type { GuestAddress } from '../../proxmox/guests/address.ts';
-import { type ResultWriter, completeStep } from '../phases/register.ts';
-import { findPredecessorError, startedColumns } from '../../jobs/step-state.ts';
+import {
+  findPredecessorError,
+  startedColumns,
+  StepFailure,
+  type ConcurrencyGroup,
+  type StepContext,
+  type StepHandler,
+  type StepRow,
+} from '../../jobs/index.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
+import type { GuestAddress } from '../../proxmox/guests/address.ts';
+import { parseUpid } from '../../proxmox/tasks/upid.ts';
+import type { Database } from '../../store/database.ts';
+import { describeHidden, inspectVmid, type PresentGuest } from '../inspection.ts';
+import { checkRepurposed } from '../ownership.ts';
+import { type ResultWriter, completeStep } from '../phases/register.ts';
+import {
+  formatRemoveState,
+  readRemoveOptions,
+  readRemoveState,
+  requireVmid,
+  type RetiredOriginal,
+} from '../step-state.ts';
+import { awaitTask, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
+import { findLeftoverVolumes, addVolumeAdvice } from '../volumes.ts';
+import { beginDeletion } from './deletion.ts';
 
 /** Looks at a guest that somebody else has locked. */
 const maxLockPolls = 3;
 
-const lockingTaskTypes = ['qmdestroy', 'vzdestroy', 'qmstop', 'vzstop', 'qmclone', 'vzclone', 'qmigrate', 'vzmigrate'];
+const lockingTaskTypes = [
+  'qmdestroy',
+  'vzdestroy',
+  'qmstop',
+  'vzstop',
+  'qmclone',
+  'vzclone',
+  'qmigrate',
+  'vzmigrate',
+];
 
 /** The parts of a removal that belong to features. */
 export interface RemovalHooks {
@@ -51,7 +71,8 @@ const removalGroup: ConcurrencyGroup = ({ ready, running, limits }) =>
 
 async function beginRemoval(context: StepContext, step: StepRow): Promise<StepRow> {
   const error = await findPredecessorError(context, step);
-  if (error === undefined) return context.journal.writeStep(step, { phase: 'REMOVING', ...startedColumns(context, step) });
+  if (error === undefined)
+    return context.journal.writeStep(step, { phase: 'REMOVING', ...startedColumns(context, step) });
   const message = `Guest ${step.vmid ?? ''} stays: what had to be done before failed: ${error}`;
   throw new StepFailure('leave', { code: 'PREDECESSOR_FAILED', message });
 }
@@ -66,7 +87,8 @@ async function removePhase(context: StepContext, step: StepRow, hooks: RemovalHo
   try {
     return await advanceRemoval(context, step, hooks);
   } catch (error) {
-    if (error instanceof StepFailure || isProxmoxError(error)) await hooks.onFailed(context, step, error.code);
+    if (error instanceof StepFailure || isProxmoxError(error))
+      await hooks.onFailed(context, step, error.code);
     throw error;
   }
 }
@@ -88,13 +110,22 @@ async function advanceRemoval(context: StepContext, step: StepRow, hooks: Remova
   if (sight.config.lock !== undefined && (await awaitLock(context, sight))) return step;
   if (original) {
     const authorize = () => hooks.authorizeOriginal(context, step, original);
-    return beginDeletion(context, step, { guest: sight, stop: false, halfMade: false, original: { ...original, authorize } });
+    return beginDeletion(context, step, {
+      guest: sight,
+      stop: false,
+      halfMade: false,
+      original: { ...original, authorize },
+    });
   }
   const told = halfMade ? await recordLeftoverVolumes(context, step, sight) : step;
   return beginDeletion(context, told, { guest: sight, stop, halfMade });
 }
 
-async function recordLeftoverVolumes(context: StepContext, step: StepRow, guest: PresentGuest): Promise<StepRow> {
+async function recordLeftoverVolumes(
+  context: StepContext,
+  step: StepRow,
+  guest: PresentGuest,
+): Promise<StepRow> {
   const left = await findLeftoverVolumes(context, guest);
   if (left.length === 0) return step;
   const parameters = formatRemoveState(addVolumeAdvice(readRemoveState(step), left));

@@ -171,7 +171,10 @@ function lineageFromMarker({ details }: LineageTemplate): Lineage | undefined {
   };
 }
 
-function lineageFromTransfer({ source: vmid, generation }: Marker, { from: clusterId, at }: MarkerTransfer): Lineage {
+function lineageFromTransfer(
+  { source: vmid, generation }: Marker,
+  { from: clusterId, at }: MarkerTransfer,
+): Lineage {
   const known = generation === unknownGeneration ? {} : { generation };
   return { role: 'original', marked: true, origin: { clusterId, vmid, at, ...known } };
 }

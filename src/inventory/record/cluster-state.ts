@@ -66,7 +66,11 @@ export async function recordCluster(
 const maxClockSkewMs = 300_000;
 
 /** The last scan began before this one, or by a clock that was wrong. A scan that was written since is neither. */
-function whereLastScanIsOlder({ at, now, lastScan }: { at: number } & Pick<ClusterRecording, 'now' | 'lastScan'>) {
+function whereLastScanIsOlder({
+  at,
+  now,
+  lastScan,
+}: { at: number } & Pick<ClusterRecording, 'now' | 'lastScan'>) {
   const isWrong = lastScan && lastScan.getTime() > now + maxClockSkewMs;
   const last = [null, { lte: new Date(at) }, ...(isWrong ? [lastScan] : [])];
   return { OR: last.map((lastScanStartedAt) => ({ lastScanStartedAt })) };
@@ -131,7 +135,10 @@ function toNodeColumns({ state, version, cpus, memoryTotal, guests, listed, fail
 export async function recordStorages(database: Database, observation: ClusterObservation): Promise<void> {
   const { clusterId, storages } = observation;
   const rows = new Map(
-    (await database.storage.findMany({ where: { clusterId } })).map((row) => [formatMeasurementKey(row), row]),
+    (await database.storage.findMany({ where: { clusterId } })).map((row) => [
+      formatMeasurementKey(row),
+      row,
+    ]),
   );
   const missing = storages.filter((storage) => !rows.has(formatMeasurementKey(storage)));
   for (const some of chunk(missing))
@@ -144,7 +151,10 @@ export async function recordStorages(database: Database, observation: ClusterObs
   const seen = new Map(storages.map((storage) => [formatMeasurementKey(storage), storage]));
   for (const [name, row] of rows) {
     const storage = seen.get(name);
-    const data = findChangedColumns(row, storage ? toStorageColumns(storage) : { active: false, enabled: false });
+    const data = findChangedColumns(
+      row,
+      storage ? toStorageColumns(storage) : { active: false, enabled: false },
+    );
     if (data) await database.storage.update({ where: { id: row.id }, data });
   }
 }

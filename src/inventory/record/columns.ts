@@ -73,7 +73,12 @@ export function toTemplateColumns(
 }
 
 /** What the row of a template says that replicas are made from. */
-const originalColumns = { isReplica: false, isClassTemplate: false, sourceClusterId: null, classId: null } as const;
+const originalColumns = {
+  isReplica: false,
+  isClassTemplate: false,
+  sourceClusterId: null,
+  classId: null,
+} as const;
 
 function toLineageColumns(
   lineage: Lineage,
@@ -97,7 +102,9 @@ function toLineageColumns(
     sourceClusterId: null,
     sourceVmid: sourceVmid ?? null,
     sourceNode:
-      (sourceVmid === undefined ? undefined : templatesByVmid.get(sourceVmid)?.node) ?? row?.sourceNode ?? null,
+      (sourceVmid === undefined ? undefined : templatesByVmid.get(sourceVmid)?.node) ??
+      row?.sourceNode ??
+      null,
     sourceGeneration: sourceGeneration ?? null,
     classId: [classId, row?.classId].find((id) => typeof id === 'number' && owners.has(id)) ?? null,
   };

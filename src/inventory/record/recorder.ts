@@ -7,7 +7,6 @@ import type { FamilyLookup } from '../lineage/lineage.ts';
 import { mergeMeasurements } from '../measurements.ts';
 import type { ClusterObservation } from '../observation.ts';
 import { readTemplateRows } from '../template-rows.ts';
-import { reconcileTemplates, type TemplateChanges } from './template-changes.ts';
 import {
   resetNodeStates,
   recordCluster,
@@ -15,6 +14,7 @@ import {
   recordStorages,
   type RecordedCluster,
 } from './cluster-state.ts';
+import { reconcileTemplates, type TemplateChanges } from './template-changes.ts';
 
 interface RecordOptions extends RecordedCluster {
   findFamily?: FamilyLookup;

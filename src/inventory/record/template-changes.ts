@@ -1,9 +1,9 @@
 import type { ChangeKind } from '../../../prisma/generated/sqlite/enums.ts';
+import { isReopenedSince } from '../lineage/generation.ts';
 import { isImportedVmidReused } from '../lineage/legacy.ts';
 import { resolveLineage, type FamilyLookup, type Lineage } from '../lineage/lineage.ts';
-import type { TemplateRow } from '../template-rows.ts';
-import { isReopenedSince } from '../lineage/generation.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
+import type { TemplateRow } from '../template-rows.ts';
 import { findChangedColumns, toTemplateColumns, type ScannedColumns } from './columns.ts';
 
 /** One thing that happened to a template; `rowId` is undefined for a row that is yet to be created. */

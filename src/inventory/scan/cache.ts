@@ -62,7 +62,7 @@ export class GuestCache {
   }
 
   /** Forgets all guests but these. */
-  keep(vmids: ReadonlySet<number>): void {
+  retainOnly(vmids: ReadonlySet<number>): void {
     for (const vmid of this.#open().keys()) if (!vmids.has(vmid)) this.delete(vmid);
   }
 

@@ -89,7 +89,7 @@ export interface Visibility {
  * Lists are cut to what an account may see, without a word. Where one that is never empty (or seldom) is, the account's
  * rights tell whether there is nothing, or nothing that it may see; they are asked for only then.
  */
-export async function readVisibility(
+async function readVisibility(
   client: ProxmoxClient,
   resources: ClusterResources,
   signal?: AbortSignal,

@@ -1,9 +1,16 @@
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listGuests, type GuestRow } from '../../proxmox/endpoints/guests.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
-import { toScanFailure, type ClusterObservation, type ObservedGuest, type ObservedNode, type ObservedTemplate, type ScanFailure } from '../observation.ts';
-import { readGuest } from './guests.ts';
+import {
+  toScanFailure,
+  type ClusterObservation,
+  type ObservedGuest,
+  type ObservedNode,
+  type ObservedTemplate,
+  type ScanFailure,
+} from '../observation.ts';
 import { fingerprintRow, type TemplateCache } from './cache.ts';
+import { readGuest } from './guests.ts';
 
 export interface ConfirmOptions {
   client: ProxmoxClient;

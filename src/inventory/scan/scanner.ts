@@ -2,7 +2,13 @@ import type { Clock } from '../../lib/clock.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { ClusterResources, GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
-import type { ClusterObservation, ObservedGuest, ObservedNode, ObservedTemplate, ScanFailure } from '../observation.ts';
+import type {
+  ClusterObservation,
+  ObservedGuest,
+  ObservedNode,
+  ObservedTemplate,
+  ScanFailure,
+} from '../observation.ts';
 import type { TemplateCache } from './cache.ts';
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
 import { findFreeVmids, readGuests, type GuestReadOptions, type GuestReadResult } from './guests.ts';
@@ -23,7 +29,7 @@ export interface ObserveOptions {
   /** A template's configuration is read again after so many milliseconds even if no list shows a change. Default 10 min. */
   maxAgeMs?: number;
   /** Shared by all clusters that are scanned at the same time: who answers waits here until others are read. */
-  places?: Pick<Limiter, 'run'>;
+  limiter?: Pick<Limiter, 'run'>;
   signal?: AbortSignal;
 }
 
@@ -35,13 +41,13 @@ const defaultMaxAgeMs = 10 * 60_000;
  * reached is an observation too; the promise rejects only when it is aborted.
  */
 export async function observeCluster(options: ObserveOptions): Promise<ClusterObservation> {
-  const { client, clusterId, clock, places, signal } = options;
+  const { client, clusterId, clock, limiter, signal } = options;
   const at = clock.now();
   const status = await requestStatus(client, signal);
   const failure = findConnectionFailure(status);
   if (failure) return describeUnreachable({ clusterId, at, lists: { failure } });
   const read = async () => readCluster(options, { at, status });
-  return places ? places.run(read, signal) : read();
+  return limiter ? limiter.run(read, signal) : read();
 }
 
 async function readCluster(
@@ -127,7 +133,7 @@ function listMarkerSources(read: readonly GuestReadResult[]): number[] {
 /** An id that is listed is not free, and a guest that is not listed is read afresh if it comes back. */
 function pruneCache(cache: TemplateCache, guests: readonly GuestResource[]): void {
   const listed = new Set(guests.map(({ vmid }) => vmid));
-  cache.guests.keep(listed);
+  cache.guests.retainOnly(listed);
   for (const vmid of listed) cache.free.delete(vmid);
 }
 
@@ -187,7 +193,9 @@ export function assembleObservation(collected: ScanData): ClusterObservation {
     templates,
     gone: [...collected.free, ...findFormerTemplates(guestReads)].sort((a, b) => a - b),
     complete:
-      nodes.every(({ listed }) => listed) && guestReads.every(({ failure }) => !failure) && unconfirmed.length === 0,
+      nodes.every(({ listed }) => listed) &&
+      guestReads.every(({ failure }) => !failure) &&
+      unconfirmed.length === 0,
   };
 }
 
@@ -200,7 +208,9 @@ function findFormerTemplates(guestReads: readonly GuestReadResult[]): number[] {
 
 /** A node is not listed while we see nothing there, or a guest on it could be a template that nobody knows yet. */
 function applyNodeFailures(node: ObservedNode, { guestReads, known, lists }: ScanData): ObservedNode {
-  const doubt = guestReads.find(({ row, failure }) => failure && row.node === node.name && !known.has(row.vmid));
+  const doubt = guestReads.find(
+    ({ row, failure }) => failure && row.node === node.name && !known.has(row.vmid),
+  );
   const failure = node.failure ?? lists.visibility?.guestsHidden ?? doubt?.failure;
   return failure ? { ...node, listed: false, failure } : node;
 }

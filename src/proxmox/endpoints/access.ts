@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import type { CallOptions } from '../http/call.ts';
 import type { ProxmoxClient } from '../client.ts';
+import type { CallOptions } from '../http/call.ts';
 import { flag, listOf, maybe, text } from '../lenient-schemas.ts';
 
 /** Path → privilege → whether it also holds below that path. A privilege that is not held is missing. */

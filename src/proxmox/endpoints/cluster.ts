@@ -66,16 +66,22 @@ export function getNextId(
 }
 
 /** `lrm:pve1` says `pve1 (maintenance mode, Fri Nov 27 22:31:42 2026)`. */
-const haStatusResponse = listOf(z.object({ type: maybe(text), node: maybe(text), status: maybe(text) })).transform(
-  (rows) =>
-    rows.flatMap(({ type, node, status }) =>
-      type === 'lrm' && node !== undefined && status?.includes('maintenance') ? [node] : [],
-    ),
+const haStatusResponse = listOf(
+  z.object({ type: maybe(text), node: maybe(text), status: maybe(text) }),
+).transform((rows) =>
+  rows.flatMap(({ type, node, status }) =>
+    type === 'lrm' && node !== undefined && status?.includes('maintenance') ? [node] : [],
+  ),
 );
 
 /** Nodes that HA keeps in maintenance mode. Needs Sys.Audit on /. */
 export function listNodesInMaintenance(client: ProxmoxClient, options?: CallOptions): Promise<string[]> {
-  return client.call({ method: 'GET', path: '/cluster/ha/status/current', schema: haStatusResponse, ...options });
+  return client.call({
+    method: 'GET',
+    path: '/cluster/ha/status/current',
+    schema: haStatusResponse,
+    ...options,
+  });
 }
 
 /** What a name stands for on each node that has something under it. */
@@ -93,7 +99,12 @@ const mappingsResponse = listOf(
 
 /** The mapped devices (or folders) that the caller may see or use. Versions before 8.0 have none (NOT_IMPLEMENTED). */
 export function listMappings(client: ProxmoxClient, type: string, options?: CallOptions): Promise<Mapping[]> {
-  return client.call({ method: 'GET', path: buildPath('cluster', 'mapping', type), schema: mappingsResponse, ...options });
+  return client.call({
+    method: 'GET',
+    path: buildPath('cluster', 'mapping', type),
+    schema: mappingsResponse,
+    ...options,
+  });
 }
 
 /** A job of Proxmox's own storage replication. */
@@ -106,5 +117,10 @@ const replicationJobsResponse = listOf(z.object({ id: text }));
 
 /** The cluster's replication jobs, of guests that the caller may audit. A guest with one cannot be deleted. */
 export function listReplicationJobs(client: ProxmoxClient, options?: CallOptions): Promise<ReplicationJob[]> {
-  return client.call({ method: 'GET', path: '/cluster/replication', schema: replicationJobsResponse, ...options });
+  return client.call({
+    method: 'GET',
+    path: '/cluster/replication',
+    schema: replicationJobsResponse,
+    ...options,
+  });
 }

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import type { CallOptions, ParameterValue } from '../http/call.ts';
 import type { ProxmoxClient } from '../client.ts';
-import { parseDisks, type Disk } from '../guests/disks.ts';
 import { guestPath, type GuestAddress } from '../guests/address.ts';
+import { parseDisks, type Disk } from '../guests/disks.ts';
+import type { CallOptions, ParameterValue } from '../http/call.ts';
 import { flag, integer, maybe, maybeFlag, maybeNonEmpty, names, nothing, text } from '../lenient-schemas.ts';
 
 /** A guest's configuration: what the system reasons about by name, and everything as text in `options`. */

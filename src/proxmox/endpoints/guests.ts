@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { buildPath, type CallOptions } from '../http/call.ts';
 import type { ProxmoxClient } from '../client.ts';
 import { guestPath, type GuestAddress, type GuestKind } from '../guests/address.ts';
+import { buildPath, type CallOptions } from '../http/call.ts';
 import { integer, listOf, maybe, maybeFlag, maybeNonEmpty, names, number } from '../lenient-schemas.ts';
 
 /** A guest as its node knows it at this moment. */

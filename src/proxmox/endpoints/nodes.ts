@@ -20,7 +20,12 @@ export function getVersion(client: ProxmoxClient, options?: CallOptions): Promis
 
 /** The version of one node. */
 export function getNodeVersion(client: ProxmoxClient, node: string, options?: CallOptions): Promise<Version> {
-  return client.call({ method: 'GET', path: buildPath('nodes', node, 'version'), schema: versionResponse, ...options });
+  return client.call({
+    method: 'GET',
+    path: buildPath('nodes', node, 'version'),
+    schema: versionResponse,
+    ...options,
+  });
 }
 
 const bridgesResponse = listOf(z.object({ iface: text }).transform(({ iface }) => iface));
@@ -31,7 +36,13 @@ const bridgesResponse = listOf(z.object({ iface: text }).transform(({ iface }) =
  */
 export function listBridges(client: ProxmoxClient, node: string, options?: CallOptions): Promise<string[]> {
   const path = buildPath('nodes', node, 'network');
-  return client.call({ method: 'GET', path, parameters: { type: 'any_bridge' }, schema: bridgesResponse, ...options });
+  return client.call({
+    method: 'GET',
+    path,
+    parameters: { type: 'any_bridge' },
+    schema: bridgesResponse,
+    ...options,
+  });
 }
 
 const caFingerprintResponse = listOf(
@@ -42,8 +53,16 @@ const caFingerprintResponse = listOf(
  * Fingerprint of the authority that a cluster made for itself when it began: all its nodes have it, and no other cluster.
  * Undefined where there is none, or somebody's own in its place, which may serve several clusters. Everybody may ask.
  */
-export function getClusterCaFingerprint(client: ProxmoxClient, options?: CallOptions): Promise<string | undefined> {
-  return client.call({ method: 'GET', path: '/nodes/localhost/certificates/info', schema: caFingerprintResponse, ...options });
+export function getClusterCaFingerprint(
+  client: ProxmoxClient,
+  options?: CallOptions,
+): Promise<string | undefined> {
+  return client.call({
+    method: 'GET',
+    path: '/nodes/localhost/certificates/info',
+    schema: caFingerprintResponse,
+    ...options,
+  });
 }
 
 function isClusterCa({ filename, subject }: { filename?: string; subject?: string }): boolean {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { buildPath, type CallOptions } from '../http/call.ts';
 import type { ProxmoxClient } from '../client.ts';
+import { buildPath, type CallOptions } from '../http/call.ts';
 import { integer, listOf, maybe, maybeFlag, names, number, text } from '../lenient-schemas.ts';
 
 /** A storage as the cluster defines it. */

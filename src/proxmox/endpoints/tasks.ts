@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { buildPath, type CallOptions } from '../http/call.ts';
 import type { ProxmoxClient } from '../client.ts';
+import { buildPath, type CallOptions } from '../http/call.ts';
 import { integer, listOf, maybe, maybeNonEmpty, nothing, text } from '../lenient-schemas.ts';
 import { parseUpid, upidSchema } from '../tasks/upid.ts';
 

@@ -36,7 +36,10 @@ export interface HostRequirements {
 }
 
 /** Reads it from a configuration, sorted by key. */
-export function parseHostRequirements(kind: GuestKind, options: Readonly<Record<string, string>>): HostRequirements {
+export function parseHostRequirements(
+  kind: GuestKind,
+  options: Readonly<Record<string, string>>,
+): HostRequirements {
   const lines = Object.entries(options).sort(([a], [b]) => compareStrings(a, b));
   return {
     devices: kind === 'qemu' ? lines.flatMap(readDevice) : [],

@@ -1,6 +1,12 @@
 import type { Clock } from '../../lib/clock.ts';
 import { abortable } from '../../lib/concurrency.ts';
-import { TransportError, withTimeout, type Transport, type TransportRequest, type TransportResponse } from './transport.ts';
+import {
+  TransportError,
+  withTimeout,
+  type Transport,
+  type TransportRequest,
+  type TransportResponse,
+} from './transport.ts';
 
 /** What a node in place of the first one said of its quorum counts so long, milliseconds: it may lose the others at any time. */
 const quorumTtlMs = 10_000;
@@ -15,17 +21,17 @@ export function createFailover(listWays: () => readonly [FailoverNode, ...Failov
   return async (request) => {
     const ways = listWays();
     if (ways.length === 1) return ways[0].transport(request);
-    for (const way of ways) way.reviewIfLeft(request);
-    const untried = new Set(ways.every(({ isSilent }) => isSilent) ? pickUnreachable(ways) : ways);
+    for (const way of ways) way.recheckIfUnhealthy(request);
+    const untried = new Set(ways.every(({ isUnreachable }) => isUnreachable) ? pickUnreachable(ways) : ways);
     const heard = new Set<FailoverNode>();
     const failures: TransportError[] = [];
     let refusal: TransportResponse | undefined;
     for (let way = findBest(untried); way !== undefined; way = findBest(untried)) {
       // A refusal is an answer: nobody waits for a silent node to get a better one.
-      if (refusal && way.isSilent) break;
+      if (refusal && way.isUnreachable) break;
       if (isRead(request) && !heard.has(way) && !hasFreshQuorum(way, ways[0])) {
         heard.add(way);
-        const failure = await way.tell(request);
+        const failure = await way.checkQuorum(request);
         if (failure) {
           untried.delete(way);
           failures.push(failure);
@@ -35,7 +41,7 @@ export function createFailover(listWays: () => readonly [FailoverNode, ...Failov
       }
       untried.delete(way);
       if (failures.length > 0 || refusal) request.beforeSending?.();
-      const answer = await way.ask(request);
+      const answer = await way.send(request);
       if (answer instanceof TransportError) {
         if (answer.phase === 'exchange' && !isIdempotent(request)) throw answer;
         failures.push(answer);
@@ -53,13 +59,16 @@ export function createFailover(listWays: () => readonly [FailoverNode, ...Failov
  * Whom to ask while none answers: the first, and the one that was asked longest ago, so that in the end each is heard that is
  * back. Each may take its time, and all of them together have only that of one request.
  */
-function pickUnreachable([first, ...others]: readonly [FailoverNode, ...FailoverNode[]]): readonly FailoverNode[] {
-  return [first, ...others.toSorted((one, other) => one.judgedAt - other.judgedAt).slice(0, 1)];
+function pickUnreachable([first, ...others]: readonly [
+  FailoverNode,
+  ...FailoverNode[],
+]): readonly FailoverNode[] {
+  return [first, ...others.toSorted((one, other) => one.checkedAt - other.checkedAt).slice(0, 1)];
 }
 
 /** Whether it is known that a node has quorum. The first one is asked for it by each scan. */
 function hasFreshQuorum(way: FailoverNode, first: FailoverNode): boolean {
-  return way.hasToldWithin(way === first && way.rank === 0 ? Infinity : quorumTtlMs);
+  return way.wasQuorumCheckedWithin(way === first && way.rank === 0 ? Infinity : quorumTtlMs);
 }
 
 /** Whether an answer is only as true as what the node knows of the cluster. */
@@ -87,7 +96,7 @@ function summarize(failures: readonly TransportError[]): TransportError {
 /** A way to one node of a cluster. */
 export interface NodeTransport {
   /** Where it leads, for messages: `pve1:8006`. */
-  readonly place: string;
+  readonly endpoint: string;
   readonly transport: Transport;
 }
 
@@ -127,22 +136,22 @@ export class FailoverNode {
     return this.#connection.transport;
   }
 
-  get isSilent(): boolean {
+  get isUnreachable(): boolean {
     return this.#health === 'UNREACHABLE';
   }
 
   /** When it was last seen how it stands, epoch milliseconds. */
-  get judgedAt(): number {
+  get checkedAt(): number {
     return this.#checkedAt;
   }
 
-  hasToldWithin(ms: number): boolean {
+  wasQuorumCheckedWithin(ms: number): boolean {
     return this.#quorumCheckedAt !== undefined && this.#clock.now() - this.#quorumCheckedAt <= ms;
   }
 
   /** Has it tell whether it has quorum, once for all who want to know; gives why it does not answer. */
-  async tell({ headers, signal }: TransportRequest): Promise<TransportError | undefined> {
-    this.#pendingCheck ??= this.ask({ method: 'GET', path: statusPath, headers }).finally(() => {
+  async checkQuorum({ headers, signal }: TransportRequest): Promise<TransportError | undefined> {
+    this.#pendingCheck ??= this.send({ method: 'GET', path: statusPath, headers }).finally(() => {
       this.#pendingCheck = undefined;
     });
     const answer = await abortable(this.#pendingCheck, signal);
@@ -150,8 +159,8 @@ export class FailoverNode {
   }
 
   /** The answer, or why there is none. Only what does no harm twice is given up before its own time limit ends. */
-  async ask(request: TransportRequest): Promise<TransportResponse | TransportError> {
-    const { place, transport } = this.#connection;
+  async send(request: TransportRequest): Promise<TransportResponse | TransportError> {
+    const { endpoint, transport } = this.#connection;
     const [clock, { signal }] = [this.#clock, request];
     try {
       const answer = isIdempotent(request)
@@ -166,12 +175,12 @@ export class FailoverNode {
       if (!(error instanceof TransportError) || error.code === 'ANSWER_TOO_LARGE') throw error;
       this.#setHealth('UNREACHABLE');
       const { phase, code, message } = error;
-      return new TransportError({ phase, code, message: `${place}: ${message}` });
+      return new TransportError({ phase, code, message: `${endpoint}: ${message}` });
     }
   }
 
   /** Asks a node that was left whether it has quorum again; nobody waits for that. */
-  reviewIfLeft(request: TransportRequest): void {
+  recheckIfUnhealthy(request: TransportRequest): void {
     if (this.#health !== 'HEALTHY') this.#recheck(request);
   }
 
@@ -179,7 +188,7 @@ export class FailoverNode {
   #recheck({ method, path, headers }: TransportRequest): void {
     if (method !== 'GET' || this.#clock.now() - this.#checkedAt < recheckIntervalMs) return;
     this.#checkedAt = this.#clock.now();
-    this.tell({ method, path, headers }).catch(() => this.#setHealth('UNREACHABLE'));
+    this.checkQuorum({ method, path, headers }).catch(() => this.#setHealth('UNREACHABLE'));
   }
 
   #updateHealth(request: TransportRequest, answer: TransportResponse): void {
@@ -188,7 +197,7 @@ export class FailoverNode {
     if (hasTold) this.#quorumCheckedAt = this.#clock.now();
     if (lacksQuorum(request, answer)) this.#setHealth('DEGRADED');
     else if (hasTold) this.#setHealth('HEALTHY');
-    else if (this.isSilent) this.#setHealth('DEGRADED');
+    else if (this.isUnreachable) this.#setHealth('DEGRADED');
     else if (isProxyFailure(answer)) this.#recheck(request);
   }
 
@@ -199,20 +208,17 @@ export class FailoverNode {
 }
 
 /** Whether a request does no harm when two nodes execute it: it reads, or logs in. */
-export function isIdempotent({ method, path }: TransportRequest): boolean {
+function isIdempotent({ method, path }: TransportRequest): boolean {
   return method === 'GET' || path === '/api2/json/access/ticket';
 }
 
 /** Whether a node says that it does not reach most of the others. It has executed nothing then. */
-export function lacksQuorum(
-  { path }: TransportRequest,
-  { status, reason, body }: TransportResponse,
-): boolean {
+function lacksQuorum({ path }: TransportRequest, { status, reason, body }: TransportResponse): boolean {
   if (status >= 500) return /no quorum/i.test(`${reason} ${body}`);
   return path === statusPath && /"quorate":\s*"?0/.test(body);
 }
 
 /** Whether a node does not reach the one that the request is for. Another node may. */
-export function isProxyFailure({ status }: TransportResponse): boolean {
+function isProxyFailure({ status }: TransportResponse): boolean {
   return status === 595;
 }

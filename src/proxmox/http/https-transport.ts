@@ -21,7 +21,7 @@ interface HttpsOptions extends Pick<TrustedAgentOptions, 'connectMs' | 'maxSocke
 export function createHttpsTransport({ connection, clock, ...options }: HttpsOptions): HttpsTransport {
   const { alternatives = [], host, port = defaultPort, tls } = connection;
   const open = (place: { host: string; port: number }, trust = tls): NodeConnection => ({
-    place: formatEndpoint(place),
+    endpoint: formatEndpoint(place),
     ...createHostTransport({ ...options, host: place.host, port: place.port, tls: trust }),
   });
   const members = new MemberDiscovery({ clock, tls, open: (ip, trust) => open({ host: ip, port }, trust) });
@@ -29,12 +29,12 @@ export function createHttpsTransport({ connection, clock, ...options }: HttpsOpt
   const others = alternatives.map((place) => members.watch(open(place)));
   const firstWay = new FailoverNode(first, clock);
   const otherWays = others.map((road) => new FailoverNode(road, clock));
-  const failover = createFailover(() => [firstWay, ...otherWays, ...members.ways]);
+  const failover = createFailover(() => [firstWay, ...otherWays, ...members.nodes]);
   return {
     transport: async (request) => {
       const answer = await failover(request);
       // Nobody waits for what it learns; where that fails, the next answer teaches the same.
-      if (request.path === statusPath) members.learn(request, answer, failover).catch(() => undefined);
+      if (request.path === statusPath) members.discover(request, answer, failover).catch(() => undefined);
       return answer;
     },
     close: () => {
@@ -50,7 +50,7 @@ export interface HttpsTransport {
 }
 
 /** Carries requests to one host by got over HTTPS, with kept connections and the trust that is given. */
-export function createHostTransport(options: TrustedAgentOptions): HttpsTransport {
+function createHostTransport(options: TrustedAgentOptions): HttpsTransport {
   const agent = new TrustedAgent(options);
   const origin = `https://${formatEndpoint(options)}`;
   const client = got.extend({

@@ -44,7 +44,7 @@ export class MemberDiscovery {
     return { ...road, transport };
   }
 
-  get ways(): readonly FailoverNode[] {
+  get nodes(): readonly FailoverNode[] {
     return [...this.#members.values()].map(({ way }) => way);
   }
 
@@ -52,7 +52,7 @@ export class MemberDiscovery {
    * Learns from an answer of `/cluster/status`, once an hour. Where certificates are pinned, the cluster is asked by `ask` for
    * those of its nodes: what it says came over a connection that was checked.
    */
-  async learn({ headers }: TransportRequest, answer: TransportResponse, ask: Transport): Promise<void> {
+  async discover({ headers }: TransportRequest, answer: TransportResponse, ask: Transport): Promise<void> {
     const { clock, tls } = this.#options;
     if (clock.now() - this.#refreshedAt < refreshIntervalMs) return;
     const named = readMembers(answer);
@@ -107,7 +107,7 @@ const nodeRow = z.object({ node: z.string(), ssl_fingerprint: maybeNonEmpty });
  * The nodes that an answer of `/cluster/status` names, if their addresses lead there from here as well: the node that answers
  * was reached at the one that it tells of itself. Behind a tunnel or a port forward they may be anybody's.
  */
-export function readMembers({ body, address }: TransportResponse): readonly Member[] {
+function readMembers({ body, address }: TransportResponse): readonly Member[] {
   const rows = z.array(statusRow).safeParse(parseEnvelope(body)?.data).data ?? [];
   if (!rows.some(({ local, ip }) => local && ip !== undefined && ip === address)) return [];
   return rows
@@ -116,7 +116,7 @@ export function readMembers({ body, address }: TransportResponse): readonly Memb
 }
 
 /** SHA-256 fingerprints of the nodes' certificates by the nodes' names, from an answer of `/nodes`. */
-export function readFingerprints({ body }: TransportResponse): ReadonlyMap<string, string> {
+function readFingerprints({ body }: TransportResponse): ReadonlyMap<string, string> {
   const rows = z.array(nodeRow).safeParse(parseEnvelope(body)?.data).data ?? [];
   return new Map(
     rows.flatMap(({ node, ssl_fingerprint: sha256 }) => (sha256 === undefined ? [] : [[node, sha256]])),

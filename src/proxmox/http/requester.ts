@@ -7,12 +7,25 @@ import {
   classifyTransportError,
   classifyOversizedResponse,
 } from '../error-classification.ts';
-import { getConnectionHint, getCredentialsHint, isProxmoxError, ProxmoxError, type FailureClass, type ProxmoxErrorCode } from '../errors.ts';
+import {
+  getConnectionHint,
+  getCredentialsHint,
+  isProxmoxError,
+  ProxmoxError,
+  type FailureClass,
+  type ProxmoxErrorCode,
+} from '../errors.ts';
 import type { Authorization } from '../session.ts';
 import { isUpid } from '../tasks/upid.ts';
 import { encodeForm, type Call } from './call.ts';
 import { checkRowLimit, checkValueLimit, parseEnvelope, parseErrorBody, truncate } from './response.ts';
-import { TransportError, withTimeout, type Transport, type TransportRequest, type TransportResponse } from './transport.ts';
+import {
+  TransportError,
+  withTimeout,
+  type Transport,
+  type TransportRequest,
+  type TransportResponse,
+} from './transport.ts';
 
 export interface RequesterOptions {
   clusterId: string;
@@ -38,8 +51,8 @@ export class Requester {
 
   send<Result>(call: Call<Result>, authorization: Authorization): Promise<Result> {
     const { clusterId, tracing = noTracing } = this.#options;
-    if (!tracing.isOn) return this.#observe(call, authorization);
-    return tracing.follow(describeCallSpan(clusterId, call.method, call.path), async (tell) => {
+    if (!tracing.isEnabled) return this.#observe(call, authorization);
+    return tracing.withSpan(describeCallSpan(clusterId, call.method, call.path), async (tell) => {
       const result = await this.#observe(call, authorization);
       if (typeof result === 'string' && isUpid(result)) tell({ about: { upid: result } });
       return result;

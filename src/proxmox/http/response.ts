@@ -65,7 +65,8 @@ const unzip = promisify(gunzip);
 export async function decodeBody(body: Uint8Array, encoding: string | undefined): Promise<string> {
   if (body.byteLength === 0 || encoding === undefined || encoding === 'identity')
     return Buffer.from(body).toString('utf8');
-  if (encoding !== 'gzip' && encoding !== 'x-gzip') throw decodingError(`the answer is compressed by "${encoding}"`);
+  if (encoding !== 'gzip' && encoding !== 'x-gzip')
+    throw decodingError(`the answer is compressed by "${encoding}"`);
   try {
     return (await unzip(body, { maxOutputLength: responseLimits.bytes })).toString('utf8');
   } catch (error) {

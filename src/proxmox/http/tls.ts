@@ -134,7 +134,7 @@ export async function fetchServerCertificate({
 }
 
 /** Resolves when the handshake is over; rejects with a TransportError of the phase `connect`. */
-export function waitForHandshake(socket: TLSSocket, timeoutMs: number): Promise<void> {
+function waitForHandshake(socket: TLSSocket, timeoutMs: number): Promise<void> {
   return new Promise((resolve, reject) => {
     const fail = (code: string, message: string) => {
       socket.destroy();
@@ -166,7 +166,7 @@ export function checkFingerprint(certificate: PeerCertificate, pinned: string | 
 }
 
 /** The last moment of a certificate, epoch milliseconds; undefined where it names none. */
-export function getCertificateExpiry({ valid_to }: Pick<PeerCertificate, 'valid_to'>): number | undefined {
+function getCertificateExpiry({ valid_to }: Pick<PeerCertificate, 'valid_to'>): number | undefined {
   return Date.parse(valid_to) || undefined;
 }
 

@@ -49,7 +49,11 @@ export function findFailureReason(exitStatus: string, log: readonly string[] = [
   const cleaning = others.findIndex(({ text }) => /^aborting phase \d/.test(text));
   const story = cleaning === -1 ? others : others.slice(0, cleaning);
   const told =
-    summaries.find(isSpecific) ?? findError(story) ?? findHint(story) ?? findError(others) ?? findHint(others);
+    summaries.find(isSpecific) ??
+    findError(story) ??
+    findHint(story) ??
+    findError(others) ??
+    findHint(others);
   return told?.text ?? pickLongest([...summaries, ...others.filter(isError)], end);
 }
 

@@ -1,7 +1,7 @@
 import { computeBackoff, type Backoff } from '../../lib/backoff.ts';
-import { classifyExitStatus, getTaskOutcome, type TaskOutcome } from '../error-classification.ts';
 import type { ProxmoxClient } from '../client.ts';
 import { getTaskLog, getTaskStatus, type TaskStatus } from '../endpoints/tasks.ts';
+import { classifyExitStatus, getTaskOutcome, type TaskOutcome } from '../error-classification.ts';
 import { isProxmoxError, type FailureClass } from '../errors.ts';
 import { createProgressReader, type TaskProgress } from './progress.ts';
 
@@ -28,9 +28,9 @@ export interface WaitForTaskOptions {
   /** Called when the log tells of progress that it did not tell before. */
   onProgress?: (progress: TaskProgress) => void;
   /** Called when the task's node stops answering, and says why; again after it was heard meanwhile. */
-  onSilence?: (reason: string) => void;
+  onUnreachable?: (reason: string) => void;
   /** How long the task's node may be silent before the outcome is `unknown`. Milliseconds, default 10 minutes. */
-  silenceLimitMs?: number;
+  unreachableTimeoutMs?: number;
 }
 
 const pollBackoff: Backoff = { firstMs: 250, maxMs: 5_000, factor: 1.5, jitter: [0.9, 1.1] };
@@ -99,11 +99,11 @@ class StatusPoller {
   }
 
   #unreachable(reason: string): string | undefined {
-    const { silenceLimitMs = 10 * 60_000, onSilence } = this.#options;
-    if (!this.#isUnreachable) onSilence?.(reason);
+    const { unreachableTimeoutMs = 10 * 60_000, onUnreachable } = this.#options;
+    if (!this.#isUnreachable) onUnreachable?.(reason);
     this.#isUnreachable = true;
     const silence = this.#client.clock.now() - this.#lastResponseAt;
-    if (silence < silenceLimitMs) return undefined;
+    if (silence < unreachableTimeoutMs) return undefined;
     return `the task's node has been silent for ${Math.round(silence / 1000)} s: ${reason}`;
   }
 }

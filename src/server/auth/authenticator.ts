@@ -3,10 +3,10 @@ import { bootstrapAdmin, localAdmin, type Caller } from '../../access/caller.ts'
 import type { TokenCache, TokensById } from '../../access/token-cache.ts';
 import { hashSecret, isSameHash, parseToken, validateToken } from '../../access/token.ts';
 import type { Clock } from '../../lib/clock.ts';
-import { checkLocalRequest, isSameOriginRequest } from './origin.ts';
 import { replyError, type Reply } from '../response/reply.ts';
-import { authorizeIdentity, isJwt, type Oidc, type OidcIdentity } from './oidc.ts';
 import { IssuerError } from './issuer.ts';
+import { authorizeIdentity, isJwt, type Oidc, type OidcIdentity } from './oidc.ts';
+import { checkLocalRequest, isSameOriginRequest } from './origin.ts';
 import type { Session, SessionService } from './sessions.ts';
 
 /** Who sends a request, or the answer that refuses it; `name` where it is known who is refused. */
@@ -53,8 +53,15 @@ export function createAuthenticator(options: AuthenticatorOptions): Authenticato
     refused: replyUnauthenticated(message, request, oidc?.config.client !== undefined),
   });
   const refuseStranger = (request: AuthRequest): AuthResult =>
-    refuse(request.headers.authorization === undefined ? tokenRequiredMessage : invalidTokenMessages.UNKNOWN, request);
-  const judgeWith = (tokens: TokensById, given: PresentedToken | undefined, request: AuthRequest): AuthResult => {
+    refuse(
+      request.headers.authorization === undefined ? tokenRequiredMessage : invalidTokenMessages.UNKNOWN,
+      request,
+    );
+  const judgeWith = (
+    tokens: TokensById,
+    given: PresentedToken | undefined,
+    request: AuthRequest,
+  ): AuthResult => {
     if (isLocal && !isClosed && tokens.size === 0) {
       const foreign = checkLocalRequest(request.headers, options.isBehindProxy);
       return foreign === undefined ? { caller: localAdmin } : { refused: replyError(403, foreign) };
@@ -62,11 +69,14 @@ export function createAuthenticator(options: AuthenticatorOptions): Authenticato
     if (!given) return refuseStranger(request);
     const verdict = validateToken(tokens.get(given.id), given.hash, clock.now());
     if ('refused' in verdict) return refuse(invalidTokenMessages[verdict.refused], request);
-    tokenCache.noteUse(given.id);
+    tokenCache.recordUse(given.id);
     return verdict;
   };
-  const judgeGiven = (given: PresentedToken | undefined, request: AuthRequest): AuthResult | Promise<AuthResult> => {
-    const tokens = tokenCache.known();
+  const judgeGiven = (
+    given: PresentedToken | undefined,
+    request: AuthRequest,
+  ): AuthResult | Promise<AuthResult> => {
+    const tokens = tokenCache.getIfFresh();
     if (tokens) return judgeWith(tokens, given, request);
     return tokenCache.read().then((read) => judgeWith(read, given, request));
   };
@@ -107,16 +117,17 @@ const invalidTokenMessages = {
   REVOKED: 'the token was revoked: ask an administrator for another (hub token create)',
 } as const;
 
-const issuerUnavailableMessage = 'the issuer of single sign-on does not answer: its tokens cannot be checked now';
+const issuerUnavailableMessage =
+  'the issuer of single sign-on does not answer: its tokens cannot be checked now';
 
 /** Judges a bearer token of the issuer; `refuse` answers where it is none. While the issuer is away others are served. */
-export async function authenticateJwt(
+async function authenticateJwt(
   jwt: string,
   oidc: Oidc,
   refuse: (reason: string) => AuthResult,
 ): Promise<AuthResult> {
   try {
-    const read = await oidc.readJwt(jwt);
+    const read = await oidc.verifyJwt(jwt);
     return 'identity' in read ? authenticateIdentity(read.identity, oidc) : refuse(read.reason);
   } catch (error) {
     if (!(error instanceof IssuerError)) throw error;
@@ -125,7 +136,7 @@ export async function authenticateJwt(
 }
 
 /** Judges somebody whom the issuer knows. */
-export function authenticateIdentity(identity: OidcIdentity, { config }: Oidc): AuthResult {
+function authenticateIdentity(identity: OidcIdentity, { config }: Oidc): AuthResult {
   const standing = authorizeIdentity(identity, config);
   if ('caller' in standing) return standing;
   return { refused: replyError(403, standing.reason), name: identity.name };
@@ -145,7 +156,7 @@ export function parseAuthorizationHeader(authorization: string | undefined): str
  * The answer to somebody who is not known. Browsers ask their user for a password only where nothing but that is wanted;
  * where people sign in at an issuer, a page that they open leads there and back.
  */
-export function replyUnauthenticated(
+function replyUnauthenticated(
   message: string,
   request: Pick<FastifyRequest, 'headers' | 'method' | 'url'>,
   canSignIn: boolean,

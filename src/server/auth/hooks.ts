@@ -5,14 +5,14 @@ import { createTokenCache } from '../../access/token-cache.ts';
 import { isLoopback } from '../../config/environment.ts';
 import type { Store } from '../../store/store.ts';
 import type { Logger } from '../../telemetry/logger.ts';
-import { createAuthenticator, type Authenticator, type AuthResult } from './authenticator.ts';
 import { rateLimitKey, tooManyRequests, type RateLimiter } from '../limits.ts';
-import { isPublicPath, livePath, readyPath } from '../paths.ts';
 import type { HubServerOptions } from '../options.ts';
+import { isPublicPath, livePath, readyPath } from '../paths.ts';
 import { replyError, type Reply } from '../response/reply.ts';
 import { sendReply } from '../response/writer.ts';
-import { createSessionService, type SessionService } from './sessions.ts';
+import { createAuthenticator, type Authenticator, type AuthResult } from './authenticator.ts';
 import { createOidc, type Oidc } from './oidc.ts';
+import { createSessionService, type SessionService } from './sessions.ts';
 
 /** What finds out who sends a request, and what writes down what they do. */
 export interface Authentication {
@@ -36,7 +36,7 @@ export function installAuthentication(
   { revision, requests }: AuthenticationOptions,
 ): Authentication {
   const tokenCache = createTokenCache({ store, revision, clock, logger });
-  app.addHook('onClose', () => tokenCache.settle());
+  app.addHook('onClose', () => tokenCache.flush());
   const sessions = createSessionService({ store, clock });
   const oidc = createOidc(settings.signOn, { clock, logger });
   const { apiToken } = settings;
@@ -50,7 +50,7 @@ export function installAuthentication(
     oidc,
   });
   const audit = createAuditLog({ store, clock, logger });
-  app.addHook('onClose', () => audit.settle());
+  app.addHook('onClose', () => audit.flush());
   addAuthenticationHooks(app, { authenticate, logger, audit, requests });
   return { authenticate, audit, sessions, oidc };
 }
@@ -74,7 +74,7 @@ export interface HookOptions {
 }
 
 /** Lets in or refuses each request, before anything else is done for it, and writes on it who sent it. */
-export function addAuthenticationHooks(
+function addAuthenticationHooks(
   app: FastifyInstance,
   { authenticate, logger, audit, requests }: HookOptions,
 ): void {
@@ -82,7 +82,7 @@ export function addAuthenticationHooks(
   app.decorateRequest('scopeKey', '');
   app.addHook('onResponse', (request, reply, done) => {
     const code = denialCodes[reply.raw.statusCode];
-    if (code !== undefined) audit.refuse({ ...describeRequest(request, code), code });
+    if (code !== undefined) audit.recordDenial({ ...describeRequest(request, code), code });
     done();
   });
   app.addHook('onRequest', (request, reply, next) => {
@@ -126,7 +126,11 @@ const tokenLikeSegment = /[^/]{32,}/g;
 function describeRequest({ caller, ip: origin, method, url }: FastifyRequest, code: string) {
   if (code === 'TOO_MANY_REQUESTS') return { caller, origin, what: 'requests' };
   const [path = ''] = url.split('?');
-  return { caller, origin, what: `${method} ${path.replaceAll(tokenLikeSegment, '***').slice(0, maxAuditPathLength)}` };
+  return {
+    caller,
+    origin,
+    what: `${method} ${path.replaceAll(tokenLikeSegment, '***').slice(0, maxAuditPathLength)}`,
+  };
 }
 
 function setCaller(request: FastifyRequest, caller: Caller): void {

@@ -30,7 +30,9 @@ export interface Issuer {
 /** The issuer does not answer, or not as it should. */
 export class IssuerError extends HubError {
   constructor(cause: unknown) {
-    super('ISSUER_AWAY', `The issuer of single sign-on does not answer: ${describeIssuerError(cause)}`, { cause });
+    super('ISSUER_AWAY', `The issuer of single sign-on does not answer: ${describeIssuerError(cause)}`, {
+      cause,
+    });
   }
 }
 
@@ -58,11 +60,11 @@ export function createIssuer({ config, logger }: IssuerOptions): Issuer {
   const learn = async (): Promise<IssuerMetadata> => {
     try {
       const facts = await fetchMetadata(config, trouble);
-      trouble.end();
+      trouble.recordSuccess();
       return facts;
     } catch (error) {
       known = undefined;
-      throw trouble.meet(error);
+      throw trouble.recordFailure(error);
     }
   };
   return { discover: () => (known ??= learn()) };
@@ -89,31 +91,31 @@ function createKeyResolver(url: URL, trouble: OutageLog): JWTVerifyGetKey {
     try {
       const key = await keys(header, token);
       // They were fetched a moment ago: while that fails, kept ones are no sign that it is over.
-      if (keys.coolingDown) trouble.end();
+      if (keys.coolingDown) trouble.recordSuccess();
       return key;
     } catch (error) {
       if (error instanceof errors.JWKSNoMatchingKey || error instanceof errors.JWKSMultipleMatchingKeys)
         throw error;
-      throw trouble.meet(error);
+      throw trouble.recordFailure(error);
     }
   };
 }
 
 interface OutageLog {
-  meet(error: unknown): IssuerError;
-  end(): void;
+  recordFailure(error: unknown): IssuerError;
+  recordSuccess(): void;
 }
 
 function createOutageLog(issuer: string, logger: IssuerOptions['logger']): OutageLog {
   let isMet = false;
   return {
-    meet: (error) => {
+    recordFailure: (error) => {
       const reason = describeIssuerError(error);
       if (!isMet) logger.warn({ issuer, reason }, 'The issuer of single sign-on does not answer');
       isMet = true;
       return new IssuerError(error);
     },
-    end: () => {
+    recordSuccess: () => {
       if (isMet) logger.info({ issuer }, 'The issuer of single sign-on answers again');
       isMet = false;
     },

@@ -12,7 +12,7 @@ import { createIssuer, type Issuer, type IssuerOptions } from './issuer.ts';
 export interface Oidc {
   readonly config: OidcConfig;
   readonly issuer: Issuer;
-  readonly readJwt: JwtVerifier;
+  readonly verifyJwt: JwtVerifier;
 }
 
 /** Makes it where it is configured. */
@@ -22,7 +22,7 @@ export function createOidc(
 ): Oidc | undefined {
   if (!config) return undefined;
   const issuer = createIssuer({ config, logger });
-  return { config, issuer, readJwt: createJwtVerifier({ config, issuer, clock }) };
+  return { config, issuer, verifyJwt: createJwtVerifier({ config, issuer, clock }) };
 }
 
 /** Who a token is about, or what is wrong with it in words. */
@@ -53,7 +53,7 @@ export interface JwtVerifierOptions {
 }
 
 /** Makes the reader. */
-export function createJwtVerifier({ config, issuer, clock }: JwtVerifierOptions): JwtVerifier {
+function createJwtVerifier({ config, issuer, clock }: JwtVerifierOptions): JwtVerifier {
   const known = new LRUCache<string, { identity: OidcIdentity; until: number }>(jwtCacheOptions);
   const verify = async (jwt: string): Promise<{ identity: OidcIdentity; until: number }> => {
     const { name, findKey } = await issuer.discover();

@@ -15,7 +15,8 @@ const forwardingHeader = /^via$|forwarded|(?:real|client|connecting)-ip$/;
  */
 export function checkLocalRequest(headers: IncomingHttpHeaders, isBehindProxy: boolean): string | undefined {
   const { host, origin } = headers;
-  if (isBehindProxy || Object.keys(headers).some((name) => forwardingHeader.test(name))) return proxiedMessage;
+  if (isBehindProxy || Object.keys(headers).some((name) => forwardingHeader.test(name)))
+    return proxiedMessage;
   if (host !== undefined && !isIpOrLocalhost(host)) return untrustedHostMessage;
   return origin === undefined || isTrustedOrigin(origin, host) ? undefined : untrustedOriginMessage;
 }

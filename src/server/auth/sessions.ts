@@ -38,9 +38,9 @@ export interface SessionService {
    * Rejects if the database is unavailable.
    */
   read(request: CookieRequest): Promise<Session | undefined>;
-  begin(request: CookieRequest, proof: SessionCredential): ResponseCookie;
+  create(request: CookieRequest, proof: SessionCredential): ResponseCookie;
   /** Revokes the session on all servers, and deletes the revocations of expired sessions. */
-  end(session: Session): Promise<void>;
+  revoke(session: Session): Promise<void>;
 }
 
 /** A session is over after so long, whatever it began with, milliseconds. */
@@ -64,7 +64,7 @@ export function createSessionService({
   const open = (text: string): Session | undefined => {
     const known = opened.get(text);
     if (known) return known;
-    const session = sealed.open(text);
+    const session = sealed.decrypt(text);
     if (session) opened.set(text, session);
     return session;
   };
@@ -76,11 +76,15 @@ export function createSessionService({
       // Not cached, so that a logout takes effect on every server immediately.
       return (await revokedSession.findUnique({ where: { id: session.id } })) ? undefined : session;
     },
-    begin: (request, proof) => {
+    create: (request, proof) => {
       const session = { id: randomUUID(), until: clock.now() + sessionLifetimeMs, proof };
-      return createCookie(request, { kind: 'session', value: sealed.seal(session), life: sessionLifetimeMs });
+      return createCookie(request, {
+        kind: 'session',
+        value: sealed.encrypt(session),
+        life: sessionLifetimeMs,
+      });
     },
-    end: async ({ id, until }) => {
+    revoke: async ({ id, until }) => {
       const expiresAt = new Date(until);
       await revokedSession.upsert({ where: { id }, create: { id, expiresAt }, update: { expiresAt } });
       await revokedSession.deleteMany({
@@ -116,16 +120,16 @@ function cookieName({ protocol }: CookieRequest, kind: CookieKind): string {
 
 /** Values that browsers keep for this server, and can neither read nor change. */
 export interface CookieCipher<Value> {
-  seal(value: Value): string;
+  encrypt(value: Value): string;
   /** Undefined of what was not sealed here, or with a key that is no longer the current one. */
-  open(text: string): Value | undefined;
+  decrypt(text: string): Value | undefined;
 }
 
 /** Seals values with a vault that is there for nothing else. */
 export function createCookieCipher<Value>(vault: Vault, schema: z.ZodType<Value>): CookieCipher<Value> {
   return {
-    seal: (value) => vault.seal(JSON.stringify(value)),
-    open: (text) => {
+    encrypt: (value) => vault.encrypt(JSON.stringify(value)),
+    decrypt: (text) => {
       // A vault gives back as it is what never was sealed: anybody could write that.
       const clear = vault.isCurrent(text) ? tryDecrypt(vault, text) : undefined;
       return clear === undefined ? undefined : schema.safeParse(JSON.parse(clear)).data;
@@ -135,7 +139,7 @@ export function createCookieCipher<Value>(vault: Vault, schema: z.ZodType<Value>
 
 function tryDecrypt(vault: Vault, text: string): string | undefined {
   try {
-    return vault.open(text);
+    return vault.decrypt(text);
   } catch (error) {
     if (error instanceof SecretKeyError) return undefined;
     throw error;

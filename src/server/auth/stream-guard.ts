@@ -19,7 +19,13 @@ export interface StreamGuard {
 const checkIntervalMs = 1000;
 
 /** Makes the watch over the streams of a server; while there are none it sleeps for good. */
-export function createStreamGuard({ clock, authenticate }: { clock: Clock; authenticate: Authenticator }): StreamGuard {
+export function createStreamGuard({
+  clock,
+  authenticate,
+}: {
+  clock: Clock;
+  authenticate: Authenticator;
+}): StreamGuard {
   const watched = new Set<GuardedStream>();
   let looking = false;
   async function lookAt(stream: GuardedStream): Promise<void> {
@@ -45,7 +51,10 @@ export function createStreamGuard({ clock, authenticate }: { clock: Clock; authe
 }
 
 /** Where the tokens cannot be read nothing is known to be another: the next look tells. */
-async function isStillAuthorized({ request, scopeKey }: GuardedStream, authenticate: Authenticator): Promise<boolean> {
+async function isStillAuthorized(
+  { request, scopeKey }: GuardedStream,
+  authenticate: Authenticator,
+): Promise<boolean> {
   try {
     const judged = await authenticate(request);
     return 'caller' in judged && accessScopeKey(judged.caller) === scopeKey;

@@ -1,8 +1,8 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { ServerMetrics } from '../metrics/server-metrics.ts';
-import { responseCacheKey, type CachedResponse, type ResponseCache } from './response-cache.ts';
 import { applyIfNoneMatch } from '../response/reply.ts';
 import { serializeReply, writeSerializedReply } from '../response/writer.ts';
+import { responseCacheKey, type CachedResponse, type ResponseCache } from './response-cache.ts';
 
 /**
  * Answers what is known before any route is asked: a GET when its head is there, a POST when its body is. What Fastify
@@ -27,8 +27,8 @@ export function installCacheHooks(app: FastifyInstance, cache: ResponseCache, me
 }
 
 function sendCachedResponse(known: CachedResponse, request: FastifyRequest, reply: FastifyReply): void {
-  const { head, ready } = known.inForm(request.headers['accept-encoding']);
+  const { head, serialized } = known.getVariant(request.headers['accept-encoding']);
   const condition = applyIfNoneMatch(head, request.headers);
   reply.hijack();
-  writeSerializedReply(reply.raw, condition === head ? ready : serializeReply(condition));
+  writeSerializedReply(reply.raw, condition === head ? serialized : serializeReply(condition));
 }

@@ -2,7 +2,13 @@ import { hash } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
 import { isUnchanged, type TableVersions } from '../../store/revision.ts';
 import { resolveTableNames, type Tables } from '../../store/sql/tables.ts';
-import { negotiateEncoding, compressBody, isCompressible, withEncodingHeaders, type ContentEncoding } from '../response/compression.ts';
+import {
+  negotiateEncoding,
+  compressBody,
+  isCompressible,
+  withEncodingHeaders,
+  type ContentEncoding,
+} from '../response/compression.ts';
 import { computeEtag, type Reply } from '../response/reply.ts';
 import { serializeReply, type SerializedReply } from '../response/writer.ts';
 
@@ -35,8 +41,8 @@ export interface ResponseCache {
    * Answers by `work` and keeps the answer when it may be kept. The store is asked for its revision before the work
    * begins: what is written meanwhile makes the answer old at once.
    */
-  answer(key: string, work: () => Promise<CacheableReply>): Promise<Reply>;
-  answer<Other>(key: string, work: () => Promise<CacheableReply | Other>): Promise<Reply | Other>;
+  compute(key: string, work: () => Promise<CacheableReply>): Promise<Reply>;
+  compute<Other>(key: string, work: () => Promise<CacheableReply | Other>): Promise<Reply | Other>;
   /** Forgets all answers. */
   clear(): void;
 }
@@ -66,7 +72,7 @@ interface CacheSnapshot {
 }
 
 interface CacheEntry {
-  readonly known: CachedResponse;
+  readonly response: CachedResponse;
   readonly tables: readonly string[];
   /** As of when it is known to be true. */
   versions: TableVersions;
@@ -91,10 +97,14 @@ export function createResponseCache({ revision, tables, maxBytes }: ResponseCach
     const { versions } = begun;
     if (!seen.has(name)) seen.add(name);
     else if (begun.clears === clears)
-      entries.set(key, { tables: resolveTableNames(tables, models), versions, known: createCachedResponse(tagged) });
+      entries.set(key, {
+        tables: resolveTableNames(tables, models),
+        versions,
+        response: createCachedResponse(tagged),
+      });
     return tagged;
   }
-  async function answer<Other>(
+  async function compute<Other>(
     key: string,
     work: () => Promise<CacheableReply | Other>,
   ): Promise<Reply | Other> {
@@ -109,12 +119,12 @@ export function createResponseCache({ revision, tables, maxBytes }: ResponseCach
       const now = revision.current();
       if (isUnchanged(entry.tables, entry.versions, now)) {
         entry.versions = now;
-        return entry.known;
+        return entry.response;
       }
       entries.delete(key);
       return undefined;
     },
-    answer,
+    compute,
     clear: () => {
       clears += 1;
       entries.clear();
@@ -127,7 +137,7 @@ function createEntries(maxBytes: number): LRUCache<string, CacheEntry> {
   return new LRUCache({
     maxSize: Math.max(1, maxBytes),
     maxEntrySize: Math.max(1, Math.floor(maxBytes / 4)),
-    sizeCalculation: ({ known }, key) => Math.ceil(known.size) + key.length + entryOverheadBytes,
+    sizeCalculation: ({ response }, key) => Math.ceil(response.size) + key.length + entryOverheadBytes,
   });
 }
 
@@ -145,13 +155,13 @@ function isCacheable(answered: unknown): answered is CacheableReply {
 export interface ResponseVariant {
   /** The reply without its body. */
   readonly head: Reply;
-  readonly ready: SerializedReply;
+  readonly serialized: SerializedReply;
 }
 
 /** An answer that is kept. */
 export interface CachedResponse {
   /** As a client takes it, by its header Accept-Encoding. Each encoding is made once. */
-  inForm(accepted: string | string[] | undefined): ResponseVariant;
+  getVariant(accepted: string | string[] | undefined): ResponseVariant;
   /** What it takes at most, bytes. */
   readonly size: number;
 }
@@ -160,16 +170,16 @@ export interface CachedResponse {
 export function createCachedResponse(reply: Reply): CachedResponse {
   if (!isCompressible(reply)) {
     const form = createVariant(reply);
-    return { inForm: () => form, size: variantBytes(form) };
+    return { getVariant: () => form, size: variantBytes(form) };
   }
   const plain = createVariant({ ...reply, headers: withEncodingHeaders(reply.headers, undefined) });
   const forms = new Map<ContentEncoding | undefined, ResponseVariant>([[undefined, plain]]);
   return {
-    inForm: (accepted) => {
+    getVariant: (accepted) => {
       const encoding = negotiateEncoding(accepted);
-      const known = forms.get(encoding);
-      if (known || !encoding) return known ?? plain;
-      const body = compressBody(Buffer.from(plain.ready.body ?? '', 'latin1'), encoding);
+      const response = forms.get(encoding);
+      if (response || !encoding) return response ?? plain;
+      const body = compressBody(Buffer.from(plain.serialized.body ?? '', 'latin1'), encoding);
       const made = createVariant({ ...reply, headers: withEncodingHeaders(reply.headers, encoding), body });
       forms.set(encoding, made);
       return made;
@@ -180,11 +190,11 @@ export function createCachedResponse(reply: Reply): CachedResponse {
 }
 
 function createVariant(reply: Reply): ResponseVariant {
-  return { head: { ...reply, body: '' }, ready: serializeReply(reply) };
+  return { head: { ...reply, body: '' }, serialized: serializeReply(reply) };
 }
 
-function variantBytes({ ready }: ResponseVariant): number {
-  return ready.body?.length ?? 0;
+function variantBytes({ serialized }: ResponseVariant): number {
+  return serialized.body?.length ?? 0;
 }
 
 /** Remembers what came lately, between `size` and twice as many of them, without a look at each that is forgotten. */

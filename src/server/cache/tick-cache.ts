@@ -2,7 +2,7 @@
 export interface TickCache<Value> {
   current(): Value;
   /** A request was taken in. What was asked for before the first one of this turn is asked for anew. */
-  takeIn(): void;
+  onRequest(): void;
 }
 
 /**
@@ -22,7 +22,7 @@ export function createTickCache<Value>(read: () => Value): TickCache<Value> {
       }
       return known;
     },
-    takeIn: () => {
+    onRequest: () => {
       if (isTakingIn) return;
       // What was asked for after the end of the last turn's requests may be older than these.
       known = undefined;

@@ -1,8 +1,8 @@
 import { GraphQLError, type DocumentNode, type ExecutionResult } from 'graphql';
 import type { Plugin } from 'graphql-yoga';
 import type { GraphqlContext } from '../../graphql/context.ts';
-import type { Executor } from '../../graphql/execution/executor.ts';
 import { selectOperation, type PreparedOperation } from '../../graphql/execution/documents.ts';
+import type { Executor } from '../../graphql/execution/executor.ts';
 import { rateLimitKey, type RateLimiter } from '../limits.ts';
 
 /** What the server hands yoga with a request, and what it learns of the answer. */
@@ -84,7 +84,7 @@ export function useExecutor(executor: Executor, mutations: RateLimiter): Plugin<
         args.contextValue.hub.keep =
           operation.kind === 'query' &&
           (isWritten || answer.result.errors === undefined) &&
-          !context.answer.isOwn;
+          !context.response.isOwn;
         return isWritten ? { stringify: () => answer.json } : answer.result;
       });
     },

@@ -12,7 +12,10 @@ export function useJsonOnly(): Plugin {
       if (request.method !== 'POST') return;
       const type = request.headers.get('content-type') ?? '';
       if (!/^application\/(?:[\w.]+\+)?json\s*(?:;|$)/i.test(type)) {
-        throw badRequestError(415, 'send the operation as JSON, with the header "Content-Type: application/json"');
+        throw badRequestError(
+          415,
+          'send the operation as JSON, with the header "Content-Type: application/json"',
+        );
       }
       setRequestParser(async (sent) => parseParams(await sent.text()));
     },
@@ -22,7 +25,8 @@ export function useJsonOnly(): Plugin {
 /** Yoga's own parser takes whatever has a `then` for a promise, and fails. */
 function parseParams(text: string): GraphQLParams {
   const params = parseJson(text);
-  if (typeof params !== 'object' || params === null) throw badRequestError(400, 'the body has to be a JSON object');
+  if (typeof params !== 'object' || params === null)
+    throw badRequestError(400, 'the body has to be a JSON object');
   if ('then' in params) throw badRequestError(400, 'there is no parameter "then"');
   return params;
 }
@@ -67,7 +71,8 @@ async function rejectInvalidJson<Params>(parse: () => Params | Promise<Params>):
 
 /** Looks through a parameter, level by level. */
 function validateValue(parameter: string, value: unknown, depth: number): void {
-  if (depth > maxNesting) throw badRequestError(400, `"${parameter}" may be nested ${maxNesting} levels deep`);
+  if (depth > maxNesting)
+    throw badRequestError(400, `"${parameter}" may be nested ${maxNesting} levels deep`);
   if (typeof value === 'string') return validateString(value);
   if (typeof value !== 'object' || value === null) return;
   for (const [name, inner] of Object.entries(value)) {

@@ -5,8 +5,8 @@ import type { Executor } from '../../graphql/execution/executor.ts';
 import type { Logger } from '../../telemetry/logger.ts';
 import type { RateLimiter } from '../limits.ts';
 import { useExecutor, type YogaContext } from './executor-plugin.ts';
-import { useJsonOnly, useWellFormedParams } from './request-validation.ts';
 import { createPersistedOperationPlugins } from './persisted-operations.ts';
+import { useJsonOnly, useWellFormedParams } from './request-validation.ts';
 
 /** What yoga is made of here. */
 export interface HubYogaOptions {

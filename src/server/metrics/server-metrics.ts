@@ -10,7 +10,7 @@ export interface ServerMetrics {
   /** Counts a look for a known answer. */
   countLookup(outcome: 'hit' | 'miss'): void;
   /** All that was counted, in Prometheus' text format. */
-  write(): Promise<{ readonly type: string; readonly text: string }>;
+  render(): Promise<{ readonly type: string; readonly text: string }>;
 }
 
 /** Upper bounds of the histogram's buckets, seconds: known answers are below the first. */
@@ -66,7 +66,7 @@ export function createServerMetrics(registry: Registry, refresh: () => Promise<v
     countLookup: (outcome) => {
       outcomes[outcome] += 1;
     },
-    write: async () => {
+    render: async () => {
       await refresh();
       return { type: registry.contentType, text: await Registry.merge([ofProcess, registry]).metrics() };
     },
@@ -79,7 +79,7 @@ let processRegistry: Registry | undefined;
  * What the process takes: processor, memory, pauses. prom-client's watchers of these cannot be ended, so they are begun
  * once: all servers of a process tell the same, and one that was closed leaves nothing behind.
  */
-export function getProcessRegistry(): Registry {
+function getProcessRegistry(): Registry {
   if (processRegistry !== undefined) return processRegistry;
   processRegistry = new Registry();
   collectDefaultMetrics({ register: processRegistry });

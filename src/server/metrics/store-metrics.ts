@@ -3,7 +3,13 @@ import type { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Store } from '../../store/store.ts';
 import type { Logger } from '../../telemetry/logger.ts';
-import { createPlacementCounter, readStoreStatistics, type ClusterScanState, type MetricSample, type StoreStatistics } from './store-statistics.ts';
+import {
+  createPlacementCounter,
+  readStoreStatistics,
+  type ClusterScanState,
+  type MetricSample,
+  type StoreStatistics,
+} from './store-statistics.ts';
 
 export interface StoreMetricsOptions {
   readonly store: Store;
@@ -61,7 +67,9 @@ export interface StoreGauge {
 }
 
 /** What is told of each cluster; nothing where its value is not known. */
-function perCluster(read: (cluster: ClusterScanState, now: number) => number | undefined): StoreGauge['read'] {
+function perCluster(
+  read: (cluster: ClusterScanState, now: number) => number | undefined,
+): StoreGauge['read'] {
   return ({ clusters }, now) =>
     clusters.flatMap((cluster) => {
       const value = read(cluster, now);
@@ -77,7 +85,7 @@ function scanDurationSeconds({ lastScanAt, lastScanStartedAt }: ClusterScanState
 }
 
 /** The metrics of the store. */
-export const storeGauges: readonly StoreGauge[] = [
+const storeGauges: readonly StoreGauge[] = [
   {
     name: 'cluster_up',
     help: '1 when the cluster answered its last scan.',

@@ -60,7 +60,10 @@ export async function readStoreStatistics(
   ]);
   return {
     clusters,
-    lags: clusters.map(({ id }) => ({ labels: { cluster: id }, value: replicaLagSeconds(outdated, id, now) })),
+    lags: clusters.map(({ id }) => ({
+      labels: { cluster: id },
+      value: replicaLagSeconds(outdated, id, now),
+    })),
     templates: templates.map(({ clusterId, state, isReplica, _count }) => ({
       labels: { cluster: clusterId ?? '', state, replica: String(isReplica) },
       value: _count._all,
@@ -142,10 +145,11 @@ interface CachedPlacementCounts {
 
 /** Counts placements by cluster and status, as `placementCounts` does. */
 export function createPlacementCounter({ store, clock }: { store: Store; clock: Pick<Clock, 'now'> }) {
-  const tables = resolveTableNames(store.tables, placementCounts.keep ?? []);
+  const tables = resolveTableNames(store.tables, placementCounts.cacheModels ?? []);
   let kept: CachedPlacementCounts | undefined;
   const isFresh = ({ at, versions }: CachedPlacementCounts) =>
-    Math.abs(clock.now() - at) < minPlacementCacheMs || isUnchanged(tables, versions, store.revision.current());
+    Math.abs(clock.now() - at) < minPlacementCacheMs ||
+    isUnchanged(tables, versions, store.revision.current());
   return async (): Promise<readonly MetricSample[]> => {
     if (kept && isFresh(kept)) return kept.figures;
     const [at, versions] = [clock.now(), store.revision.current()];

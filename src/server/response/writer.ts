@@ -40,7 +40,10 @@ export function serializeReply({ status, headers, body }: Reply): SerializedRepl
 }
 
 /** Writes a reply; for HEAD without its body. */
-export function writeSerializedReply(response: ServerResponse, { status, headers, body }: SerializedReply): void {
+export function writeSerializedReply(
+  response: ServerResponse,
+  { status, headers, body }: SerializedReply,
+): void {
   response.writeHead(status, [...headers]);
   if (body === undefined || response.req.method === 'HEAD') response.end();
   else response.end(body, 'latin1');

@@ -11,12 +11,18 @@ import { parseAuthorizationHeader } from '../auth/authenticator.ts';
 import { IssuerError } from '../auth/issuer.ts';
 import type { Oidc } from '../auth/oidc.ts';
 import { isSameOriginRequest } from '../auth/origin.ts';
-import { createCookie, createCookieCipher, type Session, type SessionCredential, type SessionService } from '../auth/sessions.ts';
+import {
+  createCookie,
+  createCookieCipher,
+  type Session,
+  type SessionCredential,
+  type SessionService,
+} from '../auth/sessions.ts';
 import { rateLimitKey, tooManyRequests, type RateLimiter } from '../limits.ts';
 import { noStore, replyError, replyJson, type Reply } from '../response/reply.ts';
 import { sendReply } from '../response/writer.ts';
-import { callbackRoute, loginRoute, pendingLoginSchema, replyRedirect } from './oidc-login.ts';
 import { rejectOtherMethods } from './methods.ts';
+import { callbackRoute, loginRoute, pendingLoginSchema, replyRedirect } from './oidc-login.ts';
 
 /** What the routes of signing in are made of. */
 export interface AuthRouteOptions {
@@ -44,7 +50,7 @@ export async function authRoutes(app: FastifyInstance, options: AuthRouteOptions
 }
 
 /** /auth/session: GET tells who asks; POST with a token in `Authorization` gives a browser a cookie for it. */
-export async function sessionRoute(
+async function sessionRoute(
   app: FastifyInstance,
   { sessions, audit, mutations }: AuthRouteOptions,
 ): Promise<void> {
@@ -54,8 +60,8 @@ export async function sessionRoute(
     if (!proof) return sendReply(reply, replyError(400, tokenRequiredMessage));
     const wait = mutations.take(rateLimitKey(request.caller, request.ip), 1);
     if (wait !== undefined) return sendReply(reply, tooManyRequests(wait));
-    const { name, value, options } = sessions.begin(request, proof);
-    await audit.follow(
+    const { name, value, options } = sessions.create(request, proof);
+    await audit.record(
       { caller: request.caller, origin: request.ip, what: 'login', input: {} },
       async () => void reply.setCookie(name, value, options),
       () => ({ outcome: 'DONE' }),
@@ -87,11 +93,11 @@ function readTokenCredential({ headers, caller }: FastifyRequest): SessionCreden
  * POST /auth/logout: ends the session, here and at the issuer, which asks its user. Forms are led there; scripts, which can
  * not follow, are told where to go on.
  */
-export async function logoutRoute(app: FastifyInstance, { sessions, oidc }: AuthRouteOptions): Promise<void> {
+async function logoutRoute(app: FastifyInstance, { sessions, oidc }: AuthRouteOptions): Promise<void> {
   app.post('/auth/logout', async (request, reply) => {
     if (!isSameOriginRequest(request)) return sendReply(reply, replyError(403, crossOriginLogoutMessage));
     const session = await sessions.read(request);
-    if (session) await sessions.end(session);
+    if (session) await sessions.revoke(session);
     const { name, value, options } = createCookie(request, { kind: 'session', value: '', life: 0 });
     void reply.setCookie(name, value, options);
     const next = await getLogoutRedirect(session, oidc);

@@ -27,7 +27,9 @@ const buildFolders = ['dashboard', join('dist', 'dashboard')];
 /** The folder of the built dashboard; undefined where nobody has built it. */
 export function findDashboard(): string | undefined {
   const root = join(import.meta.dirname, '..', '..', '..');
-  return buildFolders.map((name) => join(root, name)).find((folder) => existsSync(join(folder, 'index.html')));
+  return buildFolders
+    .map((name) => join(root, name))
+    .find((folder) => existsSync(join(folder, 'index.html')));
 }
 
 /** / and the dashboard's pages: one file for all, asked for anew each time, and what it loads, kept by browsers for good. */

@@ -6,7 +6,11 @@ import type { FastifyInstance } from 'fastify';
 import { LRUCache } from 'lru-cache';
 import type { Caller } from '../../access/caller.ts';
 import type { Store } from '../../store/store.ts';
-import { createGraphiqlTabs, findGraphiqlExample, type GraphiqlExample } from '../graphql/graphiql-examples.ts';
+import {
+  createGraphiqlTabs,
+  findGraphiqlExample,
+  type GraphiqlExample,
+} from '../graphql/graphiql-examples.ts';
 import { computeEtag, type Reply } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
@@ -44,7 +48,7 @@ interface Page {
  * Makes the function that answers GraphiQL's page. It holds everything it needs: nothing is loaded from elsewhere. Its
  * queries are about the example that is given.
  */
-export function createGraphiqlPage(): (
+function createGraphiqlPage(): (
   example: GraphiqlExample,
   acceptEncoding: string | undefined,
 ) => Promise<Reply> {

@@ -1,13 +1,13 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { GraphqlContext } from '../../graphql/context.ts';
 import type { Clock } from '../../lib/clock.ts';
+import type { StreamGuard } from '../auth/stream-guard.ts';
 import { responseCacheKey, type ResponseCache, type CacheableReply } from '../cache/response-cache.ts';
+import type { YogaContext } from '../graphql/executor-plugin.ts';
+import type { HubYoga } from '../graphql/yoga.ts';
+import type { StreamLimiter } from '../limits.ts';
 import { replyError, type Reply } from '../response/reply.ts';
 import { createDisconnectSignal, sendReply, streamBody, type StreamedReply } from '../response/writer.ts';
-import type { HubYoga } from '../graphql/yoga.ts';
-import type { YogaContext } from '../graphql/executor-plugin.ts';
-import type { StreamLimiter } from '../limits.ts';
-import type { StreamGuard } from '../auth/stream-guard.ts';
 import { rejectOtherMethods } from './methods.ts';
 
 /** What the GraphQL route is made of. */
@@ -36,7 +36,7 @@ export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOp
   const answer = async (request: FastifyRequest, reply: FastifyReply) => {
     if (options.graphiql && isBrowserNavigation(request)) return sendReply(reply, graphiqlRedirect);
     const signal = createDisconnectSignal(reply);
-    const given = await options.cache.answer<EventStream>(responseCacheKey(request), () =>
+    const given = await options.cache.compute<EventStream>(responseCacheKey(request), () =>
       fetchFromYoga(request, signal, options),
     );
     if (!('end' in given)) return sendReply(reply, given);

@@ -9,7 +9,6 @@ import { livePath, readyPath } from '../paths.ts';
 import { noStore, replyJson, type Reply } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
-
 /** /health and what it is made of: the process runs, the store answers, and how the clusters are. */
 export async function healthRoutes(app: FastifyInstance, options: HealthOptions): Promise<void> {
   addReadOnlyRoute(app, '/health', (request) => replyDetails(request.caller, options));
@@ -56,7 +55,6 @@ const unwritableMessage = 'the database cannot be written: the log of this serve
 const standbyUnavailableMessage =
   'queries are not read from the standby of DATABASE_READ_URL: the log of this server tells why, and what to do';
 
-
 /** /livez: the process runs. /readyz: the store answers and its migrations are applied; `degraded` when a cluster was not scanned as it should be. */
 export async function probeRoutes(app: FastifyInstance, options: HealthOptions): Promise<void> {
   addReadOnlyRoute(app, livePath, () => replyJson(200, { status: 'ok' }, noStore));
@@ -72,7 +70,7 @@ export async function probeRoutes(app: FastifyInstance, options: HealthOptions):
 }
 
 /** `unavailable` when the store does not answer. Who never contacts Proxmox misses no scan. */
-export async function checkHealth(options: HealthOptions): Promise<HealthReport> {
+async function checkHealth(options: HealthOptions): Promise<HealthReport> {
   const { store, services, clock, scanInterval } = options;
   try {
     const fault = await options.checkMigrations();
@@ -90,11 +88,11 @@ export async function checkHealth(options: HealthOptions): Promise<HealthReport>
 
 async function findDatabaseProblem(store: Store): Promise<string | undefined> {
   if (!(await store.canWrite())) return unwritableMessage;
-  return store.queries?.isWell() === false ? standbyUnavailableMessage : undefined;
+  return store.queries?.isHealthy() === false ? standbyUnavailableMessage : undefined;
 }
 
 /** 503 when requests cannot be served. */
-export function replyHealth(status: HealthReport['status'], details: object): Reply {
+function replyHealth(status: HealthReport['status'], details: object): Reply {
   return replyJson(status === 'unavailable' ? 503 : 200, { status, ...details }, noStore);
 }
 

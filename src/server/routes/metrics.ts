@@ -4,11 +4,14 @@ import { replyError } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
 /** /metrics, for Prometheus. */
-export async function metricsRoute(app: FastifyInstance, { metrics }: { metrics: ServerMetrics }): Promise<void> {
+export async function metricsRoute(
+  app: FastifyInstance,
+  { metrics }: { metrics: ServerMetrics },
+): Promise<void> {
   addReadOnlyRoute(app, '/metrics', async ({ caller }) => {
     if (caller.clusters !== null)
       return replyError(403, 'metrics are of all clusters, and your token is not');
-    const { type, text } = await metrics.write();
+    const { type, text } = await metrics.render();
     return { status: 200, headers: { 'content-type': type, 'cache-control': 'no-store' }, body: text };
   });
 }

@@ -1,5 +1,15 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { authorizationCodeGrant, AuthorizationResponseError, buildAuthorizationUrl, calculatePKCECodeChallenge, fetchUserInfo, randomNonce, randomPKCECodeVerifier, randomState, ResponseBodyError } from 'openid-client';
+import {
+  authorizationCodeGrant,
+  AuthorizationResponseError,
+  buildAuthorizationUrl,
+  calculatePKCECodeChallenge,
+  fetchUserInfo,
+  randomNonce,
+  randomPKCECodeVerifier,
+  randomState,
+  ResponseBodyError,
+} from 'openid-client';
 import { z } from 'zod';
 import type { AuditLog } from '../../access/audit-log.ts';
 import { anonymousCaller } from '../../access/caller.ts';
@@ -9,8 +19,8 @@ import { describeIssuerError, IssuerError } from '../auth/issuer.ts';
 import { authorizeIdentity, identityFromClaims, type Oidc, type OidcClaims } from '../auth/oidc.ts';
 import { createCookie, readCookie, type CookieCipher, type SessionService } from '../auth/sessions.ts';
 import { rateLimitKey, tooManyRequests, type RateLimiter } from '../limits.ts';
-import { noStore, replyError, type Reply } from '../response/reply.ts';
 import { splitUrl } from '../paths.ts';
+import { noStore, replyError, type Reply } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
 /** What a browser keeps while its user is at the issuer, so that only it can come back with the answer. */
@@ -27,7 +37,7 @@ export const pendingLoginSchema = z.strictObject({
 export type PendingLogin = z.output<typeof pendingLoginSchema>;
 
 /** How long somebody may take to sign in, milliseconds. */
-export const loginTimeoutMs = 10 * 60_000;
+const loginTimeoutMs = 10 * 60_000;
 
 export interface LoginOptions {
   readonly oidc: Oidc;
@@ -58,7 +68,7 @@ export async function loginRoute(app: FastifyInstance, options: LoginOptions): P
         code_challenge: await calculatePKCECodeChallenge(pending.verifier),
         code_challenge_method: 'S256',
       });
-      const value = logins.seal(pending);
+      const value = logins.encrypt(pending);
       const cookie = createCookie(request, { kind: 'login', value, life: loginTimeoutMs });
       void reply.setCookie(cookie.name, cookie.value, cookie.options);
       return replyRedirect(302, url.href);
@@ -75,7 +85,7 @@ export function replyRedirect(status: 302 | 303, location: string): Reply {
 }
 
 /** Nobody can sign in at the moment. */
-export const issuerUnavailableReply: Reply = replyError(
+const issuerUnavailableReply: Reply = replyError(
   503,
   'the issuer of single sign-on does not answer: try again in a while, or use a token',
   { 'cache-control': 'no-store', 'retry-after': '5' },
@@ -115,10 +125,10 @@ export async function callbackRoute(app: FastifyInstance, options: CallbackOptio
     request.caller = standing.caller;
     const wait = mutations.take(rateLimitKey(standing.caller, request.ip), 1);
     if (wait !== undefined) return tooManyRequests(wait);
-    const cookie = sessions.begin(request, { by: 'issuer', issuer: oidc.config.issuer, identity });
+    const cookie = sessions.create(request, { by: 'issuer', issuer: oidc.config.issuer, identity });
     if (cookie.value.length > maxCookieLength) return replyError(403, tooManyClustersMessage, noStore);
     const asked = { caller: standing.caller, origin: request.ip, what: 'login', input: {} };
-    await audit.follow(
+    await audit.record(
       asked,
       async () => void reply.setCookie(cookie.name, cookie.value, cookie.options),
       () => ({ outcome: 'DONE' }),
@@ -140,7 +150,7 @@ function readPendingLogin(
   { logins, clock }: Pick<CallbackOptions, 'logins' | 'clock'>,
 ): PendingLogin | undefined {
   const text = readCookie(request, 'login');
-  const pending = text === undefined ? undefined : logins.open(text);
+  const pending = text === undefined ? undefined : logins.decrypt(text);
   const state = requestUrl(request).searchParams.get('state');
   return pending && pending.state === state && clock.now() < pending.until ? pending : undefined;
 }
@@ -173,7 +183,10 @@ async function exchangeCode(
     if (error instanceof ResponseBodyError && error.error === 'invalid_grant') return invalidLoginReply;
     // A missing answer was told already.
     if (!(error instanceof IssuerError))
-      logger.warn({ requestId: request.id, reason: describeIssuerError(error) }, 'The issuer does not finish a login');
+      logger.warn(
+        { requestId: request.id, reason: describeIssuerError(error) },
+        'The issuer does not finish a login',
+      );
     return issuerUnavailableReply;
   }
 }

@@ -6,7 +6,14 @@ import { describeRestApi } from '../../rest/openapi.ts';
 import { createRestRoutes, type RestRoute } from '../../rest/routes.ts';
 import { responseCacheKey, type ResponseCache, type CacheableReply } from '../cache/response-cache.ts';
 import { splitUrl } from '../paths.ts';
-import { computeEtag, jsonContentType, replyJson, replyJsonText, replyText, type Reply } from '../response/reply.ts';
+import {
+  computeEtag,
+  jsonContentType,
+  replyJson,
+  replyJsonText,
+  replyText,
+  type Reply,
+} from '../response/reply.ts';
 import { createDisconnectSignal, sendReply, streamBody } from '../response/writer.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
@@ -28,7 +35,7 @@ export async function restRoutes(app: FastifyInstance, options: RestRouteOptions
   const { list, nodes, stats, byName, channel } = createRestRoutes(options.executor);
   const serve = (url: string, route: RestRoute) =>
     addReadOnlyRoute(app, url, async (request, reply) => {
-      const given = await options.cache.answer<ChunkedResponse>(responseCacheKey(request), () =>
+      const given = await options.cache.compute<ChunkedResponse>(responseCacheKey(request), () =>
         executeRoute(route, { request, reply, options }),
       );
       if (!('pieces' in given)) return sendReply(reply, given);
@@ -50,11 +57,11 @@ async function executeRoute(
   const signal = createDisconnectSignal(reply);
   const context = options.createContext(request, signal);
   const { accept } = request.headers;
-  const answer = await route.answer({ ...splitUrl(request.url), accept, context, signal });
+  const answer = await route.handle({ ...splitUrl(request.url), accept, context, signal });
   const { status, json, headers, text } = answer;
   if (typeof json !== 'string') return { pieces: json };
   const given = text === undefined ? replyJsonText(status, json, headers) : replyText(status, text, headers);
-  return { ...given, keep: status === 200 && !context.answer.isOwn, models: route.models };
+  return { ...given, keep: status === 200 && !context.response.isOwn, models: route.models };
 }
 
 /** As the predecessor's answers did. */

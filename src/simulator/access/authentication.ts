@@ -1,5 +1,5 @@
-import type { Cluster } from '../engine/cluster.ts';
 import { parseToken } from '../../lib/account.ts';
+import type { Cluster } from '../engine/cluster.ts';
 import { HttpError } from '../errors.ts';
 import type { SimulatorRequest } from '../http/message.ts';
 import type { Identity } from './permissions.ts';

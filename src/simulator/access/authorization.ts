@@ -1,6 +1,6 @@
 import { getRealm } from '../../lib/account.ts';
-import { checkFormat } from '../api/formats.ts';
 import type { RawParameters } from '../api/call.ts';
+import { checkFormat } from '../api/formats.ts';
 import type { Check, Endpoint } from '../api/schema.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import { type ApiError, serverError, permissionError } from '../errors.ts';
@@ -63,7 +63,10 @@ function firstDenial(parts: Check, question: PermissionRequest): ApiError | unde
 }
 
 /** `["perm", "/vms/{vmid}", ["VM.Audit"], "any", 1, "require_param", "pool"]`. */
-function checkPerm([template, privileges, ...options]: Check, question: PermissionRequest): ApiError | undefined {
+function checkPerm(
+  [template, privileges, ...options]: Check,
+  question: PermissionRequest,
+): ApiError | undefined {
   const needed = options.indexOf('require_param');
   if (needed >= 0 && !question.sent.has(String(options[needed + 1]))) return permissionError();
   const path = fillPath(String(template), question);
@@ -110,7 +113,11 @@ function checkGroups([privileges, ...options]: Check, question: PermissionReques
   return permissionError(names && !sent.has('groups') ? `/access/groups, ${wanted.join('|')}` : undefined);
 }
 
-function hasAny({ cluster, identity }: PermissionRequest, path: string, privileges: readonly string[]): boolean {
+function hasAny(
+  { cluster, identity }: PermissionRequest,
+  path: string,
+  privileges: readonly string[],
+): boolean {
   return privileges.some((privilege) => cluster.permissions.has(identity, path, privilege));
 }
 

@@ -174,7 +174,7 @@ export function listPrivileges(behaviour: Behaviour): string[] {
 }
 
 /** The roles that come with the version, by name. */
-export function listBuiltInRoles(behaviour: Behaviour): Map<string, readonly string[]> {
+function listBuiltInRoles(behaviour: Behaviour): Map<string, readonly string[]> {
   const area = (name: string, levels: readonly Level[]): string[] =>
     pick(behaviour, (group) => group === name, levels).toSorted();
   const admin = ['admin', 'user', 'audit'] as const;

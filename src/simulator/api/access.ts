@@ -3,11 +3,11 @@ import type { Identity } from '../access/permissions.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import { ApiError, permissionError } from '../errors.ts';
 import type { ApiCall, Handlers } from './call.ts';
-import { listRealms, tokenHandlers, userHandlers } from './users.ts';
 import { roleHandlers } from './roles.ts';
+import { listRealms, tokenHandlers, userHandlers } from './users.ts';
 
 /** `POST /access/ticket`: by password, or by a ticket that is still good. */
-export function login({ cluster, parameters }: ApiCall): object {
+function login({ cluster, parameters }: ApiCall): object {
   const name = parameters.require('username');
   const realm = parameters.text('realm');
   // A realm is put behind whatever the name is: it may have an @ of its own.
@@ -17,7 +17,8 @@ export function login({ cluster, parameters }: ApiCall): object {
   const now = cluster.nowSeconds();
   const identity = { user };
   const path = parameters.text('path');
-  if (path !== undefined) return verifyPrivileges(cluster, identity, { path, wanted: parameters.list('privs') });
+  if (path !== undefined)
+    return verifyPrivileges(cluster, identity, { path, wanted: parameters.list('privs') });
   return {
     ...describeCaller(cluster, identity),
     ticket: cluster.tickets.issueTicket(user, now),
@@ -75,7 +76,7 @@ function describeCapabilities(cluster: Cluster, identity: Identity): object {
 }
 
 /** `GET /access/permissions`: what the caller (or, for administrators, somebody else) may do where. */
-export function listOwnPermissions({ cluster, identity, parameters }: ApiCall): object {
+function listOwnPermissions({ cluster, identity, parameters }: ApiCall): object {
   const asked = parameters.text('userid');
   const parsed = parseTokenId(asked ?? '');
   const [user, token] = [parsed?.user ?? asked, parsed?.id];
@@ -112,7 +113,11 @@ function listPrefixes(path: string): string[] {
   return parts.map((_, index) => `/${parts.slice(0, index + 1).join('/')}`);
 }
 
-function describePrivileges(cluster: ApiCall['cluster'], who: Identity, path: string): Record<string, number> {
+function describePrivileges(
+  cluster: ApiCall['cluster'],
+  who: Identity,
+  path: string,
+): Record<string, number> {
   return Object.fromEntries(
     [...cluster.permissions.find(who, path)].map(([name, propagate]) => [name, propagate ? 1 : 0]),
   );

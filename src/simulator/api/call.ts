@@ -1,7 +1,7 @@
 import type { Identity } from '../access/permissions.ts';
 import type { Cluster } from '../engine/cluster.ts';
-import { startTask } from '../engine/start-task.ts';
 import { splitList } from '../engine/property-string.ts';
+import { startTask } from '../engine/start-task.ts';
 import { createSilentWorker, type Worker } from '../engine/tasks.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 

@@ -84,7 +84,10 @@ function listClusterTasks({ cluster, identity, contacted }: ApiCall): ApiResult 
     .filter((node) => cluster.canReach(contacted, node))
     .flatMap((node) => [...cluster.tasks.running(node), ...cluster.tasks.finished(node)].slice(0, 25))
     // The owner is compared with the token's id too: a token without the right sees nothing, not even its own tasks.
-    .filter((task) => seesAll || (identity.token === undefined && getAccountUser(task.parts.user) === identity.user))
+    .filter(
+      (task) =>
+        seesAll || (identity.token === undefined && getAccountUser(task.parts.user) === identity.user),
+    )
     .map((task) => {
       const { pstart: _pstart, ...row } = describeTask(task);
       if (task.endedAt === undefined) return { ...row, saved: '0' };

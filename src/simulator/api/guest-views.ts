@@ -1,8 +1,8 @@
 import type { Cluster } from '../engine/cluster.ts';
-import { describeGuestName, measureGuest } from '../engine/statistics.ts';
 import { digestGuest, isTemplate, type Guest } from '../engine/guests.ts';
 import { describeServiceState, isHaManaged } from '../engine/high-availability.ts';
 import { parseProperties } from '../engine/property-string.ts';
+import { describeGuestName, measureGuest } from '../engine/statistics.ts';
 import { serverError, parameterError } from '../errors.ts';
 import { readPendingConfig } from '../guests/config-change.ts';
 import type { ApiCall } from './call.ts';
@@ -125,7 +125,11 @@ export function getGuestConfig(
   }
   if (name === undefined)
     return {
-      ...serializeConfig(cluster, parameters.flag('current') ? guest.config : readPendingConfig(guest), options),
+      ...serializeConfig(
+        cluster,
+        parameters.flag('current') ? guest.config : readPendingConfig(guest),
+        options,
+      ),
       digest: digestGuest(guest),
     };
   const snapshot = guest.snapshots.get(name);

@@ -1,13 +1,19 @@
 import { createHash } from 'node:crypto';
 import type { Cluster } from '../engine/cluster.ts';
 import type { Guest } from '../engine/guests.ts';
-import { describeNodeState, describeService, describeServiceState, isHaActive, listServices } from '../engine/high-availability.ts';
+import {
+  describeNodeState,
+  describeService,
+  describeServiceState,
+  isHaActive,
+  listServices,
+} from '../engine/high-availability.ts';
 import { serverError } from '../errors.ts';
 import { haStateSchema } from '../world/schema.ts';
 import type { ApiCall, Handlers } from './call.ts';
 
 /** What the manager of high availability says about nodes and guests. */
-export const haStatusHandlers: Handlers = {
+const haStatusHandlers: Handlers = {
   'GET /cluster/ha/status': () => ['current', 'manager_status'].map((name) => ({ name })),
   'GET /cluster/ha/status/current': listStatus,
   'GET /cluster/ha/status/manager_status': getManagerStatus,
@@ -164,7 +170,8 @@ function addResource(call: ApiCall): null {
   cluster.requireQuorum(contacted);
   const { sid, guest } = readService(call);
   if (!guest) throw serverError(`resource '${sid}' does not exist in cluster`);
-  if (guest.ha !== undefined) throw serverError(`create resource failed: resource ID '${sid}' already defined`);
+  if (guest.ha !== undefined)
+    throw serverError(`create resource failed: resource ID '${sid}' already defined`);
   return setState(call, guest);
 }
 

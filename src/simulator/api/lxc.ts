@@ -3,22 +3,22 @@ import { changeDrive, formatDrive, listDrives, parseVolumeId } from '../engine/d
 import { type Guest, isTemplate } from '../engine/guests.ts';
 import { describeVolume } from '../engine/volumes.ts';
 import { serverError, parameterError } from '../errors.ts';
-import { injectVmidConflict } from '../guests/identity.ts';
 import { beginContainerClone, cloneContainer, type ContainerClone } from '../guests/clone-container.ts';
+import { readChange } from '../guests/config-change.ts';
+import { applyChange, checkChangePrivileges, checkUnchanged } from '../guests/config-update.ts';
 import { checkDestruction, destroyGuest } from '../guests/destroy.ts';
 import { guestSupports, supportsFeature } from '../guests/features.ts';
 import { requireGuest, requireUnlocked, withGuestLock } from '../guests/guest-lock.ts';
+import { injectVmidConflict } from '../guests/identity.ts';
 import { checkTargetStorages } from '../guests/migration-volumes.ts';
-import { readChange } from '../guests/config-change.ts';
-import { applyChange, checkChangePrivileges, checkUnchanged } from '../guests/config-update.ts';
-import { convertToBase } from '../storage/volumes.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
+import { convertToBase } from '../storage/volumes.ts';
 import { type ApiCall, forkWorker, type Handlers, createRequestContext } from './call.ts';
 import { describeCurrent, describeLiveGuest, getGuestConfig, listGuests } from './guest-views.ts';
 import { forkMigration, readStorageMap } from './migration.ts';
 import { powerHandlers } from './power.ts';
-import { snapshotHandlers } from './snapshots.ts';
 import type { Endpoint } from './schema.ts';
+import { snapshotHandlers } from './snapshots.ts';
 
 /** Containers of a node. `options` are the keys of a container's configuration. */
 export function createLxcHandlers(options: Endpoint['parameters']): Handlers {

@@ -4,10 +4,10 @@ import type { Guest } from '../engine/guests.ts';
 import { isHaManaged } from '../engine/high-availability.ts';
 import { serverError, parameterError } from '../errors.ts';
 import { requireGuest, requireUnlocked } from '../guests/guest-lock.ts';
-import { listLocalResources, listMissingMappings, type LocalResources } from '../guests/host-devices.ts';
 import { requestLater } from '../guests/ha-requests.ts';
-import { migrateGuest, type Migration } from '../guests/migration.ts';
+import { listLocalResources, listMissingMappings, type LocalResources } from '../guests/host-devices.ts';
 import { checkTargetStorages, parseStorageMap, type StorageMap } from '../guests/migration-volumes.ts';
+import { migrateGuest, type Migration } from '../guests/migration.ts';
 import { requireRootForOption, requirePrivilege } from '../guests/privileges.ts';
 import { isUsable } from '../storage/access.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
@@ -25,7 +25,8 @@ export async function migrateVm(call: ApiCall): Promise<string> {
   }
   const guest = requireGuest(cluster, 'qemu', { node, vmid: parameters.requireInteger('vmid') });
   requireUnlocked(guest);
-  if (guest.running && !parameters.flag('online')) throw serverError(`can't migrate running VM without --online`);
+  if (guest.running && !parameters.flag('online'))
+    throw serverError(`can't migrate running VM without --online`);
   const map = readStorageMap(call, guest);
   checkTargetStorages(cluster, guest, { target, map });
   const withLocalDisks = parameters.flag('with-local-disks');

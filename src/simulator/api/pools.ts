@@ -81,7 +81,8 @@ function updatePool(call: ApiCall): void {
   if (parameters.has('comment')) pool.comment = parameters.text('comment');
   for (const vmid of parameters.list('vms').map(Number)) {
     const other = cluster.findPool(`/vms/${vmid}`);
-    if (isRemoval && other !== pool.id) throw serverError(`update pools failed: VM ${vmid} is not a pool member`);
+    if (isRemoval && other !== pool.id)
+      throw serverError(`update pools failed: VM ${vmid} is not a pool member`);
     if (isRemoval) pool.guests.delete(vmid);
     else if (other === pool.id) throw serverError(`update pools failed: VM ${vmid} is already a pool member`);
     else if (other !== undefined && !parameters.flag('allow-move')) {

@@ -1,6 +1,6 @@
 import type { Guest } from '../engine/guests.ts';
-import { serverError } from '../errors.ts';
 import { isHaManaged } from '../engine/high-availability.ts';
+import { serverError } from '../errors.ts';
 import { requireGuest, requireVm } from '../guests/guest-lock.ts';
 import { type HaAction, requestState } from '../guests/ha-requests.ts';
 import { shutDownGuest, startGuest, stopGuest } from '../guests/power.ts';

@@ -1,16 +1,16 @@
-import { requireGuest, withGuestLock } from '../guests/guest-lock.ts';
-import { isRootUser } from '../guests/privileges.ts';
-import { type ConfigChange, describeChange, readChange } from '../guests/config-change.ts';
-import { applyChange, checkChangePrivileges, checkUnchanged } from '../guests/config-update.ts';
 import type { Guest } from '../engine/guests.ts';
 import { isSuccess } from '../engine/tasks.ts';
 import { serverError, parameterError } from '../errors.ts';
+import { type ConfigChange, describeChange, readChange } from '../guests/config-change.ts';
+import { applyChange, checkChangePrivileges, checkUnchanged } from '../guests/config-update.ts';
 import { checkDriveAccess } from '../guests/drives.ts';
-import type { StorageCall } from '../storage/storage-lock.ts';
+import { requireGuest, withGuestLock } from '../guests/guest-lock.ts';
+import { isRootUser } from '../guests/privileges.ts';
 import { checkSshKeys } from '../guests/ssh-keys.ts';
+import type { StorageCall } from '../storage/storage-lock.ts';
 import { type ApiCall, forkWorker, createRequestContext } from './call.ts';
-import { findRule } from './validation.ts';
 import type { Endpoint } from './schema.ts';
+import { findRule } from './validation.ts';
 
 type Options = Endpoint['parameters'];
 

@@ -1,15 +1,22 @@
+import { describeError } from '../../lib/hub-error.ts';
 import { isDriveKey, parseDrive } from '../engine/drives.ts';
 import { createGuest } from '../engine/guests.ts';
-import { describeError } from '../../lib/hub-error.ts';
 import { serverError, permissionError, WorkerKilled } from '../errors.ts';
-import { checkDevicePrivileges, checkSerialPrivileges, checkVmOptions, isRootUser, requireBridges, requirePrivilege } from '../guests/privileges.ts';
-import { attachDrive, checkDriveAccess } from '../guests/drives.ts';
-import { checkSshKeys } from '../guests/ssh-keys.ts';
 import { composeBootOrder, normaliseTags } from '../guests/config-update.ts';
+import { removeGuest } from '../guests/destroy.ts';
+import { attachDrive, checkDriveAccess } from '../guests/drives.ts';
 import { withGuestLock } from '../guests/guest-lock.ts';
 import { renewMac } from '../guests/identity.ts';
 import { setRunning } from '../guests/power.ts';
-import { removeGuest } from '../guests/destroy.ts';
+import {
+  checkDevicePrivileges,
+  checkSerialPrivileges,
+  checkVmOptions,
+  isRootUser,
+  requireBridges,
+  requirePrivilege,
+} from '../guests/privileges.ts';
+import { checkSshKeys } from '../guests/ssh-keys.ts';
 import { freeVolume, listGuestVolumes } from '../storage/allocation.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { type ApiCall, forkWorker } from './call.ts';
@@ -83,7 +90,8 @@ interface Creation {
 async function run(call: StorageCall, { vmid, options, pool, start }: Creation): Promise<void> {
   const { cluster, node } = call;
   await withGuestLock(call, { type: 'qemu', vmid }, async () => {
-    if (cluster.guests.get(vmid)) throw serverError(`unable to create VM ${vmid}: config file already exists`);
+    if (cluster.guests.get(vmid))
+      throw serverError(`unable to create VM ${vmid}: config file already exists`);
     const guest = createGuest({ vmid, type: 'qemu', node }, [['lock', 'create']]);
     cluster.guests.add(guest);
     try {

@@ -1,23 +1,29 @@
-import { checkConversion, convertVm } from '../guests/conversion.ts';
-import { cloneVm } from '../guests/clone-vm.ts';
-import { type CloneRequest, planClone } from '../guests/clone-plan.ts';
-import { checkDestruction, destroyGuest } from '../guests/destroy.ts';
-import { guestSupports, listSharedNodes } from '../guests/features.ts';
-import { requireGuest, requireVm } from '../guests/guest-lock.ts';
-import { resizeDisk } from '../guests/drives.ts';
-import { requireRootForOption } from '../guests/privileges.ts';
-import { injectVmidConflict } from '../guests/identity.ts';
+import { z } from 'zod';
 import { digestGuest, type Guest } from '../engine/guests.ts';
 import { serverError } from '../errors.ts';
-import { z } from 'zod';
+import { type CloneRequest, planClone } from '../guests/clone-plan.ts';
+import { cloneVm } from '../guests/clone-vm.ts';
+import { checkConversion, convertVm } from '../guests/conversion.ts';
+import { checkDestruction, destroyGuest } from '../guests/destroy.ts';
+import { resizeDisk } from '../guests/drives.ts';
+import { guestSupports, listSharedNodes } from '../guests/features.ts';
+import { requireGuest, requireVm } from '../guests/guest-lock.ts';
+import { injectVmidConflict } from '../guests/identity.ts';
+import { requireRootForOption } from '../guests/privileges.ts';
 import { createRequestContext, forkWorker, type ApiCall, type Handlers } from './call.ts';
-import { describeCurrent, describeLiveGuest, getGuestConfig, listGuests, serializeConfig } from './guest-views.ts';
+import {
+  describeCurrent,
+  describeLiveGuest,
+  getGuestConfig,
+  listGuests,
+  serializeConfig,
+} from './guest-views.ts';
 import { migrateVm, precheckMigration } from './migration.ts';
 import { powerHandlers } from './power.ts';
-import { snapshotHandlers } from './snapshots.ts';
-import type { Endpoint } from './schema.ts';
 import { updateAsync, updateNow } from './qemu-config.ts';
 import { createVm } from './qemu-create.ts';
+import type { Endpoint } from './schema.ts';
+import { snapshotHandlers } from './snapshots.ts';
 
 /** Virtual machines of a node. `options` are the keys of a VM's configuration. */
 export function createQemuHandlers(options: Endpoint['parameters']): Handlers {

@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { createGuest, type GuestType } from '../engine/guests.ts';
 import { listBridges } from '../engine/networks.ts';
 import { ApiError, parameterError, serverError } from '../errors.ts';
-import { injectVmidConflict } from '../guests/identity.ts';
 import { requireGuest, requireUnlocked } from '../guests/guest-lock.ts';
+import { injectVmidConflict } from '../guests/identity.ts';
 import { parseRemoteEndpoint, RemoteClient } from '../remote/client.ts';
 import { parseIdMap } from '../remote/id-map.ts';
 import { requireIncomingStorage } from '../remote/import.ts';
@@ -43,7 +43,8 @@ async function migrate(call: ApiCall, network: Network, type: GuestType): Promis
   );
   // Without a fingerprint the target is asked for its certificate first.
   if (client.endpoint.fingerprint === undefined) await client.connect();
-  if (type === 'qemu' && guest.running && !mayRun) throw serverError(`can't migrate running VM without --online`);
+  if (type === 'qemu' && guest.running && !mayRun)
+    throw serverError(`can't migrate running VM without --online`);
   const storages = parseIdMap(parameters.require('target-storage'), 'target-storage');
   const bridges = parseIdMap(parameters.require('target-bridge'), 'target-bridge');
   if (storages.isIdentity) throw serverError('remote migration requires explicit storage mapping!');
@@ -72,7 +73,7 @@ async function findTarget(client: RemoteClient): Promise<string> {
 }
 
 /** `POST …/mtunnel`: takes the number for a guest of another cluster, and waits for it in a worker. */
-export async function openTunnel(call: ApiCall, network: Network, type: GuestType): Promise<object> {
+async function openTunnel(call: ApiCall, network: Network, type: GuestType): Promise<object> {
   const { cluster, identity, node, parameters } = call;
   if (!['localhost', node].includes(parameters.require('node')))
     throw parameterError({ node: `node needs to be 'localhost' or local hostname '${node}'` });

@@ -160,7 +160,7 @@ function listSdnRows({ cluster, identity, contacted }: ApiCall): object[] {
 }
 
 /** The guests' rows as JSON with commas between them; kept for the caller until something changes. */
-export function joinGuestRows(call: ApiCall): string {
+function joinGuestRows(call: ApiCall): string {
   const { cluster, identity } = call;
   const texts = getRowCache(cluster);
   const pools = [...cluster.pools.values()].map((pool) => `${pool.id}=${[...pool.guests].join()}`);

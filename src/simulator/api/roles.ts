@@ -73,8 +73,7 @@ function readPrivileges({ cluster, parameters }: ApiCall): string[] {
   const known = new Set(listPrivileges(cluster.behaviour));
   const wanted = parameters.list('privs');
   const wrong = wanted.find((name) => !known.has(name));
-  if (wrong !== undefined)
-    throw parameterError({ privs: `invalid format - invalid privilege '${wrong}'\n` });
+  if (wrong !== undefined) throw parameterError({ privs: `invalid format - invalid privilege '${wrong}'\n` });
   return wanted;
 }
 

@@ -53,10 +53,13 @@ export type Endpoint = z.output<typeof endpointSchema>;
 const file = new URL('../data/api-subset.json', import.meta.url);
 const fileSchema = z.object({ endpoints: z.array(endpointSchema) });
 const schemaEndpoints = fileSchema.parse(JSON.parse(readFileSync(file, 'utf8'))).endpoints;
-const allEndpoints: readonly Endpoint[] = [...schemaEndpoints, ...z.array(endpointSchema).parse(supplement(schemaEndpoints))];
+const allEndpoints: readonly Endpoint[] = [
+  ...schemaEndpoints,
+  ...z.array(endpointSchema).parse(supplement(schemaEndpoints)),
+];
 
 /** The endpoints of a version: the given schema and the supplement. */
-export function loadEndpoints(version: SchemaVersion): Endpoint[] {
+function loadEndpoints(version: SchemaVersion): Endpoint[] {
   return allEndpoints
     .filter((endpoint) => endpoint.availability.includes(version))
     .map((endpoint) => ({ ...endpoint, parameters: chooseParameters(endpoint.parameters, version) }));

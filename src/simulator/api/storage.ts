@@ -4,8 +4,8 @@ import { describeVolume, type Volume } from '../engine/volumes.ts';
 import { serverError, parameterError, permissionError } from '../errors.ts';
 import { isActive, isUsable, measureSpace, requireActive } from '../storage/access.ts';
 import { freeVolume } from '../storage/allocation.ts';
-import { isBaseInUse } from '../storage/volumes.ts';
 import { findKind } from '../storage/kinds.ts';
+import { isBaseInUse } from '../storage/volumes.ts';
 import { type ApiCall, forkWorker, type Handlers } from './call.ts';
 
 const base = '/nodes/{node}/storage';

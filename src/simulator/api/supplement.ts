@@ -261,7 +261,7 @@ const proxied = { proxiedToNodeParam: true };
 const all = { user: 'all' };
 
 /** Endpoints about high availability, networks, mapped devices and certificates. */
-export function listClusterEndpoints(): object[] {
+function listClusterEndpoints(): object[] {
   const certificates = define('GET /nodes/{node}/certificates/info', all, { node }, proxied);
   return [...listHa(), ...listNetworks(), certificates];
 }
@@ -303,9 +303,7 @@ const incoming = {
 };
 
 /** Endpoints that take guests to another cluster; `given` are those of the schema. */
-export function listRemoteEndpoints(
-  given: readonly SchemaEndpoint[],
-): object[] {
+function listRemoteEndpoints(given: readonly SchemaEndpoint[]): object[] {
   const ofVm =
     given.find(({ id }) => id === 'POST /nodes/{node}/qemu/{vmid}/remote_migrate')?.parameters ?? {};
   const { node, vmid } = ofVm;
@@ -334,7 +332,7 @@ export function listRemoteEndpoints(
 const versions = ['7.4', '8.4', '9.1', '9.2'];
 
 /** An endpoint in the form of the schema; what changes something runs as root unless the flags say otherwise. */
-export function define(id: string, permissions: object, parameters: object = {}, flags: object = {}): object {
+function define(id: string, permissions: object, parameters: object = {}, flags: object = {}): object {
   const [method, path] = id.split(' ');
   const usual = { runsAsRoot: method !== 'GET', proxiedToNodeParam: false, allowToken: true };
   return { id, method, path, availability: versions, permissions, parameters, ...usual, ...flags };

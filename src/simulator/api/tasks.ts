@@ -21,7 +21,16 @@ export interface TaskRow {
 export function describeTask(task: Task): TaskRow {
   const { node, pid, pstart, startTime, type, id, user } = task.parts;
   const token = parseTokenId(user);
-  const row = { upid: task.upid, node, pid, pstart, starttime: startTime, type, id, user: getAccountUser(user) };
+  const row = {
+    upid: task.upid,
+    node,
+    pid,
+    pstart,
+    starttime: startTime,
+    type,
+    id,
+    user: getAccountUser(user),
+  };
   return token ? { ...row, tokenid: token.id } : row;
 }
 

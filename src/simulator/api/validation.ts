@@ -1,7 +1,7 @@
 import type { Behaviour } from '../behaviour.ts';
 import { parameterError } from '../errors.ts';
-import { checkFormat } from './formats.ts';
 import { Parameters, type RawParameters, type RawValue } from './call.ts';
+import { checkFormat } from './formats.ts';
 import type { Endpoint, Parameter, Property } from './schema.ts';
 
 /** How many of a numbered option there are: `scsi[n]` is scsi0 to scsi30. */
@@ -59,12 +59,12 @@ export function findRule(parameters: Endpoint['parameters'], name: string): Para
 type Rule = Omit<Property, 'versions'> & { readonly propertyString?: Parameter['propertyString'] };
 type Properties = Readonly<Record<string, Property>>;
 
-export const unknownProperty =
+const unknownProperty =
   'property is not defined in schema and the schema does not allow additional properties';
-export const missingProperty = 'property is missing and it is not optional';
+const missingProperty = 'property is missing and it is not optional';
 
 /** The complaint when a property is there without the one it needs, as the version words it. */
-export function describeRequirement(name: string, clarified: boolean): string {
+function describeRequirement(name: string, clarified: boolean): string {
   return clarified
     ? `missing property required by '${name}'`
     : `missing property - '${name}' requires this property`;
@@ -80,7 +80,7 @@ export interface ValueContext {
 }
 
 /** The first complaint about a value, or undefined. */
-export function checkValue(rule: Rule, checked: ValueContext): string | undefined {
+function checkValue(rule: Rule, checked: ValueContext): string | undefined {
   const text = formatValue(checked.value);
   return (
     checkType(rule, checked.value) ??
@@ -91,7 +91,7 @@ export function checkValue(rule: Rule, checked: ValueContext): string | undefine
   );
 }
 
-export function formatValue(value: RawValue): string {
+function formatValue(value: RawValue): string {
   if (typeof value === 'boolean') return value ? '1' : '0';
   return Array.isArray(value) ? value.join(',') : String(value);
 }
@@ -205,7 +205,7 @@ const text = { type: 'string', optional: true } as const;
 const encoded = { ...text, pattern: '[A-Za-z0-9+\\/]+={0,2}' } as const;
 
 /** Named formats of options made of properties, whose parts the schema leaves out. */
-export const propertyFormats: Readonly<Record<string, Readonly<Record<string, Property>>>> = {
+const propertyFormats: Readonly<Record<string, Readonly<Record<string, Property>>>> = {
   'pve-qm-ipconfig': {
     ip: { ...text, format: 'pve-ipv4-config' },
     gw: { ...text, format: 'ipv4', requires: 'ip' },

@@ -4,7 +4,19 @@
  */
 import { z } from 'zod';
 import { faultSchema } from '../faults.ts';
-import { aclSchema, bytesSchema, guestSchema, haStateSchema, poolSchema, roleSchema, storageSchema, taskSchema, tokenSchema, userSchema, volumeSchema } from '../world/schema.ts';
+import {
+  aclSchema,
+  bytesSchema,
+  guestSchema,
+  haStateSchema,
+  poolSchema,
+  roleSchema,
+  storageSchema,
+  taskSchema,
+  tokenSchema,
+  userSchema,
+  volumeSchema,
+} from '../world/schema.ts';
 
 /** Which cluster of the world; default: the first. */
 const cluster = z.string().optional();

@@ -1,7 +1,6 @@
 import type { Clock } from '../../lib/clock.ts';
 import { ManualClock } from '../../lib/manual-clock.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
-import type { ControlReport, ControlStep } from './schema.ts';
 import { drive } from '../drive.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import { changeDrive, formatDrive, listConfigVolumes, parseDrive, parseVolumeId } from '../engine/drives.ts';
@@ -9,11 +8,12 @@ import type { Guest } from '../engine/guests.ts';
 import { broadcast } from '../engine/statistics.ts';
 import type { Volume } from '../engine/volumes.ts';
 import { ControlError } from '../errors.ts';
-import { setRunning } from '../guests/power.ts';
 import { forgetGuest, removeGuest } from '../guests/destroy.ts';
+import { setRunning } from '../guests/power.ts';
 import { recordSnapshot } from '../guests/snapshot.ts';
 import { addGuest, addTask, completeToken, expandCluster } from '../world/builder.ts';
 import { formatSize } from '../world/schema.ts';
+import type { ControlReport, ControlStep } from './schema.ts';
 
 /** What a step works on. */
 export interface ControlContext {
@@ -103,7 +103,7 @@ function findTask(cluster: Cluster, upid: string) {
 type StepByAction<D extends ControlStep['do']> = Extract<ControlStep, { do: D }>;
 
 /** Steps about guests, disks and volumes; undefined when it is none of them. */
-export function runGuestStep(cluster: Cluster, step: ControlStep): ControlReport | undefined {
+function runGuestStep(cluster: Cluster, step: ControlStep): ControlReport | undefined {
   switch (step.do) {
     case 'write-data':
       findDisk(cluster, step).volume.data = step.bytes;
@@ -242,7 +242,7 @@ type AccessStep = Extract<
 >;
 
 /** Steps about users, rights, pools, storages and options. Others do nothing here. */
-export function runAccessStep(cluster: Cluster, step: ControlStep): ControlReport {
+function runAccessStep(cluster: Cluster, step: ControlStep): ControlReport {
   if (step.do !== 'set-token') {
     applyAccessStep(cluster, step);
     return {};
@@ -292,10 +292,7 @@ function applyAccessStep(cluster: Cluster, step: AccessStep | ControlStep): void
 }
 
 /** Turns a fault on and names it. A locked guest gets its lock at once. */
-export function enableFault(
-  cluster: Cluster,
-  { fault, id }: Extract<ControlStep, { do: 'fault-on' }>,
-): string {
+function enableFault(cluster: Cluster, { fault, id }: Extract<ControlStep, { do: 'fault-on' }>): string {
   if ('node' in fault && fault.node !== undefined && !cluster.nodes.has(fault.node)) {
     throw new ControlError(`cluster '${cluster.id}' has no node '${fault.node}'`);
   }
@@ -320,7 +317,7 @@ function cutPower(cluster: Cluster, node: string): void {
 }
 
 /** Turns faults off; guests they locked are unlocked. */
-export function disableFault(cluster: Cluster, which: Extract<ControlStep, { do: 'fault-off' }>): void {
+function disableFault(cluster: Cluster, which: Extract<ControlStep, { do: 'fault-off' }>): void {
   for (const fault of cluster.faults.disable({ id: which.id, kind: which.kind })) {
     if (fault.kind === 'guest-locked') setLock(cluster, fault.vmid, undefined);
     const node = fault.kind === 'node-off' ? cluster.nodes.get(fault.node) : undefined;

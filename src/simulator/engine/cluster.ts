@@ -1,6 +1,6 @@
 import type { Clock, Random } from '../../lib/clock.ts';
-import { AccessRegistry } from '../access/registry.ts';
 import { Permissions } from '../access/permissions.ts';
+import { AccessRegistry } from '../access/registry.ts';
 import { TicketIssuer } from '../access/tickets.ts';
 import { type Behaviour, describeVersion } from '../behaviour.ts';
 import { serverError } from '../errors.ts';

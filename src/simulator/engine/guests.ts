@@ -130,7 +130,7 @@ export function renderConfig(config: ReadonlyMap<string, string>): string {
 }
 
 /** SHA-1 of the configuration's text: what `digest` shows and checks. */
-export function digestConfig(
+function digestConfig(
   config: ReadonlyMap<string, string>,
   pending: ReadonlyMap<string, string | undefined> = new Map(),
 ): string {

@@ -22,14 +22,14 @@ export async function startTask(cluster: Cluster, request: TaskRequest): Promise
   const node = cluster.requireNode(request.node);
   const concerns = (fault: { type: string; vmid?: number | undefined }): boolean =>
     fault.type === request.type && (fault.vmid === undefined || String(fault.vmid) === request.id);
-  const early = faults.strike('task-fails', (fault) => fault.when === 'start' && concerns(fault));
+  const early = faults.trigger('task-fails', (fault) => fault.when === 'start' && concerns(fault));
   const late = early
     ? undefined
-    : faults.strike('task-fails', (fault) => fault.when === 'end' && concerns(fault));
-  const kill = faults.strike('worker-killed', concerns);
+    : faults.trigger('task-fails', (fault) => fault.when === 'end' && concerns(fault));
+  const kill = faults.trigger('worker-killed', concerns);
   const task = spawnTask({
     clock,
-    book: cluster.tasks,
+    registry: cluster.tasks,
     parts: {
       node: node.name,
       pid: cluster.nextPid(node.name),

@@ -14,7 +14,7 @@ export class Statistics {
   /** Node to the time of its last broadcast. */
   readonly nodes = new Map<string, number>();
   /** The same, but of the last broadcast that reached every node: a partition of the network stops it. */
-  readonly heard = new Map<string, number>();
+  readonly received = new Map<string, number>();
   /** Nodes that have told about a guest before: from then on they tell `memhost` too, where the version does. */
   readonly guestNodes = new Set<string>();
   /** Counts up with every broadcast. */

@@ -2,8 +2,8 @@ import { findPartition } from '../faults.ts';
 import { parseSize } from '../world/schema.ts';
 import type { Cluster } from './cluster.ts';
 import { isCdrom, listBootDrives, listDrives } from './drives.ts';
-import type { GuestMetrics, GuestStatistics } from './statistics-cache.ts';
 import { isTemplate, type Guest } from './guests.ts';
+import type { GuestMetrics, GuestStatistics } from './statistics-cache.ts';
 
 /** Milliseconds between two broadcasts, and how long one is believed. */
 export const broadcastInterval = 10_000;
@@ -38,7 +38,7 @@ export function broadcast(
   statistics.generation += 1;
   for (const node of telling) {
     statistics.nodes.set(node, at);
-    if (reachesAllNodes(cluster, node)) statistics.heard.set(node, at);
+    if (reachesAllNodes(cluster, node)) statistics.received.set(node, at);
   }
   for (const guest of cluster.guests.list()) {
     if (!telling.has(guest.node)) continue;
@@ -78,7 +78,7 @@ export function findStatistics(
   const node = cluster.guests.get(vmid)?.node;
   if (!found || node === undefined) return undefined;
   const limit = findPartition(cluster.faults, viewer, node)
-    ? (cluster.statistics.heard.get(node) ?? 0)
+    ? (cluster.statistics.received.get(node) ?? 0)
     : found.at;
   return isFresh(cluster, Math.min(found.at, limit)) ? found : undefined;
 }
@@ -88,8 +88,8 @@ export function hasStatistics(
   cluster: Cluster,
   { node, viewer }: { readonly node: string; readonly viewer: string },
 ): boolean {
-  const { heard, nodes } = cluster.statistics;
-  const at = (findPartition(cluster.faults, viewer, node) ? heard : nodes).get(node);
+  const { received, nodes } = cluster.statistics;
+  const at = (findPartition(cluster.faults, viewer, node) ? received : nodes).get(node);
   return at !== undefined && isFresh(cluster, at);
 }
 

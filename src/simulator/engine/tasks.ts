@@ -74,7 +74,7 @@ export function restoreTask(task: WorldTask, parts: UpidParts): Task {
 }
 
 /** The last log line that belongs to an exit status. */
-export function describeExit(exitStatus: string): string {
+function describeExit(exitStatus: string): string {
   if (exitStatus === 'OK') return 'TASK OK';
   return exitStatus.startsWith('WARNINGS: ') ? `TASK ${exitStatus}` : `TASK ERROR: ${exitStatus}`;
 }
@@ -104,13 +104,13 @@ export function createSilentWorker(clock: Clock): Worker {
 
 interface SpawnOptions {
   readonly clock: Clock;
-  readonly book: TaskRegistry;
+  readonly registry: TaskRegistry;
   readonly parts: UpidParts;
   run(worker: Worker): Promise<void>;
 }
 
 /** Starts a task: its code runs at once up to its first wait. Never rejects; the end is in the task. */
-export function spawnTask({ clock, book, parts, run }: SpawnOptions): Task {
+export function spawnTask({ clock, registry, parts, run }: SpawnOptions): Task {
   const abort = new AbortController();
   const ended = Promise.withResolvers<void>();
   const task: Task = {
@@ -121,7 +121,7 @@ export function spawnTask({ clock, book, parts, run }: SpawnOptions): Task {
     stop: (how) => abort.abort(how === 'kill' ? new WorkerKilled() : new WorkerStopped()),
     ended: ended.promise,
   };
-  book.add(task);
+  registry.add(task);
   let warnings = 0;
   const worker: Worker = {
     signal: abort.signal,
@@ -144,7 +144,7 @@ export function spawnTask({ clock, book, parts, run }: SpawnOptions): Task {
       finish(task, describeFailure(error));
     }
     task.endedAt = clock.now();
-    book.archive(task);
+    registry.archive(task);
     ended.resolve();
   }
 }

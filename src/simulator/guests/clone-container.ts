@@ -10,10 +10,10 @@ import { allocateVolume, cleanUp, linkVolume } from '../storage/allocation.ts';
 import { copyTree } from '../storage/copy.ts';
 import { findKind } from '../storage/kinds.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
+import { removeGuest } from './destroy.ts';
 import { readState, supportsFeature } from './features.ts';
 import { requireGuest, requireUnlocked } from './guest-lock.ts';
 import { renewIdentity } from './identity.ts';
-import { removeGuest } from './destroy.ts';
 import { requireBridges, requirePrivilege } from './privileges.ts';
 
 /** A container clone as it was asked for. */
@@ -48,7 +48,9 @@ export function beginContainerClone(cluster: Cluster, request: ContainerClone): 
   cluster.requireQuorum(node);
   const taken = cluster.guests.get(newid);
   if (taken)
-    throw serverError(`${taken.type === 'qemu' ? 'VM' : 'CT'} ${newid} already exists on node '${taken.node}'`);
+    throw serverError(
+      `${taken.type === 'qemu' ? 'VM' : 'CT'} ${newid} already exists on node '${taken.node}'`,
+    );
   const source = requireGuest(cluster, 'lxc', { node, vmid: request.vmid });
   requireUnlocked(source);
   if (snapname !== undefined && !source.snapshots.has(snapname))
@@ -103,7 +105,12 @@ export async function cloneContainer(
     const config = composeConfig(source, request);
     renewIdentity(cluster, 'lxc', config);
     for (const drive of listDrives(config)) {
-      const volume = await cloneVolume(call, { drive, full, request, onCreated: (one) => void made.push(one) });
+      const volume = await cloneVolume(call, {
+        drive,
+        full,
+        request,
+        onCreated: (one) => void made.push(one),
+      });
       config.set(drive.key, formatDrive(changeDrive(drive, describeVolume(volume))));
     }
     cluster.guests.change(copy, () => {

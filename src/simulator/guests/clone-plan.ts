@@ -4,9 +4,9 @@ import { isCdrom, isCloudinit, isTpmState, listDrives, parseVolumeId, type Drive
 import { type Guest, isTemplate } from '../engine/guests.ts';
 import { serverError, parameterError, permissionError } from '../errors.ts';
 import { requireUsable } from '../storage/access.ts';
-import { checkCopiedDevices, requireBridges, requirePrivilege } from './privileges.ts';
 import { readState, supportsFeature } from './features.ts';
 import { requireUnlocked, requireVm } from './guest-lock.ts';
+import { checkCopiedDevices, requireBridges, requirePrivilege } from './privileges.ts';
 
 /** A clone as it was asked for. */
 export interface CloneRequest {
@@ -60,7 +60,8 @@ export function planClone(cluster: Cluster, request: CloneRequest, wasRunning: b
   const full = request.full ?? !isTemplate(source);
   if (!full && request.storage !== undefined)
     throw serverError(`parameter 'storage' not allowed for linked clones`);
-  if (!full && request.format !== undefined) throw serverError(`parameter 'format' not allowed for linked clones`);
+  if (!full && request.format !== undefined)
+    throw serverError(`parameter 'format' not allowed for linked clones`);
   const config = readState(source, request.snapname);
   const isShared = checkStorages(cluster, request, config);
   checkCopiedDevices({ cluster, identity: request.identity, vmid: request.vmid }, config);
@@ -120,7 +121,10 @@ interface DrivePlanInput extends Pick<ClonePlan, 'config' | 'full' | 'isMirrored
   readonly snapname: string | undefined;
 }
 
-function planDrives(cluster: Cluster, { config, full, isMirrored, snapname }: DrivePlanInput): PlannedDrive[] {
+function planDrives(
+  cluster: Cluster,
+  { config, full, isMirrored, snapname }: DrivePlanInput,
+): PlannedDrive[] {
   return listDrives(config).flatMap((drive): PlannedDrive[] => {
     if (isCloudinit(drive)) return [{ drive, method: 'cloudinit' }];
     if (isCdrom(drive)) return [];

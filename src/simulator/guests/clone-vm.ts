@@ -1,5 +1,13 @@
 import { describeError } from '../../lib/hub-error.ts';
-import { changeDrive, findFixedSize, formatDrive, isEfiDisk, isTpmState, parseVolumeId, type Drive } from '../engine/drives.ts';
+import {
+  changeDrive,
+  findFixedSize,
+  formatDrive,
+  isEfiDisk,
+  isTpmState,
+  parseVolumeId,
+  type Drive,
+} from '../engine/drives.ts';
 import { createGuest, describeConfigPath, type Guest, isTemplate } from '../engine/guests.ts';
 import { describeVolume, type Volume } from '../engine/volumes.ts';
 import { serverError, WorkerKilled } from '../errors.ts';
@@ -11,9 +19,9 @@ import { MirrorJobs } from '../storage/mirror.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { formatSize } from '../world/schema.ts';
 import { planClone, type ClonePlan, type CloneRequest, type PlannedDrive } from './clone-plan.ts';
+import { removeGuest } from './destroy.ts';
 import { cloneLockWait, withGuestLock } from './guest-lock.ts';
 import { renewIdentity } from './identity.ts';
-import { removeGuest } from './destroy.ts';
 
 /** Milliseconds that a clone which failed gives its storages before it frees what it had made there. */
 const releaseTime = 1000;
@@ -69,7 +77,11 @@ async function buildOrRollBack(call: StorageCall, building: CloneContext): Promi
   }
 }
 
-async function build(call: StorageCall, { request, plan, stub }: CloneContext, made: Volume[]): Promise<void> {
+async function build(
+  call: StorageCall,
+  { request, plan, stub }: CloneContext,
+  made: Volume[],
+): Promise<void> {
   const { cluster } = call;
   const config = composeConfig(plan, request);
   renewIdentity(cluster, 'qemu', config);
@@ -77,7 +89,14 @@ async function build(call: StorageCall, { request, plan, stub }: CloneContext, m
   const mirrors = plan.isMirrored ? new MirrorJobs(call) : undefined;
   for (const [place, { drive, method }] of plan.drives.entries()) {
     const isLast = place === plan.drives.length - 1;
-    const clone = { drive, method, request, mirrors, isLast, onCreated: (one: Volume) => void made.push(one) };
+    const clone = {
+      drive,
+      method,
+      request,
+      mirrors,
+      isLast,
+      onCreated: (one: Volume) => void made.push(one),
+    };
     const volume = await cloneDrive(call, clone);
     config.set(
       drive.key,
@@ -123,7 +142,8 @@ function finishClone({ cluster }: StorageCall, { request, plan, stub }: CloneCon
   if (target !== undefined) cluster.guests.change(stub, (guest) => (guest.node = target));
   if (pool !== undefined) cluster.pools.get(pool)?.guests.add(newid);
   cluster.counts.clones += 1;
-  const isLinked = plan.drives.some(({ method }) => method === 'linked') || (!plan.full && isTemplate(plan.source));
+  const isLinked =
+    plan.drives.some(({ method }) => method === 'linked') || (!plan.full && isTemplate(plan.source));
   cluster.counts[isLinked ? 'linkedClones' : 'fullClones'] += 1;
 }
 
@@ -139,14 +159,19 @@ export interface DriveClone extends PlannedDrive {
 }
 
 /** Gives the clone a volume of its own for one drive of the source. */
-export async function cloneDrive(call: StorageCall, clone: DriveClone): Promise<Volume> {
+async function cloneDrive(call: StorageCall, clone: DriveClone): Promise<Volume> {
   const source = requireVolume(call, clone.drive);
-  const volume = clone.method === 'linked' ? await linkDrive(call, source, clone) : await copyDrive(call, source, clone);
+  const volume =
+    clone.method === 'linked' ? await linkDrive(call, source, clone) : await copyDrive(call, source, clone);
   if (clone.isLast) clone.mirrors?.finish({ again: clone.method === 'cloudinit' });
   return volume;
 }
 
-async function linkDrive({ worker, ...call }: StorageCall, source: Volume, clone: DriveClone): Promise<Volume> {
+async function linkDrive(
+  { worker, ...call }: StorageCall,
+  source: Volume,
+  clone: DriveClone,
+): Promise<Volume> {
   worker.log(`create linked clone of drive ${clone.drive.key} (${clone.drive.volume})`);
   const volume = await linkVolume({ ...call, worker }, source, clone.request.newid);
   clone.onCreated(volume);

@@ -1,14 +1,30 @@
 import type { Cluster } from '../engine/cluster.ts';
-import { isCdrom, isCloudinit, isDriveKey, listBootDrives, parseDrive, type Drive } from '../engine/drives.ts';
+import {
+  isCdrom,
+  isCloudinit,
+  isDriveKey,
+  listBootDrives,
+  parseDrive,
+  type Drive,
+} from '../engine/drives.ts';
 import { describeConfigPath, digestGuest, requireUnprotected, type Guest } from '../engine/guests.ts';
 import { splitList } from '../engine/property-string.ts';
 import { serverError } from '../errors.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { setOption, type ConfigChange } from './config-change.ts';
+import { detachDrive, attachDrive } from './drives.ts';
 import { requireUnlocked } from './guest-lock.ts';
 import { renewMac } from './identity.ts';
-import { detachDrive, attachDrive } from './drives.ts';
-import { checkContainerOptions, checkDevicePrivileges, checkSerialPrivileges, checkVmOptions, isRootUser, requireBridges, requireGuestPrivilege, type GuestAccess } from './privileges.ts';
+import {
+  checkContainerOptions,
+  checkDevicePrivileges,
+  checkSerialPrivileges,
+  checkVmOptions,
+  isRootUser,
+  requireBridges,
+  requireGuestPrivilege,
+  type GuestAccess,
+} from './privileges.ts';
 
 /** Refuses what the caller may not change, as far as the options' names tell it. */
 export function checkChangePrivileges(cluster: Cluster, guest: Guest, change: ConfigChange): void {
@@ -154,7 +170,7 @@ export function composeBootOrder(config: ReadonlyMap<string, string>): string {
  * The boot order after a change: what is deleted leaves it, a new CD drive is put last. Undefined when it stays as it
  * is. An order that is asked for must name what is there.
  */
-export function chooseBootOrder({ config }: Guest, { set, remove }: ConfigChange): string | undefined {
+function chooseBootOrder({ config }: Guest, { set, remove }: ConfigChange): string | undefined {
   const wanted = set.get('boot');
   if (wanted !== undefined) {
     const missing = readOrder(wanted).find(

@@ -9,8 +9,8 @@ import {
 import { describeConfigPath, type Guest, isTemplate } from '../engine/guests.ts';
 import { describeVolume } from '../engine/volumes.ts';
 import { serverError } from '../errors.ts';
-import { convertToBase } from '../storage/volumes.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
+import { convertToBase } from '../storage/volumes.ts';
 import { supportsFeature } from './features.ts';
 import { requireUnlocked, withGuestLock } from './guest-lock.ts';
 
@@ -18,7 +18,8 @@ import { requireUnlocked, withGuestLock } from './guest-lock.ts';
 export function checkConversion(guest: Guest, disk: string | undefined): void {
   requireUnlocked(guest);
   if (guest.snapshots.size > 0) throw serverError('unable to create template, because VM contains snapshots');
-  if (isTemplate(guest) && disk === undefined) throw serverError(`you can't convert a template to a template`);
+  if (isTemplate(guest) && disk === undefined)
+    throw serverError(`you can't convert a template to a template`);
   if (guest.running) throw serverError(`you can't convert a VM to template if VM is running`);
 }
 

@@ -5,8 +5,8 @@ import { describeConfigPath, isTemplate, requireUnprotected, type Guest } from '
 import { describeVolume, type Volume } from '../engine/volumes.ts';
 import { ApiError, serverError } from '../errors.ts';
 import { freeVolume } from '../storage/allocation.ts';
-import { isBaseInUse } from '../storage/volumes.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
+import { isBaseInUse } from '../storage/volumes.ts';
 import { requireUnlocked, withGuestLock } from './guest-lock.ts';
 
 /** What a destroy does besides. */
@@ -28,7 +28,8 @@ export function checkDestruction(guest: Guest, { purge }: Pick<DestroyOptions, '
       `unable to remove ${kind} ${guest.vmid} - used in HA resources and purge parameter not set.`,
     );
   }
-  if (guest.running && guest.type === 'qemu') throw serverError(`VM ${guest.vmid} is running - destroy failed`);
+  if (guest.running && guest.type === 'qemu')
+    throw serverError(`VM ${guest.vmid} is running - destroy failed`);
 }
 
 /** The work of a `qmdestroy` or `vzdestroy` task. */

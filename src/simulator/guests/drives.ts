@@ -1,18 +1,37 @@
 import type { Storage } from '../engine/cluster.ts';
-import { changeDrive, findFixedSize, formatDrive, isCdrom, isCloudinit, isDriveKey, isEfiDisk, isTpmState, listDrives, parseDrive, parseVolumeId, type Drive, type VolumeId } from '../engine/drives.ts';
+import {
+  changeDrive,
+  findFixedSize,
+  formatDrive,
+  isCdrom,
+  isCloudinit,
+  isDriveKey,
+  isEfiDisk,
+  isTpmState,
+  listDrives,
+  parseDrive,
+  parseVolumeId,
+  type Drive,
+  type VolumeId,
+} from '../engine/drives.ts';
 import { digestGuest, isTemplate, type Guest } from '../engine/guests.ts';
 import { describeVolume, type Volume } from '../engine/volumes.ts';
 import { parameterError, serverError } from '../errors.ts';
 import { requireActive, requireUsable } from '../storage/access.ts';
 import { allocateVolume, freeVolume } from '../storage/allocation.ts';
-import { convertToBase, growVolume } from '../storage/volumes.ts';
 import { logCopied } from '../storage/copy.ts';
 import { findKind } from '../storage/kinds.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { parseVolumeName } from '../storage/volume-names.ts';
+import { convertToBase, growVolume } from '../storage/volumes.ts';
 import { formatSize, parseSize } from '../world/schema.ts';
 import { requireUnlocked, withGuestLock } from './guest-lock.ts';
-import { type GuestAccess, requireAnyPrivilege, requireGuestPrivilege, requirePrivilege } from './privileges.ts';
+import {
+  type GuestAccess,
+  requireAnyPrivilege,
+  requireGuestPrivilege,
+  requirePrivilege,
+} from './privileges.ts';
 
 const cloudinitSize = 4 * 1024 ** 2;
 
@@ -53,7 +72,11 @@ interface AttachOptions {
   readonly storage: string;
 }
 
-async function attachCloudinit(call: StorageCall, guest: Guest, { drive, storage }: AttachOptions): Promise<string> {
+async function attachCloudinit(
+  call: StorageCall,
+  guest: Guest,
+  { drive, storage }: AttachOptions,
+): Promise<string> {
   const other = listDrives(guest.config).find((one) => isCloudinit(one) && one.key !== drive.key);
   if (other) throw serverError(`${drive.key} - cloud-init drive is already attached at '${other.key}'`);
   const isFile = findKind(call.cluster.requireStorage(storage).type).layout === 'file';

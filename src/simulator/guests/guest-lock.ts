@@ -1,6 +1,6 @@
-import type { LockMode } from '../engine/locks.ts';
-import { describeConfigPath, type Guest, type GuestType } from '../engine/guests.ts';
 import type { Cluster } from '../engine/cluster.ts';
+import { describeConfigPath, type Guest, type GuestType } from '../engine/guests.ts';
+import type { LockMode } from '../engine/locks.ts';
 import { serverError } from '../errors.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 
@@ -68,7 +68,9 @@ export function requireGuest(
 ): Guest {
   const guest = cluster.guests.find(place.vmid, type, place.node);
   if (guest) return guest;
-  throw serverError(`Configuration file '${describeConfigPath(type, place.node, place.vmid)}' does not exist`);
+  throw serverError(
+    `Configuration file '${describeConfigPath(type, place.node, place.vmid)}' does not exist`,
+  );
 }
 
 /** A VM that is asked whether it runs before anything else: its refusal has other words. */

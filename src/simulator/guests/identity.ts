@@ -45,7 +45,7 @@ export function renewIdentity(cluster: Cluster, type: 'qemu' | 'lxc', config: Gu
 /** The fault `vmid-taken`: somebody else makes a guest with the wanted id right before us. */
 export function injectVmidConflict(cluster: Cluster, vmid: number, node: string): void {
   if (cluster.guests.get(vmid)) return;
-  const fault = cluster.faults.strike('vmid-taken');
+  const fault = cluster.faults.trigger('vmid-taken');
   if (!fault) return;
   const other = [...cluster.nodes.keys()].find((name) => name !== node);
   const place = fault.where === 'same-node' ? node : (other ?? node);

@@ -1,5 +1,5 @@
-import type { Volume } from '../engine/volumes.ts';
 import type { Cluster } from '../engine/cluster.ts';
+import type { Volume } from '../engine/volumes.ts';
 import { measureData } from '../storage/copy.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import type { MigrationLog } from './migration-log.ts';

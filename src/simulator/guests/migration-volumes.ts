@@ -1,5 +1,13 @@
 import type { Cluster, Storage } from '../engine/cluster.ts';
-import { isCdrom, isCloudinit, isTpmState, listConfigVolumes, listDrives, parseVolumeId, type Drive } from '../engine/drives.ts';
+import {
+  isCdrom,
+  isCloudinit,
+  isTpmState,
+  listConfigVolumes,
+  listDrives,
+  parseVolumeId,
+  type Drive,
+} from '../engine/drives.ts';
 import type { Guest } from '../engine/guests.ts';
 import type { Volume } from '../engine/volumes.ts';
 import { parameterError, serverError } from '../errors.ts';
@@ -65,7 +73,7 @@ export interface LocalVolume {
 }
 
 /** Local volumes with their targets, by volume id. */
-export function listLocalVolumes(cluster: Cluster, guest: Guest, map: StorageMap): LocalVolume[] {
+function listLocalVolumes(cluster: Cluster, guest: Guest, map: StorageMap): LocalVolume[] {
   return listLocalDrives(cluster, guest).flatMap((drive) => {
     const id = parseVolumeId(drive.volume);
     const from = id && cluster.storages.get(id.storage);
@@ -76,7 +84,7 @@ export function listLocalVolumes(cluster: Cluster, guest: Guest, map: StorageMap
 }
 
 /** Drives and unused volumes that only the guest's own node has, CD images and devices among them, by volume id. */
-export function listLocalDrives(cluster: Cluster, guest: Guest): Drive[] {
+function listLocalDrives(cluster: Cluster, guest: Guest): Drive[] {
   const isLocal = ({ volume }: Drive): boolean => {
     const id = parseVolumeId(volume);
     return id ? cluster.storages.get(id.storage)?.shared === false : volume.startsWith('/');
@@ -98,7 +106,7 @@ function sortDrives(drives: readonly Drive[]): Drive[] {
 }
 
 /** A CD drive with an image that belongs to no guest. */
-export function isIso(drive: Drive): boolean {
+function isIso(drive: Drive): boolean {
   return isCdrom(drive) && !isCloudinit(drive);
 }
 
@@ -134,7 +142,8 @@ export function scanVmVolumes(cluster: Cluster, scan: ScanTarget, log: Migration
   const host = listDrives(guest.config).filter(({ volume }) => volume === 'cdrom');
   const lines = [...blocked, ...host.map(() => `can't migrate local cdrom drive`)];
   for (const line of lines) log.write(line);
-  if (lines.length > 0) throw serverError(`Problem found while scanning volumes - can't migrate VM - check log`);
+  if (lines.length > 0)
+    throw serverError(`Problem found while scanning volumes - can't migrate VM - check log`);
   for (const drive of drives) {
     const base = findBaseName(findVolume(cluster, guest, drive));
     if (base === undefined) continue;
@@ -172,7 +181,11 @@ function explainBlocked(
 }
 
 /** The same of a container. */
-export function scanContainerVolumes(cluster: Cluster, { guest, isRemote }: ScanTarget, log: MigrationLog): void {
+export function scanContainerVolumes(
+  cluster: Cluster,
+  { guest, isRemote }: ScanTarget,
+  log: MigrationLog,
+): void {
   for (const drive of isRemote ? [] : listDrives(guest.config)) {
     const id = parseVolumeId(drive.volume);
     if (id && cluster.storages.get(id.storage)?.shared)

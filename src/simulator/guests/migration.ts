@@ -11,10 +11,10 @@ import type { StorageCall } from '../storage/storage-lock.ts';
 import { translateVolumeName } from '../storage/volume-names.ts';
 import { defaultLockWait, requireUnlocked, withFileLock, withGuestLock } from './guest-lock.ts';
 import { listLocalResources, listMissingMappings } from './host-devices.ts';
+import { sendImage } from './image-transfer.ts';
 import { MigrationLog } from './migration-log.ts';
 import { checkTargetStorages, scanVolumes, type LocalVolume, type StorageMap } from './migration-volumes.ts';
 import { setRunning } from './power.ts';
-import { sendImage } from './image-transfer.ts';
 
 /** Milliseconds for the last steps. */
 const finishTime = 500;
@@ -83,7 +83,7 @@ async function copyOrRollBack(call: StorageCall, { migration, log, copies }: Pha
 }
 
 function breakEarly({ cluster }: StorageCall, { guest }: Migration): void {
-  const broken = cluster.faults.strike(
+  const broken = cluster.faults.trigger(
     'migration-breaks',
     (fault) => fault.when === 'early' && (fault.vmid === undefined || fault.vmid === guest.vmid),
   );
@@ -119,7 +119,11 @@ async function copyAll(call: StorageCall, { migration, log, locals, onCopy }: Co
   }
 }
 
-function moveConfig({ cluster }: StorageCall, { guest, target }: Migration, copies: readonly CopiedVolume[]): void {
+function moveConfig(
+  { cluster }: StorageCall,
+  { guest, target }: Migration,
+  copies: readonly CopiedVolume[],
+): void {
   cluster.guests.change(guest, () => {
     for (const { local, copy } of copies) {
       guest.config.set(local.drive.key, formatDrive(changeDrive(local.drive, describeVolume(copy))));
@@ -136,7 +140,7 @@ async function finish(
 ): Promise<void> {
   const { cluster, worker } = call;
   const { guest } = migration;
-  const broken = cluster.faults.strike(
+  const broken = cluster.faults.trigger(
     'migration-breaks',
     (fault) => fault.when === 'late' && (fault.vmid === undefined || fault.vmid === guest.vmid),
   );
@@ -167,11 +171,7 @@ export interface Migration {
 const connectTime = 500;
 
 /** What stops a migration before anything is written: a lock, devices of the node, storages, no connection. */
-export async function prepareMigration(
-  call: StorageCall,
-  migration: Migration,
-  log: MigrationLog,
-): Promise<void> {
+async function prepareMigration(call: StorageCall, migration: Migration, log: MigrationLog): Promise<void> {
   const { cluster, worker } = call;
   const { guest, target, map } = migration;
   requireUnlocked(guest);

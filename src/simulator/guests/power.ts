@@ -4,8 +4,8 @@ import { isTemplate, type Guest } from '../engine/guests.ts';
 import { listBridges, readBridge } from '../engine/networks.ts';
 import { parseProperties } from '../engine/property-string.ts';
 import { serverError } from '../errors.ts';
-import { requireVolume } from '../storage/volumes.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
+import { requireVolume } from '../storage/volumes.ts';
 import { applyPending } from './config-change.ts';
 import { requireUnlocked, withGuestLock } from './guest-lock.ts';
 import { type HostDevice, hasMapping, listHostDevices } from './host-devices.ts';
@@ -80,7 +80,7 @@ function listVolumes(cluster: Cluster, guest: Guest) {
 }
 
 /** Looks for everything that a guest needs on its node, in the order in which a start comes upon it. */
-export function checkStart(call: StorageCall, guest: Guest): void {
+function checkStart(call: StorageCall, guest: Guest): void {
   if (guest.type === 'lxc') return checkContainerStart(call, guest);
   checkSnippets(call, guest);
   checkHookScript(call, guest);

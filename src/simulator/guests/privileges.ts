@@ -8,7 +8,12 @@ import { parameterError, permissionError, serverError } from '../errors.ts';
 import { type HostDevice, listHostDevices, parseHostDevice } from './host-devices.ts';
 
 /** Refuses with 403 when the identity lacks a privilege on a path. */
-export function requirePrivilege(cluster: Cluster, identity: Identity, path: string, privilege: string): void {
+export function requirePrivilege(
+  cluster: Cluster,
+  identity: Identity,
+  path: string,
+  privilege: string,
+): void {
   if (!cluster.permissions.has(identity, path, privilege)) throw permissionError(`${path}, ${privilege}`);
 }
 
@@ -121,7 +126,8 @@ export function checkContainerOptions(asking: GuestAccess, guest: Guest, keys: r
   for (const key of keys) {
     const refusal = explainRootOnly(guest, key);
     if (refusal !== undefined) throw permissionError(`${refusal} is only allowed for root@pam`);
-    const privilege = containerOptionPrivileges.find(([pattern]) => pattern.test(key))?.[1] ?? 'VM.Config.Options';
+    const privilege =
+      containerOptionPrivileges.find(([pattern]) => pattern.test(key))?.[1] ?? 'VM.Config.Options';
     requireGuestPrivilege(asking, privilege);
   }
 }
@@ -166,7 +172,8 @@ export function checkCopiedDevices(asking: GuestAccess, config: ReadonlyMap<stri
     requireMapping(asking, device);
   }
   const source = parseProperties(config.get('rng0') ?? '', 'source').get('source');
-  if (source === '/dev/hwrng') requirePrivilege(asking.cluster, asking.identity, '/mapping/hwrng', 'Mapping.Use');
+  if (source === '/dev/hwrng')
+    requirePrivilege(asking.cluster, asking.identity, '/mapping/hwrng', 'Mapping.Use');
 }
 
 function checkUsb(asking: GuestAccess, device: HostDevice): void {

@@ -1,5 +1,5 @@
-import { isCdrom, listDrives } from '../engine/drives.ts';
 import type { Cluster } from '../engine/cluster.ts';
+import { isCdrom, listDrives } from '../engine/drives.ts';
 import { type Guest, isTemplate } from '../engine/guests.ts';
 import { serverError } from '../errors.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';

@@ -25,10 +25,10 @@ export async function withConnectionFaults(
     (fault.node === undefined || fault.node === contacted) &&
     (fault.path === undefined || RE2JS.compile(fault.path).test(request.path));
   if (!cluster.isUp(contacted)) throw new ConnectionDropped('ECONNREFUSED');
-  if (faults.strike('cut-connection', (fault) => fault.when === 'before' && concerns(fault))) {
+  if (faults.trigger('cut-connection', (fault) => fault.when === 'before' && concerns(fault))) {
     throw new ConnectionDropped('ECONNRESET');
   }
-  const refused = faults.strike('refuse', concerns);
+  const refused = faults.trigger('refuse', concerns);
   if (refused) {
     const { status, reason, message } = refused;
     const response = wrapApiError(
@@ -40,12 +40,12 @@ export async function withConnectionFaults(
     return { ...response, reason };
   }
   const response = await serve();
-  const slow = faults.strike('slow-answers', concerns);
+  const slow = faults.trigger('slow-answers', concerns);
   if (slow) await clock.sleep(slow.ms);
-  if (faults.strike('cut-connection', (fault) => fault.when === 'after' && concerns(fault))) {
+  if (faults.trigger('cut-connection', (fault) => fault.when === 'after' && concerns(fault))) {
     throw new ConnectionDropped('ECONNRESET');
   }
-  const isBroken = response.status === 200 && faults.strike('broken-json', concerns) !== undefined;
+  const isBroken = response.status === 200 && faults.trigger('broken-json', concerns) !== undefined;
   return isBroken ? breakBody(response) : response;
 }
 

@@ -121,7 +121,7 @@ function closeGracefully(socket: Socket): void {
 }
 
 /** The bytes of an answer. Whether the connection stays is said in every one. */
-export function renderResponse(
+function renderResponse(
   { status, reason, headers, body, encoded }: SimulatorResponse,
   { protocol, keepAlive }: { readonly protocol: string; readonly keepAlive: boolean },
 ): Buffer {
@@ -163,7 +163,7 @@ function sanitise(reason: string): string {
 }
 
 /** What plain HTTP gets on the port of HTTPS: the way there. Undefined when the request does not say to which host. */
-export function redirectToHttps(
+function redirectToHttps(
   { method, target, headers }: RequestHead,
   behaviour: Behaviour,
   now: number,

@@ -43,7 +43,11 @@ export async function serveRequest(
   const format = address?.format === 'extjs' ? 'extjs' : 'json';
   let response: SimulatorResponse;
   try {
-    response = wrapResult(await handleRequest(server, { request, address, contacted }), format, cluster.clock.now());
+    response = wrapResult(
+      await handleRequest(server, { request, address, contacted }),
+      format,
+      cluster.clock.now(),
+    );
   } catch (error) {
     response = wrapError(cluster, error, format);
   }
@@ -114,7 +118,10 @@ interface AuthorizedCall {
   readonly contacted: string;
 }
 
-async function execute(server: Server, { route, identity, sent, contacted }: AuthorizedCall): Promise<unknown> {
+async function execute(
+  server: Server,
+  { route, identity, sent, contacted }: AuthorizedCall,
+): Promise<unknown> {
   const { cluster } = server;
   const { endpoint } = route;
   checkPermissions(endpoint, { cluster, identity, sent });
@@ -148,7 +155,7 @@ export interface Forwarding {
 }
 
 /** Hands a call to its node: the node may be off (595) or its daemon hang (596, and the work is done all the same). */
-export async function forwardCall(where: Forwarding, work: () => unknown): Promise<unknown> {
+async function forwardCall(where: Forwarding, work: () => unknown): Promise<unknown> {
   if (!where.isLocal) await requireReachable(where);
   const isForwarded = !where.isLocal || where.endpoint.runsAsRoot;
   if (!isForwarded) return work();
@@ -175,7 +182,7 @@ function requireDaemon({ cluster, node }: Forwarding): void {
 
 function isHung({ cluster, endpoint, node }: Forwarding): boolean {
   return (
-    cluster.faults.strike(
+    cluster.faults.trigger(
       'daemon-hung',
       (fault) =>
         fault.node === node &&

@@ -111,10 +111,7 @@ export interface ServerOptions {
 }
 
 /** Listens for HTTPS. Plain HTTP on the same port is told where to go. */
-export async function openServer(
-  listener: Listener,
-  { host, port, cert, key }: ServerOptions,
-): Promise<OpenServer> {
+async function openServer(listener: Listener, { host, port, cert, key }: ServerOptions): Promise<OpenServer> {
   const sockets = new Set<Socket>();
   const watch = (socket: Socket): Socket => {
     sockets.add(socket);
@@ -143,7 +140,10 @@ export async function openServer(
 const handshake = 0x16;
 
 /** Looks at the first byte that comes in, and hands the connection on as if nobody had. */
-function detectProtocol(socket: Socket, next: { readonly tls: () => void; readonly plain: () => void }): void {
+function detectProtocol(
+  socket: Socket,
+  next: { readonly tls: () => void; readonly plain: () => void },
+): void {
   const giveUp = (): void => void socket.destroy();
   socket.setTimeout(idleTime).once('timeout', giveUp);
   socket.once('readable', () => {

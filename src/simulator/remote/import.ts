@@ -4,7 +4,13 @@ import { serverError } from '../errors.ts';
 import { describeChange } from '../guests/config-change.ts';
 import { checkValues, normaliseTags } from '../guests/config-update.ts';
 import { requireGuest } from '../guests/guest-lock.ts';
-import { checkContainerOptions, checkVmOptions, isRootUser, requireBridges, requirePrivilege } from '../guests/privileges.ts';
+import {
+  checkContainerOptions,
+  checkVmOptions,
+  isRootUser,
+  requireBridges,
+  requirePrivilege,
+} from '../guests/privileges.ts';
 import { requireUsable } from '../storage/access.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import type { Tunnel, TunnelGuest } from './tunnel.ts';

@@ -7,19 +7,25 @@ import { describeVolume, type Volume } from '../engine/volumes.ts';
 import { ApiError, serverError, WorkerKilled, WorkerStopped } from '../errors.ts';
 import type { Fault } from '../faults.ts';
 import { eraseGuest, removeGuest } from '../guests/destroy.ts';
-import { defaultLockWait, requireGuest, requireUnlocked, withFileLock, withGuestLock } from '../guests/guest-lock.ts';
+import {
+  defaultLockWait,
+  requireGuest,
+  requireUnlocked,
+  withFileLock,
+  withGuestLock,
+} from '../guests/guest-lock.ts';
 import { listLocalResources } from '../guests/host-devices.ts';
 import { MigrationLog } from '../guests/migration-log.ts';
 import { listMovingDrives, scanContainerVolumes, scanVmVolumes } from '../guests/migration-volumes.ts';
 import { requireUsable } from '../storage/access.ts';
 import { cleanUp } from '../storage/allocation.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
-import { breakTransfer, TunnelClient } from './tunnel-client.ts';
 import type { RemoteClient } from './client.ts';
 import { mapId, type IdMap } from './id-map.ts';
 import { importConfig } from './import.ts';
-import { sendVolume, type VolumeTransfer } from './volume-transfer.ts';
+import { breakTransfer, TunnelClient } from './tunnel-client.ts';
 import type { Tunnel } from './tunnel.ts';
+import { sendVolume, type VolumeTransfer } from './volume-transfer.ts';
 
 /** A guest's way to another cluster. */
 export interface RemoteMigration {
@@ -64,7 +70,11 @@ async function run(call: StorageCall, migration: RemoteMigration): Promise<void>
 }
 
 /** Sends everything; when that fails the source is unlocked, and what has arrived is taken back as far as possible. */
-async function sendOrRollBack(call: StorageCall, migration: RemoteMigration, way: TransferContext): Promise<void> {
+async function sendOrRollBack(
+  call: StorageCall,
+  migration: RemoteMigration,
+  way: TransferContext,
+): Promise<void> {
   const { guest } = migration;
   const { line, log } = way;
   try {
@@ -98,7 +108,7 @@ const acceptTimeout = 300_000;
 const openedSchema = z.object({ upid: z.string() });
 
 /** Looks at what can be known before, has the target open its end of the tunnel, and connects. */
-export async function connectTunnel(
+async function connectTunnel(
   call: StorageCall,
   migration: RemoteMigration,
   log: MigrationLog,
@@ -141,7 +151,8 @@ async function abandon({ cluster }: StorageCall, tunnel: Tunnel | undefined): Pr
 
 function requireNoDevices(guest: Guest): void {
   const { blocking } = listLocalResources(guest.config, guest.running);
-  if (blocking.length > 0) throw serverError(`can't migrate VM which uses local devices: ${blocking.join(', ')}`);
+  if (blocking.length > 0)
+    throw serverError(`can't migrate VM which uses local devices: ${blocking.join(', ')}`);
 }
 
 /** Storages over there that volumes will be put on; those of CD images are among them. */
@@ -156,7 +167,7 @@ function listTargetBridges({ guest, bridges }: RemoteMigration): string[] {
 }
 
 /** The guest is over there now: what fails from here on leaves it there, and the source locked. */
-export async function finishRemotely(
+async function finishRemotely(
   call: StorageCall,
   { guest, deletes }: RemoteMigration,
   { line, log }: { readonly line: TunnelClient; readonly log: MigrationLog },
@@ -198,7 +209,7 @@ function unlock({ cluster, node }: StorageCall, { tunnel }: TunnelClient): void 
  * Removes what has been sent. Whoever wants to stop the task comes too late: that is noted, and it goes on. A guest that
  * cannot be removed stays as it is, locked, and the task ends well all the same.
  */
-export async function removeSource(
+async function removeSource(
   call: StorageCall,
   guest: Guest,
   { line, log }: { readonly line: TunnelClient; readonly log: MigrationLog },
@@ -237,7 +248,7 @@ export async function removeSource(
 }
 
 /** Has the target remove what has arrived, and hangs up. What is over there stays when the line is dead. */
-export async function rollBack(line: TunnelClient, log: MigrationLog): Promise<void> {
+async function rollBack(line: TunnelClient, log: MigrationLog): Promise<void> {
   const { tunnel } = line;
   try {
     await line.quit(async (call) => {
@@ -264,7 +275,7 @@ export interface TransferContext {
 }
 
 /** Sends all volumes, then the configuration. */
-export async function sendGuest(
+async function sendGuest(
   call: StorageCall,
   migration: RemoteMigration,
   sending: TransferContext,
@@ -297,7 +308,11 @@ export async function sendGuest(
 }
 
 /** Of a container the log says which volume failed. */
-async function transferVolume(call: StorageCall, parcel: VolumeTransfer, sending: TransferContext): Promise<Volume> {
+async function transferVolume(
+  call: StorageCall,
+  parcel: VolumeTransfer,
+  sending: TransferContext,
+): Promise<Volume> {
   try {
     return await sendVolume(call, parcel, sending);
   } catch (error) {
@@ -318,7 +333,7 @@ function listVolumeTransfers({ cluster, node }: StorageCall, migration: RemoteMi
 }
 
 /** The configuration that a guest has over there. `copies` tells what became of each volume id. */
-export function buildTargetConfig(
+function buildTargetConfig(
   { guest, bridges }: Pick<RemoteMigration, 'guest' | 'bridges'>,
   copies: ReadonlyMap<string, string>,
 ): Map<string, string> {
@@ -334,7 +349,7 @@ export function buildTargetConfig(
 }
 
 /** Which bridge each network card is plugged into here and over there. */
-export function listBridgeChanges(
+function listBridgeChanges(
   { config }: Guest,
   bridges: RemoteMigration['bridges'],
 ): { readonly key: string; readonly from: string; readonly to: string }[] {

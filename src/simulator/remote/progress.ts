@@ -11,7 +11,7 @@ export class Progress {
     this.#isInLines = isInLines;
   }
 
-  tell(text: string): void {
+  report(text: string): void {
     // The first carriage return ends a line with nothing in it.
     if (!this.#hasStarted) this.#worker.log('');
     this.#hasStarted = true;

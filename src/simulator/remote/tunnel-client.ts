@@ -93,7 +93,9 @@ export class TunnelClient {
     worker.log(`Use of uninitialized value $res in concatenation (.) or string ${place(117)}`);
     const reason = 'malformed JSON string, neither tag, array, object, number, string or atom';
     const offset = `at character offset 0 (before "(end of string)") ${place(116)}`;
-    return serverError(`failed to decode tunnel reply '' (command '${this.#command}') - ${reason}, ${offset}`);
+    return serverError(
+      `failed to decode tunnel reply '' (command '${this.#command}') - ${reason}, ${offset}`,
+    );
   }
 
   /** Takes leave; `cleanUp` takes back first what came through the tunnel. */
@@ -101,7 +103,7 @@ export class TunnelClient {
     if (this.isBroken) throw serverError('writing to tunnel failed: broken pipe');
     await this.send('quit', { cleanup: cleanUp ? 1 : 0 }, async (call) => {
       await cleanUp?.(call);
-      this.tunnel.leave();
+      this.tunnel.quit();
     });
   }
 
@@ -132,8 +134,12 @@ export class TunnelClient {
 type Break = Extract<Fault, { kind: 'transfer-breaks' }>;
 
 /** The fault `transfer-breaks`, where it is meant for this place on the way of a guest to another cluster. */
-export function breakTransfer({ cluster, worker, node }: StorageCall, line: TunnelClient, place: Break['at']): void {
-  const fault = cluster.faults.strike(
+export function breakTransfer(
+  { cluster, worker, node }: StorageCall,
+  line: TunnelClient,
+  place: Break['at'],
+): void {
+  const fault = cluster.faults.trigger(
     'transfer-breaks',
     ({ at, vmid }) => at === place && (vmid === undefined || vmid === line.vmid),
   );
@@ -142,7 +148,8 @@ export function breakTransfer({ cluster, worker, node }: StorageCall, line: Tunn
   if (end === 'source') findTask(cluster, /migrate$/, line.vmid)?.stop(how === 'killed' ? 'kill' : 'term');
   if (end === 'tunnel')
     findTask(line.cluster, /tunnel$/, line.tunnel.guest.vmid)?.stop(how === 'killed' ? 'kill' : 'term');
-  if (end === 'network') enableTemporarily(cluster, { kind: 'clusters-apart', other: line.cluster.id }, fault.ms);
+  if (end === 'network')
+    enableTemporarily(cluster, { kind: 'clusters-apart', other: line.cluster.id }, fault.ms);
   if (end === 'storage') {
     for (const storage of line.cluster.storages.keys())
       enableTemporarily(line.cluster, { kind: 'storage-full', storage }, fault.ms);

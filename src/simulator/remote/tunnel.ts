@@ -1,7 +1,7 @@
 import type { Identity } from '../access/permissions.ts';
 import type { GuestType } from '../engine/guests.ts';
-import type { Volume } from '../engine/volumes.ts';
 import type { Worker } from '../engine/tasks.ts';
+import type { Volume } from '../engine/volumes.ts';
 import { ApiError, serverError, TunnelClosed, WorkerKilled, WorkerStopped } from '../errors.ts';
 import { requireGuest } from '../guests/guest-lock.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
@@ -82,7 +82,7 @@ export class Tunnel {
   }
 
   /** After this nothing but the end of the connection is waited for. */
-  leave(): void {
+  quit(): void {
     this.#call?.worker.log('switching to exit-mode, waiting for client to disconnect');
     this.#isQuitting = true;
   }

@@ -11,8 +11,8 @@ import { describeChannels, measureData } from '../storage/copy.ts';
 import { findKind } from '../storage/kinds.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import type { StorageType } from '../world/schema.ts';
-import { describeCopied, describeTotals, Progress } from './progress.ts';
 import { requireIncomingStorage } from './import.ts';
+import { describeCopied, describeTotals, Progress } from './progress.ts';
 import { breakTransfer, type TunnelClient } from './tunnel-client.ts';
 
 /** Milliseconds between two questions about an import. */
@@ -110,7 +110,7 @@ const silenceLimit = 900_000;
 const stepTime = 500;
 
 /** Sends an image, which `copy` becomes over there, and tells every second how far it is, as `dd` does. */
-export async function sendStream(
+async function sendStream(
   call: StorageCall,
   parcel: VolumeTransfer,
   { line, copy }: { readonly line: TunnelClient; readonly copy: Volume },
@@ -143,7 +143,7 @@ export async function sendStream(
         throw serverError(describeFull(storage, copy, { bytes: sent, seconds: countSeconds() }));
       const seconds = Math.floor(countSeconds());
       if (seconds <= told || sent >= bytes) continue;
-      progress.tell(describeCopied(sent, seconds));
+      progress.report(describeCopied(sent, seconds));
       told = seconds;
     }
   } catch (error) {
@@ -194,7 +194,7 @@ export interface VolumeTransfer {
 }
 
 /** What the other end is asked for when a volume is announced to it. */
-export function describeImport({ volume, from, to }: VolumeTransfer, vmid: number): Record<string, unknown> {
+function describeImport({ volume, from, to }: VolumeTransfer, vmid: number): Record<string, unknown> {
   const format = findExportFormat({ type: from.type, format: volume.format });
   return {
     format: volume.format,
@@ -208,7 +208,7 @@ export function describeImport({ volume, from, to }: VolumeTransfer, vmid: numbe
 }
 
 /** The command that reads a volume for the way, as errors show it. */
-export function describeExport({ volume, from, limit }: VolumeTransfer): string {
+function describeExport({ volume, from, limit }: VolumeTransfer): string {
   const format = findExportFormat({ type: from.type, format: volume.format });
   const command = `pvesm export ${describeVolume(volume)} ${format} - -with-snapshots ${withSnapshots(format)}`;
   return limit === undefined
@@ -228,13 +228,13 @@ interface Image {
 }
 
 /** How an image is sent to another cluster: `qcow2+size`, `raw+size`, `tar+size`, `zfs`. */
-export function findExportFormat({ type, format }: Image): string {
+function findExportFormat({ type, format }: Image): string {
   if (type === 'zfspool') return 'zfs';
   return `${format === 'subvol' ? 'tar' : format}+size`;
 }
 
 /** Refuses an image that a storage over there cannot take in: nothing is converted on the way. */
-export function checkImport(image: Image, to: { readonly id: string; readonly type: StorageType }): void {
+function checkImport(image: Image, to: { readonly id: string; readonly type: StorageType }): void {
   const { formats } = findKind(to.type);
   if (!formats.includes(image.format))
     throw serverError(`unsupported format '${image.format}' for storage type ${to.type}`);
@@ -243,7 +243,7 @@ export function checkImport(image: Image, to: { readonly id: string; readonly ty
 }
 
 /** The name that a volume keeps under its guest's new number, as the storage over there writes it. */
-export function renameVolume(
+function renameVolume(
   {
     name,
     format,

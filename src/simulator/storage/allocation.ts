@@ -123,7 +123,9 @@ function requireSpace({ cluster, node }: StorageCall, storage: Storage, volume: 
     );
   }
   const path = describePath(storage, volume.name);
-  throw serverError(`unable to create image: qemu-img: ${path}: Could not resize file: No space left on device`);
+  throw serverError(
+    `unable to create image: qemu-img: ${path}: Could not resize file: No space left on device`,
+  );
 }
 
 function describeCreation(storage: Storage, volume: Volume): string[] {
@@ -162,11 +164,7 @@ function isLvm(storage: Storage): boolean {
 }
 
 /** Refuses to make a volume under a name that is taken, as the storage's own command words it. */
-export function requireFreeName(
-  { cluster, node, worker }: StorageCall,
-  storage: Storage,
-  name: string,
-): void {
+function requireFreeName({ cluster, node, worker }: StorageCall, storage: Storage, name: string): void {
   if (!cluster.volumes.find(storage.id, name, node)) return;
   if (storage.type === 'rbd') worker.log('rbd: create error: (17) File exists');
   throw serverError(describeCollision(storage, name));
@@ -188,7 +186,7 @@ function describeCollision(storage: Storage, name: string): string {
 }
 
 /** What the import of a volume tells when it takes another name because the wanted one is taken. */
-export function describeRenaming(storage: Storage, name: string): string {
+function describeRenaming(storage: Storage, name: string): string {
   switch (storage.type) {
     case 'lvm':
     case 'lvmthin':

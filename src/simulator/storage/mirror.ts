@@ -1,14 +1,8 @@
-import type { Channel } from '../engine/transfers.ts';
 import { describeError } from '../../lib/hub-error.ts';
+import type { Channel } from '../engine/transfers.ts';
 import { serverError, WorkerKilled } from '../errors.ts';
 import { measureSpace, requireActive } from './access.ts';
-import {
-  describeChannels,
-  describeProgress,
-  findCopyFault,
-  type ImageCopy,
-  measureData,
-} from './copy.ts';
+import { describeChannels, describeProgress, findCopyFault, type ImageCopy, measureData } from './copy.ts';
 import type { StorageCall } from './storage-lock.ts';
 
 /** Milliseconds between two looks at a block job. */

@@ -1,5 +1,5 @@
-import { findKind } from './kinds.ts';
 import type { StorageType } from '../world/schema.ts';
+import { findKind } from './kinds.ts';
 
 /** What the name of a volume says: `9000/base-9000-disk-0.qcow2/101/vm-101-disk-0.qcow2`. */
 export interface VolumeName {

@@ -5,7 +5,16 @@ import { broadcast, broadcastInterval, refreshStatistics } from '../engine/stati
 import { parseUpid, restoreTask, type UpidParts } from '../engine/tasks.ts';
 import { ControlError } from '../errors.ts';
 import { formatBaseName, formatVolumeName } from '../storage/volume-names.ts';
-import { formatSize, type WorldCluster, type WorldDisk, type WorldGuest, type WorldStorage, type WorldTask, type WorldToken, type WorldVolume } from './schema.ts';
+import {
+  formatSize,
+  type WorldCluster,
+  type WorldDisk,
+  type WorldGuest,
+  type WorldStorage,
+  type WorldTask,
+  type WorldToken,
+  type WorldVolume,
+} from './schema.ts';
 
 /** Builds a running cluster from its world. */
 export function buildCluster(

@@ -4,12 +4,12 @@ import { PrismaClient as PostgresqlClient } from '../../../prisma/generated/post
 import type { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
 import type { StandbyOptions, StoreBackend } from '../backend.ts';
 import type { Migration } from '../migrations.ts';
+import { retryRead } from '../retry.ts';
 import type { Revision } from '../revision.ts';
 import { createPostgresqlFeed } from './change-feed.ts';
 import { createPoolConfig } from './connection.ts';
 import { createPostgresqlNotifications, createPostgresqlRevision, openNotifyListener } from './listener.ts';
 import { migratePostgresql } from './migrations.ts';
-import { retryRead } from '../retry.ts';
 import { openStandby } from './standby-adapter.ts';
 import type { StandbyMonitorOptions } from './standby-monitor.ts';
 
@@ -26,28 +26,31 @@ export interface PostgresqlOptions {
 /** Opens a database of a PostgreSQL server. */
 export async function openPostgresql(url: string, options: PostgresqlOptions): Promise<StoreBackend> {
   const appliedMigrations = await migratePostgresql(url, options.migrations, options.signal);
-  const hearing = openNotifyListener(url, options.warn);
-  const revision = createPostgresqlRevision(hearing);
+  const listener = openNotifyListener(url, options.warn);
+  const revision = createPostgresqlRevision(listener);
   const prisma = createClient(new PrismaPg(createPoolConfig(url)), revision);
   return {
     prisma,
-    queries: options.standby && openStandbyReader({ ...options.standby, url, hearing }, revision),
-    revision: { ...revision, close: hearing.close },
+    queries: options.standby && openStandbyReader({ ...options.standby, url, listener }, revision),
+    revision: { ...revision, close: listener.close },
     changes: createPostgresqlFeed(prisma),
-    signals: createPostgresqlNotifications(hearing, prisma),
+    notifications: createPostgresqlNotifications(listener, prisma),
     appliedMigrations,
   };
 }
 
-function openStandbyReader(options: StandbyMonitorOptions, revision: Pick<Revision, 'bump'>): StoreBackend['queries'] {
-  const { watch, adapter } = openStandby(options);
+function openStandbyReader(
+  options: StandbyMonitorOptions,
+  revision: Pick<Revision, 'bump'>,
+): StoreBackend['queries'] {
+  const { monitor, adapter } = openStandby(options);
   const prisma = createClient(adapter, revision);
   return {
     prisma,
-    isWell: watch.isWell,
+    isHealthy: monitor.isHealthy,
     close: async () => {
       await prisma.$disconnect();
-      await watch.close();
+      await monitor.close();
     },
   };
 }

@@ -2,7 +2,14 @@ import { randomBytes } from 'node:crypto';
 import type pg from 'pg';
 import { z } from 'zod';
 import type { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
-import { buildUpdateCondition, feedEntriesSchema, feedTriggerName, feedTriggers, type ChangeFeed, type FeedTrigger } from '../change-feed.ts';
+import {
+  buildUpdateCondition,
+  feedEntriesSchema,
+  feedTriggerName,
+  feedTriggers,
+  type ChangeFeed,
+  type FeedTrigger,
+} from '../change-feed.ts';
 import { nonProgressKey, buildNonProgressConditions } from '../revision.ts';
 import { notifyChannel, writePrefix } from './listener.ts';
 
@@ -25,7 +32,7 @@ export function createPostgresqlFeed(prisma: PrismaClient): ChangeFeed {
       const [{ feed, snapshot, moved }] = feedEndSchema.parse(found);
       return known === undefined || moved ? `${feed}.${snapshot}` : known;
     },
-    read: async ({ after, until, most }) => {
+    read: async ({ after, until, limit }) => {
       const [from, to] = [parseCursor(after), parseCursor(until)];
       if (!from || !to || from.feed !== to.feed || from.oldest > to.oldest) return undefined;
       const found =
@@ -33,9 +40,9 @@ export function createPostgresqlFeed(prisma: PrismaClient): ChangeFeed {
         WHERE position >= pg_snapshot_xmin(${from.snapshot}::text::pg_snapshot)
         AND NOT pg_visible_in_snapshot(position, ${from.snapshot}::text::pg_snapshot)
         AND pg_visible_in_snapshot(position, ${to.snapshot}::text::pg_snapshot)
-        ORDER BY position LIMIT ${most + 1}`;
+        ORDER BY position LIMIT ${limit + 1}`;
       const changed = feedEntriesSchema.parse(found);
-      return changed.length > most ? undefined : changed;
+      return changed.length > limit ? undefined : changed;
     },
   };
 }
@@ -128,7 +135,13 @@ function buildNotifyTriggers(tables: readonly string[]): string[] {
 }
 
 /** Writes that changed more than progress are told beside all of them. */
-function buildNonProgressTriggers({ table, condition }: { table: string; condition: string | undefined }): string {
+function buildNonProgressTriggers({
+  table,
+  condition,
+}: {
+  table: string;
+  condition: string | undefined;
+}): string {
   if (condition === undefined) return '';
   const trigger = (verbs: string, suffix: string, when: string) =>
     `CREATE OR REPLACE TRIGGER "noted_still_${suffix}" AFTER ${verbs} ON "${table}" FOR EACH ROW ${when} EXECUTE FUNCTION noted_tables('${nonProgressKey(table)}');`;

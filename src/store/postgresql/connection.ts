@@ -32,7 +32,10 @@ function getSocketTimeoutMs(url: string): number {
 }
 
 /** How a connection to PostgreSQL is made; what the URL says stands over it. */
-export function createClientConfig(url: string, { silentFor = getSocketTimeoutMs(url) } = {}): pg.ClientConfig {
+export function createClientConfig(
+  url: string,
+  { silentFor = getSocketTimeoutMs(url) } = {},
+): pg.ClientConfig {
   const stream = () => {
     const socket = new Socket();
     return socket.setTimeout(silentFor, () => {

@@ -37,12 +37,15 @@ export interface NotifyListener {
   /** Whether all is heard that was committed until now by this process, and until a moment ago by others. */
   isUpToDate(): boolean;
   /** This process has written: until that is heard nothing is up to date. */
-  expectMore(): void;
+  expectWrite(): void;
   close(): Promise<void>;
 }
 
 /** Begins to listen; nobody waits for it. `warn` is told, once, that nothing is heard, and what to do. */
-export function openNotifyListener(url: string, warn: (message: string) => void = () => undefined): NotifyListener {
+export function openNotifyListener(
+  url: string,
+  warn: (message: string) => void = () => undefined,
+): NotifyListener {
   const listeners = new Set<(word: string) => void>();
   const tell = (word: string) => {
     for (const listener of listeners) listener(word);
@@ -59,7 +62,7 @@ export function openNotifyListener(url: string, warn: (message: string) => void 
       return () => void listeners.delete(listener);
     },
     isUpToDate: () => heard === expected && performance.now() - heardAt < staleMs,
-    expectMore: () => {
+    expectWrite: () => {
       expected += 1;
       nap.wake();
     },
@@ -119,7 +122,10 @@ function startListening(client: pg.Client, url: string, closing: AbortSignal): P
     const heard = once(client, 'notification', { signal }).catch((error: unknown) => {
       if (!signal.aborted) throw error;
     });
-    const [word] = await Promise.all([heard, other.query('SELECT pg_notify($1, $2)', [notifyChannel, echoPayload])]);
+    const [word] = await Promise.all([
+      heard,
+      other.query('SELECT pg_notify($1, $2)', [notifyChannel, echoPayload]),
+    ]);
     return word !== undefined;
   });
 }
@@ -181,7 +187,7 @@ export function createPostgresqlRevision(hearing: NotifyListener): Pick<Revision
   });
   return {
     current: () => (hearing.isUpToDate() ? versions : createUnknown()),
-    bump: hearing.expectMore,
+    bump: hearing.expectWrite,
   };
 
   /** The numbers of now; each only grows, so their sum is another one after each write. */

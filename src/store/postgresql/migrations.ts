@@ -1,9 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import { Socket } from 'node:net';
 import type pg from 'pg';
-import { createMigrationsTableSql, selectAppliedMigrationsSql, selectPendingMigrations, type AppliedMigration, type Migration } from '../migrations.ts';
-import { createPgClient, createClientConfig } from './connection.ts';
+import {
+  createMigrationsTableSql,
+  selectAppliedMigrationsSql,
+  selectPendingMigrations,
+  type AppliedMigration,
+  type Migration,
+} from '../migrations.ts';
 import { dropChangeTracking, installChangeTracking } from './change-feed.ts';
+import { createPgClient, createClientConfig } from './connection.ts';
 
 /** A server that says nothing for so long is taken for gone, milliseconds. */
 const connectTimeoutMs = 10_000;
@@ -47,7 +53,11 @@ export async function migratePostgresql(
 async function connect(url: string, signal: AbortSignal | undefined): Promise<pg.Client> {
   const socket = new Socket();
   const stream = () => socket;
-  const client = createPgClient({ ...createClientConfig(url), connectionTimeoutMillis: connectTimeoutMs, stream });
+  const client = createPgClient({
+    ...createClientConfig(url),
+    connectionTimeoutMillis: connectTimeoutMs,
+    stream,
+  });
   const giveUp = () => socket.destroy(new Error('the process ends'));
   signal?.addEventListener('abort', giveUp);
   try {

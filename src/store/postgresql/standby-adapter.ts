@@ -9,25 +9,25 @@ const [connectTimeoutMs, queryTimeoutMs] = [2_000, 4_000];
 
 /** A standby that is watched. */
 export interface StandbyConnection {
-  readonly watch: StandbyMonitor;
+  readonly monitor: StandbyMonitor;
   /** Reads there while that is right. */
   readonly adapter: SqlDriverAdapterFactory;
 }
 
 /** Begins to watch a standby; nobody waits for it. */
 export function openStandby(options: StandbyMonitorOptions): StandbyConnection {
-  const watch = startStandbyMonitor(options);
+  const monitor = startStandbyMonitor(options);
   // Connections of its own: queries that come back take none from those who write.
   const primary = new PrismaPg(createPoolConfig(options.url));
   const standby = new PrismaPg({
     ...createPoolConfig(options.standbyUrl),
     connectionTimeoutMillis: connectTimeoutMs,
     query_timeout: queryTimeoutMs,
-    verify: callbackify(watch.recognise),
+    verify: callbackify(monitor.verifyConnection),
   });
   const connect = async () =>
-    createRoutingAdapter(await primary.connect(), new StandbyPool(standby), watch.findCurrent);
-  return { watch, adapter: { provider: primary.provider, adapterName: primary.adapterName, connect } };
+    createRoutingAdapter(await primary.connect(), new StandbyPool(standby), monitor.getUpToDateInstance);
+  return { monitor, adapter: { provider: primary.provider, adapterName: primary.adapterName, connect } };
 }
 
 /**
@@ -37,7 +37,7 @@ export function openStandby(options: StandbyMonitorOptions): StandbyConnection {
 function createRoutingAdapter(
   primary: SqlDriverAdapter,
   standby: StandbyPool,
-  findCurrent: StandbyMonitor['findCurrent'],
+  findCurrent: StandbyMonitor['getUpToDateInstance'],
 ): SqlDriverAdapter {
   return {
     provider: primary.provider,
@@ -62,7 +62,7 @@ function createRoutingAdapter(
  * Connections to one run of a server. Those to a former one at the same address are given up: how far that is nobody
  * watches any more.
  */
-export class StandbyPool {
+class StandbyPool {
   readonly #factory: SqlDriverAdapterFactory;
   #instance: string | undefined;
   #adapter: Promise<SqlDriverAdapter> | undefined;

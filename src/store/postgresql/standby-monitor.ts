@@ -19,11 +19,11 @@ const maxLagMs = 5_000;
 /** A standby of the database, and how far it is. */
 export interface StandbyMonitor {
   /** Names the run of the server while it shows everything that this process knows to be written. */
-  findCurrent(): string | undefined;
+  getUpToDateInstance(): string | undefined;
   /** False while it cannot be used. Behind for a moment it is well. */
-  isWell(): boolean;
+  isHealthy(): boolean;
   /** Rejects where a connection leads to another server than the one that is watched: nobody knows how far that is. */
-  recognise(client: pg.ClientBase): Promise<void>;
+  verifyConnection(client: pg.ClientBase): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -33,16 +33,21 @@ export interface StandbyMonitorOptions {
   readonly url: string;
   readonly standbyUrl: string;
   /** Hears of what is written. */
-  readonly hearing: Pick<NotifyListener, 'listen' | 'isUpToDate'>;
+  readonly listener: Pick<NotifyListener, 'listen' | 'isUpToDate'>;
   /** Told once when the standby is used, and once when it cannot be: why, and what to do. */
-  tell(fault: string | undefined): void;
+  onStatusChange(fault: string | undefined): void;
 }
 
 /**
  * Watches how far a standby is. After each write that is heard of, the database is asked where its log ends, and the standby
  * until it has replayed that: who reads there then finds no less than what made kept answers old.
  */
-export function startStandbyMonitor({ url, standbyUrl, hearing, tell }: StandbyMonitorOptions): StandbyMonitor {
+export function startStandbyMonitor({
+  url,
+  standbyUrl,
+  listener,
+  onStatusChange,
+}: StandbyMonitorOptions): StandbyMonitor {
   const nap = createInterruptibleSleep();
   const closing = new AbortController();
   let [heard, shown, seenAt] = [0, -1, -Infinity];
@@ -51,20 +56,20 @@ export function startStandbyMonitor({ url, standbyUrl, hearing, tell }: StandbyM
   const judge = (fault?: string) => {
     const was = isWell;
     isWell = fault === undefined;
-    if (isWell !== was && !closing.signal.aborted) tell(fault);
+    if (isWell !== was && !closing.signal.aborted) onStatusChange(fault);
   };
-  const stopListening = hearing.listen(() => {
+  const stopListening = listener.listen(() => {
     heard += 1;
     nap.wake();
   });
   const following = followAgainAndAgain();
   return {
-    findCurrent: () => {
-      const isCurrent = shown === heard && performance.now() - seenAt < staleMs && hearing.isUpToDate();
+    getUpToDateInstance: () => {
+      const isCurrent = shown === heard && performance.now() - seenAt < staleMs && listener.isUpToDate();
       return isCurrent ? watched?.run : undefined;
     },
-    isWell: () => isWell !== false,
-    recognise: async (client) => {
+    isHealthy: () => isWell !== false,
+    verifyConnection: async (client) => {
       if (!watched || (await readStandbyInstance(client, watched.database)) !== watched.run)
         throw new Error('this is not the standby that is watched');
     },
@@ -123,7 +128,9 @@ export function startStandbyMonitor({ url, standbyUrl, hearing, tell }: StandbyM
 const positionSchema = z.tuple([z.object({ position: z.string() })]);
 const replayedSchema = z.tuple([z.object({ reached: z.boolean().nullable() })]);
 const databaseIdSchema = z.tuple([z.object({ database: z.string() })]);
-const standbyStatusSchema = z.tuple([z.object({ database: z.string(), follows: z.boolean(), started: z.string() })]);
+const standbyStatusSchema = z.tuple([
+  z.object({ database: z.string(), follows: z.boolean(), started: z.string() }),
+]);
 
 /** The same on a server and its standbys, and nowhere else. */
 const databaseIdSql = `(SELECT system_identifier FROM pg_control_system())::text || '/' ||
@@ -139,7 +146,7 @@ const committedPositionSql = `SELECT (CASE current_setting('synchronous_commit')
   ELSE pg_current_wal_flush_lsn() END)::text AS position`;
 
 /** Names the database that a connection leads to. */
-export async function readDatabaseId(client: pg.ClientBase): Promise<string> {
+async function readDatabaseId(client: pg.ClientBase): Promise<string> {
   const { rows } = await client.query(`SELECT ${databaseIdSql}`);
   return databaseIdSchema.parse(rows)[0].database;
 }
@@ -149,8 +156,10 @@ export async function readDatabaseId(client: pg.ClientBase): Promise<string> {
  *
  * @throws {WrongStandbyError} when it is no standby of that database.
  */
-export async function readStandbyInstance(client: pg.ClientBase, ofDatabase: string): Promise<string> {
-  const { rows } = await client.query(`SELECT ${databaseIdSql}, pg_is_in_recovery() AS follows, ${startTimeSql}`);
+async function readStandbyInstance(client: pg.ClientBase, ofDatabase: string): Promise<string> {
+  const { rows } = await client.query(
+    `SELECT ${databaseIdSql}, pg_is_in_recovery() AS follows, ${startTimeSql}`,
+  );
   const [found] = standbyStatusSchema.parse(rows);
   if (!found.follows)
     throw new InvalidStandbyError(
@@ -166,30 +175,30 @@ export async function readStandbyInstance(client: pg.ClientBase, ofDatabase: str
 }
 
 /** Where the log of a server ends, of what is committed. */
-export async function readWalPosition(client: pg.ClientBase): Promise<string> {
+async function readWalPosition(client: pg.ClientBase): Promise<string> {
   const { rows } = await client.query(committedPositionSql);
   return positionSchema.parse(rows)[0].position;
 }
 
 /** Whether a standby shows all up to a position. */
-export async function hasReplayed(client: pg.ClientBase, position: string): Promise<boolean> {
+async function hasReplayed(client: pg.ClientBase, position: string): Promise<boolean> {
   const { rows } = await client.query('SELECT pg_last_wal_replay_lsn() >= $1::pg_lsn AS reached', [position]);
   return replayedSchema.parse(rows)[0].reached === true;
 }
 
 /** A server that is no standby of the database. */
-export class InvalidStandbyError extends HubError {
+class InvalidStandbyError extends HubError {
   constructor(reason: string, advice: string) {
     super('STANDBY_WRONG', `DATABASE_READ_URL leads to ${reason}.\n${advice}`);
   }
 }
 
 /** What is told of a standby that does not follow. */
-export const laggingMessage =
+const laggingMessage =
   'The standby of DATABASE_READ_URL is more than 5 s behind.\nLook whether its replay is paused, and what its log says.';
 
 /** Says why a standby cannot be read, and what to do; the password is never shown. */
-export function explainStandbyError(url: string, error: unknown): string {
+function explainStandbyError(url: string, error: unknown): string {
   if (error instanceof InvalidStandbyError) return error.message;
   return explainPostgresqlError(url, error, 'used').message.replaceAll('DATABASE_URL', 'DATABASE_READ_URL');
 }

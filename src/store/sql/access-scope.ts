@@ -26,7 +26,10 @@ const crossClusterModels: ReadonlySet<string> = new Set([
 ]);
 
 /** Says what there is of a table. One that has no cluster belongs to the hub. */
-export function getTableScope({ model, columns }: Pick<Table, 'model' | 'columns'>, scope: AccessScope): TableScope {
+export function getTableScope(
+  { model, columns }: Pick<Table, 'model' | 'columns'>,
+  scope: AccessScope,
+): TableScope {
   if (crossClusterModels.has(model)) return 'all';
   const column = model === 'Cluster' ? 'id' : 'clusterId';
   if (!columns.has(column) || model === hubOwnedModel) return scope.hub ? 'all' : 'none';

@@ -26,14 +26,14 @@ export class RowRef {
   }
 
   /** A row of another table (or of this one again) that is spoken of together with this row. */
-  beside(model: string): RowRef {
+  sibling(model: string): RowRef {
     return new RowRef(this.target, model, `${this.alias}${model.charAt(0).toLowerCase()}`);
   }
 
   /** Rows that a relation (by Prisma's name) leads to, and the condition that they fulfil. */
   follow(relation: string): { other: RowRef; condition: Sql } {
     const { model, from, to } = this.describeRelation(relation);
-    const other = this.beside(model);
+    const other = this.sibling(model);
     return { other, condition: sql`${other.column(to)} = ${this.column(from)}` };
   }
 

@@ -10,10 +10,10 @@ export { empty, join, raw, sql, Sql };
 /** Stands in a statement for a value that is only known when it is executed. */
 export class Parameter {
   /** Its place among those values. */
-  readonly place: number;
+  readonly index: number;
 
   constructor(place: number) {
-    this.place = place;
+    this.index = place;
   }
 }
 
@@ -54,7 +54,7 @@ export function prepareStatement(statement: Sql, provider: DatabaseLocation['pro
     text: preparedStatementMarker + (isSqlite ? statement.strings.join('+?') : statement.text),
     bind: (given) =>
       values.map((value) => {
-        const known = value instanceof Parameter ? given[value.place] : value;
+        const known = value instanceof Parameter ? given[value.index] : value;
         return isSqlite ? toSqliteValue(known) : known;
       }),
   };

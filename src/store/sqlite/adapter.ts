@@ -1,5 +1,13 @@
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
-import { ColumnTypeEnum, type IsolationLevel, type SqlDriverAdapter, type SqlDriverAdapterFactory, type SqlQuery, type SqlResultSet, type Transaction } from '@prisma/driver-adapter-utils';
+import {
+  ColumnTypeEnum,
+  type IsolationLevel,
+  type SqlDriverAdapter,
+  type SqlDriverAdapterFactory,
+  type SqlQuery,
+  type SqlResultSet,
+  type Transaction,
+} from '@prisma/driver-adapter-utils';
 import Database from 'better-sqlite3';
 import { LRUCache } from 'lru-cache';
 import { z } from 'zod';
@@ -197,7 +205,7 @@ const maxCachedStatements = 100;
 const maxCachedLength = 50_000;
 
 /** Opens the connection and executes the SQL in `setup` on it. */
-export function openPlannerConnection(file: string, setup: string): PlannerConnection {
+function openPlannerConnection(file: string, setup: string): PlannerConnection {
   const connection = new Database(file, { readonly: true, timeout: 0 }).exec(setup);
   const cache = new LRUCache<string, CachedStatement>({ max: maxCachedStatements });
   const prepare = (sql: string): CachedStatement => {

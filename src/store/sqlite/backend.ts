@@ -1,8 +1,8 @@
 import { closeSync, mkdirSync, openSync, realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { privateFileMode, privateDirectoryMode, restrictToOwner } from '../../lib/file-permissions.ts';
 import { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
 import { systemClock } from '../../lib/clock.ts';
+import { privateFileMode, privateDirectoryMode, restrictToOwner } from '../../lib/file-permissions.ts';
 import type { StoreBackend } from '../backend.ts';
 import type { Migration } from '../migrations.ts';
 import { createSqliteAdapter } from './adapter.ts';

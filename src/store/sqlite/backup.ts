@@ -1,4 +1,13 @@
-import { closeSync, existsSync, mkdirSync, openSync, realpathSync, renameSync, rmSync, statSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  mkdirSync,
+  openSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
 import { dirname } from 'node:path';
 import Database from 'better-sqlite3';
 import { z } from 'zod';
@@ -126,7 +135,7 @@ const integrityResultSchema = z.array(z.string());
  * @throws {DatabaseError} of the file, or DATABASE_DAMAGED when the copy does not hold together; none is left then.
  * @returns its size in bytes.
  */
-export async function copySqlite(from: string, to: string): Promise<number> {
+async function copySqlite(from: string, to: string): Promise<number> {
   closeSync(openSync(to, 'wx', privateFileMode));
   try {
     await copyPages(from, to);
@@ -177,7 +186,7 @@ export interface BackupContents {
  *
  * @throws {DatabaseError | MigrationError} DATABASE_FOREIGN, MIGRATION_UNKNOWN, MIGRATION_CHANGED
  */
-export function readContents(file: string, from: string, migrations: readonly Migration[]): BackupContents {
+function readContents(file: string, from: string, migrations: readonly Migration[]): BackupContents {
   return withHubDatabase(file, from, (database) => ({
     pending: selectPendingMigrations(migrations, readAppliedMigrations(database)).length,
     templates: countSchema.parse(database.prepare('SELECT count(*) FROM templates').pluck().get()),
@@ -185,11 +194,15 @@ export function readContents(file: string, from: string, migrations: readonly Mi
 }
 
 /** @throws {DatabaseError} DATABASE_FOREIGN for a file that is none of ours, of whatever version. */
-export function assertHubDatabase(file: string, from: string): void {
+function assertHubDatabase(file: string, from: string): void {
   withHubDatabase(file, from, () => undefined);
 }
 
-function withHubDatabase<Found>(file: string, from: string, find: (database: Database.Database) => Found): Found {
+function withHubDatabase<Found>(
+  file: string,
+  from: string,
+  find: (database: Database.Database) => Found,
+): Found {
   const database = new Database(file, { readonly: true });
   try {
     const books = database.prepare("SELECT 1 FROM sqlite_schema WHERE name = '_prisma_migrations'").all();

@@ -1,7 +1,14 @@
 import type Database from 'better-sqlite3';
 import { z } from 'zod';
 import type { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
-import { buildUpdateCondition, feedEntriesSchema, feedTriggerName, feedTriggers, type ChangeFeed, type FeedTrigger } from '../change-feed.ts';
+import {
+  buildUpdateCondition,
+  feedEntriesSchema,
+  feedTriggerName,
+  feedTriggers,
+  type ChangeFeed,
+  type FeedTrigger,
+} from '../change-feed.ts';
 import { nonProgressKey, buildNonProgressConditions } from '../revision.ts';
 
 const feedEndSchema = z.tuple([z.object({ feed: z.string(), position: z.string() })]);
@@ -15,14 +22,14 @@ export function createSqliteFeed(prisma: PrismaClient): ChangeFeed {
       const [{ feed, position }] = feedEndSchema.parse(found);
       return `${feed}.${position}`;
     },
-    read: async ({ after, until, most }) => {
+    read: async ({ after, until, limit }) => {
       const [from, to] = [parseCursor(after), parseCursor(until)];
       if (!from || !to || from.feed !== to.feed || from.position > to.position) return undefined;
       const found =
         await prisma.$queryRaw`SELECT kind, row_key AS key, cluster_id AS clusterId FROM changed_rows
-        WHERE position > ${from.position} AND position <= ${to.position} ORDER BY position LIMIT ${most + 1}`;
+        WHERE position > ${from.position} AND position <= ${to.position} ORDER BY position LIMIT ${limit + 1}`;
       const changed = feedEntriesSchema.parse(found);
-      return changed.length > most ? undefined : changed;
+      return changed.length > limit ? undefined : changed;
     },
   };
 }
@@ -80,7 +87,9 @@ function readTriggers(database: Database.Database): Map<string, string> {
 }
 
 function readColumns(database: Database.Database, { table }: Pick<FeedTrigger, 'table'>): string[] {
-  return columnNamesSchema.parse(database.prepare('SELECT name FROM pragma_table_info(?)').pluck().all(table));
+  return columnNamesSchema.parse(
+    database.prepare('SELECT name FROM pragma_table_info(?)').pluck().all(table),
+  );
 }
 
 /** Triggers that count the writes to a table that changed more than progress, beside the count of all of them. */
@@ -113,7 +122,11 @@ function buildFeedTriggers(write: FeedTrigger, columns: readonly string[]): [str
   ];
 }
 
-function buildFeedTrigger(write: FeedTrigger, verb: 'INSERT' | 'UPDATE' | 'DELETE', when = ''): [string, string] {
+function buildFeedTrigger(
+  write: FeedTrigger,
+  verb: 'INSERT' | 'UPDATE' | 'DELETE',
+  when = '',
+): [string, string] {
   const { kind, table, key, cluster } = write;
   const name = `${feedTriggerName(write)}_${verb.toLowerCase()}`;
   const row = verb === 'DELETE' ? 'OLD' : 'NEW';

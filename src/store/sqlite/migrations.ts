@@ -3,7 +3,14 @@ import { statSync } from 'node:fs';
 import Database from 'better-sqlite3';
 import { z } from 'zod';
 import { DatabaseError } from '../errors.ts';
-import { appliedMigrationsSchema, createMigrationsTableSql, selectAppliedMigrationsSql, selectPendingMigrations, type AppliedMigration, type Migration } from '../migrations.ts';
+import {
+  appliedMigrationsSchema,
+  createMigrationsTableSql,
+  selectAppliedMigrationsSql,
+  selectPendingMigrations,
+  type AppliedMigration,
+  type Migration,
+} from '../migrations.ts';
 import { dropChangeTracking, installChangeTracking } from './change-feed.ts';
 import { installWriteCounters } from './revision.ts';
 
@@ -57,14 +64,15 @@ const tableNamesSchema = z.array(z.string());
  *
  * @throws {DatabaseError | MigrationError} DATABASE_FOREIGN, MIGRATION_UNKNOWN, MIGRATION_CHANGED
  */
-export function assertCompatibleDatabase(file: string, migrations: readonly Migration[]): void {
+function assertCompatibleDatabase(file: string, migrations: readonly Migration[]): void {
   if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) === 0) return;
   const database = new Database(file, { readonly: true, timeout: 15_000 });
   try {
     const names = tableNamesSchema.parse(
       database.prepare("SELECT name FROM sqlite_schema WHERE type = 'table'").pluck().all(),
     );
-    if (names.includes('_prisma_migrations')) selectPendingMigrations(migrations, readAppliedMigrations(database));
+    if (names.includes('_prisma_migrations'))
+      selectPendingMigrations(migrations, readAppliedMigrations(database));
     else if (names.length > 0) throw unrecognizedDatabaseError(file, names);
   } finally {
     database.close();

@@ -8,7 +8,10 @@ import type { Translation } from './translation.ts';
  * Puts the answers to requests sent at the same time into the order of the recorded ones: chance decided who was
  * first, so they are compared as multisets. An answer without an equal stays with those that are left, in order.
  */
-export function matchResponses(recorded: readonly ComparableResponse[], replayed: readonly ComparableResponse[]): ComparableResponse[] {
+export function matchResponses(
+  recorded: readonly ComparableResponse[],
+  replayed: readonly ComparableResponse[],
+): ComparableResponse[] {
   const left = [...replayed.keys()];
   const takeEqual = (answer: ComparableResponse, place: number) => {
     const isEqual = (index: number) => {

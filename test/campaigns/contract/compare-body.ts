@@ -1,7 +1,7 @@
 import type { Difference } from './difference.ts';
+import { toText, type Json } from './json.ts';
 import { maskLog, maskText } from './masks.ts';
 import { describeElement, pairElements, type ReadName } from './pair.ts';
-import { toText, type Json } from './json.ts';
 
 /** How two bodies are compared. */
 export interface BodyOptions {
@@ -97,7 +97,12 @@ function compareObjects(
   });
 }
 
-function compareLists(place: ComparedValues, recorded: Json[], replayed: Json[], options: BodyOptions): Difference[] {
+function compareLists(
+  place: ComparedValues,
+  recorded: Json[],
+  replayed: Json[],
+  options: BodyOptions,
+): Difference[] {
   const { where } = place;
   const [old, now] = [logLines(recorded), logLines(replayed)];
   if (old !== undefined && now !== undefined) return compareLogs(where, old, now);

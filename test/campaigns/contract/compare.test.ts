@@ -1,9 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-
-import { compareResponses, type ComparableResponse } from './compare.ts';
 import { compareBodies } from './compare-body.ts';
+import { compareResponses, type ComparableResponse } from './compare.ts';
 import { formatDifference } from './difference.ts';
 import type { Json } from './json.ts';
 

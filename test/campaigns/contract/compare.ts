@@ -1,8 +1,8 @@
 import { compareBodies, type BodyOptions } from './compare-body.ts';
 import type { Difference } from './difference.ts';
-import { maskText } from './masks.ts';
 import { toText, type Json } from './json.ts';
 import type { RecordedResponse } from './line-formats.ts';
+import { maskText } from './masks.ts';
 
 /** An answer, recorded or replayed, in the one form that is compared. */
 export interface ComparableResponse {
@@ -29,7 +29,11 @@ const VALUED = ['content-type', 'content-encoding', 'allow', 'location'] as cons
 const PRESENT = ['set-cookie', 'www-authenticate'] as const;
 
 /** Everything in which a replayed answer differs from the recorded one; empty when they match. */
-export function compareResponses(recorded: ComparableResponse, replayed: ComparableResponse, options: BodyOptions): Difference[] {
+export function compareResponses(
+  recorded: ComparableResponse,
+  replayed: ComparableResponse,
+  options: BodyOptions,
+): Difference[] {
   return [
     ...compareStatus(recorded, replayed),
     ...compareHeaders(recorded, replayed),
@@ -70,7 +74,11 @@ function compareHeaders(recorded: ComparableResponse, replayed: ComparableRespon
   });
 }
 
-function compareContents(recorded: ComparableResponse, replayed: ComparableResponse, options: BodyOptions): Difference[] {
+function compareContents(
+  recorded: ComparableResponse,
+  replayed: ComparableResponse,
+  options: BodyOptions,
+): Difference[] {
   if (recorded.json && replayed.json) return compareBodies(recorded.body, replayed.body, options);
   const [old, now] = [recorded, replayed].map(getContent);
   if (recorded.json === replayed.json && maskText(old ?? '') === maskText(now ?? '')) return [];

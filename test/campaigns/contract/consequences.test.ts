@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-
-import type { Difference, ExchangeResult } from './difference.ts';
 import { markConsequences } from './consequences.ts';
+import type { Difference, ExchangeResult } from './difference.ts';
 import type { Json } from './json.ts';
 
 const upid = 'UPID:pve1:00000146:00037FD3:6B035940:qmclone:9000:root@pam:';
@@ -14,7 +13,10 @@ interface RequestSpec {
   readonly where?: readonly string[];
 }
 
-function createResult({ request, body, data = null, where = [] }: RequestSpec, index: number): ExchangeResult {
+function createResult(
+  { request, body, data = null, where = [] }: RequestSpec,
+  index: number,
+): ExchangeResult {
   const [method = 'GET', path = '/'] = request.split(' ');
   const differences = where.map((place): Difference => ({ kind: 'text', where: place }));
   return {

@@ -1,15 +1,13 @@
 import { join } from 'node:path';
-
 import { beforeAll, describe, expect, it } from 'vitest';
-
+import type { ExchangeResult } from './difference.ts';
 import type { Json } from './json.ts';
+import { planSeries } from './plan.ts';
 import { readRecording, type Exchange, type Series } from './recording.ts';
 import { replaySeries } from './replay.ts';
-import type { ExchangeResult } from './difference.ts';
 import { countScore, formatResult, formatScore, REQUIRED_RATIO } from './report.ts';
-import { SetupCatalog } from './setup-catalog.ts';
-import { planSeries } from './plan.ts';
 import { readOwnSetups, runContract } from './run.ts';
+import { SetupCatalog } from './setup-catalog.ts';
 
 const RECORDING = join(import.meta.dirname, '../../data/recorded.jsonl');
 
@@ -38,7 +36,9 @@ describe.each(Object.keys(ALLOWED_DIFFERENCES))('the contract with Proxmox VE %s
   it('is broken only where it is known and has a reason', () => {
     const different = results.filter((result) => result.outcome === 'different');
     const broken = different.map(({ exchange }) => `${exchange.series}:${exchange.index}`);
-    expect(broken, different.map(formatResult).join('\n')).toEqual(Object.keys(ALLOWED_DIFFERENCES[pve] ?? {}));
+    expect(broken, different.map(formatResult).join('\n')).toEqual(
+      Object.keys(ALLOWED_DIFFERENCES[pve] ?? {}),
+    );
   });
 
   it('leaves out only what was never promised', () => {

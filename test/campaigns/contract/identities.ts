@@ -1,8 +1,8 @@
-import type { Machine } from './machine.ts';
 import type { ComparableResponse } from './compare.ts';
 import { type Credentials, decodeLoosely, readCredentials, readHeader } from './credentials.ts';
 import { toText } from './json.ts';
 import { type Caller, describeForm, type RecordedRequest } from './line-formats.ts';
+import type { Machine } from './machine.ts';
 import type { Exchange, Series } from './recording.ts';
 import { fillSecret } from './remote-endpoint.ts';
 import type { Translation } from './translation.ts';

@@ -1,5 +1,4 @@
 import { z } from 'zod';
-
 import { toText, type Json } from './json.ts';
 
 /** Who asked, where a recording names callers instead of showing what they sent. */

@@ -1,3 +1,5 @@
+import { describeError } from '../../../src/lib/hub-error.ts';
+import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import type { ControlReport, ControlStepInput } from '../../../src/simulator/control/schema.ts';
 import { drive } from '../../../src/simulator/drive.ts';
 import { createSimulator, type Simulator } from '../../../src/simulator/simulator.ts';
@@ -8,8 +10,6 @@ import type {
   WorldToken,
   WorldUser,
 } from '../../../src/simulator/world/schema.ts';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
-import { describeError } from '../../../src/lib/hub-error.ts';
 import type { ComparableResponse } from './compare.ts';
 import type { Json } from './json.ts';
 import type { RecordedRequest } from './line-formats.ts';
@@ -28,9 +28,9 @@ export interface MachineOptions {
 
 /** A request under way. */
 export interface Sent {
-  readonly coming: Promise<ComparableResponse>;
+  readonly pending: Promise<ComparableResponse>;
   /** Undefined until it is there. */
-  answer: ComparableResponse | undefined;
+  response: ComparableResponse | undefined;
 }
 
 /** Builds a simulator with the world of the options. */
@@ -68,7 +68,7 @@ export class Machine {
 
   /** Sends a request and waits for its answer so many milliseconds at most: it may come later. */
   async sendFor(patience: number, request: RecordedRequest, address: string): Promise<Sent> {
-    const sent: Sent = { coming: this.#handle(request, address), answer: undefined };
+    const sent: Sent = { pending: this.#handle(request, address), response: undefined };
     const end = new AbortController();
     await drive(this.#clock, Promise.race([recordResponse(sent), this.#clock.sleep(patience, end.signal)]));
     end.abort();
@@ -76,8 +76,8 @@ export class Machine {
   }
 
   /** Waits for an answer that had not come in time. */
-  async receive({ coming }: Sent): Promise<ComparableResponse> {
-    return drive(this.#clock, coming);
+  async receive({ pending }: Sent): Promise<ComparableResponse> {
+    return drive(this.#clock, pending);
   }
 
   /** Sends requests at the given moments, in milliseconds from now, without waiting for one before the next. */
@@ -157,7 +157,7 @@ export class Machine {
 }
 
 async function recordResponse(sent: Sent): Promise<void> {
-  sent.answer = await sent.coming;
+  sent.response = await sent.pending;
 }
 
 function parseResponse(answer: {

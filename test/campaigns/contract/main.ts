@@ -1,5 +1,4 @@
 import { parseArgs } from 'node:util';
-
 import { HubError } from '../../../src/lib/hub-error.ts';
 import { describeUnread } from './recording.ts';
 import { describeDifferent, formatSummary, formatResult, meetsThreshold } from './report.ts';

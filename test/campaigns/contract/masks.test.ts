@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-
 import { maskLog, maskText } from './masks.ts';
 
 describe('maskText', () => {

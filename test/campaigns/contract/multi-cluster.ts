@@ -1,7 +1,7 @@
 import type { World, WorldCluster } from '../../../src/simulator/world/schema.ts';
 import { findCreatedResources, removeCreatedResources } from './created-resources.ts';
-import { findPosition, type PositionedSteps } from './positions.ts';
 import { planSeries, type SeriesPlan } from './plan.ts';
+import { findPosition, type PositionedSteps } from './positions.ts';
 import type { Exchange, Series } from './recording.ts';
 import { readEndpoint } from './remote-endpoint.ts';
 import { announcedUpid, requestedUpid } from './scope.ts';
@@ -34,7 +34,10 @@ function planPart(series: Series, pve: string, book: SetupCatalog): Pick<SeriesP
   const own = setup?.series[series.name];
   if (setup === undefined || own === undefined) return planSeries(part, book);
   const world = buildWorld(book.pickLayers(setup, own.start));
-  return { world: removeCreatedResources(world, findCreatedResources(part)), addresses: book.findAddresses(setup) };
+  return {
+    world: removeCreatedResources(world, findCreatedResources(part)),
+    addresses: book.findAddresses(setup),
+  };
 }
 
 /** Installations that guests are sent to and that nobody asks anything. */
@@ -103,7 +106,7 @@ export interface Arrival {
 }
 
 /** Guests that a series sends to another installation, unless they were asked about there before. */
-export function listArrivals({ exchanges }: Series): Arrival[] {
+function listArrivals({ exchanges }: Series): Arrival[] {
   return exchanges.flatMap((exchange) => {
     const { request, response, index } = exchange;
     const endpoint = readEndpoint(request);
@@ -133,7 +136,7 @@ const ROLE = 'Noted';
  * then on: it gets these rights before the exchange. `none` takes all of them, `without …` those that follow, which may
  * be written short (`CDROM`).
  */
-export function buildPrivilegeSteps({ exchanges }: Series, clusters: readonly WorldCluster[]): Map<number, Step[]> {
+function buildPrivilegeSteps({ exchanges }: Series, clusters: readonly WorldCluster[]): Map<number, Step[]> {
   const steps = new Map<number, Step[]>();
   let held = clusters.flatMap(({ roles }) => roles).find(({ id }) => id === ROLE)?.privileges ?? [];
   for (const { note, request, index } of exchanges) {

@@ -1,5 +1,6 @@
-import { readCredentials } from './credentials.ts';
+import type { WorldCluster } from '../../../src/simulator/world/schema.ts';
 import { findCreatedResources, removeCreatedResources, type CreatedResources } from './created-resources.ts';
+import { readCredentials } from './credentials.ts';
 import { isAlike, positionSteps, type PositionedSteps } from './positions.ts';
 import type { Exchange, Series } from './recording.ts';
 import type { ReplayPlan } from './replay.ts';
@@ -7,7 +8,6 @@ import type { SetupCatalog } from './setup-catalog.ts';
 import type { SeriesSetup, Setup } from './setup.ts';
 import { findBursts } from './timeline.ts';
 import { buildWorld, guessSetup } from './world.ts';
-import type { WorldCluster } from '../../../src/simulator/world/schema.ts';
 
 /** What a series is replayed with, as far as setups decide it. */
 export type SeriesPlan = Pick<ReplayPlan, 'series' | 'steps' | 'world' | 'addresses'>;

@@ -1,7 +1,5 @@
 import { join } from 'node:path';
-
 import { beforeAll, describe, expect, it } from 'vitest';
-
 import { formatSummary, formatResult } from './report.ts';
 import { runContract, type ContractRun } from './run.ts';
 

@@ -1,9 +1,7 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-
 import { beforeAll, describe, expect, it } from 'vitest';
-
 import { formatSummary } from './report.ts';
 import { runContract, type ContractRun } from './run.ts';
 

@@ -1,7 +1,5 @@
 import { join } from 'node:path';
-
 import { describe, expect, it } from 'vitest';
-
 import { parseRecording, readRecording, RecordingError } from './recording.ts';
 import { announcedUpid, isSupported, requestedUpid } from './scope.ts';
 import { findBursts, readStart, readUpidTimes, Timeline } from './timeline.ts';

@@ -1,5 +1,4 @@
 import { readFile } from 'node:fs/promises';
-
 import { HubError, describeError } from '../../../src/lib/hub-error.ts';
 import { readLine, type RecordedLine } from './line-formats.ts';
 import { isRemote } from './remote-endpoint.ts';

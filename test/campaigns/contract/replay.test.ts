@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
-
 import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
-import { Machine, type Simulated } from './machine.ts';
 import type { Json } from './json.ts';
 import type { Caller } from './line-formats.ts';
-import type { Exchange, Series } from './recording.ts';
+import { Machine, type Simulated } from './machine.ts';
 import { positionSteps } from './positions.ts';
+import type { Exchange, Series } from './recording.ts';
 import { replaySeries, type ReplayPlan } from './replay.ts';
 import type { SeriesSetup } from './setup.ts';
 import { buildWorld } from './world.ts';

@@ -1,17 +1,17 @@
-import { compareResponses, readRecorded, type ComparableResponse } from './compare.ts';
+import type { World } from '../../../src/simulator/world/schema.ts';
 import { matchResponses, pairOutcomes } from './burst.ts';
+import { compareResponses, readRecorded, type ComparableResponse } from './compare.ts';
 import { markConsequences } from './consequences.ts';
-import { Identities } from './identities.ts';
-import { startMachine, type Machine, type Sent } from './machine.ts';
-import type { RecordedRequest } from './line-formats.ts';
-import type { Exchange, Series } from './recording.ts';
 import type { ExchangeResult } from './difference.ts';
-import { announcedUpid, isSupported, requestedUpid } from './scope.ts';
+import { Identities } from './identities.ts';
+import type { RecordedRequest } from './line-formats.ts';
+import { startMachine, type Machine, type Sent } from './machine.ts';
 import type { PositionedBurst, PositionedSteps } from './positions.ts';
+import type { Exchange, Series } from './recording.ts';
+import { announcedUpid, isSupported, requestedUpid } from './scope.ts';
 import { runSteps, type StepContext } from './steps.ts';
 import { readStart, Timeline } from './timeline.ts';
 import { Translation } from './translation.ts';
-import type { World } from '../../../src/simulator/world/schema.ts';
 
 /** All that one series is replayed with. */
 export interface ReplayPlan {
@@ -86,17 +86,21 @@ class Replay {
     await machine.pause(this.#timeline.pauseBefore(exchange, machine.now()));
     const began = machine.now();
     const taken = exchange.seconds * 1000;
-    const sent = await machine.sendFor(taken + RESPONSE_GRACE_MS, translation.translate(request), exchange.node);
+    const sent = await machine.sendFor(
+      taken + RESPONSE_GRACE_MS,
+      translation.translate(request),
+      exchange.node,
+    );
     await machine.pause(taken - (machine.now() - began));
-    if (sent.answer === undefined) this.#late.set(exchange, sent);
-    else this.#evaluate(exchange, sent.answer);
+    if (sent.response === undefined) this.#late.set(exchange, sent);
+    else this.#evaluate(exchange, sent.response);
   }
 
   /** Judges what has arrived meanwhile, and waits for the answer that announces this task, which is asked about now. */
   async #collectLate(upid: string | undefined): Promise<void> {
-    for (const [exchange, { answer }] of this.#late) {
+    for (const [exchange, { response }] of this.#late) {
       const isNeeded = upid !== undefined && announcedUpid(exchange.response.body) === upid;
-      if (answer !== undefined || isNeeded) await this.#receive(exchange);
+      if (response !== undefined || isNeeded) await this.#receive(exchange);
     }
   }
 
@@ -128,17 +132,17 @@ class Replay {
     for (const [index, exchange] of group.entries()) this.#evaluate(exchange, matched[index] ?? noResponse);
   }
 
-  #evaluate(exchange: Exchange, answer: ComparableResponse): void {
+  #evaluate(exchange: Exchange, response: ComparableResponse): void {
     const { translation } = this.#context;
     const recorded = readRecorded(exchange.response);
-    if (isOutside(exchange, answer)) {
+    if (isOutside(exchange, response)) {
       const upid = announcedUpid(recorded.body);
       if (upid !== undefined) this.#outside.add(upid);
       return this.#skip(exchange);
     }
-    translation.learn(recorded.body, answer.body);
+    translation.learn(recorded.body, response.body);
     const { values } = this.#plan;
-    const differences = compareResponses(recorded, answer, { readName: translation.readName, values });
+    const differences = compareResponses(recorded, response, { readName: translation.readName, values });
     const outcome = differences.length === 0 ? 'matched' : 'different';
     this.#results.set(exchange, { exchange, outcome, differences });
   }
@@ -157,6 +161,6 @@ const RESPONSE_GRACE_MS = 1000;
 const noResponse: ComparableResponse = { status: 0, reason: 'no answer', headers: [], body: '', json: false };
 
 /** Outside is what was never promised and is not served, although the real server served it. */
-function isOutside(exchange: Exchange, answer: ComparableResponse): boolean {
-  return !isSupported(exchange.request) && answer.status === 501 && exchange.response.status !== 501;
+function isOutside(exchange: Exchange, response: ComparableResponse): boolean {
+  return !isSupported(exchange.request) && response.status === 501 && exchange.response.status !== 501;
 }

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-
-import { countVersions, describeDifferent, formatSummary, formatResult, meetsThreshold } from './report.ts';
 import type { ExchangeResult } from './difference.ts';
+import { countVersions, describeDifferent, formatSummary, formatResult, meetsThreshold } from './report.ts';
 
 function results(pve: string, matched: number, different: number): ExchangeResult[] {
   return Array.from({ length: matched + different }, (_, index) => ({

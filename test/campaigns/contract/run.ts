@@ -1,12 +1,11 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-
+import type { ExchangeResult } from './difference.ts';
 import { planMultiCluster } from './multi-cluster.ts';
+import { planSeries } from './plan.ts';
 import { type Exchange, readRecording, type UnreadLine } from './recording.ts';
 import { isRemote } from './remote-endpoint.ts';
 import { replaySeries } from './replay.ts';
-import type { ExchangeResult } from './difference.ts';
-import { planSeries } from './plan.ts';
 import { SetupCatalog } from './setup-catalog.ts';
 import { readSetups, type Setup } from './setup.ts';
 

@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
-
-import { positionSteps } from './positions.ts';
 import { planSeries } from './plan.ts';
+import { positionSteps } from './positions.ts';
 import { parseRecording, type Exchange, type Series } from './recording.ts';
 import { readOwnSetups } from './run.ts';
-import { parseSetups, readSetups, SetupError, type Setup } from './setup.ts';
 import { SetupCatalog } from './setup-catalog.ts';
+import { parseSetups, readSetups, SetupError, type Setup } from './setup.ts';
 import { buildWorld, guessSetup } from './world.ts';
 
 const text = `

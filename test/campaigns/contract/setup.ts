@@ -1,9 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
-
 import { parseAllDocuments } from 'yaml';
 import { z } from 'zod';
-
 import { HubError, describeError } from '../../../src/lib/hub-error.ts';
 import { controlStepSchema } from '../../../src/simulator/control/schema.ts';
 

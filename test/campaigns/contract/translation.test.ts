@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-
 import type { RecordedRequest } from './line-formats.ts';
 import { Translation } from './translation.ts';
 

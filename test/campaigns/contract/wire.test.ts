@@ -1,10 +1,8 @@
 import { request as send } from 'node:https';
 import { join } from 'node:path';
-
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-
-import { createSimulator, type Simulator, type SimulatorAddress } from '../../../src/simulator/simulator.ts';
 import { systemClock, type Clock } from '../../../src/lib/clock.ts';
+import { createSimulator, type Simulator, type SimulatorAddress } from '../../../src/simulator/simulator.ts';
 import { compareResponses, readRecorded, type ComparableResponse } from './compare.ts';
 import { planSeries } from './plan.ts';
 import { readRecording, type Exchange } from './recording.ts';

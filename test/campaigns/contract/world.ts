@@ -1,8 +1,8 @@
+import { z } from 'zod';
 import { worldSchema, type World } from '../../../src/simulator/world/schema.ts';
 import type { Json } from './json.ts';
 import type { Series } from './recording.ts';
 import { SetupError, type Layer, type Setup } from './setup.ts';
-import { z } from 'zod';
 
 /** What tells the entries of a world's list apart; lists that are not named here are only added to. */
 const IDENTITIES: Record<string, readonly string[]> = {

@@ -1,7 +1,7 @@
 import { ClassError } from '../../../src/features/classes/errors.ts';
-import { createClassService, type ClassService } from '../../../src/features/classes/service.ts';
-import type { ClassResult } from '../../../src/features/classes/operations/submission.ts';
 import type { ClassRow } from '../../../src/features/classes/model.ts';
+import type { ClassResult } from '../../../src/features/classes/operations/submission.ts';
+import { createClassService, type ClassService } from '../../../src/features/classes/service.ts';
 import type { Laboratory, LabServer } from '../../features/replication/support/laboratory.ts';
 import { buildWorld, clusterId, machine } from '../../features/replication/support/small-world.ts';
 import { auditClasses, deletedClass, retainedClass, students } from './support/class-audit.ts';
@@ -27,7 +27,7 @@ export function classesScenario({ shared = false }: { shared?: boolean } = {}): 
     name: shared ? 'classes on shared storage' : 'classes on local storage',
     world,
     policy: { mode: 'ON_DEMAND' },
-    ask: submitPendingWork,
+    submit: submitPendingWork,
     audit: auditClasses,
   };
 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
+import { runFamilies } from './families/run.ts';
 import { planLinks } from './links/plan-links.ts';
 import { findScenario } from './scenarios.ts';
-import { runFamilies } from './families/run.ts';
 import { emptyViolations } from './support/audit.ts';
-import { planRuns } from './support/plan-runs.ts';
 import { executePlannedRun, sumReports, type RunReport } from './support/execute-run.ts';
+import { planRuns } from './support/plan-runs.ts';
 import { runTwoServers } from './support/run-two-servers.ts';
 
 const nothing = { duplicates: 0, orphans: 0, lost: 0, foreignDeleted: 0 };

@@ -1,15 +1,15 @@
 /** `npm run -s fault -- --runs 500 --seed S`: kills the server at any of its awaits, and looks what became of its work. */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
+import { createRandom } from '../../features/replication/support/random.ts';
+import { planFamilyRuns } from './families/plan.ts';
+import { planLinks } from './links/plan-links.ts';
+import { runMultiServerCampaign } from './multi-server/run.ts';
+import { scenarios } from './scenarios.ts';
+import { killServers } from './server-kills/kill-servers.ts';
 import { sumReports, type RunReport } from './support/execute-run.ts';
 import { planRuns, planTwoServers, type PlannedRun, type RunPlan } from './support/plan-runs.ts';
 import { executeInPool } from './support/pool.ts';
-import { planLinks } from './links/plan-links.ts';
-import { planFamilyRuns } from './families/plan.ts';
-import { scenarios } from './scenarios.ts';
-import { createRandom } from '../../features/replication/support/random.ts';
-import { runMultiServerCampaign } from './multi-server/run.ts';
-import { killServers } from './server-kills/kill-servers.ts';
 
 const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] [--classes] [--two-servers] [--scenario NAME] [--only INDEX]
        npm run -s fault -- --families [--runs 100] [--seed 1]
@@ -127,9 +127,11 @@ async function reportServerKills(wanted: number): Promise<number> {
   const { kills, killedStarts, integrity, lost, acknowledged, copies } = await killServers({
     kills: wanted,
     random: createRandom(seed ?? 1),
-    tell: printLine,
+    log: printLine,
   });
-  printLine(`${acknowledged} writes answered as done, ${copies} copies made, ${killedStarts} more killed at start`);
+  printLine(
+    `${acknowledged} writes answered as done, ${copies} copies made, ${killedStarts} more killed at start`,
+  );
   printLine(`SERVER kills=${kills} integrity=${integrity} lost_acks=${lost.length}`);
   return integrity === kills && lost.length === 0 ? 0 : 1;
 }
@@ -137,7 +139,12 @@ async function reportServerKills(wanted: number): Promise<number> {
 /** Answers the exit code. */
 async function reportMultiServer(servers: number): Promise<number> {
   if (!(Number.isInteger(servers) && servers > 1)) fail(usage);
-  const [line, isWell] = await runMultiServerCampaign({ runs: runs ?? 1, servers, seed: seed ?? 1, tell: printLine });
+  const [line, isWell] = await runMultiServerCampaign({
+    runs: runs ?? 1,
+    servers,
+    seed: seed ?? 1,
+    log: printLine,
+  });
   printLine(line);
   return isWell ? 0 : 1;
 }

@@ -2,8 +2,8 @@ import type { ReplicationRequest } from '../../../src/features/replication/types
 import type { LabServer } from '../../features/replication/support/laboratory.ts';
 import { buildWorld, clusterId, machine } from '../../features/replication/support/small-world.ts';
 import { audit } from './support/audit.ts';
-import type { Scenario } from './support/scenario.ts';
 import { injectedErrors } from './support/injector.ts';
+import type { Scenario } from './support/scenario.ts';
 
 const mebibyte = 1024 ** 2;
 
@@ -17,7 +17,7 @@ export function replicationScenario(): Scenario {
   return {
     name: 'replication',
     world: buildWorld({ nodes: 2, local: 1, shared: 1, bytes: 40 * mebibyte, cloudinit: true, foreign }),
-    ask: async ({ replicator }) => {
+    submit: async ({ replicator }) => {
       const wishes = await findInjectedRejections(replicator);
       const runs = await replicator.request({ trigger: 'COMMAND' });
       for (const wish of wishes) runs.push(...(await replicator.request({ ...wish, trigger: 'COMMAND' })));

@@ -3,17 +3,17 @@
  * has come to rest, asks again on `ask`, ends in order on `stop`.
  */
 import { z } from 'zod';
-import { createHttpsTransport } from '../../../src/proxmox/http/https-transport.ts';
+import { createJobServices } from '../../../src/app/job-services.ts';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
+import { createHttpsTransport } from '../../../src/proxmox/http/https-transport.ts';
 import { openStore } from '../../../src/store/store.ts';
-import { Life } from '../../features/replication/support/life.ts';
 import { silentLogger } from '../../features/replication/support/laboratory.ts';
+import { Life } from '../../features/replication/support/life.ts';
 import { createRandom } from '../../features/replication/support/random.ts';
 import { clusterId, password, user } from '../../features/replication/support/small-world.ts';
-import { findScenario } from './scenarios.ts';
 import { createScaledClock } from '../../support/scaled-clock.ts';
+import { findScenario } from './scenarios.ts';
 import { createFaultInjector } from './support/injector.ts';
-import { createJobServices } from '../../../src/app/job-services.ts';
 
 const optionsSchema = z.object({
   scenario: z.string(),
@@ -47,7 +47,13 @@ const random = createRandom(seed);
 const connection = { clusterId, host, port, user, password, tls: { mode: 'insecure' } as const };
 const https = createHttpsTransport({ connection, clock, connectMs: 5_000, maxSockets: 5 });
 const onStrike = (struck: InjectedFault): void => void process.send?.({ struck } satisfies ServerMessage);
-const injector = createFaultInjector({ random, share, cluster: clusterId, control: controlSimulator, onStrike });
+const injector = createFaultInjector({
+  random,
+  share,
+  cluster: clusterId,
+  control: controlSimulator,
+  onStrike,
+});
 const transport = injector.wrap(https.transport);
 const clients = new Map([
   [clusterId, createProxmoxClient({ connection, clock, random, transport, timeouts })],
@@ -61,12 +67,12 @@ const server = { life: new Life(), replicator, store, clients, clock };
 process.on('message', (message) => void handleMessage(message));
 await replicator.start();
 await replicator.settled();
-await scenario.ask(server, { random });
+await scenario.submit(server, { random });
 process.send?.('settled');
 
 async function handleMessage(message: unknown): Promise<void> {
   if (message === 'ask') {
-    await scenario.ask(server, { random });
+    await scenario.submit(server, { random });
     process.send?.('settled');
   }
   if (message === 'stop') {

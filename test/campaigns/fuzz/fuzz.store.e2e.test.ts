@@ -10,7 +10,7 @@ test(
       requests: 2000,
       seed: 7,
       warmUp: 0,
-      tell: (line) => findings.push(line),
+      log: (line) => findings.push(line),
     });
     expect(report, findings.join('\n')).toMatchObject({ errors5xx: 0, unanswered: 0 });
     const { 200: answered = 0, 400: refused = 0, 404: unknown = 0 } = report.statuses;

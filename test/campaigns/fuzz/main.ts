@@ -26,7 +26,7 @@ const report = await runFuzz({
   requests,
   seed,
   warmUp: Math.max(minWarmUp, Math.ceil(requests / 4)),
-  tell: (line) => process.stdout.write(`${line}\n`),
+  log: (line) => process.stdout.write(`${line}\n`),
 });
 process.stdout.write(
   `answers by status: ${JSON.stringify(report.statuses)}; unanswered: ${report.unanswered}\n`,

@@ -18,7 +18,7 @@ export interface FuzzOptions {
   /** Requests before memory is measured for the first time: caches fill, code is compiled. */
   readonly warmUp: number;
   /** Hears of each finding, and how far it is. */
-  readonly tell?: (line: string) => void;
+  readonly log?: (line: string) => void;
 }
 
 /** What came of it. */
@@ -40,17 +40,17 @@ const parallel = 32;
 const timeoutMs = timeLimits.query + 2000;
 
 /** Sends generated requests to a server process of its own. */
-export async function runFuzz({ requests, seed, warmUp, tell }: FuzzOptions): Promise<FuzzReport> {
+export async function runFuzz({ requests, seed, warmUp, log }: FuzzOptions): Promise<FuzzReport> {
   const server = await startFuzzedServer();
   const agent = new Agent({ keepAlive: true, maxSockets: parallel });
-  const count = createCount(tell);
+  const count = createCount(log);
   const shoot = (from: number, to: number) => sendAll({ server, agent, seed, from, to, count });
   try {
     await shoot(-warmUp, 0);
     const before = await server.measure();
     await shoot(0, requests);
     const after = await server.measure();
-    tell?.(`memory: ${describeBytes(before)} after warm-up, ${describeBytes(after)} at the end`);
+    log?.(`memory: ${describeBytes(before)} after warm-up, ${describeBytes(after)} at the end`);
     return { requests, rssGrowth: after.rss / before.rss - 1, ...count.read() };
   } finally {
     agent.destroy();
@@ -81,7 +81,7 @@ async function sendAll({ server, agent, seed, from, to, count }: BatchOptions): 
       // Each request follows from the seed and its own number, so that one of them can be sent again alone.
       const request = make(createChoice(Math.imul(seed, 1_000_003) + index));
       try {
-        count.add(index, request, await sendRequest(request, { url: server.url, agent, patience: timeoutMs }));
+        count.add(index, request, await sendRequest(request, { url: server.url, agent, timeoutMs }));
       } catch (error) {
         count.miss(index, request, error);
       }
@@ -103,12 +103,12 @@ interface Count {
   read(): Pick<FuzzReport, 'errors5xx' | 'unanswered' | 'statuses'>;
 }
 
-function createCount(tell: FuzzOptions['tell']): Count {
+function createCount(log: FuzzOptions['log']): Count {
   const statuses: Record<string, number> = {};
   let errors5xx = 0;
   let unanswered = 0;
   const show = (index: number, { kind, method, path, body }: FuzzRequest, what: string) =>
-    tell?.(
+    log?.(
       `${index} ${kind} ${method} ${path.slice(0, 300)} ${body?.toString('utf8').slice(0, 2000) ?? ''}: ${what}`,
     );
   return {

@@ -12,7 +12,7 @@ export interface SendOptions {
   readonly url: string;
   readonly agent: Agent;
   /** After that, the request is given up, milliseconds. */
-  readonly patience: number;
+  readonly timeoutMs: number;
 }
 
 /** A subscription may last for ever: this long is enough to see that it was started, milliseconds. */
@@ -25,13 +25,13 @@ const streamTimeoutMs = 50;
  */
 export function sendRequest(
   { method, path, headers, body }: FuzzRequest,
-  { url, agent, patience }: SendOptions,
+  { url, agent, timeoutMs }: SendOptions,
 ): Promise<FuzzResponse> {
   const { hostname, port } = new URL(url);
   return new Promise((resolve, reject) => {
     const length = body ? { 'content-length': String(body.length) } : {};
     const sent = sendHttp({ hostname, port, agent, method, path, headers: { ...headers, ...length } });
-    const tooLong = setTimeout(() => sent.destroy(new Error('no answer in time')), patience);
+    const tooLong = setTimeout(() => sent.destroy(new Error('no answer in time')), timeoutMs);
     sent.once('error', (error) => {
       clearTimeout(tooLong);
       reject(error);

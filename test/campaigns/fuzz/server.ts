@@ -1,17 +1,17 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 /**
  * The server that is fuzzed, as a process of its own: the sample database, no Proxmox, and a cache that is small enough
  * to be full after warm-up. It tells its address once it listens, and the memory that it needs whenever it is asked.
  */
 import { setImmediate } from 'node:timers/promises';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { createClassService } from '../../../src/features/classes/service.ts';
 import { importLegacy } from '../../../src/features/legacy-import/service.ts';
-import { createLogger } from '../../../src/telemetry/logger.ts';
+import { systemClock } from '../../../src/lib/clock.ts';
 import { createHubServer } from '../../../src/server/server.ts';
 import { openStore } from '../../../src/store/store.ts';
-import { systemClock } from '../../../src/lib/clock.ts';
+import { createLogger } from '../../../src/telemetry/logger.ts';
 import { createTestDatabase, secretKeys } from '../../support/database.ts';
 import { sqlPlanner } from '../../support/sql-planner.ts';
 

@@ -57,7 +57,7 @@ describe('a token', () => {
       },
       async (url) => {
         const api = connectRemoteApi({ url, apiToken, signal });
-        await expect(api.ask(graphql('{ __typename }'), {})).rejects.toMatchObject({
+        await expect(api.request(graphql('{ __typename }'), {})).rejects.toMatchObject({
           code: 'SERVER_REDIRECTS',
           message: expect.stringContaining('http://127.0.0.1:9/elsewhere'),
         });
@@ -72,7 +72,7 @@ it('says how a server is to be named that speaks no HTTPS', async () => {
     (_request, response) => response.end(),
     async (url) => {
       const api = connectRemoteApi({ url: url.replace('http:', 'https:'), signal });
-      await expect(api.ask(graphql('{ __typename }'), {})).rejects.toThrow('give an http:// address');
+      await expect(api.request(graphql('{ __typename }'), {})).rejects.toThrow('give an http:// address');
     },
   );
 });
@@ -81,7 +81,7 @@ it.each(['{}', '[]', '{"data":null}'])('rejects the response %s, which has no da
   await withServer(
     (_request, response) => response.end(body),
     async (url) => {
-      const request = connectRemoteApi({ url, signal }).ask(graphql('{ __typename }'), {});
+      const request = connectRemoteApi({ url, signal }).request(graphql('{ __typename }'), {});
       await expect(request).rejects.toMatchObject({ code: 'SERVER_ANSWER' });
     },
   );

@@ -1,8 +1,8 @@
 /** `hub class …` and the control of runs, through a running server on simulated clusters, all as the real binary. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { typeOnTerminal } from '../terminal.ts';
 import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../support.ts';
+import { typeOnTerminal } from '../terminal.ts';
 
 const place = createTempFolder();
 const processes: RunningHub[] = [];

@@ -2,11 +2,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { loadConfig } from '../../../src/config/loader.ts';
-import { createSilentLogger } from '../../../src/telemetry/logger.ts';
 import { createTemplateHub } from '../../../src/app/main.ts';
-import { findWorld, readWorld } from '../../../src/simulator/world/schema.ts';
+import { loadConfig } from '../../../src/config/loader.ts';
 import { startSimulator, type StartedSimulator } from '../../../src/simulator/simulator.ts';
+import { findWorld, readWorld } from '../../../src/simulator/world/schema.ts';
+import { createSilentLogger } from '../../../src/telemetry/logger.ts';
 import { createScaledClock } from '../../support/scaled-clock.ts';
 import { createTempFolder, runHubInProcess } from '../support.ts';
 

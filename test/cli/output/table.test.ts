@@ -2,8 +2,8 @@ import { PassThrough } from 'node:stream';
 import fc from 'fast-check';
 import stringWidth from 'string-width';
 import { describe, expect, it } from 'vitest';
-import { styled } from '../../../src/cli/output/text.ts';
 import { createTable, renderTable, type Cell } from '../../../src/cli/output/table.ts';
+import { styled } from '../../../src/cli/output/text.ts';
 
 const now = Date.UTC(2026, 0, 2, 12);
 

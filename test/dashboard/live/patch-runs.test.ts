@@ -26,6 +26,8 @@ test('what holds a run is asked for again when another turns, or a cluster chang
   const known = [createRun(), held];
   const resumes = createActivity({ runs: [createRun({ percent: 50 })] });
   expect(patchActiveRuns(known, resumes)).toHaveLength(2);
-  expect(patchActiveRuns(known, createActivity({ runs: [createRun({ status: 'FINISHED' })] }))).toBeUndefined();
+  expect(
+    patchActiveRuns(known, createActivity({ runs: [createRun({ status: 'FINISHED' })] })),
+  ).toBeUndefined();
   expect(patchActiveRuns(known, createActivity({ clusters: [createCluster()] }))).toBeUndefined();
 });

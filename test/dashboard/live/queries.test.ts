@@ -1,5 +1,5 @@
-import { buildSchema, parse, validate } from 'graphql';
 import { readFileSync } from 'node:fs';
+import { buildSchema, parse, validate } from 'graphql';
 import { expect, test } from 'vitest';
 import { printQuery } from '../../../src/dashboard/live/queries.ts';
 import { changesDocument } from '../../../src/dashboard/pages/changes/query.ts';

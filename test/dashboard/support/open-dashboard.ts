@@ -2,14 +2,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import { createTemplateHub, type TemplateHub } from '../../../src/app/main.ts';
 import { createScaledClock } from '../../../src/cli/commands/demo/scaled-clock.ts';
 import { simulatedClusterConfigs } from '../../../src/cli/commands/demo/simulated-config.ts';
 import { defaultLimits, type Config } from '../../../src/config/config.ts';
-import { createSilentLogger } from '../../../src/telemetry/logger.ts';
-import { createTemplateHub, type TemplateHub } from '../../../src/app/main.ts';
-import { findWorld, readWorld, type World } from '../../../src/simulator/world/schema.ts';
-import { startSimulator, type StartedSimulator } from '../../../src/simulator/simulator.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
+import { startSimulator, type StartedSimulator } from '../../../src/simulator/simulator.ts';
+import { findWorld, readWorld, type World } from '../../../src/simulator/world/schema.ts';
+import { createSilentLogger } from '../../../src/telemetry/logger.ts';
 import { openBrowser } from '../../browser/open-browser.ts';
 
 /** A whole Template Hub on simulated clusters, and a browser that looks at it. */
@@ -18,13 +18,13 @@ export interface Dashboard {
   readonly simulator: StartedSimulator['simulator'];
   hub(): TemplateHub;
   /** How many times faster time passes in the simulated clusters from now on. */
-  hasten(speed: number): void;
+  speedUp(speed: number): void;
   /** Opens a page in a tab of its own browser profile. */
   open(path: string, options?: BrowserContextOptions): Promise<Page>;
   /** Ends the server and starts it again at the same address, on the same database. */
   restart(pause?: () => Promise<void>): Promise<void>;
   /** What pages did that they must not do: requests to others, breaches of their policy, errors. */
-  readonly offences: string[];
+  readonly violations: string[];
   close(): Promise<void>;
 }
 
@@ -69,14 +69,14 @@ export async function openDashboard(options: DashboardOptions = {}): Promise<Das
   };
   let { hub, url } = await start(config.port);
   const browser = await openBrowser();
-  const offences: string[] = [];
+  const violations: string[] = [];
   return {
     url,
     simulator: running.simulator,
     hub: () => hub,
-    hasten: (speed) => clock.hasten(speed),
-    offences,
-    open: (path, context) => openPage(browser, { url: `${url}${path}`, origin: url, offences, context }),
+    speedUp: (speed) => clock.setSpeed(speed),
+    violations,
+    open: (path, context) => openPage(browser, { url: `${url}${path}`, origin: url, violations, context }),
     restart: async (pause) => {
       await hub.stop();
       await pause?.();
@@ -94,19 +94,19 @@ export async function openDashboard(options: DashboardOptions = {}): Promise<Das
 interface OpenOptions {
   readonly url: string;
   readonly origin: string;
-  readonly offences: string[];
+  readonly violations: string[];
   readonly context?: BrowserContextOptions;
 }
 
-async function openPage(browser: Browser, { url, origin, offences, context }: OpenOptions): Promise<Page> {
+async function openPage(browser: Browser, { url, origin, violations, context }: OpenOptions): Promise<Page> {
   const profile = await browser.newContext(context);
   const page = await profile.newPage();
   page.on('request', (request) => {
-    if (!request.url().startsWith(`${origin}/`)) offences.push(`request to ${request.url()}`);
+    if (!request.url().startsWith(`${origin}/`)) violations.push(`request to ${request.url()}`);
   });
-  page.on('pageerror', (error) => offences.push(`error ${error.stack ?? error.message}`));
+  page.on('pageerror', (error) => violations.push(`error ${error.stack ?? error.message}`));
   page.on('console', (message) => {
-    if (/security policy|trusted/i.test(message.text())) offences.push(`policy ${message.text()}`);
+    if (/security policy|trusted/i.test(message.text())) violations.push(`policy ${message.text()}`);
   });
   await page.goto(url);
   return page;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { createRetryingClient } from '../../../src/features/classes/context.ts';
+import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
 import { drive } from '../../../src/simulator/drive.ts';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 
 /** A cluster that answers with `status` so many times, and then as it should. */
 function open(failures: number, status = 500) {

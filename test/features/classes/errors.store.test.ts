@@ -57,7 +57,9 @@ describe('what is refused, and nothing was begun', () => {
   ])('%s', async (_what, change, code) => {
     classroom = await openClassroom({ nodes: 1 });
     expect(
-      await captureRejection(classroom.classes.createClass({ name: 'Linux', clusterId, sourceVmid: original, ...change })),
+      await captureRejection(
+        classroom.classes.createClass({ name: 'Linux', clusterId, sourceVmid: original, ...change }),
+      ),
     ).toBe(code);
   });
 
@@ -89,9 +91,15 @@ describe('what is refused, and nothing was begun', () => {
   it('a machine that there is not, and a template, for somebody to keep', async () => {
     classroom = await openClassroom({ nodes: 1 });
     const { id: classId } = await create();
-    expect(await captureRejection(classroom.classes.attachMachine({ classId, vmid: 4711 }))).toBe('GUEST_NOT_FOUND');
-    expect(await captureRejection(classroom.classes.attachMachine({ classId, vmid: original }))).toBe('INVALID_INPUT');
-    expect(await classroom.drive(classroom.classes.attachMachine({ classId, vmid: unmanagedVmid }))).toMatchObject({
+    expect(await captureRejection(classroom.classes.attachMachine({ classId, vmid: 4711 }))).toBe(
+      'GUEST_NOT_FOUND',
+    );
+    expect(await captureRejection(classroom.classes.attachMachine({ classId, vmid: original }))).toBe(
+      'INVALID_INPUT',
+    );
+    expect(
+      await classroom.drive(classroom.classes.attachMachine({ classId, vmid: unmanagedVmid })),
+    ).toMatchObject({
       number: 1,
       madeHere: false,
     });
@@ -126,9 +134,9 @@ describe('what is refused, and nothing was begun', () => {
     const { id } = await create();
     const asked = deploy(id, { idempotencyKey: 'monday' });
     const { run } = await classroom.drive(asked);
-    expect(await captureRejection(classroom.classes.addStudents({ classId: id, count: 1, trigger: 'MUTATION' }))).toBe(
-      'CLASS_BUSY',
-    );
+    expect(
+      await captureRejection(classroom.classes.addStudents({ classId: id, count: 1, trigger: 'MUTATION' })),
+    ).toBe('CLASS_BUSY');
     expect((await classroom.drive(deploy(id, { idempotencyKey: 'monday' }))).run?.id).toBe(run?.id);
     await classroom.drive(classroom.replicator.finished(run?.id ?? 0));
     expect((await classroom.drive(deploy(id, { idempotencyKey: 'monday' }))).run?.id).toBe(run?.id);

@@ -1,9 +1,9 @@
 /** What decides about a class, as it is read from the store and from Proxmox. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { findManagedBaseVmids, readBases } from '../../../src/features/classes/bases.ts';
+import { findClass, findDeployableClass } from '../../../src/features/classes/context.ts';
 import { readNodes } from '../../../src/features/classes/fact-loader.ts';
 import { findOriginal, readSource, readFallbackSource } from '../../../src/features/classes/source.ts';
-import { findClass, findDeployableClass } from '../../../src/features/classes/context.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { templateRow } from '../../inventory/support/template-row.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
@@ -29,7 +29,14 @@ beforeAll(async () => {
       templateRow({ id: 3, ...row, vmid: 102, node: null }),
       templateRow({ id: 4, ...row, vmid: 103, isClassTemplate: true, classId: createdClassId }),
       templateRow({ id: 5, ...row, vmid: 104, isClassTemplate: true, classId: createdClassId, node: null }),
-      templateRow({ id: 6, ...row, vmid: 105, isClassTemplate: true, classId: createdClassId, state: 'MISSING' }),
+      templateRow({
+        id: 6,
+        ...row,
+        vmid: 105,
+        isClassTemplate: true,
+        classId: createdClassId,
+        state: 'MISSING',
+      }),
       templateRow({ id: 7, ...replica, vmid: 106, node: 'pve2' }),
       templateRow({ id: 8, ...replica, vmid: 107, node: 'pve3', sourceGeneration: 'old' }),
       templateRow({ id: 9, ...replica, vmid: 108, node: null }),

@@ -1,8 +1,13 @@
 /** The books of guests that are to go, and who may be one of them. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { recordFailedRemovals } from '../../../src/features/classes/handlers/class-run.ts';
+import {
+  markForRemoval,
+  recordRemovalBlocker,
+  recordRemovalBlockers,
+  toPendingRemoval,
+} from '../../../src/features/classes/leftover-guests.ts';
 import { findCandidates } from '../../../src/features/classes/untracked-guests.ts';
-import { markForRemoval, recordRemovalBlocker, recordRemovalBlockers, toPendingRemoval } from '../../../src/features/classes/leftover-guests.ts';
 import type { ObservedGuest } from '../../../src/inventory/observation.ts';
 import type { RunRow } from '../../../src/jobs/rows.ts';
 import type { Store } from '../../../src/store/store.ts';
@@ -134,7 +139,9 @@ describe('a guest that could not be removed', () => {
     const run = await addRun('CLASS_RESET');
     await addStep(run.id);
     await recordFailedRemovals(store.prisma, run, now);
-    expect(await readLeftovers()).toMatchObject([{ role: 'STUDENT', reasonCode: 'TASK_FAILED', lookedAt: now }]);
+    expect(await readLeftovers()).toMatchObject([
+      { role: 'STUDENT', reasonCode: 'TASK_FAILED', lookedAt: now },
+    ]);
     await addStep(run.id, { errorCode: 'NOT_OURS' });
     await recordFailedRemovals(store.prisma, run, now);
     expect(await readLeftovers()).toEqual([]);

@@ -15,7 +15,9 @@ async function open(name: string, students: number): Promise<ClassRow> {
   const created = await classroom.drive(
     classroom.classes.createClass({ name, clusterId, sourceVmid: original, students, snapshot: 'baseline' }),
   );
-  const run = await classroom.finish(classroom.classes.deployClass({ classId: created.id, trigger: 'MUTATION' }));
+  const run = await classroom.finish(
+    classroom.classes.deployClass({ classId: created.id, trigger: 'MUTATION' }),
+  );
   expect(run).toMatchObject({ outcome: 'SUCCEEDED', errorMessage: null });
   return created;
 }
@@ -97,12 +99,16 @@ describe('the machines of a class', () => {
 
   it('are asked for once: the same again makes nothing, and a lost one is made again', async () => {
     const found = await open('Linux', 3);
-    const again = await classroom.drive(classroom.classes.deployClass({ classId: found.id, trigger: 'MUTATION' }));
+    const again = await classroom.drive(
+      classroom.classes.deployClass({ classId: found.id, trigger: 'MUTATION' }),
+    );
     expect(again.plan.make).toEqual([]);
     expect(again.run).toBeUndefined();
     const [, lost] = await listStudents(found);
     await classroom.simulator.control({ do: 'remove-guest', vmid: lost?.vmid ?? 0 });
-    const run = await classroom.finish(classroom.classes.deployClass({ classId: found.id, trigger: 'MUTATION' }));
+    const run = await classroom.finish(
+      classroom.classes.deployClass({ classId: found.id, trigger: 'MUTATION' }),
+    );
     expect(run).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 1 });
     expect((await listStudents(found)).map(({ number, state }) => [number, state])).toEqual([
       [1, 'PRESENT'],
@@ -113,7 +119,9 @@ describe('the machines of a class', () => {
 
   it('become more, evenly', async () => {
     const found = await open('Linux', 4);
-    await classroom.finish(classroom.classes.addStudents({ classId: found.id, count: 5, trigger: 'COMMAND' }));
+    await classroom.finish(
+      classroom.classes.addStudents({ classId: found.id, count: 5, trigger: 'COMMAND' }),
+    );
     const students = await listStudents(found);
     expect(students.map(({ number }) => number)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9]);
     const perNode = Map.groupBy(students, ({ node }) => node);

@@ -26,11 +26,14 @@ const reset = (number: number) =>
   classroom.finish(classroom.classes.resetStudent({ classId, numbers: [number], trigger: 'MUTATION' }));
 const deploy = () => classroom.classes.deployClass({ classId, trigger: 'MUTATION' });
 /** Rows are brought up to date by it. */
-const refresh = () => classroom.drive(classroom.classes.deployClass({ classId, dryRun: true, trigger: 'MUTATION' }));
+const refresh = () =>
+  classroom.drive(classroom.classes.deployClass({ classId, dryRun: true, trigger: 'MUTATION' }));
 const destroy = (vmid: number) => classroom.simulator.control({ do: 'remove-guest', vmid });
 const guestExists = (vmid: number) => classroom.guests().some((guest) => guest.vmid === vmid);
 const readToken = (vmid: number) =>
-  /token=(\S+)/.exec(classroom.guests().find((guest) => guest.vmid === vmid)?.config['description'] ?? '')?.[1];
+  /token=(\S+)/.exec(
+    classroom.guests().find((guest) => guest.vmid === vmid)?.config['description'] ?? '',
+  )?.[1];
 
 function students() {
   return classroom.store.prisma.classMachine.findMany({
@@ -149,7 +152,9 @@ describe('a guest that somebody attached to a class', () => {
     const old = await findVmid(2);
     await protect(old, '1');
     await reset(2);
-    expect(await classroom.store.prisma.looseGuest.findMany()).toMatchObject([{ vmid: old, state: 'LEAVING' }]);
+    expect(await classroom.store.prisma.looseGuest.findMany()).toMatchObject([
+      { vmid: old, state: 'LEAVING' },
+    ]);
     return old;
   }
 
@@ -178,7 +183,11 @@ describe('a guest that somebody attached to a class', () => {
   it('must be there, and is booked where it is', async () => {
     const [guest] = classroom.guests().filter(({ vmid }) => vmid === unmanagedVmid);
     await expect(attach(4711)).rejects.toMatchObject({ code: 'GUEST_NOT_FOUND', field: ['vmid'] });
-    expect(await attach(unmanagedVmid)).toMatchObject({ vmid: unmanagedVmid, node: guest?.node, name: guest?.name });
+    expect(await attach(unmanagedVmid)).toMatchObject({
+      vmid: unmanagedVmid,
+      node: guest?.node,
+      name: guest?.name,
+    });
   });
 
   it('is not removed by a run that was begun before', async () => {

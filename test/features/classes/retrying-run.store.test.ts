@@ -32,10 +32,14 @@ describe('a run that tries the same again and again', () => {
     await classroom.simulator.control({ do: 'fault-on', fault: noStart });
     const stubborn = await deploy('Stubborn', { start: true });
     const other = await deploy('Other');
-    expect(await classroom.drive(classroom.replicator.finished(other))).toMatchObject({ outcome: 'SUCCEEDED' });
+    expect(await classroom.drive(classroom.replicator.finished(other))).toMatchObject({
+      outcome: 'SUCCEEDED',
+    });
     expect(await readStatus(stubborn)).not.toBe('FINISHED');
     await classroom.simulator.control({ do: 'fault-off' });
-    expect(await classroom.drive(classroom.replicator.finished(stubborn))).toMatchObject({ outcome: 'SUCCEEDED' });
+    expect(await classroom.drive(classroom.replicator.finished(stubborn))).toMatchObject({
+      outcome: 'SUCCEEDED',
+    });
   });
 
   it('lets others pass also while its other steps wait for the one that is tried again', async () => {
@@ -45,10 +49,14 @@ describe('a run that tries the same again and again', () => {
     const stubborn = await deploy('Stubborn');
     const removal = { kind: 'REMOVAL', clusterId, trigger: 'MUTATION', steps: [] } as const;
     const other = await classroom.drive(classroom.replicator.submit(removal));
-    expect(await classroom.drive(classroom.replicator.finished(other.id))).toMatchObject({ outcome: 'SUCCEEDED' });
+    expect(await classroom.drive(classroom.replicator.finished(other.id))).toMatchObject({
+      outcome: 'SUCCEEDED',
+    });
     expect(await readStatus(stubborn)).not.toBe('FINISHED');
     await classroom.simulator.control({ do: 'fault-off', id: fault });
-    expect(await classroom.drive(classroom.replicator.finished(stubborn))).toMatchObject({ outcome: 'SUCCEEDED' });
+    expect(await classroom.drive(classroom.replicator.finished(stubborn))).toMatchObject({
+      outcome: 'SUCCEEDED',
+    });
   });
 
   it('is cancelled at once, although it pauses', async () => {
@@ -58,6 +66,8 @@ describe('a run that tries the same again and again', () => {
     const other = await deploy('Other');
     await classroom.drive(classroom.replicator.finished(other));
     await classroom.drive(classroom.replicator.cancel(stubborn));
-    expect(await classroom.drive(classroom.replicator.finished(stubborn))).toMatchObject({ outcome: 'CANCELLED' });
+    expect(await classroom.drive(classroom.replicator.finished(stubborn))).toMatchObject({
+      outcome: 'CANCELLED',
+    });
   });
 });

@@ -1,8 +1,8 @@
 /** What a class is, by what the store has of it. */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { syncMachines } from '../../../src/features/classes/machines.ts';
 import type { MachineRow } from '../../../src/features/classes/model.ts';
 import { computeClassState } from '../../../src/features/classes/state.ts';
-import { syncMachines } from '../../../src/features/classes/machines.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
 import { createTestClient } from '../../proxmox/support/recorded.ts';

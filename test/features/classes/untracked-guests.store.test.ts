@@ -1,6 +1,9 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
-import { decideUntrackedGuestAction, type UntrackedGuest } from '../../../src/features/classes/untracked-guests.ts';
+import {
+  decideUntrackedGuestAction,
+  type UntrackedGuest,
+} from '../../../src/features/classes/untracked-guests.ts';
 import { formatMarker } from '../../../src/inventory/lineage/marker.ts';
 import { clusterId, original, unmanagedVmid } from './support/class-world.ts';
 import { openClassroom, type Classroom } from './support/classroom.ts';

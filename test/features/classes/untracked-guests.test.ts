@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest';
-import { decideUntrackedGuestAction, type UntrackedGuest } from '../../../src/features/classes/untracked-guests.ts';
+import {
+  decideUntrackedGuestAction,
+  type UntrackedGuest,
+} from '../../../src/features/classes/untracked-guests.ts';
 
 const marker = { kind: 'student', vmid: 101, source: 100, generation: '0'.repeat(16), token: 't' } as const;
 const step = { kind: 'CLASS_STUDENT', phase: 'DONE', name: 'x-1', classId: 5 } as const;

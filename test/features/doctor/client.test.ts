@@ -2,10 +2,10 @@
 import { expect, it } from 'vitest';
 import type { ClusterConfig } from '../../../src/config/config.ts';
 import { Secret } from '../../../src/config/secret.ts';
-import { diagnoseCluster } from '../../../src/features/doctor/diagnosis.ts';
 import { withDiagnosticClient, withDuplicateClusterGuard } from '../../../src/features/doctor/client.ts';
-import { startSimulator } from '../../../src/simulator/simulator.ts';
+import { diagnoseCluster } from '../../../src/features/doctor/diagnosis.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
+import { startSimulator } from '../../../src/simulator/simulator.ts';
 import { startTcpProxy } from '../../campaigns/fault/multi-server/tcp-proxy.ts';
 import { buildWorld, password, user } from '../replication/support/small-world.ts';
 

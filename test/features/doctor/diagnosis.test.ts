@@ -2,15 +2,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { diagnoseCluster } from '../../../src/features/doctor/diagnosis.ts';
 import { Secret } from '../../../src/config/secret.ts';
+import { diagnoseCluster } from '../../../src/features/doctor/diagnosis.ts';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
 import { drive } from '../../../src/simulator/drive.ts';
 import type { WorldInput } from '../../../src/simulator/world/schema.ts';
 import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
 import { Lab, createCluster } from '../../simulator/support.ts';
-import { runShell, type SendAsRoot } from '../../support/pveum.ts';
 import { propertyRuns } from '../../support/property-runs.ts';
+import { runShell, type SendAsRoot } from '../../support/pveum.ts';
 
 type Cluster = WorldInput['clusters'][number];
 type Acl = NonNullable<Cluster['acl']>[number];

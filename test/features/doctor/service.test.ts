@@ -6,8 +6,8 @@ import type { Caller } from '../../../src/access/caller.ts';
 import { Secret } from '../../../src/config/secret.ts';
 import { createDoctor } from '../../../src/features/doctor/service.ts';
 import { guardServices } from '../../../src/graphql/services.ts';
-import { openStore, type Store } from '../../../src/store/store.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
+import { openStore, type Store } from '../../../src/store/store.ts';
 import { createStubServices } from '../../server/access/stub-services.ts';
 import { createTestDatabase } from '../../support/database.ts';
 
@@ -32,7 +32,7 @@ test('of links only those are told of whose other end the caller sees, also whil
     clusters: [{ ...north, password: new Secret('of the tests'), tls: { mode: 'insecure' } }],
     guard: (client) => client,
     findPolicy: async () => undefined,
-    examineLinks: async () =>
+    diagnoseLinks: async () =>
       ['south', 'west'].map((toClusterId) => {
         const entries = [{ address: `entry.${toClusterId}.example:8006`, fault: 'It does not answer' }];
         return { ...look, toClusterId, entries };
@@ -43,7 +43,7 @@ test('of links only those are told of whose other end the caller sees, also whil
   const examineAs = async (clusters: Caller['clusters']): Promise<string[]> => {
     const caller: Caller = { name: 'somebody', role: 'OPERATOR', clusters, tokenId: null };
     const guarded = guardServices({ ...createStubServices(), doctor }, { caller, store });
-    const checks = (await guarded.doctor?.examine('north')) ?? [];
+    const checks = (await guarded.doctor?.diagnose('north')) ?? [];
     return checks.filter(({ subject }) => subject === 'link').map(({ message }) => message);
   };
   const south = 'to south: entry.south.example:8006: It does not answer';

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { listVisibleFamilies } from '../../../src/features/families/views.ts';
-import { createFamilyService } from '../../../src/features/families/service.ts';
 import { recordConfiguredFamilies } from '../../../src/features/families/definitions.ts';
+import { createFamilyService } from '../../../src/features/families/service.ts';
+import { listVisibleFamilies } from '../../../src/features/families/views.ts';
 import { createLaboratory } from '../replication/support/laboratory.ts';
 import { buildWorld } from '../replication/support/small-world.ts';
 

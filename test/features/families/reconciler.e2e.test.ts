@@ -1,11 +1,14 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import {
+  readPendingOriginals,
+  confirmPendingOriginal,
+} from '../../../src/features/families/handlers/original-removal.ts';
 import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
 import { createFamilyService, type FamilyService } from '../../../src/features/families/service.ts';
-import { openStore, type Store } from '../../../src/store/store.ts';
 import { ManualClock } from '../../../src/lib/manual-clock.ts';
+import { openStore, type Store } from '../../../src/store/store.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
 import { startPostgres, type PostgresServer } from '../../support/postgres.ts';
-import { readPendingOriginals, confirmPendingOriginal } from '../../../src/features/families/handlers/original-removal.ts';
 
 const who = 'anna';
 const family = {
@@ -139,7 +142,10 @@ describe.each(['sqlite', 'postgresql'])('families in %s', (provider) => {
     await store.prisma.node.deleteMany({ where: { name: 'pve2' } });
     const save = (change: object) => service.save({ family: { ...family, ...change } });
     const list = async () =>
-      (await readPendingOriginals(store.prisma, 'lab')).map(({ vmid, goesAt }) => [vmid, goesAt.getTime() - clock.now()]);
+      (await readPendingOriginals(store.prisma, 'lab')).map(({ vmid, goesAt }) => [
+        vmid,
+        goesAt.getTime() - clock.now(),
+      ]);
     await save({});
     expect(await list()).toEqual([]);
     const removal = { removeOriginals: true, graceDays: 2 };
@@ -148,8 +154,12 @@ describe.each(['sqlite', 'postgresql'])('families in %s', (provider) => {
     expect(await list()).toEqual([[100, 2 * day]]);
     await record();
     expect(await list()).toEqual([[100, 2 * day - 60_000]]);
-    expect(await confirmPendingOriginal({ store, clock }, { clusterId: 'lab', vmid: 100 })).toMatchObject({ version: '1' });
-    expect(await confirmPendingOriginal({ store, clock }, { clusterId: 'office', vmid: 100 })).toBeUndefined();
+    expect(await confirmPendingOriginal({ store, clock }, { clusterId: 'lab', vmid: 100 })).toMatchObject({
+      version: '1',
+    });
+    expect(
+      await confirmPendingOriginal({ store, clock }, { clusterId: 'office', vmid: 100 }),
+    ).toBeUndefined();
 
     await save({ ...removal, keep: { versions: 3 } });
     expect(await list()).toEqual([]);

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createChangeDetector, type ChangeDetector } from '../../../src/features/families/reconciler.ts';
-import type { Store } from '../../../src/store/store.ts';
 import { ManualClock } from '../../../src/lib/manual-clock.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
 
 let store: Store;

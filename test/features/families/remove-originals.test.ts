@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { readPendingOriginals } from '../../../src/features/families/handlers/original-removal.ts';
 import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
 import { createFamilyService, type FamilyService } from '../../../src/features/families/service.ts';
 import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
 import { cloneLinked, linkedVmid } from '../replication/support/clone-linked.ts';
 import { createLaboratory, type Laboratory } from '../replication/support/laboratory.ts';
 import { buildWorld } from '../replication/support/small-world.ts';
-import { readPendingOriginals } from '../../../src/features/families/handlers/original-removal.ts';
 
 const day = 24 * 60 * 60 * 1000;
 const cluster = 'lab';
@@ -136,7 +136,9 @@ const surprises: Record<string, () => Promise<unknown>> = {
 test.each(Object.entries(surprises))('at the last moment: %s', async (name, surprise) => {
   await runReplication();
   await laboratory.clock.advance(8 * day);
-  const [leaving] = (await readPendingOriginals(laboratory.store.prisma, cluster)).filter(({ vmid }) => vmid === 9001);
+  const [leaving] = (await readPendingOriginals(laboratory.store.prisma, cluster)).filter(
+    ({ vmid }) => vmid === 9001,
+  );
   if (!leaving) throw new TypeError('9001 is to go');
   await surprise();
   const { replicator } = laboratory.boot();

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { importLegacy, type ImportOptions } from '../../../src/features/legacy-import/service.ts';
-import { openStore, type Store } from '../../../src/store/store.ts';
 import { ManualClock } from '../../../src/lib/manual-clock.ts';
+import { openStore, type Store } from '../../../src/store/store.ts';
 import { createTestDatabase } from '../../support/database.ts';
 
 /** The clusters of the sample databases. */
@@ -20,7 +20,11 @@ export function findSample(name: (typeof samples)[number]): string {
 }
 
 /** A folder with a fresh store, for one test. */
-export async function createImportFixture(): Promise<{ folder: string; store: Store; close(): Promise<void> }> {
+export async function createImportFixture(): Promise<{
+  folder: string;
+  store: Store;
+  close(): Promise<void>;
+}> {
   const folder = mkdtempSync(join(tmpdir(), 'hub-import-'));
   const store = await openStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
   return {

@@ -138,8 +138,8 @@ test('rules that are set stand over those of the clusters file until they are ta
   await expect(links.set({ from: 'south', to: 'north' }, {})).rejects.toMatchObject({
     code: 'CLUSTER_NOT_FOUND',
   });
-  const tried = await open.drive(links.tryOut(name, { paused: true }));
-  expect(tried?.plan.plan.held).toMatchObject({ code: 'PAUSED' });
+  const tried = await open.drive(links.preview(name, { paused: true }));
+  expect(tried?.plan.plan.blocker).toMatchObject({ code: 'PAUSED' });
   expect(await links.list()).toMatchObject([{ bandwidthLimit: 1000, paused: false }]);
   await links.set(name, { paused: true });
   const [held] = await links.list();

@@ -11,10 +11,20 @@ function createBlockedPlacement(code: LinkReasonCode): LinkPlacement {
 
 test.each([
   ['nothing is in the way', [], 0, true],
-  ['a template is locked', [createBlockedPlacement('NO_SPACE'), createBlockedPlacement('SOURCE_LOCKED')], 1, false],
+  [
+    'a template is locked',
+    [createBlockedPlacement('NO_SPACE'), createBlockedPlacement('SOURCE_LOCKED')],
+    1,
+    false,
+  ],
   ['its node restarts', [createBlockedPlacement('SOURCE_NOT_SEEN')], 23, false],
   ['a lock was left for good', [createBlockedPlacement('SOURCE_LOCKED')], 24, true],
-  ['only somebody can mend it', [createBlockedPlacement('NO_SPACE'), createBlockedPlacement('RIGHT_MISSING')], 1, true],
+  [
+    'only somebody can mend it',
+    [createBlockedPlacement('NO_SPACE'), createBlockedPlacement('RIGHT_MISSING')],
+    1,
+    true,
+  ],
 ] as const)('a turn in which %s', (_what, lines, hours, ends) => {
   expect(isSlotComplete({ since: hour }, { lines: [...lines] }, hour + hours * hour)).toBe(ends);
 });

@@ -65,7 +65,9 @@ const causes: readonly Failure['by'][] = [
 ];
 
 // Each place and each cause once; every pair of them is tried by `npm run -s fault -- --links`.
-const failures = failurePoints.map((at, place) => [at, causes[place % causes.length] ?? 'network-cut'] as const);
+const failures = failurePoints.map(
+  (at, place) => [at, causes[place % causes.length] ?? 'network-cut'] as const,
+);
 
 describe('a transfer that breaks', () => {
   test.each(failures)(

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { createLaboratory, type Laboratory, type LabServer } from './support/laboratory.ts';
 import { cloneLinked } from './support/clone-linked.ts';
+import { createLaboratory, type Laboratory, type LabServer } from './support/laboratory.ts';
 import { buildWorld, clusterId } from './support/small-world.ts';
 
 async function withLaboratory(

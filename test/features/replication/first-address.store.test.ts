@@ -17,7 +17,7 @@ async function open(onRequest?: (node: string, path: string) => void): Promise<v
   const road = (node: string) =>
     new FailoverNode(
       {
-        place: node,
+        endpoint: node,
         transport: ((request) => {
           onRequest?.(node, request.path);
           return createSimulatorTransport(laboratory.simulator, { node })(request);

@@ -2,16 +2,16 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
+import { createJobServices } from '../../../src/app/job-services.ts';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
 import { startSimulator } from '../../../src/simulator/simulator.ts';
 import { openStore } from '../../../src/store/store.ts';
 import { startTcpProxy } from '../../campaigns/fault/multi-server/tcp-proxy.ts';
-import { createScaledClock } from '../../support/scaled-clock.ts';
 import { createTestDatabase } from '../../support/database.ts';
+import { createScaledClock } from '../../support/scaled-clock.ts';
 import { silentLogger } from './support/laboratory.ts';
 import { createRandom } from './support/random.ts';
 import { buildWorld, clusterId, password, user } from './support/small-world.ts';
-import { createJobServices } from '../../../src/app/job-services.ts';
 
 test('a cluster whose first address dies in the middle of a clone goes on through the second, and nothing is made twice', async () => {
   const [clock, random] = [createScaledClock(20), createRandom(1)];

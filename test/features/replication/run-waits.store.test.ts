@@ -26,13 +26,13 @@ test('a run on a paused cluster says since when, whoever asks; it goes on when i
   await lab.drive(server.replicator.pause(clusterId));
   const [run] = (await lab.drive(server.replicator.request(request))) ?? [];
   const id = run?.id ?? 0;
-  const held = await lab.drive(server.replicator.findHolds([id]));
+  const held = await lab.drive(server.replicator.findRunWaits([id]));
   expect(held?.get(id)).toMatchObject({ reason: 'PAUSED', since });
   const { store, clock } = lab;
   expect((await readRunWaits({ store, clock }, [id])).get(id)).toMatchObject({ reason: 'PAUSED', since });
   await lab.drive(server.replicator.resume(clusterId));
   expect(await lab.drive(server.replicator.finished(id))).toMatchObject({ outcome: 'SUCCEEDED' });
-  expect((await lab.drive(server.replicator.findHolds([id])))?.size).toBe(0);
+  expect((await lab.drive(server.replicator.findRunWaits([id])))?.size).toBe(0);
   const cluster = await store.prisma.cluster.findUniqueOrThrow({ where: { id: clusterId } });
   expect(cluster.pausedAt).toBeNull();
 });
@@ -47,7 +47,7 @@ test('a run that waits for another one names it, and one of a dead server says s
   const [second] = (await lab.drive(server.replicator.request(request))) ?? [];
   const [first] = await lab.store.prisma.replicationRun.findMany({ orderBy: { id: 'asc' } });
   const ids = [first?.id ?? 0, second?.id ?? 0];
-  const held = await lab.drive(server.replicator.findHolds(ids));
+  const held = await lab.drive(server.replicator.findRunWaits(ids));
   expect([...(held?.entries() ?? [])]).toEqual([
     [second?.id, expect.objectContaining({ reason: 'OTHER_RUN' })],
   ]);
@@ -68,6 +68,6 @@ test('a cluster that cannot be reached is said while the survey is tried again',
     });
   });
   const id = (await lab.drive(server.replicator.start().then(() => told))) ?? 0;
-  const held = await lab.drive(server.replicator.findHolds([id]));
+  const held = await lab.drive(server.replicator.findRunWaits([id]));
   expect(held?.get(id)).toMatchObject({ reason: 'NEXT_TRY' });
 });

@@ -1,8 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { findRunWait, type RunWaitFacts } from '../../../src/features/replication/run-waits.ts';
-import { findQuietEnd, findQuietStart, inQuietHours } from '../../../src/features/replication/policy/timing.ts';
 import { replicationPolicySchema } from '../../../src/features/replication/policy/policy.ts';
+import {
+  findQuietEnd,
+  findQuietStart,
+  inQuietHours,
+} from '../../../src/features/replication/policy/timing.ts';
+import { findRunWait, type RunWaitFacts } from '../../../src/features/replication/run-waits.ts';
 import { buildRun, buildStep } from './support/rows.ts';
 
 /** A Friday, 20:26 UTC. */

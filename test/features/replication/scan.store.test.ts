@@ -1,8 +1,8 @@
 import { afterEach, expect, test } from 'vitest';
+import type { ReplicationHooks } from '../../../src/features/replication/runtime.ts';
 import type { Clock } from '../../../src/lib/clock.ts';
 import { createLaboratory, type Laboratory, type LabServer } from './support/laboratory.ts';
 import { buildWorld, clusterId } from './support/small-world.ts';
-import type { ReplicationHooks } from '../../../src/features/replication/runtime.ts';
 
 let laboratory: Laboratory;
 afterEach(() => laboratory.close());
@@ -14,14 +14,14 @@ let begun: number[];
 function takeStockFor(ms: number): (clock: Clock) => ReplicationHooks['scanListeners'] {
   begun = [];
   return (clock) => [
- async ({ store, observation: { at } }) => {
-        begun.push(at);
-        await clock.sleep(ms);
-        const change = { kind: 'FOUND', clusterId, vmid: 100, name: 'left', node: 'pve1' } as const;
-        await store.transaction((database) =>
-          database.templateChange.create({ data: { ...change, at: new Date(at) } }),
-        );
-      },
+    async ({ store, observation: { at } }) => {
+      begun.push(at);
+      await clock.sleep(ms);
+      const change = { kind: 'FOUND', clusterId, vmid: 100, name: 'left', node: 'pve1' } as const;
+      await store.transaction((database) =>
+        database.templateChange.create({ data: { ...change, at: new Date(at) } }),
+      );
+    },
   ];
 }
 

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { measureStep } from '../../../src/jobs/progress.ts';
 import type { StepRow } from '../../../src/jobs/rows.ts';
-import { createLaboratory, type Laboratory, type LabServer } from './support/laboratory.ts';
 import { cloneLinked } from './support/clone-linked.ts';
+import { createLaboratory, type Laboratory, type LabServer } from './support/laboratory.ts';
 import { buildWorld, clusterId } from './support/small-world.ts';
 
 let laboratory: Laboratory;

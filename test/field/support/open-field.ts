@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { simulatedClusterConfigs } from '../../../src/cli/commands/demo/simulated-config.ts';
 import { createScaledClock } from '../../../src/cli/commands/demo/scaled-clock.ts';
-import { readWorld, type World, type WorldCluster } from '../../../src/simulator/world/schema.ts';
+import { simulatedClusterConfigs } from '../../../src/cli/commands/demo/simulated-config.ts';
+import { systemClock } from '../../../src/lib/clock.ts';
 import { startSimulator, type Simulator } from '../../../src/simulator/simulator.ts';
 import type { ClusterState } from '../../../src/simulator/state.ts';
-import { systemClock } from '../../../src/lib/clock.ts';
+import { readWorld, type World, type WorldCluster } from '../../../src/simulator/world/schema.ts';
 import { createTempFolder, runHubInProcess, type Outcome } from '../../cli/support.ts';
 import { startIdleClock } from '../../support/idle-clock.ts';
 
@@ -13,11 +13,11 @@ import { startIdleClock } from '../../support/idle-clock.ts';
 export interface Field {
   readonly simulator: Simulator;
   /** The books of the (first) cluster. */
-  books(): ClusterState;
+  state(): ClusterState;
   /** Runs one command line to its end. Time passes for it as it does for the cluster. */
   hub(...words: string[]): Promise<Outcome>;
   /** The same with `--json`, read. */
-  ask(...words: string[]): Promise<unknown>;
+  hubJson(...words: string[]): Promise<unknown>;
   /** Writes the clusters file anew, with these keys in every entry. */
   configure(change: object): void;
   control(step: Parameters<Simulator['control']>[0]): ReturnType<Simulator['control']>;
@@ -71,10 +71,10 @@ export async function openField(name: string, options: FieldOptions = {}): Promi
   const hub = (...words: string[]) => runHubInProcess(words, { folder: place.folder, clock: here });
   return {
     simulator,
-    books: () => simulator.state().clusters[0] ?? fail(),
+    state: () => simulator.state().clusters[0] ?? fail(),
     hub,
     configure,
-    ask: async (...words) => JSON.parse((await hub(...words, '--json')).stdout),
+    hubJson: async (...words) => JSON.parse((await hub(...words, '--json')).stdout),
     control: (step) => simulator.control(step),
     close: async () => {
       await close();

@@ -4,8 +4,8 @@ import { systemCaller } from '../../../src/access/caller.ts';
 import { createContext, type GraphqlContext } from '../../../src/graphql/context.ts';
 import { createExecutor, timeLimits } from '../../../src/graphql/execution/executor.ts';
 import { createServerState } from '../../../src/graphql/server-state.ts';
-import { createLogger } from '../../../src/telemetry/logger.ts';
 import { ManualClock } from '../../../src/lib/manual-clock.ts';
+import { createLogger } from '../../../src/telemetry/logger.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
 
 let hub: StartedHub;

@@ -1,10 +1,10 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { createFamilyService } from '../../../src/features/families/service.ts';
-import { createLogger } from '../../../src/telemetry/logger.ts';
 import { createAddressRule } from '../../../src/lib/address-rule.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
-import { createWebhookTransport } from '../../../src/webhooks/transport.ts';
+import { createLogger } from '../../../src/telemetry/logger.ts';
 import { createWebhookService } from '../../../src/webhooks/service.ts';
+import { createWebhookTransport } from '../../../src/webhooks/transport.ts';
 import { startHub } from '../../server/start-hub.ts';
 
 const rounds = 15;
@@ -22,7 +22,12 @@ const succeeding = `mutation ($first: ID!, $second: ID!) {
 
 it('stores every acknowledged mutation and its audit row while other mutations fail', async () => {
   const logger = createLogger({ level: 'fatal', format: 'json' });
-  const tools = { clock: systemClock, random: () => 0, logger, send: createWebhookTransport(createAddressRule([])) };
+  const tools = {
+    clock: systemClock,
+    random: () => 0,
+    logger,
+    send: createWebhookTransport(createAddressRule([])),
+  };
   const hub = await startHub({
     empty: true,
     createServices: (store) => ({

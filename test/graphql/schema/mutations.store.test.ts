@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createClassService } from '../../../src/features/classes/service.ts';
-import type { Store } from '../../../src/store/store.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
 import { FakeReplicator } from '../fake-replicator.ts';
 

@@ -1,8 +1,8 @@
 import { createClient } from 'graphql-sse';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
-import { FakeReplicator } from '../fake-replicator.ts';
 import { createScaledClock } from '../../support/scaled-clock.ts';
+import { FakeReplicator } from '../fake-replicator.ts';
 
 let hub: StartedHub;
 const replicator = new FakeReplicator();

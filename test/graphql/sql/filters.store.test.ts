@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Template } from '../../../prisma/generated/sqlite/client.ts';
 import type { FilterOperators } from '../../../src/graphql/sql/filters.ts';
-import { filters, type GeneratedWhere } from './filter-arbitrary.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
 import { propertyRuns } from '../../support/property-runs.ts';
+import { filters, type GeneratedWhere } from './filter-arbitrary.ts';
 
 let hub: StartedHub;
 let rows: Template[];

@@ -7,11 +7,11 @@ import {
   type GraphQLNamedType,
 } from 'graphql';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findModels } from '../../../src/graphql/sql/table-dependencies.ts';
 import { createSchema } from '../../../src/graphql/schema/index.ts';
+import { findModels } from '../../../src/graphql/sql/table-dependencies.ts';
 import { parseVersionKey } from '../../../src/store/revision.ts';
-import { createStep } from '../../store/support/create-step.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
+import { createStep } from '../../store/support/create-step.ts';
 import { watchStatements } from '../../support/watch-statements.ts';
 
 const schema = createSchema();

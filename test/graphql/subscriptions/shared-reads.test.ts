@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { isUnchanged } from '../../../src/store/revision.ts';
 import { shareReads } from '../../../src/graphql/subscriptions/shared-reads.ts';
+import { isUnchanged } from '../../../src/store/revision.ts';
 
 test('while nobody knows of writes, who ask in one turn of the event loop share a read, and no others do', async () => {
   let asked = 0;

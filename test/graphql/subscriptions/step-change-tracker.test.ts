@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
-import { StepChangeTracker, type StepSnapshot } from '../../../src/graphql/subscriptions/step-change-tracker.ts';
+import {
+  StepChangeTracker,
+  type StepSnapshot,
+} from '../../../src/graphql/subscriptions/step-change-tracker.ts';
 
 const planned: StepSnapshot = {
   id: 1,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { cloneOptionsSchema, type CloneOptionsInput } from '../../../src/guests/step-state.ts';
 import { computeChange } from '../../../src/guests/phases/configure.ts';
+import { cloneOptionsSchema, type CloneOptionsInput } from '../../../src/guests/step-state.ts';
 import { buildGuestConfig } from '../../features/replication/support/inspections.ts';
 
 function change(options: Record<string, string>, recipe: CloneOptionsInput) {

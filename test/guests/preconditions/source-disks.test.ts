@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { parseDisks } from '../../../src/proxmox/guests/disks.ts';
 import { resolveCopySource } from '../../../src/guests/preconditions/source-disks.ts';
 import { createStorageMap } from '../../../src/guests/preconditions/storage.ts';
+import { parseDisks } from '../../../src/proxmox/guests/disks.ts';
 import { storage } from '../../features/replication/plan/support/observed.ts';
 
 const describe = (config: Record<string, string>, ...storages: ReturnType<typeof storage>[]) =>

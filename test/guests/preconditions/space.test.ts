@@ -3,7 +3,14 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { planReplication } from '../../../src/features/replication/plan/planner.ts';
 import { createSpaceLedger } from '../../../src/guests/preconditions/space.ts';
-import { gibibyte, input, node, observe, storage, template } from '../../features/replication/plan/support/observed.ts';
+import {
+  gibibyte,
+  input,
+  node,
+  observe,
+  storage,
+  template,
+} from '../../features/replication/plan/support/observed.ts';
 
 interface Pool {
   total: number;
@@ -76,8 +83,8 @@ describe('a thin disk of 200 GiB', () => {
       storage('pve1/thin', { type: 'lvmthin', total: 100, available: 100 }),
       storage('pve2/silent', { total: undefined }),
     ]);
-    expect(ledger.take(route(101, 'pve2/silent'))).toMatchObject({ reason: { code: 'NO_SPACE' } });
-    expect(ledger.take(route(100, 'pve2/silent'))).toEqual({ warnings: [] });
+    expect(ledger.reserve(route(101, 'pve2/silent'))).toMatchObject({ reason: { code: 'NO_SPACE' } });
+    expect(ledger.reserve(route(100, 'pve2/silent'))).toEqual({ warnings: [] });
   });
 
   it('promises nothing beyond what is free where the policy forbids it', () => {
@@ -117,7 +124,7 @@ describe('the ledger', () => {
         const taken = new Map<string, number>();
         for (const one of uses) {
           const route = { permanent: [one], temporary: [] };
-          if ('warnings' in ledger.take(route)) taken.set(one.key, (taken.get(one.key) ?? 0) + one.bytes);
+          if ('warnings' in ledger.reserve(route)) taken.set(one.key, (taken.get(one.key) ?? 0) + one.bytes);
         }
         expect(taken.get('pve1/thin') ?? 0).toBeLessThanOrEqual(200 * overcommit);
         expect(taken.get('pve1/thick') ?? 0).toBeLessThanOrEqual(200);
@@ -138,7 +145,7 @@ describe('the ledger', () => {
         const taken = { 'pve2/thin': 0, 'pve3/thin': 0 };
         for (const one of uses.filter(({ key }) => key === 'pve1/thin')) {
           const route = { permanent: [one], temporary: [] };
-          if ('warnings' in ledger.take(route)) taken[one.from] += one.bytes;
+          if ('warnings' in ledger.reserve(route)) taken[one.from] += one.bytes;
         }
         const needed =
           Math.min(taken['pve2/thin'], written['pve2/thin']) +
@@ -152,8 +159,8 @@ describe('the ledger', () => {
 it('what is left of a storage is what is free and promised to nobody', () => {
   const ledger = createSpaceLedger([storage('pve2/pool', { available: 100 * gibibyte })]);
   const permanent = [{ key: 'pve2/pool', bytes: 30 * gibibyte, from: 'pve1/pool', target: 'pve2' }];
-  ledger.take({ permanent, temporary: [] });
-  expect(['pve2/pool', 'pve3/pool'].map((key) => ledger.measureLeft(key))).toEqual([
+  ledger.reserve({ permanent, temporary: [] });
+  expect(['pve2/pool', 'pve3/pool'].map((key) => ledger.getUnreservedBytes(key))).toEqual([
     70 * gibibyte,
     undefined,
   ]);

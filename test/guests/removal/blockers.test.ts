@@ -11,7 +11,7 @@ function makeFacts(change: Partial<RemovalFacts> = {}): RemovalFacts {
     clones: [],
     running: false,
     stop: true,
-    missingRights: [],
+    missingPrivileges: [],
     ...change,
   };
 }
@@ -71,6 +71,8 @@ describe('findObstacle', () => {
 
   it('puts what a person decided before what will pass', () => {
     const all = { isProtected: true, haManaged: true, lock: { name: 'backup', held: true } };
-    expect(findDeletionBlocker(makeFacts({ ...all, missingRights: ['VM.Allocate'] }))?.code).toBe('PROTECTED');
+    expect(findDeletionBlocker(makeFacts({ ...all, missingPrivileges: ['VM.Allocate'] }))?.code).toBe(
+      'PROTECTED',
+    );
   });
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { isClonedFrom } from '../../../src/guests/removal/linked-clones.ts';
 import { formatMarker } from '../../../src/inventory/lineage/marker.ts';
 import { parseDisk } from '../../../src/proxmox/guests/disks.ts';
-import { isClonedFrom } from '../../../src/guests/removal/linked-clones.ts';
 
 const createdAt = 1_720_000_000;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { formatMarker } from '../../../src/inventory/lineage/marker.ts';
 import { dependsOnTemplate } from '../../../src/guests/removal/linked-clones.ts';
+import { formatMarker } from '../../../src/inventory/lineage/marker.ts';
 import { buildGuestConfig } from '../../features/replication/support/inspections.ts';
 
 const inherited = formatMarker({

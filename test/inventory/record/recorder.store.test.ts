@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { formatMarker, type Marker } from '../../../src/inventory/lineage/marker.ts';
-import { scanCluster, type ScannedCluster } from '../support/scan.ts';
-import { createTemplateCache } from '../../../src/inventory/scan/cache.ts';
 import { recordObservation } from '../../../src/inventory/record/recorder.ts';
+import { createTemplateCache } from '../../../src/inventory/scan/cache.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { FakeCluster, fakeTemplate, localStorage } from '../support/fake-cluster.ts';
+import { scanCluster, type ScannedCluster } from '../support/scan.ts';
 import { openTemporaryStore } from '../support/temporary-store.ts';
 
 const host = '10.0.0.1';

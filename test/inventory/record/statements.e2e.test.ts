@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { createTemplateCache } from '../../../src/inventory/scan/cache.ts';
-import { scanCluster } from '../support/scan.ts';
 import { openStore } from '../../../src/store/store.ts';
 import { startPostgres, type PostgresServer } from '../../support/postgres.ts';
 import { watchStatements } from '../../support/watch-statements.ts';
 import { FakeCluster, fakeTemplate, localStorage } from '../support/fake-cluster.ts';
+import { scanCluster } from '../support/scan.ts';
 
 let postgres: PostgresServer;
 const folder = mkdtempSync(join(tmpdir(), 'hub-statements-'));

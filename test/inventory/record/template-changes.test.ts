@@ -1,8 +1,8 @@
 /** What becomes of rows after a scan, row by row. */
 import { describe, expect, it } from 'vitest';
 import type { ClusterObservation, ObservedTemplate } from '../../../src/inventory/observation.ts';
-import type { TemplateRow } from '../../../src/inventory/template-rows.ts';
 import { reconcileTemplates } from '../../../src/inventory/record/template-changes.ts';
+import type { TemplateRow } from '../../../src/inventory/template-rows.ts';
 import { observe, storage, template } from '../../features/replication/plan/support/observed.ts';
 import { templateRow } from '../support/template-row.ts';
 

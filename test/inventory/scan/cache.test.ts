@@ -34,7 +34,7 @@ describe('the guests of a cluster', () => {
     memory.pack();
     memory.delete(100);
     memory.pack();
-    memory.keep(new Set([102, 104, 105]));
+    memory.retainOnly(new Set([102, 104, 105]));
     memory.pack();
     const left = [100, 101, 102, 103, 104, 105].filter((vmid) => memory.get(vmid) !== undefined);
     expect(left).toEqual([102, 104]);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { observeCluster } from '../../../src/inventory/scan/scanner.ts';
-import { computeVisibility } from '../../../src/inventory/scan/cluster-lists.ts';
 import { createTemplateCache } from '../../../src/inventory/scan/cache.ts';
+import { computeVisibility } from '../../../src/inventory/scan/cluster-lists.ts';
+import { observeCluster } from '../../../src/inventory/scan/scanner.ts';
 import { FakeCluster, fakeTemplate, localStorage } from '../support/fake-cluster.ts';
 
 const all = {
@@ -42,7 +42,9 @@ describe('an account that is shown no guests', () => {
 
 describe('an account that is shown some', () => {
   it('is not blind, whatever its rights on the whole are', () => {
-    expect(computeVisibility({ guests: [{ ...guest, tags: [] }], storages: [storage] }, {}, 'lab')).toEqual({});
+    expect(computeVisibility({ guests: [{ ...guest, tags: [] }], storages: [storage] }, {}, 'lab')).toEqual(
+      {},
+    );
   });
 
   it('is told that it is shown no storages, which every node has', () => {

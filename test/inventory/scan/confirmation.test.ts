@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { confirmObservation } from '../../../src/inventory/scan/confirmation.ts';
 import { formatMarker } from '../../../src/inventory/lineage/marker.ts';
-import { observeCluster } from '../../../src/inventory/scan/scanner.ts';
 import { createTemplateCache, type TemplateCache } from '../../../src/inventory/scan/cache.ts';
+import { confirmObservation } from '../../../src/inventory/scan/confirmation.ts';
+import { observeCluster } from '../../../src/inventory/scan/scanner.ts';
 import { FakeCluster, fakeTemplate, localStorage } from '../support/fake-cluster.ts';
 
 let cluster: FakeCluster;

@@ -1,8 +1,8 @@
 /** What follows for each guest from its row in the lists and from its configuration. */
 import { describe, expect, it } from 'vitest';
-import { assembleObservation, type ScanData } from '../../../src/inventory/scan/scanner.ts';
-import type { GuestReadResult } from '../../../src/inventory/scan/guests.ts';
 import { createTemplateCache } from '../../../src/inventory/scan/cache.ts';
+import type { GuestReadResult } from '../../../src/inventory/scan/guests.ts';
+import { assembleObservation, type ScanData } from '../../../src/inventory/scan/scanner.ts';
 import type { GuestResource } from '../../../src/proxmox/endpoints/cluster-resources.ts';
 import { node, template } from '../../features/replication/plan/support/observed.ts';
 

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { formatMarker } from '../../../src/inventory/lineage/marker.ts';
-import { observeCluster } from '../../../src/inventory/scan/scanner.ts';
 import { createTemplateCache, type TemplateCache } from '../../../src/inventory/scan/cache.ts';
+import { observeCluster } from '../../../src/inventory/scan/scanner.ts';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
 import { FakeCluster, fakeTemplate, localStorage } from '../support/fake-cluster.ts';
 

@@ -1,7 +1,7 @@
-import type { Call } from '../../../src/proxmox/http/call.ts';
+import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
 import { ProxmoxError, type ProxmoxErrorCode } from '../../../src/proxmox/errors.ts';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
+import type { Call } from '../../../src/proxmox/http/call.ts';
 
 /** A guest of the fake cluster. `stale` changes what `/cluster/resources` says of it. */
 export interface FakeGuest {

@@ -1,8 +1,8 @@
 import { argv, stdout } from 'node:process';
-import { scanCluster } from './scan.ts';
 import { createTemplateCache } from '../../../src/inventory/scan/cache.ts';
 import { openStore } from '../../../src/store/store.ts';
 import { FakeCluster, fakeTemplate, localStorage } from './fake-cluster.ts';
+import { scanCluster } from './scan.ts';
 
 /** A server's process: scans a cluster of 20 templates so many times. Arguments: database URL, rounds. */
 const [url = '', rounds = '1'] = argv.slice(2);

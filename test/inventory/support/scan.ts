@@ -1,11 +1,11 @@
-import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
-import type { Store } from '../../../src/store/store.ts';
-import type { Clock } from '../../../src/lib/clock.ts';
-import { readTrackedTemplates } from '../../../src/inventory/template-rows.ts';
 import type { ClusterObservation } from '../../../src/inventory/observation.ts';
-import { observeCluster } from '../../../src/inventory/scan/scanner.ts';
 import { recordObservation, type RecordSummary } from '../../../src/inventory/record/recorder.ts';
 import type { TemplateCache } from '../../../src/inventory/scan/cache.ts';
+import { observeCluster } from '../../../src/inventory/scan/scanner.ts';
+import { readTrackedTemplates } from '../../../src/inventory/template-rows.ts';
+import type { Clock } from '../../../src/lib/clock.ts';
+import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
+import type { Store } from '../../../src/store/store.ts';
 
 /** A cluster to be scanned. */
 export interface ScannedCluster {

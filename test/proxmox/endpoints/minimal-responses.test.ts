@@ -3,10 +3,14 @@ import { describe, expect, it } from 'vitest';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
 import { getPermissions } from '../../../src/proxmox/endpoints/access.ts';
 import { listClusterResources } from '../../../src/proxmox/endpoints/cluster-resources.ts';
-import { getClusterCaFingerprint } from '../../../src/proxmox/endpoints/nodes.ts';
-import { getClusterStatus, listMappings, listNodesInMaintenance } from '../../../src/proxmox/endpoints/cluster.ts';
+import {
+  getClusterStatus,
+  listMappings,
+  listNodesInMaintenance,
+} from '../../../src/proxmox/endpoints/cluster.ts';
 import { getFeature, getGuestConfig } from '../../../src/proxmox/endpoints/guest-config.ts';
 import { getGuestStatus, listGuests } from '../../../src/proxmox/endpoints/guests.ts';
+import { getClusterCaFingerprint } from '../../../src/proxmox/endpoints/nodes.ts';
 import { getTaskLog, getTaskStatus, listNodeTasks } from '../../../src/proxmox/endpoints/tasks.ts';
 import { createTestClient } from '../support/recorded.ts';
 
@@ -152,7 +156,11 @@ const calls: Record<
 
 describe.each(Object.entries(calls))('%s', (_name, [call, answers]) => {
   it.each(answers)('%j', async (data, made) => {
-    const { client } = createTestClient(async () => ({ status: 200, reason: 'OK', body: JSON.stringify({ data }) }));
+    const { client } = createTestClient(async () => ({
+      status: 200,
+      reason: 'OK',
+      body: JSON.stringify({ data }),
+    }));
     expect(await call(client)).toMatchObject(Object(made));
   });
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { createFailover, FailoverNode } from '../../../src/proxmox/http/failover.ts';
 import {
   TransportError,
@@ -6,7 +7,6 @@ import {
   type TransportResponse,
 } from '../../../src/proxmox/http/transport.ts';
 import { drive } from '../../../src/simulator/drive.ts';
-import { ManualClock } from '../../../src/lib/manual-clock.ts';
 
 /** What is wrong with a node: nobody listens, its connections break, it never answers, it lost quorum, it reaches no other. */
 type NodeFailure = 'refuses' | 'breaks' | 'hangs' | 'parted' | 'cut off';
@@ -23,7 +23,7 @@ function createNodes(troubles: Record<string, NodeFailure>) {
   const trouble = new Map(Object.entries(troubles));
   const open = (place: string) => {
     const road = {
-      place,
+      endpoint: place,
       transport: async (request: TransportRequest) => {
         const isStatus = request.path === status.path;
         asked.push(isStatus ? `${place} status` : place);
@@ -137,7 +137,11 @@ test('a read that a node cannot pass on is asked of one other; a write is not', 
 });
 
 test('while no node answers two are asked at a time, and in the end each that is back', async () => {
-  const { takeAsked, ask, trouble, clock } = createNodes({ pve1: 'refuses', pve2: 'refuses', pve3: 'refuses' });
+  const { takeAsked, ask, trouble, clock } = createNodes({
+    pve1: 'refuses',
+    pve2: 'refuses',
+    pve3: 'refuses',
+  });
   await expect(ask(get)).rejects.toThrow('refuses');
   expect(takeAsked()).toEqual(['pve1 status', 'pve2 status', 'pve3 status']);
   for (const other of ['pve2', 'pve3', 'pve2']) {

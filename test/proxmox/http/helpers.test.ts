@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { parseEnvelope, parseErrorBody } from '../../../src/proxmox/http/response.ts';
-import { buildPath, encodeForm } from '../../../src/proxmox/http/call.ts';
 import { createLimiter } from '../../../src/lib/concurrency.ts';
 import { ProxmoxError } from '../../../src/proxmox/errors.ts';
+import { buildPath, encodeForm } from '../../../src/proxmox/http/call.ts';
 import { redact } from '../../../src/proxmox/http/requester.ts';
+import { parseEnvelope, parseErrorBody } from '../../../src/proxmox/http/response.ts';
 import { computeRetryDelay } from '../../../src/proxmox/http/retry.ts';
 
 describe('a form', () => {
@@ -26,7 +26,9 @@ describe('a form', () => {
 
 describe('a path', () => {
   test('encodes its parts, so that none can become two', () => {
-    expect(buildPath('nodes', 'pve1', 'tasks', 'UPID:a:b!c/d:')).toBe('/nodes/pve1/tasks/UPID%3Aa%3Ab!c%2Fd%3A');
+    expect(buildPath('nodes', 'pve1', 'tasks', 'UPID:a:b!c/d:')).toBe(
+      '/nodes/pve1/tasks/UPID%3Aa%3Ab!c%2Fd%3A',
+    );
   });
 
   test.each(['', '.', '..'])('has no part "%s"', (part) => {
@@ -71,9 +73,7 @@ describe("the server's words", () => {
   });
 
   test('are found in any body without falling over', () => {
-    fc.assert(
-      fc.property(fc.string(), fc.string(), (reason, body) => void parseErrorBody({ reason, body })),
-    );
+    fc.assert(fc.property(fc.string(), fc.string(), (reason, body) => void parseErrorBody({ reason, body })));
     fc.assert(fc.property(fc.json(), (body) => void parseErrorBody({ reason: 'R', body })));
   });
 });

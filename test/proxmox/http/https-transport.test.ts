@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { createHttpsTransport } from '../../../src/proxmox/http/https-transport.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
+import { createHttpsTransport } from '../../../src/proxmox/http/https-transport.ts';
 
 it('tells of each node that was asked, with the port that is meant where none is named', async () => {
   // Nobody listens on these addresses.

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { MemberDiscovery } from '../../../src/proxmox/http/member-discovery.ts';
 import { ManualClock } from '../../../src/lib/manual-clock.ts';
+import { MemberDiscovery } from '../../../src/proxmox/http/member-discovery.ts';
 
 const request = { method: 'GET', path: '/api2/json/cluster/status', headers: {} } as const;
 
@@ -19,14 +19,14 @@ test('a node that has left the cluster is no way to it any more', async () => {
   const clock = new ManualClock();
   const closed: string[] = [];
   const open = (ip: string) => {
-    return { place: ip, transport: async () => membersResponse(ip), close: () => closed.push(ip) };
+    return { endpoint: ip, transport: async () => membersResponse(ip), close: () => closed.push(ip) };
   };
   const members = new MemberDiscovery({ clock, tls: { mode: 'system' }, open });
   await members.watch(open('10.0.0.1')).transport(request);
   const learn = async (...ips: string[]) => {
     await clock.advance(3_600_000);
-    await members.learn(request, membersResponse(...ips), async () => membersResponse());
-    return members.ways.length;
+    await members.discover(request, membersResponse(...ips), async () => membersResponse());
+    return members.nodes.length;
   };
   expect(await learn('10.0.0.1', '10.0.0.2', '10.0.0.3')).toBe(2);
   expect(await learn('10.0.0.1', '10.0.0.2')).toBe(1);

@@ -1,6 +1,12 @@
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { checkRowLimit, checkValueLimit, decodeBody, responseLimits, truncate } from '../../../src/proxmox/http/response.ts';
+import {
+  checkRowLimit,
+  checkValueLimit,
+  decodeBody,
+  responseLimits,
+  truncate,
+} from '../../../src/proxmox/http/response.ts';
 
 it.each([',', '{', '['])('an answer holds at most four million values: %s', (begin) => {
   const most = begin.repeat(responseLimits.values);
@@ -16,7 +22,11 @@ it('a list has at most a hundred thousand rows, and what is no list has none', (
 });
 
 it('a text is cut only where it is too long, and marked', () => {
-  expect([truncate('abc', 3), truncate('abcd', 3), truncate('x'.repeat(2001)).length]).toEqual(['abc', 'abc…', 2001]);
+  expect([truncate('abc', 3), truncate('abcd', 3), truncate('x'.repeat(2001)).length]).toEqual([
+    'abc',
+    'abc…',
+    2001,
+  ]);
 });
 
 const text = '{"data":"ü"}';

@@ -2,10 +2,14 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import { setImmediate } from 'node:timers/promises';
 import { generate } from 'selfsigned';
-import { fetchServerCertificate } from '../../../src/proxmox/http/tls.ts';
-import { createProxmoxClient, type ProxmoxClient, type ProxmoxClientOptions } from '../../../src/proxmox/client.ts';
-import type { ProxmoxConnection } from '../../../src/proxmox/http/connection.ts';
 import { systemClock, type Clock } from '../../../src/lib/clock.ts';
+import {
+  createProxmoxClient,
+  type ProxmoxClient,
+  type ProxmoxClientOptions,
+} from '../../../src/proxmox/client.ts';
+import type { ProxmoxConnection } from '../../../src/proxmox/http/connection.ts';
+import { fetchServerCertificate } from '../../../src/proxmox/http/tls.ts';
 
 export interface ReceivedRequest {
   method: string;

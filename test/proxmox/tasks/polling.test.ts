@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { isProxmoxError } from '../../../src/proxmox/errors.ts';
 import type { TransportResponse } from '../../../src/proxmox/http/transport.ts';
-import { waitForTask, type TaskProgress, type TaskResult, type WaitForTaskOptions } from '../../../src/proxmox/tasks/polling.ts';
+import {
+  waitForTask,
+  type TaskProgress,
+  type TaskResult,
+  type WaitForTaskOptions,
+} from '../../../src/proxmox/tasks/polling.ts';
 import { createTestClient } from '../support/recorded.ts';
 
 const upid = 'UPID:pve1:0035D677:03AB00C3:66DC5987:qmclone:9000:hub@pve!t:';
@@ -82,17 +87,17 @@ describe('waiting survives', () => {
   test('a node that is silent for a while', async () => {
     const silent = Array<TransportResponse>(30).fill(nodeDown);
     const told: string[] = [];
-    const onSilence = (reason: string) => void told.push(reason);
+    const onUnreachable = (reason: string) => void told.push(reason);
     const statuses = [running, ...silent, running, ...silent, ended('OK')];
-    const { result } = await run(statuses, [], { onSilence });
+    const { result } = await run(statuses, [], { onUnreachable });
     expect(result.outcome).toBe('ok');
     expect(told).toEqual(['No route to host', 'No route to host']);
   });
 
   test('a node that is silent from the start, and says so', async () => {
     const told: string[] = [];
-    const onSilence = (reason: string) => void told.push(reason);
-    expect((await run([nodeDown, ended('OK')], [], { onSilence })).result.outcome).toBe('ok');
+    const onUnreachable = (reason: string) => void told.push(reason);
+    expect((await run([nodeDown, ended('OK')], [], { onUnreachable })).result.outcome).toBe('ok');
     expect(told).toEqual(['No route to host']);
   });
 
@@ -119,7 +124,7 @@ describe('waiting ends without knowing', () => {
   });
 
   test('when the node stays silent', async () => {
-    const { result } = await run([running, nodeDown], [], { silenceLimitMs: 60_000 });
+    const { result } = await run([running, nodeDown], [], { unreachableTimeoutMs: 60_000 });
     expect(result).toMatchObject({
       outcome: 'unknown',
       failure: { code: 'NODE_UNREACHABLE', retryable: 'unknown-outcome' },
@@ -141,7 +146,9 @@ test('waiting can be given up', async () => {
   await expect(waiting).rejects.toThrow('enough');
 });
 
-type RunOptions = Pick<WaitForTaskOptions, 'signal' | 'silenceLimitMs' | 'onSilence'> & { growing?: boolean };
+type RunOptions = Pick<WaitForTaskOptions, 'signal' | 'unreachableTimeoutMs' | 'onUnreachable'> & {
+  growing?: boolean;
+};
 
 /** Runs to the end on a driven clock. The last status is repeated for ever; a growing log shows one line more a poll. */
 async function run(

@@ -2,8 +2,8 @@ import { afterEach, expect, it } from 'vitest';
 import { createAuditLog } from '../../../src/access/audit-log.ts';
 import { systemCaller, type Role } from '../../../src/access/caller.ts';
 import { createTokenService } from '../../../src/access/token-service.ts';
-import type { Store } from '../../../src/store/store.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { FakeReplicator } from '../../graphql/fake-replicator.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 import { apiToken } from './callers.ts';
@@ -115,7 +115,7 @@ it('logs each audit event', async () => {
   const logger = { info: (fields: object) => void lines.push(fields), warn: () => undefined };
   const book = createAuditLog({ store: hub.store, clock: systemClock, logger });
   const asked = { caller: systemCaller, origin: null, what: 'scanCluster', input: { clusterId: 'lab' } };
-  await book.follow(
+  await book.record(
     asked,
     async () => 5,
     () => ({ outcome: 'DONE' }),

@@ -1,8 +1,8 @@
 import { generateKeyPair, SignJWT } from 'jose';
-import { createTokenService } from '../../../src/access/token-service.ts';
 import type { Role } from '../../../src/access/caller.ts';
-import type { Store } from '../../../src/store/store.ts';
+import { createTokenService } from '../../../src/access/token-service.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { audience, type TestIssuer } from '../../support/issuer.ts';
 
 /** Whoever asks, and what they may. */

@@ -17,7 +17,10 @@ function writeFamily(clusterId: string): string {
 }
 
 /** Adds of everything something to a cluster; names and texts of it have the cluster's id in them. */
-export async function addAccessFixtures({ prisma, changes }: Store, clusterId: string): Promise<AccessFixtures> {
+export async function addAccessFixtures(
+  { prisma, changes }: Store,
+  clusterId: string,
+): Promise<AccessFixtures> {
   const cursor = await changes.findEnd();
   const { host: clusterIp } = await prisma.cluster.findUniqueOrThrow({ where: { id: clusterId } });
   const node = `node-of-${clusterId}`;

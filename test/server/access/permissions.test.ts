@@ -1,17 +1,17 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { createSchema } from '../../../src/graphql/schema/index.ts';
-import { createLogger } from '../../../src/telemetry/logger.ts';
-import { createHttpApp } from '../../../src/server/app.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
+import { createHttpApp } from '../../../src/server/app.ts';
+import { createLogger } from '../../../src/telemetry/logger.ts';
 import { startIssuer, type TestIssuer } from '../../support/issuer.ts';
 import { createOidcConfig } from '../auth/oidc-config.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 import { apiToken, createCallers, type TestCaller } from './callers.ts';
 import { mutations, queries, routes, subscriptions } from './documents.ts';
-import { stubErrorCode, createStubServices } from './stub-services.ts';
-import { readPermissionTable, type PermissionRow } from './permission-table.ts';
 import { addAccessFixtures, type AccessFixtures } from './fixtures.ts';
+import { readPermissionTable, type PermissionRow } from './permission-table.ts';
+import { stubErrorCode, createStubServices } from './stub-services.ts';
 
 const table = readPermissionTable();
 const schema = createSchema();

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { createTokenService } from '../../../src/access/token-service.ts';
-import { openStore, type Store } from '../../../src/store/store.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
+import { openStore, type Store } from '../../../src/store/store.ts';
 import { startPostgres, type PostgresServer } from '../../support/postgres.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 import { addAccessFixtures } from './fixtures.ts';

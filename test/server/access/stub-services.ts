@@ -1,6 +1,6 @@
 import type { Services } from '../../../src/graphql/services.ts';
-import { JobEvents } from '../../../src/jobs/events.ts';
 import { JobError } from '../../../src/jobs/errors.ts';
+import { JobEvents } from '../../../src/jobs/events.ts';
 
 /** What a mutation answers that was let through to its service. */
 export const stubErrorCode = 'STOPPED';
@@ -11,7 +11,7 @@ export function createStubServices(): Services {
   return {
     replicator: {
       events: new JobEvents(),
-      findHolds: async () => new Map(),
+      findRunWaits: async () => new Map(),
       readPolicies: async () => new Map(),
       readSchedule: async () => ({ scanMs: 0, runMs: 0, nextScanAt: undefined, nextRunAt: undefined }),
       cancel: reach,
@@ -36,8 +36,8 @@ export function createStubServices(): Services {
       registerClassTemplate: reach,
       resetStudent: reach,
     },
-    doctor: { examine: reach },
-    links: { list: async () => [], plan: reach, reset: reach, set: reach, tryOut: reach },
+    doctor: { diagnose: reach },
+    links: { list: async () => [], plan: reach, reset: reach, set: reach, preview: reach },
     families: { promote: reach, remove: reach, revoke: reach, rollback: reach, save: reach },
     webhooks: { create: reach, update: reach, remove: reach, test: reach },
     tokens: { create: reach, revoke: reach, rotate: reach },

@@ -3,12 +3,12 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { Role } from '../../../src/access/caller.ts';
 import { createTokenService, type IssuedToken } from '../../../src/access/token-service.ts';
-import type { Store } from '../../../src/store/store.ts';
 import { systemClock, type Clock } from '../../../src/lib/clock.ts';
+import type { Store } from '../../../src/store/store.ts';
 import { startHub, type StartedHub, type StartOptions } from '../start-hub.ts';
 import { apiToken } from './callers.ts';
-import { createStubServices } from './stub-services.ts';
 import { addAccessFixtures } from './fixtures.ts';
+import { createStubServices } from './stub-services.ts';
 
 const hubs: StartedHub[] = [];
 afterEach(async () => {

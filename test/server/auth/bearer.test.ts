@@ -82,7 +82,11 @@ describe('a bearer token of the issuer', () => {
   it('is refused when it expires, though it was good a moment before', async () => {
     let now = Date.now();
     const clock = { now: () => now, sleep: () => new Promise<void>(() => undefined) };
-    const other = await startHub({ settings: { apiToken, signOn: createOidcConfig(issuer) }, clock, empty: true });
+    const other = await startHub({
+      settings: { apiToken, signOn: createOidcConfig(issuer) },
+      clock,
+      empty: true,
+    });
     const token = await issuer.sign(admin);
     const first = await whoAsks(token, other);
     now += 66_000;
@@ -175,7 +179,11 @@ it('an issuer that is away is told once; others are served, and it is asked agai
     },
   });
   const logger = createLogger({ level: 'info', format: 'json', output });
-  const other = await startHub({ settings: { apiToken, signOn: createOidcConfig(gone) }, logger, empty: true });
+  const other = await startHub({
+    settings: { apiToken, signOn: createOidcConfig(gone) },
+    logger,
+    empty: true,
+  });
   const token = await gone.sign(admin);
   const told = () => lines.filter((line) => line.includes('issuer of single sign-on'));
   expect([(await whoAsks(token, other)).status, (await whoAsks(token, other)).status]).toEqual([503, 503]);

@@ -228,7 +228,7 @@ describe('a cookie', () => {
       good.slice(0, 40),
       open,
       `sealed:v1:x:${btoa(open)}`,
-      hub.store.vault.seal(open),
+      hub.store.vault.encrypt(open),
     ];
     for (const other of others) {
       browser.cookies.set(name, encodeURIComponent(other));

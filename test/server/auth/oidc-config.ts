@@ -3,7 +3,10 @@ import { Secret } from '../../../src/config/secret.ts';
 import { audience, client, type TestIssuer } from '../../support/issuer.ts';
 
 /** A hub's settings for the issuer of the tests. */
-export function createOidcConfig({ url }: Pick<TestIssuer, 'url'>, changes: Partial<OidcConfig> = {}): OidcConfig {
+export function createOidcConfig(
+  { url }: Pick<TestIssuer, 'url'>,
+  changes: Partial<OidcConfig> = {},
+): OidcConfig {
   return {
     issuer: url,
     audience: [audience],

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { copyStore } from '../../../src/store/copy.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
+import { copyStore } from '../../../src/store/copy.ts';
 import { apiToken } from '../access/callers.ts';
 import { startHub, type StartedHub, type StartOptions } from '../start-hub.ts';
 

@@ -64,7 +64,7 @@ test('an answer that was begun before all was forgotten is given, and not kept',
     maxBytes: 10_000,
   });
   const reply = { status: 200, headers: {}, body: 'x', keep: true, models: ['Template'] };
-  const answer = async (work = async () => reply) => cache.answer('key', work);
+  const answer = async (work = async () => reply) => cache.compute('key', work);
   await answer();
   const forgetting = async () => {
     cache.clear();

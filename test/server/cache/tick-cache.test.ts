@@ -8,9 +8,9 @@ function count() {
 }
 
 test('requests of one turn ask once', async () => {
-  const { current, takeIn } = count();
+  const { current, onRequest } = count();
   const answers = [1, 2, 3].map(() => {
-    takeIn();
+    onRequest();
     return current();
   });
   expect(answers).toEqual([1, 1, 1]);
@@ -19,11 +19,11 @@ test('requests of one turn ask once', async () => {
 });
 
 test('a request is never told what was asked for after the last turn’s requests', async () => {
-  const { current, takeIn } = count();
-  takeIn();
+  const { current, onRequest } = count();
+  onRequest();
   // Where Node goes on with what waited for the end of the turn.
   await nextTurn();
   expect(current()).toBe(1);
-  takeIn();
+  onRequest();
   expect(current()).toBe(2);
 });

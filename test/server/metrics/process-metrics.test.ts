@@ -5,7 +5,7 @@ import { createServerMetrics } from '../../../src/server/metrics/server-metrics.
 it('two servers of a process both tell what it takes, and each counts its own', async () => {
   const [first, second] = [1, 2].map(() => createServerMetrics(new Registry(), async () => undefined));
   first?.countLookup('hit');
-  const texts = [(await first?.write())?.text, (await second?.write())?.text];
+  const texts = [(await first?.render())?.text, (await second?.render())?.text];
   for (const text of texts) expect(text?.match(/^process_cpu_seconds_total /gm)).toHaveLength(1);
   const hits = texts.map(
     (text) => /^template_hub_answer_lookups_total\{outcome="hit"\} (\d)/m.exec(text ?? '')?.[1],

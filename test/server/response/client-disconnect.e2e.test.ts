@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { createLogger } from '../../../src/telemetry/logger.ts';
+import { systemClock } from '../../../src/lib/clock.ts';
 import { createHubServer } from '../../../src/server/server.ts';
 import { openStore, type Store } from '../../../src/store/store.ts';
-import { systemClock } from '../../../src/lib/clock.ts';
+import { createLogger } from '../../../src/telemetry/logger.ts';
 import { startPostgres } from '../../support/postgres.ts';
 import { sqlPlanner } from '../../support/sql-planner.ts';
 

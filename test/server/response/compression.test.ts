@@ -1,8 +1,8 @@
 import { request as sendRequest, type IncomingHttpHeaders } from 'node:http';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { negotiateEncoding } from '../../../src/server/response/compression.ts';
 import { createCachedResponse } from '../../../src/server/cache/response-cache.ts';
+import { negotiateEncoding } from '../../../src/server/response/compression.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 
 let hub: StartedHub;
@@ -65,12 +65,16 @@ test.each([
 
 test('an answer that is kept is compressed once', () => {
   const headers = { 'content-type': 'application/json' };
-  const known = createCachedResponse({ status: 200, headers, body: JSON.stringify(Array(1000).fill('the same')) });
-  const form = known.inForm('br');
+  const known = createCachedResponse({
+    status: 200,
+    headers,
+    body: JSON.stringify(Array(1000).fill('the same')),
+  });
+  const form = known.getVariant('br');
   expect(form.head.headers['content-encoding']).toBe('br');
-  expect(known.inForm('gzip, br')).toBe(form);
-  expect(known.inForm('gzip')).not.toBe(form);
-  expect(known.inForm('gzip')).toBe(known.inForm('gzip, deflate'));
+  expect(known.getVariant('gzip, br')).toBe(form);
+  expect(known.getVariant('gzip')).not.toBe(form);
+  expect(known.getVariant('gzip')).toBe(known.getVariant('gzip, deflate'));
 });
 
 test('small answers and streams are sent as they are', async () => {

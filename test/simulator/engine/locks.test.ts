@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { LockTable } from '../../../src/simulator/engine/locks.ts';
 import { ManualClock } from '../../../src/lib/manual-clock.ts';
+import { LockTable } from '../../../src/simulator/engine/locks.ts';
 
 describe('locks', () => {
   test('shared holders go together, an exclusive one waits for all of them', async () => {

@@ -10,7 +10,7 @@ export async function captureHeaders(
   let captured = {};
   await attemptDelivery({
     webhook: { url: 'http://127.0.0.1/hook', secret },
-    vault: { open: (stored) => stored },
+    vault: { decrypt: (stored) => stored },
     send: async ({ headers }) => {
       captured = headers;
       return { status: 204 };

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Prisma, Webhook, WebhookDelivery } from '../../../prisma/generated/sqlite/client.ts';
-import { openStore, type Store } from '../../../src/store/store.ts';
 import { ManualClock } from '../../../src/lib/manual-clock.ts';
+import { openStore, type Store } from '../../../src/store/store.ts';
 import {
   createWebhookSender,
   type WebhookSender,

@@ -65,7 +65,10 @@ async function readRequest(request: IncomingMessage): Promise<ReceivedRequest> {
 }
 
 /** Checks a signature as a receiver does; written apart from the sender, by the documentation alone. */
-export function isSigned({ headers, body }: Pick<ReceivedRequest, 'headers' | 'body'>, secret: string): boolean {
+export function isSigned(
+  { headers, body }: Pick<ReceivedRequest, 'headers' | 'body'>,
+  secret: string,
+): boolean {
   const content = [headers['webhook-id'], headers['webhook-timestamp'], body].map(String).join('.');
   return (
     headers['webhook-signature'] === `v1,${createHmac('sha256', secret).update(content).digest('base64')}`

@@ -1,13 +1,13 @@
 import type { Command } from 'commander';
-import { graphql } from '../../api/graphql.ts';
 import { throwOnUserErrors } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
-import { classFields, describeClasses, findClass, listClasses, describeClassDetails } from './view.ts';
-import { CommandFailed } from '../../errors.ts';
-import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { graphql } from '../../api/graphql.ts';
 import { parsePositiveInt, parseVmidArgument } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
+import { CommandFailed } from '../../errors.ts';
+import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { registerClassOperations } from './operations.ts';
+import { classFields, describeClasses, findClass, listClasses, describeClassDetails } from './view.ts';
 
 interface CreateOptions extends ApiOptions {
   readonly cluster: string;
@@ -95,7 +95,7 @@ async function createClass(name: string, options: CreateOptions, surroundings: C
   const given = { teacher, students, nodes: node, pool, namePattern: pattern, teacherMachine, start };
   const input = { name, clusterId: cluster, sourceVmid: source, ...given };
   const answer = await withApi(options, { ...surroundings, needsClusters: true }, (api) =>
-    api.ask(createDocument, { input }),
+    api.request(createDocument, { input }),
   );
   throwOnUserErrors(answer.createClass.userErrors);
   const made = answer.createClass.class;

@@ -1,15 +1,15 @@
 import type { Command } from 'commander';
-import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
-import { classFields, classPlanFields, describeClassPlan, findClass, describeClassDetails } from './view.ts';
-import { CommandFailed } from '../../errors.ts';
-import { confirmByName } from '../../confirmation.ts';
-import { addWatchOptions, followRuns, assertRunsSucceeded } from '../replication/run-watcher.ts';
-import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { parsePositiveInt } from '../../arguments.ts';
-import { runFields } from '../replication/run-view.ts';
+import { confirmByName } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
+import { CommandFailed } from '../../errors.ts';
+import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { runFields } from '../replication/run-view.ts';
+import { addWatchOptions, followRuns, assertRunsSucceeded } from '../replication/run-watcher.ts';
+import { classFields, classPlanFields, describeClassPlan, findClass, describeClassDetails } from './view.ts';
 
 interface OperationOptions extends ApiOptions {
   readonly dryRun?: boolean;
@@ -132,14 +132,15 @@ export function registerClassOperations(group: Command, surroundings: CliContext
     .option('--full-clones', 'allow full copies where linked clones cannot be made')
     .action((classId: number, options: OperationOptions) => {
       const input = { classId, students: options.students, allowFullClones: options.fullClones };
-      const send: ClassOperation['send'] = (api, flags) => api.ask(deployDocument, { input: { ...input, ...flags } });
+      const send: ClassOperation['send'] = (api, flags) =>
+        api.request(deployDocument, { input: { ...input, ...flags } });
       return runOperation({ classId, send }, options, surroundings);
     });
   addOperation(group, 'add-students', 'machines for more students')
     .argument('<count>', 'how many more', parsePositiveInt)
     .action((classId: number, count: number, options: OperationOptions) => {
       const send: ClassOperation['send'] = (api, flags) =>
-        api.ask(addDocument, { input: { classId, count, ...flags } });
+        api.request(addDocument, { input: { classId, count, ...flags } });
       return runOperation({ classId, send }, options, surroundings);
     });
   addOperation(group, 'reset', "replace students' machines by fresh ones")
@@ -148,13 +149,15 @@ export function registerClassOperations(group: Command, surroundings: CliContext
     .option(...yesOption)
     .action((classId: number, numbers: number[], options: OperationOptions) => {
       const input = { classId, numbers, refreshBase: options.refreshBase ?? false };
-      const send: ClassOperation['send'] = (api, flags) => api.ask(resetDocument, { input: { ...input, ...flags } });
+      const send: ClassOperation['send'] = (api, flags) =>
+        api.request(resetDocument, { input: { ...input, ...flags } });
       return runOperation({ classId, send, removes: numbers }, options, surroundings);
     });
   addOperation(group, 'delete', 'remove what was made for a class; everything else stays')
     .option(...yesOption)
     .action((classId: number, options: OperationOptions) => {
-      const send: ClassOperation['send'] = (api, flags) => api.ask(deleteDocument, { input: { classId, ...flags } });
+      const send: ClassOperation['send'] = (api, flags) =>
+        api.request(deleteDocument, { input: { classId, ...flags } });
       return runOperation({ classId, send, removes: [] }, options, surroundings);
     });
 }
@@ -173,7 +176,11 @@ function collectCounts(text: string, before: readonly number[] | undefined): num
   return [...(before ?? []), parsePositiveInt(text)];
 }
 
-async function runOperation(work: ClassOperation, options: OperationOptions, surroundings: CliContext): Promise<void> {
+async function runOperation(
+  work: ClassOperation,
+  options: OperationOptions,
+  surroundings: CliContext,
+): Promise<void> {
   await withApi(options, { ...surroundings, runsJobs: true }, async (api) => {
     const confirm = await confirmOperation(api, work, { options, surroundings });
     const flags = { dryRun: options.dryRun ?? false, ...(confirm !== undefined && { confirm }) };
@@ -201,12 +208,12 @@ async function confirmOperation(
   const { name, machines } = found;
   const students = removes.map((number) => machines.find((machine) => machine.number === number)?.name);
   const [only, ...others] = students.flatMap((student) => student ?? []);
-  const what =
+  const action =
     removes.length === 0
       ? `remove all that was made for class ${name}`
       : `replace ${students.length} machines of class ${name}`;
   const names = only !== undefined && others.length === 0 ? [name, only] : [name];
-  await confirmByName({ options, what, names }, surroundings);
+  await confirmByName({ options, action, names }, surroundings);
   return name;
 }
 

@@ -6,7 +6,7 @@ import { styled, type Line } from '../../output/text.ts';
 import type { Block } from '../../output/writer.ts';
 
 /** What a class was to be rid of and is not: fields of the API's `Class`. */
-export const leftoverFields = graphql(`
+const leftoverFields = graphql(`
   fragment HangingFields on Class {
     leaving {
       role
@@ -30,7 +30,7 @@ export const leftoverFields = graphql(`
 type LeftoverGuests = ResultOf<typeof leftoverFields>;
 
 /** As rows of the table of a class's guests. */
-export function leftoverRows({ leaving, halfMade }: LeftoverGuests): Cell[][] {
+function leftoverRows({ leaving, halfMade }: LeftoverGuests): Cell[][] {
   return [
     ...leaving.map(({ role, number, name, vmid, node }): Cell[] => [
       role.toLowerCase(),
@@ -45,7 +45,7 @@ export function leftoverRows({ leaving, halfMade }: LeftoverGuests): Cell[][] {
 }
 
 /** Why each of them is still there. */
-export function leftoverWarnings({ leaving, halfMade }: LeftoverGuests): Line[] {
+function leftoverWarnings({ leaving, halfMade }: LeftoverGuests): Line[] {
   return [
     ...leaving.map(({ vmid, reasonCode, reason }) =>
       warningLine(reason === null ? `${vmid} is to go` : `${vmid} is to go: ${reasonCode ?? ''}: ${reason}`),
@@ -147,7 +147,7 @@ export async function listClasses(api: ApiClient): Promise<ClassView[]> {
     `,
     [classFields],
   );
-  return (await api.ask(document, {})).classes;
+  return (await api.request(document, {})).classes;
 }
 
 /** One class by its number, or null. */
@@ -162,7 +162,7 @@ export async function findClass(api: ApiClient, databaseId: number): Promise<Cla
     `,
     [classFields],
   );
-  return (await api.ask(document, { databaseId })).class;
+  return (await api.request(document, { databaseId })).class;
 }
 
 /** Classes for people: a table, and how many machines they have. */

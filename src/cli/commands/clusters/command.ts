@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
-import { describeClusterNotes, describeClusters, listClusters } from './view.ts';
-import { writeBlocks, writeJson } from '../../output/writer.ts';
 import type { CliContext } from '../../context.ts';
+import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { registerPin } from './pin.ts';
 import { registerProbe } from './probe.ts';
+import { describeClusterNotes, describeClusters, listClusters } from './view.ts';
 
 /** `hub cluster …`: which clusters there are, and how to reach them. */
 export function registerCluster(program: Command, surroundings: CliContext): void {

@@ -1,19 +1,19 @@
 import type { Command } from 'commander';
 import type { ClusterConfig } from '../../../config/config.ts';
-import { withDiagnosticClient } from '../../../features/doctor/client.ts';
-import { didYouMean } from '../../../lib/suggestions.ts';
+import { withDiagnosticClient } from '../../../features/doctor/index.ts';
 import { parseEndpoint, type Endpoint } from '../../../lib/endpoint.ts';
-import { fetchServerCertificate, type ServerCertificate } from '../../../proxmox/http/tls.ts';
-import { TransportError } from '../../../proxmox/http/transport.ts';
+import { didYouMean } from '../../../lib/suggestions.ts';
 import { listClusterResources, type ClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { getVersion } from '../../../proxmox/endpoints/nodes.ts';
-import { addStoreOptions, loadSettings, type SettingOptions } from '../../settings.ts';
-import { writeBlocks, writeJson, writeLine, type Block } from '../../output/writer.ts';
-import { createTable } from '../../output/table.ts';
-import { formatBytes } from '../../output/format.ts';
-import { CommandFailed, UsageError } from '../../errors.ts';
-import type { CliContext } from '../../context.ts';
+import { fetchServerCertificate, type ServerCertificate } from '../../../proxmox/http/tls.ts';
+import { TransportError } from '../../../proxmox/http/transport.ts';
 import { parsePortArgument } from '../../arguments.ts';
+import type { CliContext } from '../../context.ts';
+import { CommandFailed, UsageError } from '../../errors.ts';
+import { formatBytes } from '../../output/format.ts';
+import { createTable } from '../../output/table.ts';
+import { writeBlocks, writeJson, writeLine, type Block } from '../../output/writer.ts';
+import { addStoreOptions, loadSettings, type SettingOptions } from '../../settings.ts';
 
 interface ProbeOptions extends SettingOptions {
   readonly pvePort?: number;

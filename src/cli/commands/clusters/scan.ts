@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
-import { graphql } from '../../api/graphql.ts';
 import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
-import { clusterFields, describeClusters, listClusters, type ClusterView } from './view.ts';
+import { graphql } from '../../api/graphql.ts';
+import type { CliContext } from '../../context.ts';
 import { CommandFailed, noClustersError } from '../../errors.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
-import type { CliContext } from '../../context.ts';
+import { clusterFields, describeClusters, listClusters, type ClusterView } from './view.ts';
 
 interface ScanOptions extends ApiOptions {
   readonly cluster?: string;
@@ -58,7 +58,7 @@ export async function scanClusters(api: ApiClient, clusterId?: string): Promise<
 }
 
 async function scanCluster(api: ApiClient, clusterId: string): Promise<ScanOutcome> {
-  const answer = await api.ask(scanDocument, { input: { clusterId } });
+  const answer = await api.request(scanDocument, { input: { clusterId } });
   const { cluster, userErrors } = answer.scanCluster;
   const isUnreachable = userErrors[0]?.code === 'CLUSTER_UNREACHABLE';
   if (!isUnreachable) throwOnUserErrors(userErrors);

@@ -49,7 +49,7 @@ export async function listClusters(api: ApiClient): Promise<ClusterView[]> {
     `,
     [clusterFields],
   );
-  return (await api.ask(document, {})).clusters;
+  return (await api.request(document, {})).clusters;
 }
 
 /** Clusters for people: a table, and how much there is of everything. */

@@ -26,11 +26,7 @@ export function registerBackup(program: Command, surroundings: CliContext): void
   );
 }
 
-async function backUp(
-  file: string,
-  options: BackupCommandOptions,
-  surroundings: CliContext,
-): Promise<void> {
+async function backUp(file: string, options: BackupCommandOptions, surroundings: CliContext): Promise<void> {
   const location = findDatabase(surroundings, options);
   if (location.provider === 'postgresql') throw usePostgresqlToolError('pg_dump', location.url, file);
   const { backUpSqlite } = await import('../../../store/sqlite/backup.ts');
@@ -84,7 +80,7 @@ async function restore(
 }
 
 /** PostgreSQL brings tools of its own: which of them to call, and how. The password is left out. */
-export function usePostgresqlToolError(tool: 'pg_dump' | 'pg_restore', url: string, file: string): CommandFailed {
+function usePostgresqlToolError(tool: 'pg_dump' | 'pg_restore', url: string, file: string): CommandFailed {
   const place = `"${stripPassword(url)}"`;
   const words =
     tool === 'pg_dump'

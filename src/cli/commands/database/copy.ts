@@ -1,15 +1,15 @@
 import { existsSync, statSync } from 'node:fs';
 import type { Command } from 'commander';
+import type { Clock } from '../../../lib/clock.ts';
 import { redactUrl, urlContainsSecret } from '../../../lib/url-redaction.ts';
 import { getKeyFilePath } from '../../../lib/vault.ts';
 import type { DatabaseLocation } from '../../../store/database-url.ts';
 import type { Store } from '../../../store/store.ts';
-import type { Clock } from '../../../lib/clock.ts';
-import { CommandFailed, UsageError } from '../../errors.ts';
-import { findDatabase } from '../../settings.ts';
-import { writeJson, writeLine } from '../../output/writer.ts';
 import type { CliContext } from '../../context.ts';
+import { CommandFailed, UsageError } from '../../errors.ts';
 import { pluralize } from '../../output/format.ts';
+import { writeJson, writeLine } from '../../output/writer.ts';
+import { findDatabase } from '../../settings.ts';
 
 interface DbCopyOptions {
   readonly from?: string;

@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
 import { loadStoreConfig } from '../../../config/loader.ts';
-import { CommandFailed } from '../../errors.ts';
-import { addStoreOptions, overrideEnvironment, type SettingOptions } from '../../settings.ts';
-import { writeJson, writeLine } from '../../output/writer.ts';
 import type { CliContext } from '../../context.ts';
+import { CommandFailed } from '../../errors.ts';
 import { pluralize } from '../../output/format.ts';
+import { writeJson, writeLine } from '../../output/writer.ts';
+import { addStoreOptions, overrideEnvironment, type SettingOptions } from '../../settings.ts';
 
 interface SecretOptions extends SettingOptions {
   readonly json?: boolean;
@@ -41,7 +41,7 @@ async function rotateKey(options: SecretOptions, surroundings: CliContext): Prom
   const keys = secretKeys.map((key) => key.reveal());
   const store = await openStore({ url: databaseUrl, folder, mustExist: true, secretKeys: keys });
   try {
-    if (!store.vault.isClosed)
+    if (!store.vault.canEncrypt)
       throw new CommandFailed('NO_KEY', 'there is no key: set SECRET_KEY (openssl rand -hex 32)');
     store.vault.rotate?.();
     const { sealed, unreadable } = await encryptWebhookSecrets(store);

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import { UsageError } from '../../errors.ts';
 import { parsePortArgument } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
+import { UsageError } from '../../errors.ts';
 import type { DemoOptions } from './runner.ts';
 
 /** `hub demo`: simulated clusters and a server on them. */

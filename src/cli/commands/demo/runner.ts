@@ -1,10 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
+import { measureStep, type StepRow } from '../../../jobs/index.ts';
 import { startSimulator } from '../../../simulator/simulator.ts';
+import type { Store } from '../../../store/store.ts';
+import { waitForAbort, type CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
-import { writeBlocks, writeJson, writeLine } from '../../output/writer.ts';
 import { pluralize } from '../../output/format.ts';
 import { createProgressView, formatStepTarget, type ProgressView } from '../../output/progress.ts';
-import { waitForAbort, type CliContext } from '../../context.ts';
+import { writeBlocks, writeJson, writeLine } from '../../output/writer.ts';
+import { createScaledClock } from './scaled-clock.ts';
+import { openDemoDirectory, startDemoServer, type DemoDirectory, type DemoServer } from './server.ts';
 import {
   countDemo,
   countBlocked,
@@ -13,11 +17,6 @@ import {
   type DemoCounts,
   type BlockedCounts,
 } from './summary.ts';
-import type { StepRow } from '../../../jobs/rows.ts';
-import type { Store } from '../../../store/store.ts';
-import { measureStep } from '../../../jobs/progress.ts';
-import { openDemoDirectory, startDemoServer, type DemoDirectory, type DemoServer } from './server.ts';
-import { createScaledClock } from './scaled-clock.ts';
 
 export interface DemoOptions {
   /** The server's port; 0 for any free one. */
@@ -45,10 +44,17 @@ interface Demo {
 /** Starts the simulated clusters and the server on them, and stays until it is asked to end or everything is settled. */
 export async function runDemo(options: DemoOptions, surroundings: CliContext): Promise<void> {
   const isAwaited = options.exitWhenSettled ?? false;
-  const place = openDemoDirectory({ folder: surroundings.folder, given: options.folder, temporary: isAwaited });
+  const place = openDemoDirectory({
+    folder: surroundings.folder,
+    given: options.folder,
+    temporary: isAwaited,
+  });
   try {
     const world = await place.readWorld();
-    const clock = createScaledClock(surroundings.clock, isAwaited ? speedFactors.awaited : speedFactors.watched);
+    const clock = createScaledClock(
+      surroundings.clock,
+      isAwaited ? speedFactors.awaited : speedFactors.watched,
+    );
     const running = await startSimulator({
       world,
       host: '127.0.0.1',
@@ -63,13 +69,13 @@ export async function runDemo(options: DemoOptions, surroundings: CliContext): P
       await (isAwaited ? settleTwice(demo) : runInteractive(demo));
     } finally {
       // A task that is cut off leaves a lock behind that only root could take off, as in real life.
-      clock.hasten(speedFactors.ending);
+      clock.setSpeed(speedFactors.ending);
       await running.simulator.control({ do: 'wait-all-tasks' });
       place.saveWorld(running.simulator.snapshot());
       await running.close();
     }
   } finally {
-    place.leave();
+    place.cleanUp();
   }
 }
 
@@ -117,7 +123,7 @@ async function settleTwice(demo: Demo): Promise<void> {
 
 async function bootTwice(demo: Demo, view: ProgressView) {
   const first = await settleOnce(demo, view);
-  if (demo.options.forgetDatabase) demo.place.forgetDatabase();
+  if (demo.options.forgetDatabase) demo.place.deleteDatabase();
   return [first, await settleOnce(demo, view)] as const;
 }
 
@@ -200,7 +206,8 @@ function describeOutcome({ counts, impossible, arrivals, clones }: Outcome): str
   const { originals, replicas, clusters, nodes, missing } = counts;
   const isWhole = missing === 0 && impossible.size === 0;
   const possible = isWhole ? 'is where it should be' : 'is where it can be now';
-  const first = missing === 0 ? `Every template ${possible}` : `${pluralize(missing, 'replica')} still missing`;
+  const first =
+    missing === 0 ? `Every template ${possible}` : `${pluralize(missing, 'replica')} still missing`;
   const there = `${pluralize(originals, 'original')} and ${pluralize(replicas, 'replica')}`;
   const reasons = [...impossible].map(
     ([reason, places]) => `  ${pluralize(places, 'place')} not possible: ${reason}`,

@@ -3,7 +3,7 @@ import type { Clock } from '../../../lib/clock.ts';
 /** A clock whose haste may be changed, also for those who sleep by it. */
 export interface ScaledClock extends Clock {
   /** From now on it runs `factor` times as fast as the other. */
-  hasten(factor: number): void;
+  setSpeed(factor: number): void;
 }
 
 /** A clock that runs `factor` times as fast as another: what takes a minute in the simulated world takes seconds here. */
@@ -32,7 +32,7 @@ export function createScaledClock(clock: Clock, factor: number): ScaledClock {
         if (before === changed) return;
       }
     },
-    hasten: (faster) => {
+    setSpeed: (faster) => {
       base = { at: now(), real: clock.now(), factor: faster };
       changed.abort();
       changed = new AbortController();

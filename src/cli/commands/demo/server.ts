@@ -1,5 +1,13 @@
 import { once } from 'node:events';
-import { createWriteStream, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  createWriteStream,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createTemplateHub, type TemplateHub } from '../../../app/main.ts';
@@ -92,13 +100,17 @@ export interface DemoDirectory {
   readWorld(): Promise<World>;
   saveWorld(world: World): void;
   /** Deletes the store, not the clusters. */
-  forgetDatabase(): void;
+  deleteDatabase(): void;
   /** Deletes the folder where it was made for this demo only. */
-  leave(): void;
+  cleanUp(): void;
 }
 
 /** Opens the given folder, `data/demo`, or with `temporary` a new one that is deleted in the end. */
-export function openDemoDirectory(options: { folder: string; given?: string; temporary: boolean }): DemoDirectory {
+export function openDemoDirectory(options: {
+  folder: string;
+  given?: string;
+  temporary: boolean;
+}): DemoDirectory {
   const isTemporary = options.temporary && options.given === undefined;
   const folder = isTemporary
     ? mkdtempSync(join(tmpdir(), 'template-hub-demo-'))
@@ -115,10 +127,10 @@ export function openDemoDirectory(options: { folder: string; given?: string; tem
       writeFileSync(`${worldFile}.new`, JSON.stringify(world), { mode: privateFileMode });
       renameSync(`${worldFile}.new`, worldFile);
     },
-    forgetDatabase: () => {
+    deleteDatabase: () => {
       for (const suffix of ['', '-wal', '-shm']) rmSync(databaseFile + suffix, { force: true });
     },
-    leave: () => {
+    cleanUp: () => {
       if (isTemporary) rmSync(folder, { recursive: true, force: true });
     },
   };

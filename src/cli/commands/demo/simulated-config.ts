@@ -13,7 +13,10 @@ export interface SimulatedAddress {
 }
 
 /** How to connect to each cluster of a simulated world: certificates pinned, a token or password of the world. */
-export function simulatedClusterConfigs(world: World, addresses: readonly SimulatedAddress[]): ClusterConfig[] {
+export function simulatedClusterConfigs(
+  world: World,
+  addresses: readonly SimulatedAddress[],
+): ClusterConfig[] {
   return world.clusters.flatMap((cluster) => {
     const address = chooseAddress(cluster, addresses);
     return address ? [toClusterConfig(cluster, address)] : [];

@@ -2,12 +2,12 @@ import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
 import type { ClusterConfig } from '../../../config/config.ts';
-import { writeJson, writeLine } from '../../output/writer.ts';
-import { waitForAbort, type CliContext } from '../../context.ts';
+import { privateFileMode } from '../../../lib/file-permissions.ts';
 import { parsePortArgument } from '../../arguments.ts';
+import { waitForAbort, type CliContext } from '../../context.ts';
+import { writeJson, writeLine } from '../../output/writer.ts';
 import { createScaledClock } from './scaled-clock.ts';
 import { simulatedClusterConfigs } from './simulated-config.ts';
-import { privateFileMode } from '../../../lib/file-permissions.ts';
 
 interface SimulatorOptions {
   readonly port: number;

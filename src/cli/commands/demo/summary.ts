@@ -1,5 +1,5 @@
 import type { TemplateHub } from '../../../app/main.ts';
-import type { PlanPreview } from '../../../features/replication/types.ts';
+import type { PlanPreview } from '../../../features/replication/index.ts';
 
 /** Where the demo stands, counted in the store. */
 export interface DemoCounts {
@@ -81,6 +81,7 @@ async function findOnlineNodes(hub: TemplateHub): Promise<ReadonlySet<string>> {
 
 function countMissing(answers: readonly PlanPreview[], online: ReadonlySet<string>): number {
   const lines = answers.flatMap((answer) => answer.lines);
-  return lines.filter((line) => missingStates.has(line.state) && online.has(`${line.clusterId}/${line.targetNode}`))
-    .length;
+  return lines.filter(
+    (line) => missingStates.has(line.state) && online.has(`${line.clusterId}/${line.targetNode}`),
+  ).length;
 }

@@ -1,7 +1,14 @@
 import type { Command } from 'commander';
 import type { ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
+import { addRequestOptions, parsePositiveInt } from '../../arguments.ts';
+import type { CliContext } from '../../context.ts';
+import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { registerPause, registerRunControl } from './control.ts';
 import { describePlan, fetchPlans, registerPlan } from './plan.ts';
+import { registerPolicy } from './policy.ts';
+import { registerRemove } from './removal.ts';
+import { fetchRun, listRuns, describeRunDetails, type RunView } from './run-view.ts';
 import {
   addWatchOptions,
   followRuns,
@@ -10,13 +17,6 @@ import {
   requestRuns,
   type RunRequest,
 } from './run-watcher.ts';
-import { writeBlocks, writeJson } from '../../output/writer.ts';
-import { addRequestOptions, parsePositiveInt } from '../../arguments.ts';
-import { fetchRun, listRuns, describeRunDetails, type RunView } from './run-view.ts';
-import type { CliContext } from '../../context.ts';
-import { registerPause, registerRunControl } from './control.ts';
-import { registerPolicy } from './policy.ts';
-import { registerRemove } from './removal.ts';
 
 interface RunOptions extends ApiOptions {
   readonly cluster?: string;

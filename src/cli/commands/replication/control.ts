@@ -4,10 +4,16 @@ import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts
 import { graphql } from '../../api/graphql.ts';
 import { parsePositiveInt } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
-import { addWatchOptions, followRuns, assertRunsSucceeded, printRuns, type WatchOptions } from './run-watcher.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
-import { encodeRunId, runFields } from './run-view.ts';
 import { clusterFields, selectCluster } from '../clusters/view.ts';
+import { encodeRunId, runFields } from './run-view.ts';
+import {
+  addWatchOptions,
+  followRuns,
+  assertRunsSucceeded,
+  printRuns,
+  type WatchOptions,
+} from './run-watcher.ts';
 
 const runCommands = {
   cancel: {
@@ -63,7 +69,7 @@ export function registerRunControl(
     .argument('<run>', 'number of the run', parsePositiveInt);
   addApiOptions(addWatchOptions(command)).action((runId: number, options: ApiOptions & WatchOptions) =>
     withApi(options, { ...surroundings, runsJobs: true }, async (api) => {
-      const { payload } = await api.ask(document, { input: { runId: encodeRunId(runId) } });
+      const { payload } = await api.request(document, { input: { runId: encodeRunId(runId) } });
       throwOnUserErrors(payload.userErrors);
       const asked = payload.run ? [payload.run] : [];
       const runs = await followRuns(api, asked, { options, surroundings });
@@ -120,7 +126,11 @@ const pauseCommands = {
 } as const;
 
 /** `hub replicate pause` and `hub replicate resume`. */
-export function registerPause(group: Command, verb: keyof typeof pauseCommands, surroundings: CliContext): void {
+export function registerPause(
+  group: Command,
+  verb: keyof typeof pauseCommands,
+  surroundings: CliContext,
+): void {
   const { document, description, say } = pauseCommands[verb];
   const command = group
     .command(verb)
@@ -129,7 +139,7 @@ export function registerPause(group: Command, verb: keyof typeof pauseCommands, 
   addApiOptions(command).action(async (given: string | undefined, options: ApiOptions) => {
     const cluster = await withApi(options, { ...surroundings, needsClusters: true }, async (api) => {
       const { clusterId } = await selectCluster(api, given);
-      const { payload } = await api.ask(document, { input: { clusterId } });
+      const { payload } = await api.request(document, { input: { clusterId } });
       throwOnUserErrors(payload.userErrors);
       return payload.cluster;
     });

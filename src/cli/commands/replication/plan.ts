@@ -5,12 +5,12 @@ import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { addRequestOptions } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, noClustersError } from '../../errors.ts';
-import type { RunRequest } from './run-watcher.ts';
 import { formatBytes, formatEnum, formatState } from '../../output/format.ts';
 import { createTable, type Cell } from '../../output/table.ts';
 import { createNote, styled } from '../../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
 import { describeRemovals, deferredRemovalFields, removalFields } from './removal.ts';
+import type { RunRequest } from './run-watcher.ts';
 
 interface PlanOptions extends ApiOptions {
   readonly cluster?: string;
@@ -203,7 +203,7 @@ const planDocument = graphql(
 
 /** What a request would do, one plan a cluster. */
 export async function fetchPlans(api: ApiClient, request: RunRequest): Promise<PlanView[]> {
-  const { replicate } = await api.ask(planDocument, { input: { ...request, dryRun: true } });
+  const { replicate } = await api.request(planDocument, { input: { ...request, dryRun: true } });
   throwOnUserErrors(replicate.userErrors);
   const plans = replicate.plans ?? [];
   if (plans.length === 0) throw noClustersError();

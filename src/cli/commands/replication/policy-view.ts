@@ -1,13 +1,17 @@
 import { isDeepStrictEqual } from 'node:util';
 import { stringify } from 'yaml';
 import { z } from 'zod';
-import { graphql, type ResultOf } from '../../api/graphql.ts';
-import { validatePolicy } from '../../../features/replication/policy/validation.ts';
-import { defaultPolicy, replicationPolicySchema, type ReplicationPolicy } from '../../../features/replication/policy/policy.ts';
+import {
+  defaultPolicy,
+  replicationPolicySchema,
+  validatePolicy,
+  type ReplicationPolicy,
+} from '../../../features/replication/index.ts';
 import type { ApiClient } from '../../api/client.ts';
-import type { Block } from '../../output/writer.ts';
-import { styled } from '../../output/text.ts';
+import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { formatEnum, formatRelative } from '../../output/format.ts';
+import { styled } from '../../output/text.ts';
+import type { Block } from '../../output/writer.ts';
 
 // The options are hidden from gql.tada, which needs a literal type. `toPolicyView` validates them with zod.
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion
@@ -54,7 +58,7 @@ const policiesDocument = graphql(
 
 /** The policies in force, one a cluster; without those that the server does not know, since it runs offline. */
 export async function listPolicies(api: ApiClient): Promise<PolicyView[]> {
-  const { clusters } = await api.ask(policiesDocument, {});
+  const { clusters } = await api.request(policiesDocument, {});
   return clusters.flatMap(({ clusterId, replicationPolicy }) =>
     replicationPolicy ? [toPolicyView(clusterId, replicationPolicy)] : [],
   );

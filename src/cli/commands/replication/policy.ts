@@ -3,14 +3,19 @@ import { text } from 'node:stream/consumers';
 import type { Command } from 'commander';
 import { parse } from 'yaml';
 import { readTextFile } from '../../../config/text-file.ts';
-import { InvalidPolicyError, validatePolicy } from '../../../features/replication/policy/validation.ts';
-import type { ReplicationPolicy } from '../../../features/replication/policy/policy.ts';
+import {
+  InvalidPolicyError,
+  validatePolicy,
+  type ReplicationPolicy,
+} from '../../../features/replication/index.ts';
 import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { selectCluster } from '../clusters/view.ts';
+import { describePlan, describePolicyWarnings, planFields } from './plan.ts';
 import {
   describePolicy,
   listPolicies,
@@ -19,8 +24,6 @@ import {
   toPolicyInput,
   type PolicyView,
 } from './policy-view.ts';
-import { selectCluster } from '../clusters/view.ts';
-import { describePlan, describePolicyWarnings, planFields } from './plan.ts';
 
 interface PolicyOptions extends ApiOptions {
   readonly all?: boolean;
@@ -167,7 +170,7 @@ async function setPolicy(
         ? applyPolicyChanges(before.policy, changes)
         : parsePolicy(await readPolicyFile(options.file, surroundings));
     const input = { clusterId, policy: toPolicyInput(wanted), dryRun: options.dryRun ?? false };
-    const { payload } = await api.ask(setDocument, { input });
+    const { payload } = await api.request(setDocument, { input });
     printPolicyResult(clusterId, payload, { options, surroundings });
   });
 }
@@ -182,7 +185,7 @@ async function resetPolicy(
   surroundings: CliContext,
 ): Promise<void> {
   await withPolicyApi(options, surroundings, async (api) => {
-    const { payload } = await api.ask(resetDocument, { input: { clusterId } });
+    const { payload } = await api.request(resetDocument, { input: { clusterId } });
     printPolicyResult(clusterId, { ...payload, plan: null, remarks: [] }, { options, surroundings });
   });
 }
@@ -211,12 +214,12 @@ function printPolicyResult(
  * @throws {UsageError} when a change has another form
  * @throws {CommandFailed} INVALID_POLICY with all faults
  */
-export function applyPolicyChanges(policy: ReplicationPolicy, changes: readonly string[]): ReplicationPolicy {
+function applyPolicyChanges(policy: ReplicationPolicy, changes: readonly string[]): ReplicationPolicy {
   return validatePolicyOrFail(changes.reduce<unknown>(applyChange, policy));
 }
 
 /** A policy of a file, YAML or JSON. @throws {CommandFailed} INVALID_POLICY with all faults */
-export function parsePolicy(text: string): ReplicationPolicy {
+function parsePolicy(text: string): ReplicationPolicy {
   return validatePolicyOrFail(parseYaml(text) ?? {});
 }
 

@@ -6,11 +6,17 @@ import { collectVmids } from '../../arguments.ts';
 import { confirmByName } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
-import { addWatchOptions, followRuns, assertRunsSucceeded, printRuns, type WatchOptions } from './run-watcher.ts';
 import { pluralize } from '../../output/format.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
-import { runFields } from './run-view.ts';
 import { selectCluster } from '../clusters/view.ts';
+import { runFields } from './run-view.ts';
+import {
+  addWatchOptions,
+  followRuns,
+  assertRunsSucceeded,
+  printRuns,
+  type WatchOptions,
+} from './run-watcher.ts';
 
 export const removalFields = graphql(`
   fragment RemovalFields on ReplicaRemoval {
@@ -120,8 +126,8 @@ async function removeReplicas(
     }
     if (remove.length === 0)
       throw new CommandFailed('NOTHING_TO_REMOVE', 'None of these can be removed; nothing was done.');
-    const what = `remove ${pluralize(remove.length, 'replica')} of cluster ${clusterId}`;
-    await confirmByName({ options, what, names: [clusterId] }, surroundings);
+    const action = `remove ${pluralize(remove.length, 'replica')} of cluster ${clusterId}`;
+    await confirmByName({ options, action, names: [clusterId] }, surroundings);
     const { run } = await requestRemoval(api, { clusterId, vmids, confirm: clusterId });
     const runs = run ? await followRuns(api, [run], { options, surroundings }) : [];
     printRuns(runs, { options, surroundings });
@@ -133,7 +139,7 @@ async function requestRemoval(
   api: ApiClient,
   input: InputOf<typeof removeDocument>,
 ): Promise<ResultOf<typeof removeDocument>['payload']> {
-  const { payload } = await api.ask(removeDocument, { input });
+  const { payload } = await api.request(removeDocument, { input });
   throwOnUserErrors(payload.userErrors);
   return payload;
 }

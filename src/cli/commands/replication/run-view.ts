@@ -1,11 +1,11 @@
-import { graphql, type ResultOf } from '../../api/graphql.ts';
 import type { ApiClient } from '../../api/client.ts';
-import type { Block } from '../../output/writer.ts';
-import { createNote, styled } from '../../output/text.ts';
-import { createTable, toDateCell, type Cell } from '../../output/table.ts';
+import { graphql, type ResultOf } from '../../api/graphql.ts';
+import { CommandFailed } from '../../errors.ts';
 import { formatBytes, formatEnum, formatState, pluralize } from '../../output/format.ts';
 import { formatStepTarget } from '../../output/progress.ts';
-import { CommandFailed } from '../../errors.ts';
+import { createTable, toDateCell, type Cell } from '../../output/table.ts';
+import { createNote, styled } from '../../output/text.ts';
+import type { Block } from '../../output/writer.ts';
 
 export const runFields = graphql(`
   fragment RunFields on ReplicationRun {
@@ -97,12 +97,12 @@ export async function listRuns(
   api: ApiClient,
   filter: { clusterId?: string; first: number },
 ): Promise<RunView[]> {
-  return (await api.ask(runsDocument, filter)).replicationRuns.nodes;
+  return (await api.request(runsDocument, filter)).replicationRuns.nodes;
 }
 
 /** Fetches a run with its steps. @throws {CommandFailed} `RUN_NOT_FOUND` */
 export async function fetchRun(api: ApiClient, runId: number): Promise<RunDetails> {
-  const { replicationRun: run } = await api.ask(runDocument, { id: encodeRunId(runId) });
+  const { replicationRun: run } = await api.request(runDocument, { id: encodeRunId(runId) });
   if (!run) throw new CommandFailed('RUN_NOT_FOUND', `There is no run ${runId}. See: hub replicate status`);
   const steps = run.steps.map(({ remoteClusterId, remoteNode, targetNode, ...step }) => ({
     ...step,

@@ -36,7 +36,7 @@ export interface RunRequest {
 
 /** Asks for replication. */
 export async function requestRuns(api: ApiClient, input: RunRequest): Promise<RunView[]> {
-  const { replicate } = await api.ask(requestDocument, { input });
+  const { replicate } = await api.request(requestDocument, { input });
   throwOnUserErrors(replicate.userErrors);
   if (replicate.runs.length === 0) throw noClustersError();
   return replicate.runs;
@@ -148,7 +148,7 @@ interface PollOptions {
  * Shows runs until all of them have finished, whichever process does the work, and says at once what holds one. When the
  * command is asked to end, or the time is over, the runs go on.
  */
-export async function pollRuns(
+async function pollRuns(
   api: ApiClient,
   runIds: readonly number[],
   { view, surroundings, timeout }: PollOptions,
@@ -191,7 +191,7 @@ function showRuns(runs: readonly RunDetails[], view: ProgressView, holds: Map<nu
     for (const step of run.steps) view.show({ ...step, id: step.databaseId });
     const message = run.waitingFor?.message ?? '';
     if (message !== '' && holds.get(run.databaseId) !== message)
-      view.say(`run ${run.databaseId} waits: ${message}`);
+      view.log(`run ${run.databaseId} waits: ${message}`);
     holds.set(run.databaseId, message);
   }
 }

@@ -1,18 +1,18 @@
 import { useState } from 'preact/hooks';
 import { ActionButton } from '../../actions/action.tsx';
-import type { ChangeRow } from '../../live/fragments.ts';
-import { useQuery } from '../../live/queries.ts';
 import { ChangeLine } from '../../components/change-line.tsx';
 import { formatDateTime, formatDay, formatTime } from '../../components/format.ts';
 import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { FilterSelect, ClusterFilter } from '../../components/selectors.tsx';
+import type { ChangeRow } from '../../live/fragments.ts';
+import { useQuery } from '../../live/queries.ts';
 import { changesTexts as texts } from '../../texts/changes.ts';
 import { changeLabels } from '../../texts/states.ts';
-import { changesDocument, collectChanges, readChangeFilter, type ChangeFilter } from './query.ts';
-import { advanceVisit, groupByDay, parseVisit, serializeVisit } from './history.ts';
 import { downloadFile, exporters, type ExportFormat } from './export.ts';
+import { advanceVisit, groupByDay, parseVisit, serializeVisit } from './history.ts';
+import { changesDocument, collectChanges, readChangeFilter, type ChangeFilter } from './query.ts';
 
 /** What happened to templates, day by day. */
 export function ChangesPage() {
@@ -34,7 +34,7 @@ export function ChangesPage() {
         </div>
       </div>
       <ChangeFilters query={query} lastVisit={before} isFiltered={isFiltered} change={change} />
-      <QueryResult answer={answer}>
+      <QueryResult result={answer}>
         {({ templateChanges: page }) =>
           page.totalCount === 0 ? (
             <p class="empty">{isFiltered ? texts.nothing : texts.none}</p>
@@ -64,7 +64,7 @@ function ExportButton({ filter, form }: { filter: ChangeFilter; form: ExportForm
     downloadFile(`template-changes.${form}`, exporters[form](rows));
     return isComplete ? [] : [{ message: texts.cut(rows.length), field: null }];
   };
-  return <ActionButton act={save}>{texts.save(form.toUpperCase())}</ActionButton>;
+  return <ActionButton action={save}>{texts.save(form.toUpperCase())}</ActionButton>;
 }
 
 interface ChangeFiltersProps {
@@ -77,7 +77,7 @@ interface ChangeFiltersProps {
 }
 
 /** Narrows the changes; what is chosen stands in the page's address. */
-export function ChangeFilters({ query, lastVisit, isFiltered, change }: ChangeFiltersProps) {
+function ChangeFilters({ query, lastVisit, isFiltered, change }: ChangeFiltersProps) {
   const isSinceVisit = query['since'] === 'visit';
   return (
     <search class="filters">
@@ -122,7 +122,7 @@ export function ChangeFilters({ query, lastVisit, isFiltered, change }: ChangeFi
 }
 
 /** Changes under the days on which they happened. */
-export function Timeline({ changes }: { changes: readonly ChangeRow[] }) {
+function Timeline({ changes }: { changes: readonly ChangeRow[] }) {
   return groupByDay(changes).map(({ start, rows }) => (
     <section key={start} aria-labelledby={`day-${start}`}>
       <h2 id={`day-${start}`}>{formatDay(start)}</h2>

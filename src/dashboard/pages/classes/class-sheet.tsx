@@ -1,11 +1,18 @@
 import { useState } from 'preact/hooks';
 import { ActionSheet, type ActionRequest, type ActionResult } from '../../actions/sheets.tsx';
-import { send } from '../../live/client.ts';
 import { formatBytes } from '../../components/format.ts';
 import { Lines } from '../../components/plan-lines.tsx';
+import { send } from '../../live/client.ts';
 import { classPlanTexts, classTexts as texts } from '../../texts/classes.ts';
 import { planTexts } from '../../texts/plan.ts';
-import { addDocument, deleteDocument, deployDocument, resetDocument, type ClassPlan, type ClassView } from './documents.ts';
+import {
+  addDocument,
+  deleteDocument,
+  deployDocument,
+  resetDocument,
+  type ClassPlan,
+  type ClassView,
+} from './documents.ts';
 
 /** What is to be done with a class. */
 export type ClassAction =
@@ -15,8 +22,8 @@ export type ClassAction =
   | { readonly kind: 'delete' };
 
 interface ClassSheetProps {
-  readonly shown: Pick<ClassView, 'databaseId' | 'name'>;
-  readonly work: ClassAction;
+  readonly classView: Pick<ClassView, 'databaseId' | 'name'>;
+  readonly action: ClassAction;
   onClose(): void;
 }
 
@@ -31,32 +38,36 @@ const titles = {
 };
 
 /** Makes, renews or removes machines of a class, after telling which. */
-export function ClassSheet({ shown, work, onClose }: ClassSheetProps) {
+export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
   const [allowFullClones, setAllow] = useState<true>();
-  const isDeletion = work.kind === 'delete';
-  const ask = async ({ dryRun, idempotencyKey, confirm }: ActionRequest): Promise<ActionResult<ClassPlan | null>> => {
-    const order = { classId: shown.databaseId, dryRun, idempotencyKey: dryRun ? null : idempotencyKey };
-    const { plan, run, userErrors } = await request(work, { ...order, confirm, allowFullClones });
+  const isDeletion = action.kind === 'delete';
+  const ask = async ({
+    dryRun,
+    idempotencyKey,
+    confirm,
+  }: ActionRequest): Promise<ActionResult<ClassPlan | null>> => {
+    const order = { classId: classView.databaseId, dryRun, idempotencyKey: dryRun ? null : idempotencyKey };
+    const { plan, run, userErrors } = await request(action, { ...order, confirm, allowFullClones });
     return { plan, userErrors, runNumber: run?.databaseId };
   };
   return (
     <ActionSheet
       key={String(allowFullClones)}
-      title={titles[work.kind]}
+      title={titles[action.kind]}
       start={isDeletion ? texts.delete : undefined}
-      isDestructive={isDeletion || work.kind === 'reset'}
-      ask={ask}
+      isDestructive={isDeletion || action.kind === 'reset'}
+      submit={ask}
       hasWork={(plan) =>
         plan !== null && (isDeletion || plan.make.length + plan.remove.length + plan.takeBack.length > 0)
       }
       nameToConfirm={(plan) =>
-        isDeletion || (plan && plan.remove.length > confirmationThreshold) ? shown.name : undefined
+        isDeletion || (plan && plan.remove.length > confirmationThreshold) ? classView.name : undefined
       }
       describe={(plan) =>
         plan ? (
           <ClassPlanLines plan={plan} />
         ) : (
-          work.kind === 'deploy' && (
+          action.kind === 'deploy' && (
             <button type="button" onClick={() => setAllow(true)}>
               {texts.fullClones}
             </button>
@@ -76,15 +87,15 @@ interface ClassRequest {
   readonly allowFullClones?: boolean;
 }
 
-async function request(work: ClassAction, { confirm, allowFullClones, ...order }: ClassRequest) {
-  if (work.kind === 'deploy') {
+async function request(action: ClassAction, { confirm, allowFullClones, ...order }: ClassRequest) {
+  if (action.kind === 'deploy') {
     return (await send(deployDocument, { input: { ...order, allowFullClones } })).answer;
   }
-  if (work.kind === 'add') {
-    return (await send(addDocument, { input: { ...order, count: work.count } })).answer;
+  if (action.kind === 'add') {
+    return (await send(addDocument, { input: { ...order, count: action.count } })).answer;
   }
-  if (work.kind === 'delete') return (await send(deleteDocument, { input: { ...order, confirm } })).answer;
-  const { numbers, refreshBase } = work;
+  if (action.kind === 'delete') return (await send(deleteDocument, { input: { ...order, confirm } })).answer;
+  const { numbers, refreshBase } = action;
   const input = { ...order, confirm, numbers: [...numbers], refreshBase };
   return (await send(resetDocument, { input })).answer;
 }
@@ -102,7 +113,9 @@ export function ClassPlanLines({ plan }: { plan: ClassPlan }) {
       {remove.length > 0 && <p>{classPlanTexts.remove(remove.length)}</p>}
       <Lines items={remove.map(tell)} />
       {keep.length > 0 && <p>{classPlanTexts.keep(keep.length)}</p>}
-      <Lines items={keep.map(({ name, vmid, message }) => classPlanTexts.kept(name ?? String(vmid), message))} />
+      <Lines
+        items={keep.map(({ name, vmid, message }) => classPlanTexts.kept(name ?? String(vmid), message))}
+      />
       {takeBack.length > 0 && <p>{classPlanTexts.takeBack(takeBack.length)}</p>}
       <Lines items={takeBack.map(tell)} />
       {warnings.map((warning) => (

@@ -1,13 +1,13 @@
 import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import { parseInteger } from '../../actions/input-parsers.ts';
-import { useQuery } from '../../live/queries.ts';
-import { canActAs } from '../../live/session.ts';
 import { Fact } from '../../components/fact.tsx';
 import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
 import { Lines } from '../../components/plan-lines.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { StateIcon } from '../../components/state-icon.tsx';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
 import { classStateLabels, classTexts as texts, machineStateLabels } from '../../texts/classes.ts';
 import { planTexts } from '../../texts/plan.ts';
 import { RunTable } from '../runs/runs.tsx';
@@ -20,8 +20,8 @@ export function ClassPage() {
   const answer = useQuery(classDocument, { number }, { kinds: ['classes'] });
   const [query, change] = useSearchParams();
   const [chosen, setWork] = useState<ClassAction>();
-  const shown = answer.data?.class;
-  usePageTitle(shown?.name ?? String(number));
+  const classView = answer.data?.class;
+  usePageTitle(classView?.name ?? String(number));
   const work = chosen ?? (query['deploy'] && canActAs('OPERATOR') ? { kind: 'deploy' as const } : undefined);
   const close = () => {
     setWork(undefined);
@@ -29,26 +29,26 @@ export function ClassPage() {
     void answer.refetch();
   };
   return (
-    <QueryResult answer={answer}>
+    <QueryResult result={answer}>
       {() =>
-        shown ? (
+        classView ? (
           <>
             <div class="heading">
               <div class="tags">
-                <h1>{shown.name}</h1>
-                <ClassTag state={shown.state} />
+                <h1>{classView.name}</h1>
+                <ClassTag state={classView.state} />
               </div>
             </div>
-            {shown.state !== 'DELETED' && <ClassActions shown={shown} start={setWork} />}
-            <Facts shown={shown} />
+            {classView.state !== 'DELETED' && <ClassActions classView={classView} start={setWork} />}
+            <Facts classView={classView} />
             <Students
-              students={shown.students}
-              start={canActAs('OPERATOR') && shown.state !== 'DELETED' ? setWork : undefined}
+              students={classView.students}
+              start={canActAs('OPERATOR') && classView.state !== 'DELETED' ? setWork : undefined}
             />
-            <OtherGuests shown={shown} />
+            <OtherGuests classView={classView} />
             <h2>{texts.runs}</h2>
-            {shown.runs.length === 0 ? <p>{texts.noRuns}</p> : <RunTable runs={shown.runs} />}
-            {work && <ClassSheet shown={shown} work={work} onClose={close} />}
+            {classView.runs.length === 0 ? <p>{texts.noRuns}</p> : <RunTable runs={classView.runs} />}
+            {work && <ClassSheet classView={classView} action={work} onClose={close} />}
           </>
         ) : (
           <NotFound text={texts.missing} />
@@ -59,14 +59,14 @@ export function ClassPage() {
 }
 
 interface ClassActionsProps {
-  readonly shown: ClassView;
+  readonly classView: ClassView;
   start(work: ClassAction): void;
 }
 
 /** Buttons for what concerns the class as a whole. */
-function ClassActions({ shown, start }: ClassActionsProps) {
+function ClassActions({ classView, start }: ClassActionsProps) {
   const [many, setMany] = useState(1);
-  const isMissing = shown.state === 'DRAFT' || shown.state === 'DEGRADED';
+  const isMissing = classView.state === 'DRAFT' || classView.state === 'DEGRADED';
   return (
     <div class="actions above">
       {canActAs('OPERATOR') && (
@@ -78,7 +78,7 @@ function ClassActions({ shown, start }: ClassActionsProps) {
           >
             {texts.deploy}
           </button>
-          {shown.state !== 'DRAFT' && (
+          {classView.state !== 'DRAFT' && (
             <span class="joined">
               <input
                 type="number"
@@ -104,8 +104,8 @@ function ClassActions({ shown, start }: ClassActionsProps) {
   );
 }
 
-function Facts({ shown }: { shown: ClassView }) {
-  const { description, teacher, cluster, sourceVmid, vmidFirst, vmidLast, pool, tags, nodes } = shown;
+function Facts({ classView }: { classView: ClassView }) {
+  const { description, teacher, cluster, sourceVmid, vmidFirst, vmidLast, pool, tags, nodes } = classView;
   const names = texts.facts;
   const clusterId = encodeURIComponent(cluster?.clusterId ?? '');
   return (
@@ -133,8 +133,8 @@ function Facts({ shown }: { shown: ClassView }) {
 }
 
 /** Guests of a class that are no student's. */
-function OtherGuests({ shown }: { shown: ClassView }) {
-  const { teacherMachine, baseTemplates, halfMade, leaving } = shown;
+function OtherGuests({ classView }: { classView: ClassView }) {
+  const { teacherMachine, baseTemplates, halfMade, leaving } = classView;
   return (
     <div class="cards">
       <section class="card">
@@ -173,7 +173,7 @@ interface StudentsProps {
 }
 
 /** The students' machines; those that are selected can be made anew. */
-export function Students({ students, start }: StudentsProps) {
+function Students({ students, start }: StudentsProps) {
   const [selected, setSelected] = useState<ReadonlySet<number>>(new Set());
   const [refreshBase, setRefresh] = useState(false);
   const all = new Set(students.flatMap(({ number }) => number ?? []));
@@ -248,7 +248,7 @@ function Student({ machine, isSelected, toggle }: StudentProps) {
         )}
         <strong>{assignedTo ?? texts.student(number)}</strong>
         <span>
-          <StateIcon look={look} /> {word}
+          <StateIcon state={look} /> {word}
         </span>
         <small>{texts.guest(name, vmid, node)}</small>
       </label>

@@ -1,10 +1,10 @@
 import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
-import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { canActAs } from '../../live/session.ts';
-import { useQuery } from '../../live/queries.ts';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
 import { classesTexts as texts } from '../../texts/classes.ts';
 import { ClassTag } from './class.tsx';
 import { NewClass } from './new-class.tsx';
@@ -48,7 +48,7 @@ export function ClassesPage() {
           </button>
         )}
       </div>
-      <QueryResult answer={answer}>
+      <QueryResult result={answer}>
         {({ classes }) => {
           const deleted = classes.filter(({ state }) => state === 'DELETED');
           const there = classes.filter(({ state }) => state !== 'DELETED');

@@ -1,5 +1,6 @@
 import { useLocation } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
+import { useAction, UserErrors } from '../../actions/action.tsx';
 import {
   bindForm,
   CheckField,
@@ -8,25 +9,24 @@ import {
   SelectField,
   TextField,
 } from '../../actions/fields.tsx';
-import { useAction, UserErrors } from '../../actions/action.tsx';
 import { usePreview, type Preview } from '../../actions/use-preview.ts';
+import { QueryResult } from '../../components/query-result.tsx';
 import { send } from '../../live/client.ts';
 import type { TemplateRow } from '../../live/fragments.ts';
 import { useLiveQuery } from '../../live/queries.ts';
-import { QueryResult } from '../../components/query-result.tsx';
 import { classFieldTexts, newClassTexts as texts } from '../../texts/classes.ts';
 import { policyTexts } from '../../texts/policy.ts';
 import { originalsQuery } from '../templates/originals.ts';
-import { createClassDocument, type ClassPlan } from './documents.ts';
 import { emptyClass, toClassInput, type ClassForm, type ClassInput } from './class-form.ts';
 import { ClassPlanLines } from './class-sheet.tsx';
+import { createClassDocument, type ClassPlan } from './documents.ts';
 
 /** Milliseconds without a key before the plan is asked for: the cluster is looked at each time. */
 const debounceMs = 800;
 
 /** A form for a new class, with what would be made for it beside. */
 export function NewClass({ onClose }: { onClose: () => void }) {
-  const { answer, refetch } = useLiveQuery(originalsQuery);
+  const { state, refetch } = useLiveQuery(originalsQuery);
   return (
     <>
       <div class="heading">
@@ -35,7 +35,7 @@ export function NewClass({ onClose }: { onClose: () => void }) {
           {texts.back}
         </button>
       </div>
-      <QueryResult answer={{ ...answer.value, refetch }}>
+      <QueryResult result={{ ...state.value, refetch }}>
         {({ rows }) =>
           rows.length === 0 ? <p class="empty">{texts.noSources}</p> : <ClassFields sources={rows} />
         }
@@ -57,7 +57,7 @@ function ClassFields({ sources }: { sources: readonly TemplateRow[] }) {
   const nodes = source?.placements.map(({ node }) => [node, node]) ?? [];
 
   const input = source && toClassInput(form, { clusterId: source.clusterId ?? '', vmid: source.vmid });
-  const preview = usePreview(input, { ask: fetchPlan, delay: debounceMs });
+  const preview = usePreview(input, { load: fetchPlan, delay: debounceMs });
   const complaints = errors.length > 0 ? errors : preview.errors;
 
   const book = async () => {
@@ -81,7 +81,7 @@ function ClassFields({ sources }: { sources: readonly TemplateRow[] }) {
               {...bind('source')}
               name="sourceVmid"
               value={source?.id ?? ''}
-              words={Object.fromEntries(names)}
+              labels={Object.fromEntries(names)}
             />
             <TextField {...bind('students')} inputMode="numeric" />
             <TextField {...bind('teacher')} />
@@ -91,7 +91,7 @@ function ClassFields({ sources }: { sources: readonly TemplateRow[] }) {
           <details>
             <summary>{texts.more}</summary>
             <TextField {...bind('description')} />
-            <ChecksField {...bind('nodes')} words={Object.fromEntries(nodes)} />
+            <ChecksField {...bind('nodes')} labels={Object.fromEntries(nodes)} />
             <CheckField {...bind('allowFullClones')} />
             <div class="columns">
               <TextField {...bind('namePattern')} />

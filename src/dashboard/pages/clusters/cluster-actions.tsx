@@ -68,8 +68,8 @@ export function ClusterActions({ cluster, onDone }: ClusterActionsProps) {
   };
   return (
     <div class="actions above">
-      <ActionButton act={scan}>{texts.scan}</ActionButton>
-      <ActionButton act={cluster.paused ? letGo : hold} isPrimary={cluster.paused}>
+      <ActionButton action={scan}>{texts.scan}</ActionButton>
+      <ActionButton action={cluster.paused ? letGo : hold} isPrimary={cluster.paused}>
         {cluster.paused ? texts.resume : texts.pause}
       </ActionButton>
     </div>

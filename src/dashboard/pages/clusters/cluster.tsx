@@ -26,7 +26,7 @@ export function ClusterPage() {
   usePageTitle(answer.data?.cluster?.name ?? clusterId);
   const view = query['view'] === 'policy' ? 'policy' : 'state';
   return (
-    <QueryResult answer={answer}>
+    <QueryResult result={answer}>
       {({ cluster, server }) =>
         cluster === null ? (
           <NotFound text={texts.missing} />
@@ -62,7 +62,7 @@ export function ClusterPage() {
 }
 
 /** What was last seen of a cluster. */
-export function ClusterState({ cluster }: { cluster: ClusterView }) {
+function ClusterState({ cluster }: { cluster: ClusterView }) {
   const { clusterId, configured, paused, pausedAt, pausedBy, lastErrorMessage, status, looseGuests } =
     cluster;
   return (

@@ -1,11 +1,11 @@
-import { graphql } from '../../live/graphql.ts';
-import { clusterFields } from '../../live/fragments.ts';
-import { useQuery } from '../../live/queries.ts';
-import { QueryResult } from '../../components/query-result.tsx';
 import { ClusterTags } from '../../components/cluster-tags.tsx';
 import { usePageTitle } from '../../components/hooks.ts';
+import { QueryResult } from '../../components/query-result.tsx';
 import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
+import { clusterFields } from '../../live/fragments.ts';
+import { graphql } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
 import { clustersTexts as texts } from '../../texts/clusters.ts';
 import { sumPlacements } from '../overview/coverage.ts';
 import { FirstSteps } from '../overview/first-steps.tsx';
@@ -35,7 +35,7 @@ export function ClustersPage() {
   const answer = useQuery(clustersDocument, {}, { kinds: ['clusters', 'templates'] });
   const names = texts.columns;
   return (
-    <QueryResult answer={answer}>
+    <QueryResult result={answer}>
       {({ clusters, placementCounts, server }) =>
         clusters.length === 0 ? (
           <FirstSteps />

@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks';
 import { ActionButton, userErrorFields } from '../../actions/action.tsx';
+import { Snippet } from '../../components/snippet.tsx';
 import { send } from '../../live/client.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { Snippet } from '../../components/snippet.tsx';
 import { findingsTexts as texts } from '../../texts/clusters.ts';
 
 const diagnoseDocument = graphql(
@@ -43,7 +43,7 @@ export function Findings({ clusterId }: { clusterId: string }) {
       <h2>{texts.title}</h2>
       <p>{texts.hint}</p>
       <div class="actions above">
-        <ActionButton act={examine}>{texts.start}</ActionButton>
+        <ActionButton action={examine}>{texts.start}</ActionButton>
       </div>
       <div aria-live="polite">
         {bad

@@ -1,15 +1,15 @@
 import { useState } from 'preact/hooks';
 import { userErrorFields, UserErrors } from '../../actions/action.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
-import { send } from '../../live/client.ts';
-import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
-import { canActAs } from '../../live/session.ts';
 import { formatBytes } from '../../components/format.ts';
 import { Lines } from '../../components/plan-lines.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { Advice } from '../../components/snippet.tsx';
 import { Table } from '../../components/table.tsx';
+import { send } from '../../live/client.ts';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
 import { linksTexts as texts } from '../../texts/clusters.ts';
 import { planTexts } from '../../texts/plan.ts';
 import { policyTexts } from '../../texts/policy.ts';
@@ -126,9 +126,12 @@ interface LinkClusters {
 }
 
 /** What the next run would send over a link, and why not more: both clusters are asked. */
-export function LinkSheet({ link, onClose }: { link: LinkClusters; onClose: () => void }) {
+function LinkSheet({ link, onClose }: { link: LinkClusters; onClose: () => void }) {
   const { fromClusterId, toClusterId } = link;
-  const { plan, errors, isLoading } = usePreview({ fromClusterId, toClusterId }, { ask: fetchPlan, delay: 0 });
+  const { plan, errors, isLoading } = usePreview(
+    { fromClusterId, toClusterId },
+    { load: fetchPlan, delay: 0 },
+  );
   const sent = plan?.lines.filter(({ bytes }) => bytes !== null) ?? [];
   const hindered = plan?.lines.filter(({ bytes, reason }) => bytes === null && reason !== null) ?? [];
   return (

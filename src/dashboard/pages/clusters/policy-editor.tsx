@@ -12,7 +12,17 @@ import { policyFieldTexts, policyTexts as texts } from '../../texts/policy.ts';
 import type { ClusterView } from './documents.ts';
 import { comparePlans, type PlanDifference } from './plan-difference.ts';
 import { PolicyFields } from './policy-fields.tsx';
-import { resetPolicyDocument, setPolicyDocument, toFile, toForm, toInput, type Plan, type Policy, type PolicyForm, type PolicyInput } from './policy-form.ts';
+import {
+  resetPolicyDocument,
+  setPolicyDocument,
+  toFile,
+  toForm,
+  toInput,
+  type Plan,
+  type Policy,
+  type PolicyForm,
+  type PolicyInput,
+} from './policy-form.ts';
 
 interface PolicyEditorProps {
   readonly cluster: Pick<ClusterView, 'clusterId' | 'nodes' | 'storages'>;
@@ -33,9 +43,9 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
   const saved = toInput(toForm(policy));
   const input = edited ? toInput(edited.form) : saved;
   const isChanged = JSON.stringify(input) !== JSON.stringify(saved);
-  const ask = (asked: PolicyInput) => fetchPlan(clusterId, asked);
-  const before = usePreview(mayEdit ? saved : undefined, { ask, delay: 0 });
-  const after = usePreview(isChanged ? input : undefined, { ask, delay: debounceMs });
+  const load = (asked: PolicyInput) => fetchPlan(clusterId, asked);
+  const before = usePreview(mayEdit ? saved : undefined, { load, delay: 0 });
+  const after = usePreview(isChanged ? input : undefined, { load, delay: debounceMs });
 
   const finish = async () => {
     await onSaved();
@@ -76,7 +86,7 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
           <PlanPreview before={before} after={after} isChanged={isChanged} />
           {edited && edited.of.storedAt !== policy.storedAt && <p class="notice warn">{texts.meanwhile}</p>}
           <div class="actions">
-            <ActionButton act={save} isPrimary isDisabled={!isChanged || after.errors.length > 0}>
+            <ActionButton action={save} isPrimary isDisabled={!isChanged || after.errors.length > 0}>
               {texts.save}
             </ActionButton>
             {isChanged && (
@@ -93,7 +103,7 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
         </aside>
       )}
       {isResetting && (
-        <FormSheet title={texts.reset} start={texts.reset} act={reset} onClose={() => setResetting(false)}>
+        <FormSheet title={texts.reset} start={texts.reset} action={reset} onClose={() => setResetting(false)}>
           <p>{texts.resetHint}</p>
         </FormSheet>
       )}
@@ -116,7 +126,7 @@ interface PlanPreviewProps {
 }
 
 /** What would follow from a policy before it is saved: against the one that holds, and as a whole. */
-export function PlanPreview({ before, after, isChanged }: PlanPreviewProps) {
+function PlanPreview({ before, after, isChanged }: PlanPreviewProps) {
   const shown = isChanged ? after : before;
   return (
     <section aria-live="polite">

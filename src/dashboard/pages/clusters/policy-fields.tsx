@@ -1,4 +1,11 @@
-import { bindForm, CheckField, FieldGroup, SelectField, TextField, type FieldBinding } from '../../actions/fields.tsx';
+import {
+  bindForm,
+  CheckField,
+  FieldGroup,
+  SelectField,
+  TextField,
+  type FieldBinding,
+} from '../../actions/fields.tsx';
 import { policyChoices as choices, policyFieldTexts, policyTexts as texts } from '../../texts/policy.ts';
 import type { ClusterView } from './documents.ts';
 import type { Policy, PolicyForm } from './policy-form.ts';
@@ -26,15 +33,15 @@ export function PolicyFields({ cluster, form, change }: PolicyFieldsProps) {
     <>
       <h2>{texts.groups.what}</h2>
       <div class="columns">
-        <SelectField {...bind('mode')} words={choices.mode} />
+        <SelectField {...bind('mode')} labels={choices.mode} />
         <CheckField {...bind('paused')} />
-        <SelectField {...bind('templates.include')} words={choices.templates} />
+        <SelectField {...bind('templates.include')} labels={choices.templates} />
       </div>
       {form['templates.include'] === 'LISTED' && selector('templates.include')}
       <h3>{texts.groups.except}</h3>
       {selector('templates.exclude')}
       <div class="columns">
-        <SelectField {...bind('nodes.include')} words={choices.nodes} />
+        <SelectField {...bind('nodes.include')} labels={choices.nodes} />
         {form['nodes.include'] === 'LISTED' && <TextField {...bind('nodes.include.names')} />}
         <TextField {...bind('nodes.exclude')} />
       </div>
@@ -47,7 +54,7 @@ export function PolicyFields({ cluster, form, change }: PolicyFieldsProps) {
         <TextField {...bind('vmidRange.last')} inputMode="numeric" />
       </div>
       <div class="columns">
-        <SelectField {...bind('tags')} words={choices.tags} />
+        <SelectField {...bind('tags')} labels={choices.tags} />
         {form.tags !== 'AS_COPIED' && <TextField {...bind('tags.add')} />}
         {form.tags === 'FOLLOW' && <TextField {...bind('tags.remove')} />}
       </div>
@@ -67,11 +74,11 @@ export function PolicyFields({ cluster, form, change }: PolicyFieldsProps) {
       <QuietHoursField {...bind('quietHours')} />
       <h2>{texts.groups.rules}</h2>
       <div class="columns">
-        <SelectField {...bind('outdated')} words={choices.outdated} />
-        <SelectField {...bind('orphans')} words={choices.orphans} />
-        <SelectField {...bind('sharedStorage')} words={choices.sharedStorage} />
-        <SelectField {...bind('fullCloneOnly')} words={choices.fullCloneOnly} />
-        <SelectField {...bind('sameName')} words={choices.sameName} />
+        <SelectField {...bind('outdated')} labels={choices.outdated} />
+        <SelectField {...bind('orphans')} labels={choices.orphans} />
+        <SelectField {...bind('sharedStorage')} labels={choices.sharedStorage} />
+        <SelectField {...bind('fullCloneOnly')} labels={choices.fullCloneOnly} />
+        <SelectField {...bind('sameName')} labels={choices.sameName} />
         <TextField {...bind('overcommit')} inputMode="decimal" />
       </div>
     </>
@@ -83,7 +90,7 @@ interface StorageFieldProps extends FieldBinding<PolicyForm['storage']> {
 }
 
 /** Where replicas lie on each node: a line a node, and one for all others. */
-export function StorageField({ cluster, value, change, ...frame }: StorageFieldProps) {
+function StorageField({ cluster, value, change, ...frame }: StorageFieldProps) {
   const nodes = new Set(['*', ...cluster.nodes.map(({ name }) => name), ...value.map(({ node }) => node)]);
   const choose = (node: string, storage: string) => {
     const place = value.findIndex((choice) => choice.node === node);
@@ -116,7 +123,7 @@ export function StorageField({ cluster, value, change, ...frame }: StorageFieldP
 type Hours = PolicyForm['quietHours'];
 
 /** Times at which nothing is begun: a line each, and the week that they make. */
-export function QuietHoursField({ value, change, ...frame }: FieldBinding<Hours>) {
+function QuietHoursField({ value, change, ...frame }: FieldBinding<Hours>) {
   const set = (place: number, changed: Partial<Hours[number]>) =>
     change(value.map((hours, other) => (other === place ? { ...hours, ...changed } : hours)));
   const add = () => change([...value, { from: '08:00', to: '18:00', days: [1, 2, 3, 4, 5] }]);
@@ -209,7 +216,7 @@ export interface TimeRange {
 }
 
 /** Days as a week shows them, Monday first; 0 is Sunday. */
-export const weekDays = [1, 2, 3, 4, 5, 6, 0] as const;
+const weekDays = [1, 2, 3, 4, 5, 6, 0] as const;
 
 const midnight = 24 * 60;
 

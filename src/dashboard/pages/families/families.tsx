@@ -1,7 +1,7 @@
-import { useQuery } from '../../live/queries.ts';
-import { QueryResult } from '../../components/query-result.tsx';
 import { usePageTitle } from '../../components/hooks.ts';
+import { QueryResult } from '../../components/query-result.tsx';
 import { Table } from '../../components/table.tsx';
+import { useQuery } from '../../live/queries.ts';
 import { familiesTexts as texts } from '../../texts/families.ts';
 import { familiesDocument, familyRefreshOptions } from './documents.ts';
 
@@ -12,7 +12,7 @@ export function FamiliesPage() {
   return (
     <>
       <h1>{texts.title}</h1>
-      <QueryResult answer={answer}>
+      <QueryResult result={answer}>
         {({ families }) =>
           families.length === 0 ? (
             <p class="empty">{texts.none}</p>

@@ -2,16 +2,26 @@ import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import { bindForm, CheckField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
-import { send } from '../../live/client.ts';
-import { useQuery } from '../../live/queries.ts';
-import { canActAs } from '../../live/session.ts';
 import { usePageTitle } from '../../components/hooks.ts';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
+import { send } from '../../live/client.ts';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
 import { familyTexts as texts, versionStateLabels } from '../../texts/families.ts';
 import { isCovered, isRequired } from '../templates/filter.ts';
-import { familyDocument, familyRefreshOptions, promoteDocument, revokeDocument, rollbackDocument, type Channel, type Family, type FamilyForm, type Version } from './documents.ts';
+import {
+  familyDocument,
+  familyRefreshOptions,
+  promoteDocument,
+  revokeDocument,
+  rollbackDocument,
+  type Channel,
+  type Family,
+  type FamilyForm,
+  type Version,
+} from './documents.ts';
 import { TemplateResolver } from './resolver.tsx';
 
 /** The channel that moves by itself. */
@@ -28,7 +38,7 @@ export function FamilyPage() {
     void answer.refetch();
   };
   return (
-    <QueryResult answer={answer}>
+    <QueryResult result={answer}>
       {({ family }) =>
         family ? (
           <>
@@ -48,7 +58,7 @@ export function FamilyPage() {
             )}
             <TemplateResolver family={family} />
             {family.moves.length > 0 && <Moves moves={family.moves} />}
-            {work && <FamilySheet family={family} work={work} onClose={close} />}
+            {work && <FamilySheet family={family} action={work} onClose={close} />}
           </>
         ) : (
           <NotFound text={texts.missing} />
@@ -119,7 +129,7 @@ interface VersionTableProps {
 }
 
 /** The versions of a family: how far each is, where it is, and what points to it. */
-export function VersionTable({ family: { versions, channels }, start }: VersionTableProps) {
+function VersionTable({ family: { versions, channels }, start }: VersionTableProps) {
   const names = texts.versionColumns;
   return (
     <Table
@@ -224,12 +234,12 @@ export interface FamilyAction {
 
 interface FamilySheetProps {
   readonly family: Family;
-  readonly work: FamilyAction;
+  readonly action: FamilyAction;
   onClose(): void;
 }
 
 /** Moves a channel, or revokes a version, with the reason that is kept. */
-export function FamilySheet({ family, work: { kind, subject }, onClose }: FamilySheetProps) {
+function FamilySheet({ family, action: { kind, subject }, onClose }: FamilySheetProps) {
   const [form, setForm] = useState<FamilyForm>({ channel: 'stable', reason: '', force: false });
   const bind = bindForm(form, setForm, texts.fields);
   const isReady = family.versions.find(({ name }) => name === subject)?.state === 'READY';
@@ -242,7 +252,7 @@ export function FamilySheet({ family, work: { kind, subject }, onClose }: Family
       title={texts.titles[kind](subject)}
       start={texts[kind]}
       isDestructive={kind === 'revoke'}
-      act={act}
+      action={act}
       onClose={onClose}
     >
       {kind === 'rollback' && <p>{texts.rollbackHint}</p>}

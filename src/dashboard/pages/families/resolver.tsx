@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
-import { useQuery } from '../../live/queries.ts';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Snippet } from '../../components/snippet.tsx';
+import { useQuery } from '../../live/queries.ts';
 import { resolveTexts as texts } from '../../texts/families.ts';
 import { resolveDocument, familyRefreshOptions, type Family } from './documents.ts';
 
@@ -74,7 +74,7 @@ function Commands(wish: ResolveVariables) {
   const query = new URLSearchParams({ cluster_id: clusterId, node }).toString();
   const url = `${location.origin}/api/families/${family}/channels/${channel}?${query}`;
   return (
-    <QueryResult answer={answer}>
+    <QueryResult result={answer}>
       {({ resolveTemplate: { vmid, version, reason, template } }) =>
         vmid === null ? (
           <p class="notice warn">{reason}</p>

@@ -1,11 +1,11 @@
 import { ActionButton } from '../../actions/action.tsx';
-import { send } from '../../live/client.ts';
-import type { ClusterRow } from '../../live/fragments.ts';
-import { canActAs } from '../../live/session.ts';
 import { ClusterTags } from '../../components/cluster-tags.tsx';
 import { ProgressBar } from '../../components/progress.tsx';
 import { Advice } from '../../components/snippet.tsx';
 import { Age } from '../../components/time.tsx';
+import { send } from '../../live/client.ts';
+import type { ClusterRow } from '../../live/fragments.ts';
+import { canActAs } from '../../live/session.ts';
 import { clusterCardTexts as texts } from '../../texts/overview.ts';
 import { resumeDocument, scanDocument } from '../clusters/cluster-actions.tsx';
 import { sumPlacements, type PlacementCount } from './coverage.ts';
@@ -60,7 +60,7 @@ function CoverageBar({ name, counts: places }: { name: string; counts: readonly 
 }
 
 /** What is wrong with a cluster, in words, each with the button or the command that helps. */
-export function ClusterProblems({ cluster }: { cluster: ClusterRow }) {
+function ClusterProblems({ cluster }: { cluster: ClusterRow }) {
   const { clusterId, status, paused, pausedAt, lastErrorMessage, nodes } = cluster;
   const offline = nodes.filter(({ state }) => state === 'OFFLINE').map(({ name }) => name);
   const scan = async () => (await send(scanDocument, { input: { clusterId } })).scanCluster.userErrors;
@@ -72,7 +72,7 @@ export function ClusterProblems({ cluster }: { cluster: ClusterRow }) {
         <div class={status === 'UNREACHABLE' ? 'notice bad' : 'notice warn'}>
           {status !== 'UNREACHABLE' && offline.length > 0 && <p>{texts.offline(offline)}</p>}
           {lastErrorMessage !== null && <Advice message={lastErrorMessage} />}
-          {canActAs('OPERATOR') && <ActionButton act={scan}>{texts.scan}</ActionButton>}
+          {canActAs('OPERATOR') && <ActionButton action={scan}>{texts.scan}</ActionButton>}
         </div>
       )}
       {paused && (
@@ -86,7 +86,7 @@ export function ClusterProblems({ cluster }: { cluster: ClusterRow }) {
               </>
             )}
           </p>
-          {canActAs('OPERATOR') && <ActionButton act={resume}>{texts.resume}</ActionButton>}
+          {canActAs('OPERATOR') && <ActionButton action={resume}>{texts.resume}</ActionButton>}
         </div>
       )}
     </>

@@ -90,14 +90,22 @@ export function describeCoverage({ counts, clusters, blockerCodes }: CoverageInp
   return { sentence: `${[share, ...lacks, ...troubles].join('; ')}.`, isHealthy };
 }
 
-function describeRatio({ covered, wanted }: { covered: number; wanted: number }, isPartlyKnown: boolean): string {
+function describeRatio(
+  { covered, wanted }: { covered: number; wanted: number },
+  isPartlyKnown: boolean,
+): string {
   if (wanted === 0) return texts.noPlaces;
   if (covered < wanted) return texts.share(covered, wanted);
   return isPartlyKnown ? texts.allKnown(wanted) : texts.all(wanted);
 }
 
 /** What else keeps a cluster from being wholly known. */
-function describeClusterProblem({ name, status, quorate, nodes }: CoverageInput['clusters'][number]): string[] {
+function describeClusterProblem({
+  name,
+  status,
+  quorate,
+  nodes,
+}: CoverageInput['clusters'][number]): string[] {
   if (status === 'NEVER_SCANNED') return [texts.neverScanned(name)];
   if (status !== 'DEGRADED') return [];
   if (quorate === false) return [texts.noQuorum(name)];

@@ -1,12 +1,12 @@
-import { activeRuns } from '../../live/active-runs.ts';
-import { changeFields, clusterFields, type ChangeRow } from '../../live/fragments.ts';
-import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
 import { ChangeLine } from '../../components/change-line.tsx';
 import { usePageTitle } from '../../components/hooks.ts';
 import { RunCards } from '../../components/progress.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Age } from '../../components/time.tsx';
+import { activeRuns } from '../../live/active-runs.ts';
+import { changeFields, clusterFields, type ChangeRow } from '../../live/fragments.ts';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
 import { overviewTexts as texts } from '../../texts/overview.ts';
 import { ClusterCard } from './cluster-card.tsx';
 import { FirstSteps } from './first-steps.tsx';
@@ -42,10 +42,12 @@ type Overview = ResultOf<typeof overviewDocument>;
 /** How everything is, the worst first. */
 export function OverviewPage() {
   usePageTitle(texts.title);
-  const answer = useQuery(overviewDocument, {}, { kinds: ['clusters', 'templates', 'changes'] });
+  const state = useQuery(overviewDocument, {}, { kinds: ['clusters', 'templates', 'changes'] });
   return (
-    <QueryResult answer={answer}>
-      {(overview) => (overview.clusters.length === 0 ? <FirstSteps /> : <OverviewContent overview={overview} />)}
+    <QueryResult result={state}>
+      {(overview) =>
+        overview.clusters.length === 0 ? <FirstSteps /> : <OverviewContent overview={overview} />
+      }
     </QueryResult>
   );
 }
@@ -75,11 +77,11 @@ function OverviewContent({ overview }: { overview: Overview }) {
 }
 
 function ActiveRuns({ nextRunAt }: { nextRunAt: string | null }) {
-  const { answer, refetch } = activeRuns;
+  const { state, refetch } = activeRuns;
   return (
     <section aria-labelledby="active">
       <h2 id="active">{texts.active}</h2>
-      <QueryResult answer={{ ...answer.value, refetch }}>
+      <QueryResult result={{ ...state.value, refetch }}>
         {(runs) =>
           runs.length > 0 ? (
             <RunCards runs={runs} />
@@ -100,7 +102,7 @@ function ActiveRuns({ nextRunAt }: { nextRunAt: string | null }) {
 }
 
 /** What happened to templates last. */
-export function RecentChanges({ changes }: { changes: readonly ChangeRow[] }) {
+function RecentChanges({ changes }: { changes: readonly ChangeRow[] }) {
   return (
     <section aria-labelledby="changes">
       <h2 id="changes">{texts.changes}</h2>

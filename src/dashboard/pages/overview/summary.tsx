@@ -1,12 +1,20 @@
-import type { ClusterRow, PlacementStatus } from '../../live/fragments.ts';
-import { useLiveQuery } from '../../live/queries.ts';
 import { formatNumber } from '../../components/format.ts';
 import { QueryResult } from '../../components/query-result.tsx';
 import { StateIcon } from '../../components/state-icon.tsx';
+import type { ClusterRow, PlacementStatus } from '../../live/fragments.ts';
+import { useLiveQuery } from '../../live/queries.ts';
 import { overviewTexts, overviewTexts as texts, problemTexts } from '../../texts/overview.ts';
 import { placementLabels } from '../../texts/states.ts';
 import { originalsQuery, type Originals } from '../templates/originals.ts';
-import { describeCoverage, findBlockerCodes, groupProblems, sumPlacements, type CoverageInput, type PlacementCount, type PlacementProblem } from './coverage.ts';
+import {
+  describeCoverage,
+  findBlockerCodes,
+  groupProblems,
+  sumPlacements,
+  type CoverageInput,
+  type PlacementCount,
+  type PlacementProblem,
+} from './coverage.ts';
 
 interface SummaryProps {
   readonly clusters: readonly ClusterRow[];
@@ -22,13 +30,13 @@ export function Summary({ clusters, counts }: SummaryProps) {
 }
 
 function SummaryWithProblems(props: SummaryProps) {
-  const { answer, refetch } = useLiveQuery(originalsQuery);
-  const { data } = answer.value;
+  const { state, refetch } = useLiveQuery(originalsQuery);
+  const { data } = state.value;
   const isWhole = data !== undefined && data.rows.length === data.total;
   return (
     <>
       <Headline {...props} blockerCodes={isWhole ? findBlockerCodes(data.rows) : undefined} />
-      <QueryResult answer={{ ...answer.value, refetch }}>
+      <QueryResult result={{ ...state.value, refetch }}>
         {(originals) => <ProblemList originals={originals} />}
       </QueryResult>
     </>
@@ -41,7 +49,7 @@ function Headline(known: CoverageInput) {
     <>
       <h1 class="hidden">{texts.title}</h1>
       <p class={isHealthy ? 'headline good' : 'headline warn'}>
-        <StateIcon look={isHealthy ? 'PRESENT' : 'ORPHANED'} /> {sentence}
+        <StateIcon state={isHealthy ? 'PRESENT' : 'ORPHANED'} /> {sentence}
       </p>
       <StatusTiles counts={sumPlacements(known.counts).counts} />
     </>
@@ -63,7 +71,7 @@ const tileOrder = [
 ] as const satisfies readonly PlacementStatus[];
 
 /** How many places are in each state; each leads to the templates that have such a place. */
-export function StatusTiles({ counts }: { counts: ReadonlyMap<PlacementStatus, number> }) {
+function StatusTiles({ counts }: { counts: ReadonlyMap<PlacementStatus, number> }) {
   const states = tileOrder.filter((status) => counts.has(status));
   if (states.length === 0) return null;
   return (
@@ -74,7 +82,7 @@ export function StatusTiles({ counts }: { counts: ReadonlyMap<PlacementStatus, n
           <a href={status === 'ORPHANED' ? '/templates?view=list' : `/templates?state=${status}`}>
             <strong>{formatNumber(counts.get(status) ?? 0)}</strong>
             <span>
-              <StateIcon look={status} /> {status === 'PRESENT' ? texts.present : placementLabels[status]}
+              <StateIcon state={status} /> {status === 'PRESENT' ? texts.present : placementLabels[status]}
             </span>
           </a>
         </li>
@@ -87,7 +95,7 @@ export function StatusTiles({ counts }: { counts: ReadonlyMap<PlacementStatus, n
 const maxNamed = 4;
 
 /** What somebody should look at, and why it is so. */
-export function ProblemList({ originals: { rows, total } }: { originals: Originals }) {
+function ProblemList({ originals: { rows, total } }: { originals: Originals }) {
   const troubles = groupProblems(rows);
   if (troubles.length === 0) return null;
   return (
@@ -109,7 +117,8 @@ function ProblemRow({ trouble: { clusterId, status, reason, places } }: { troubl
   const rest = places.length - named.length;
   return (
     <li>
-      <StateIcon look={status} /> <a href={href}>{problemTexts.places(places.length, placementLabels[status])}</a>
+      <StateIcon state={status} />{' '}
+      <a href={href}>{problemTexts.places(places.length, placementLabels[status])}</a>
       {reason !== null && `: ${reason}`}{' '}
       <small>{[clusterId, ...named, ...(rest > 0 ? [problemTexts.more(rest)] : [])].join(', ')}</small>
     </li>

@@ -3,16 +3,16 @@ import { useState } from 'preact/hooks';
 import { userErrorFields } from '../../actions/action.tsx';
 import { parseInteger } from '../../actions/input-parsers.ts';
 import { ActionSheet, type ActionRequest, type ActionResult } from '../../actions/sheets.tsx';
-import { send } from '../../live/client.ts';
-import { graphql } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
-import { canActAs } from '../../live/session.ts';
 import { Fact } from '../../components/fact.tsx';
 import { formatBytes } from '../../components/format.ts';
 import { usePageTitle } from '../../components/hooks.ts';
 import { RunProgress, RunState } from '../../components/progress.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { Age, Duration } from '../../components/time.tsx';
+import { send } from '../../live/client.ts';
+import { graphql } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
 import { cancelTexts, retryTexts, runProgressTexts, runTexts as texts } from '../../texts/runs.ts';
 import { outcomeLabels, runKindLabels, triggerLabels } from '../../texts/states.ts';
 import { canRetry, countRetryableSteps, patchRun, runDocument, type RunView } from './run-model.ts';
@@ -28,7 +28,7 @@ export function RunPage() {
 function RunLoader({ number }: { number: number }) {
   const answer = useQuery(runDocument, { number }, { kinds: ['runs', 'clusters'], patch: patchRun });
   return (
-    <QueryResult answer={answer}>
+    <QueryResult result={answer}>
       {({ replicationRun: run }) => (run === null ? <RunNotFound /> : <RunDetails run={run} />)}
     </QueryResult>
   );
@@ -147,7 +147,7 @@ const retryDocument = graphql(
 );
 
 /** What can be done about a run: it is cancelled while it is not over, and done again where something was not done. */
-export function RunActions({ run }: { run: RunView }) {
+function RunActions({ run }: { run: RunView }) {
   const [acting, setActing] = useState<'cancel' | 'retry'>();
   const close = () => setActing(undefined);
   const isOpen = run.status !== 'FINISHED';
@@ -188,7 +188,7 @@ function CancelSheet({ run, onClose }: RunSheetProps) {
       title={cancelTexts.title}
       start={cancelTexts.start}
       isDestructive
-      ask={ask}
+      submit={ask}
       describe={() => <p>{cancelTexts.why(run.stepsTotal - run.stepsDone - run.stepsFailed)}</p>}
       onClose={onClose}
     />
@@ -204,7 +204,7 @@ function RetrySheet({ run, onClose }: RunSheetProps) {
   return (
     <ActionSheet
       title={retryTexts.title}
-      ask={ask}
+      submit={ask}
       describe={() => <p>{retryTexts.why(countRetryableSteps(run.steps))}</p>}
       onClose={onClose}
     />

@@ -1,8 +1,3 @@
-import { activeRuns } from '../../live/active-runs.ts';
-import type { Activity } from '../../live/activity.ts';
-import { runFields, type RunRow } from '../../live/fragments.ts';
-import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
 import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { RunCards, RunState } from '../../components/progress.tsx';
@@ -10,6 +5,11 @@ import { QueryResult } from '../../components/query-result.tsx';
 import { FilterSelect, ClusterFilter } from '../../components/selectors.tsx';
 import { Table } from '../../components/table.tsx';
 import { Age, Duration } from '../../components/time.tsx';
+import { activeRuns } from '../../live/active-runs.ts';
+import type { Activity } from '../../live/activity.ts';
+import { runFields, type RunRow } from '../../live/fragments.ts';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
 import { runProgressTexts, runStateTexts, runsTexts as texts } from '../../texts/runs.ts';
 import { runKindLabels, triggerLabels } from '../../texts/states.ts';
 
@@ -40,7 +40,7 @@ export function RunsPage() {
       {status !== 'FINISHED' && (
         <section aria-labelledby="active">
           <h2 id="active">{texts.active}</h2>
-          <QueryResult answer={{ ...activeRuns.answer.value, refetch: activeRuns.refetch }}>
+          <QueryResult result={{ ...activeRuns.state.value, refetch: activeRuns.refetch }}>
             {(runs) => {
               const shown = runs.filter((run) => matchesRun(run, filter));
               return shown.length === 0 ? <p class="empty">{texts.quiet}</p> : <RunCards runs={shown} />;
@@ -74,14 +74,14 @@ const finishedRunsDocument = graphql(
 type FinishedRunsData = ResultOf<typeof finishedRunsDocument>;
 
 /** Runs that are over, the newest first. */
-export function FinishedRuns({ cluster, kind }: Pick<RunFilter, 'cluster' | 'kind'>) {
+function FinishedRuns({ cluster, kind }: Pick<RunFilter, 'cluster' | 'kind'>) {
   const pagination = usePagination(`${cluster} ${kind}`);
   const variables = { after: pagination.after, clusterId: cluster ?? null, kind: kind ?? null };
   const answer = useQuery(finishedRunsDocument, variables, { kinds: ['runs'], patch: patchFinishedRuns });
   return (
     <section aria-labelledby="finished">
       <h2 id="finished">{texts.finished}</h2>
-      <QueryResult answer={answer}>
+      <QueryResult result={answer}>
         {({ replicationRuns: page }) =>
           page.totalCount === 0 ? (
             <p class="empty">{(cluster ?? kind) ? texts.nothing : texts.none}</p>
@@ -122,7 +122,10 @@ export function RunTable({ runs }: { runs: readonly RunRow[] }) {
         ],
         [columns.cluster, ({ clusterId }) => clusterId],
         [columns.trigger, ({ trigger }) => triggerLabels[trigger]],
-        [columns.begun, ({ startedAt }) => (startedAt === null ? texts.neverStarted : <Age at={startedAt} />)],
+        [
+          columns.begun,
+          ({ startedAt }) => (startedAt === null ? texts.neverStarted : <Age at={startedAt} />),
+        ],
         [
           columns.took,
           ({ startedAt, finishedAt }) => startedAt !== null && <Duration from={startedAt} to={finishedAt} />,

@@ -1,7 +1,4 @@
 import { useState } from 'preact/hooks';
-import type { StepRow } from '../../live/fragments.ts';
-import { graphql } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
 import { useMonotonicPercent } from '../../components/hooks.ts';
 import { memo } from '../../components/memo.tsx';
 import { ProgressBar, TransferStats } from '../../components/progress.tsx';
@@ -9,6 +6,9 @@ import { QueryResult } from '../../components/query-result.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { Table } from '../../components/table.tsx';
 import { Age, Duration } from '../../components/time.tsx';
+import type { StepRow } from '../../live/fragments.ts';
+import { graphql } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
 import { runTexts as texts } from '../../texts/runs.ts';
 import { phaseLabels } from '../../texts/states.ts';
 
@@ -23,7 +23,7 @@ const detailDocument = graphql(`
 `);
 
 /** Why a step failed last, in a sentence; all that Proxmox said is asked for when somebody wants to read it. */
-export function StepError({ step: { id, errorMessage, phase } }: { step: StepRow }) {
+function StepError({ step: { id, errorMessage, phase } }: { step: StepRow }) {
   const [isOpen, setOpen] = useState(false);
   if (errorMessage === null) return null;
   return (
@@ -40,7 +40,7 @@ export function StepError({ step: { id, errorMessage, phase } }: { step: StepRow
 function ErrorDetail({ id }: { id: string }) {
   const answer = useQuery(detailDocument, { id }, { kinds: [] });
   return (
-    <QueryResult answer={answer}>
+    <QueryResult result={answer}>
       {({ node }) => {
         const detail = node && 'errorDetail' in node ? node.errorDetail : null;
         return detail === null ? <p>{texts.noDetail}</p> : <Snippet text={detail} />;
@@ -50,7 +50,7 @@ function ErrorDetail({ id }: { id: string }) {
 }
 
 /** The task that is under way, by the name that Proxmox knows it by. */
-export function StepTask({ upid }: { upid: string }) {
+function StepTask({ upid }: { upid: string }) {
   return (
     <details>
       <summary>{texts.task}</summary>

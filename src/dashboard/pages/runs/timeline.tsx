@@ -1,6 +1,6 @@
+import { formatDuration } from '../../components/format.ts';
 import { now } from '../../live/connection.ts';
 import type { RunRow, StepRow } from '../../live/fragments.ts';
-import { formatDuration } from '../../components/format.ts';
 import { timelineTexts as texts } from '../../texts/runs.ts';
 import { phaseLabels } from '../../texts/states.ts';
 
@@ -39,7 +39,12 @@ function SegmentBar({ stretch, from, to }: { stretch: Segment<StepRow>; from: nu
   const { name, phase, startedAt, finishedAt } = step;
   const begin = startedAt === null ? from : Date.parse(startedAt);
   const end = finishedAt === null ? to : Date.parse(finishedAt);
-  const told = texts.step(name, phaseLabels[phase], formatDuration(begin - from), formatDuration(end - begin));
+  const told = texts.step(
+    name,
+    phaseLabels[phase],
+    formatDuration(begin - from),
+    formatDuration(end - begin),
+  );
   const place = {
     insetInlineStart: `${start}%`,
     inlineSize: `${length}%`,

@@ -1,10 +1,10 @@
 import { useSearchParams } from '../../components/hooks.ts';
-import { useQuery } from '../../live/queries.ts';
+import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Snippet } from '../../components/snippet.tsx';
-import { Pager, usePagination } from '../../components/pager.tsx';
 import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
+import { useQuery } from '../../live/queries.ts';
 import { auditTexts as texts, settingsTexts } from '../../texts/settings.ts';
 import { auditDocument, type AuditEvent } from './documents.ts';
 
@@ -44,7 +44,7 @@ export function Audit() {
           </select>
         </label>
       </search>
-      <QueryResult answer={answer}>
+      <QueryResult result={answer}>
         {({ auditEvents }) =>
           auditEvents.totalCount === 0 ? (
             <p class="empty">{texts.none}</p>

@@ -1,7 +1,4 @@
 import type { ComponentChildren } from 'preact';
-import { graphql } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
-import { session } from '../../live/session.ts';
 import { Fact } from '../../components/fact.tsx';
 import { formatDuration } from '../../components/format.ts';
 import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
@@ -9,6 +6,9 @@ import { QueryResult } from '../../components/query-result.tsx';
 import { ViewSwitcher } from '../../components/selectors.tsx';
 import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
+import { graphql } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
+import { session } from '../../live/session.ts';
 import { roleLabels, settingsTexts as texts } from '../../texts/settings.ts';
 import { Audit } from './audit.tsx';
 import { Tokens } from './tokens.tsx';
@@ -18,7 +18,7 @@ import { Webhooks } from './webhooks.tsx';
 export function SettingsPage() {
   usePageTitle(texts.title);
   const [query, change] = useSearchParams();
-  const viewer = session.answer.value.data?.viewer;
+  const viewer = session.state.value.data?.viewer;
   const isAdmin = viewer?.role === 'ADMIN' && viewer.clusterIds === null;
   const view = isAdmin ? (query['view'] ?? 'server') : 'server';
   return (
@@ -71,7 +71,7 @@ interface ServerInfoProps {
 }
 
 /** What this server is, what it does by itself, and how it is set up. */
-export function ServerInfo({ viewer, isAdmin }: ServerInfoProps) {
+function ServerInfo({ viewer, isAdmin }: ServerInfoProps) {
   const answer = useQuery(serverDocument, { isAdmin }, { kinds: ['clusters', 'runs'] });
   return (
     <>
@@ -81,7 +81,7 @@ export function ServerInfo({ viewer, isAdmin }: ServerInfoProps) {
         <Fact name={texts.role}>{roleLabels[viewer.role]}</Fact>
         <Fact name={texts.clusters}>{viewer.clusterIds?.join(', ') ?? texts.allClusters}</Fact>
       </dl>
-      <QueryResult answer={answer}>
+      <QueryResult result={answer}>
         {({ server }) => (
           <>
             <h2>{texts.server}</h2>
@@ -93,7 +93,9 @@ export function ServerInfo({ viewer, isAdmin }: ServerInfoProps) {
                 <Age at={server.startedAt} />
               </Fact>
               <Fact name={texts.scans}>{renderSchedule(server.scanInterval, server.nextScanAt)}</Fact>
-              <Fact name={texts.replications}>{renderSchedule(server.replicationInterval, server.nextRunAt)}</Fact>
+              <Fact name={texts.replications}>
+                {renderSchedule(server.replicationInterval, server.nextRunAt)}
+              </Fact>
             </dl>
             {server.settings && (
               <>

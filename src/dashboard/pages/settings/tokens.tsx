@@ -1,18 +1,25 @@
 import { useState } from 'preact/hooks';
 import { bindForm, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
-import { send } from '../../live/client.ts';
-import { useQuery } from '../../live/queries.ts';
-import { canActAs, ensureSession } from '../../live/session.ts';
-import { useClusterNames } from '../../live/use-clusters.ts';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
+import { send } from '../../live/client.ts';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs, ensureSession } from '../../live/session.ts';
+import { useClusterNames } from '../../live/use-clusters.ts';
 import { roleLabels, tokensTexts as texts } from '../../texts/settings.ts';
-import { createTokenDocument, revokeTokenDocument, rotateTokenDocument, tokensDocument, type ApiToken, type TokenForm } from './documents.ts';
+import {
+  createTokenDocument,
+  revokeTokenDocument,
+  rotateTokenDocument,
+  tokensDocument,
+  type ApiToken,
+  type TokenForm,
+} from './documents.ts';
 
 type OpenDialog = { readonly kind: 'new' } | { readonly kind: 'rotate' | 'revoke'; readonly token: ApiToken };
 
@@ -37,7 +44,7 @@ export function Tokens() {
     return userErrors;
   };
   return (
-    <QueryResult answer={answer}>
+    <QueryResult result={answer}>
       {({ apiTokens }) => (
         <>
           {canActAs('ADMIN') && (
@@ -63,7 +70,7 @@ export function Tokens() {
               title={texts[opened.kind]}
               start={texts[opened.kind]}
               isDestructive
-              act={() => change(opened)}
+              action={() => change(opened)}
               onClose={close}
             >
               <p>{texts[`${opened.kind}Hint`](opened.token.name)}</p>
@@ -133,7 +140,7 @@ interface NewTokenProps {
 }
 
 /** A form for a new token. */
-export function NewToken({ isFirst, onCreated, onClose }: NewTokenProps) {
+function NewToken({ isFirst, onCreated, onClose }: NewTokenProps) {
   const clusters = useClusterNames();
   const [form, setForm] = useState<TokenForm>(() => ({
     name: '',
@@ -155,12 +162,12 @@ export function NewToken({ isFirst, onCreated, onClose }: NewTokenProps) {
     return userErrors;
   };
   return (
-    <FormSheet title={texts.create} start={texts.create} act={create} onClose={onClose}>
+    <FormSheet title={texts.create} start={texts.create} action={create} onClose={onClose}>
       {isFirst && <p class="notice warn">{texts.first}</p>}
       <TextField {...bind('name')} isRequired />
-      <SelectField {...bind('role')} words={roleLabels} />
+      <SelectField {...bind('role')} labels={roleLabels} />
       <TextField {...bind('expiresAt')} type="date" isRequired />
-      <ChecksField {...bind('clusterIds')} words={clusters} />
+      <ChecksField {...bind('clusterIds')} labels={clusters} />
     </FormSheet>
   );
 }

@@ -2,17 +2,27 @@ import { useState } from 'preact/hooks';
 import { ActionButton } from '../../actions/action.tsx';
 import { bindForm, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
-import { send } from '../../live/client.ts';
-import { useQuery } from '../../live/queries.ts';
-import { canActAs } from '../../live/session.ts';
-import { useClusterNames } from '../../live/use-clusters.ts';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
+import { send } from '../../live/client.ts';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
+import { useClusterNames } from '../../live/use-clusters.ts';
 import { deliveriesTexts, webhooksTexts, webhooksTexts as texts } from '../../texts/settings.ts';
-import { createWebhookDocument, deleteWebhookDocument, deliveriesDocument, testWebhookDocument, updateWebhookDocument, webhooksDocument, type Delivery, type Webhook, type WebhookForm } from './documents.ts';
+import {
+  createWebhookDocument,
+  deleteWebhookDocument,
+  deliveriesDocument,
+  testWebhookDocument,
+  updateWebhookDocument,
+  webhooksDocument,
+  type Delivery,
+  type Webhook,
+  type WebhookForm,
+} from './documents.ts';
 
 type OpenDialog =
   | { readonly kind: 'new' }
@@ -29,7 +39,7 @@ export function Webhooks() {
   const remove = async (id: string) =>
     (await send(deleteWebhookDocument, { input: { id } })).deleteWebhook.userErrors;
   return (
-    <QueryResult answer={answer}>
+    <QueryResult result={answer}>
       {({ webhooks }) => (
         <>
           {canActAs('ADMIN') && (
@@ -55,7 +65,7 @@ export function Webhooks() {
               title={texts.delete}
               start={texts.delete}
               isDestructive
-              act={() => remove(opened.webhook.id)}
+              action={() => remove(opened.webhook.id)}
               onClose={close}
             >
               <p>{texts.deleteHint(opened.webhook.url)}</p>
@@ -129,13 +139,13 @@ function WebhookButtons({ webhook, onDone }: { webhook: Webhook; onDone: () => P
   };
   return (
     <>
-      <ActionButton act={test}>{texts.test}</ActionButton>
+      <ActionButton action={test}>{texts.test}</ActionButton>
       {taken !== undefined && (
         <span class="tag good" role="status">
           {taken}
         </span>
       )}
-      <ActionButton act={turn}>{active ? texts.switchOff : texts.switchOn}</ActionButton>
+      <ActionButton action={turn}>{active ? texts.switchOff : texts.switchOn}</ActionButton>
     </>
   );
 }
@@ -146,7 +156,7 @@ function describeSubscriptions({ events, kinds, clusterId }: Webhook): string {
 }
 
 /** A form for a new webhook. */
-export function NewWebhook({ onClose }: { onClose: () => void }) {
+function NewWebhook({ onClose }: { onClose: () => void }) {
   const clusters = useClusterNames();
   const [form, setForm] = useState<WebhookForm>(() => ({
     url: '',
@@ -161,12 +171,12 @@ export function NewWebhook({ onClose }: { onClose: () => void }) {
     return (await send(createWebhookDocument, { input })).createWebhook.userErrors;
   };
   return (
-    <FormSheet title={texts.create} start={texts.create} act={create} onClose={onClose}>
+    <FormSheet title={texts.create} start={texts.create} action={create} onClose={onClose}>
       <TextField {...bind('url')} type="url" isRequired />
       <TextField {...bind('secret')} isRequired />
-      <SelectField {...bind('clusterId')} words={{ '': texts.allClusters, ...clusters }} />
-      <ChecksField {...bind('events')} words={texts.events} />
-      <ChecksField {...bind('kinds')} words={texts.kinds} />
+      <SelectField {...bind('clusterId')} labels={{ '': texts.allClusters, ...clusters }} />
+      <ChecksField {...bind('events')} labels={texts.events} />
+      <ChecksField {...bind('kinds')} labels={texts.kinds} />
     </FormSheet>
   );
 }
@@ -178,13 +188,13 @@ function generateSecret(): string {
 }
 
 /** What a webhook was told, the newest first. */
-export function Deliveries({ id }: { id: string }) {
+function Deliveries({ id }: { id: string }) {
   const pagination = usePagination(id);
   const kinds = ['changes', 'runs', 'clusters'] as const;
   const answer = useQuery(deliveriesDocument, { id, after: pagination.after }, { kinds });
   const names = deliveriesTexts.columns;
   return (
-    <QueryResult answer={answer}>
+    <QueryResult result={answer}>
       {({ node }) => {
         const page = node && 'deliveries' in node ? node.deliveries : undefined;
         if (!page || page.totalCount === 0) return <p class="empty">{deliveriesTexts.none}</p>;
@@ -199,7 +209,9 @@ export function Deliveries({ id }: { id: string }) {
                 [
                   names.state,
                   ({ state }) => (
-                    <span class={`tag ${deliveriesTexts.states[state][1]}`}>{deliveriesTexts.states[state][0]}</span>
+                    <span class={`tag ${deliveriesTexts.states[state][1]}`}>
+                      {deliveriesTexts.states[state][0]}
+                    </span>
                   ),
                 ],
                 [names.attempts, ({ attempts }) => attempts],
@@ -217,5 +229,7 @@ export function Deliveries({ id }: { id: string }) {
 
 function describeDelivery({ change, event }: Delivery): string {
   if (change) return `${change.name}: ${webhooksTexts.kinds[change.kind]}`;
-  return event ? [event.clusterId, webhooksTexts.events[event.kind]].filter(Boolean).join(': ') : deliveriesTexts.gone;
+  return event
+    ? [event.clusterId, webhooksTexts.events[event.kind]].filter(Boolean).join(': ')
+    : deliveriesTexts.gone;
 }

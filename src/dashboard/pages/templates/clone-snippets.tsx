@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
-import { graphql } from '../../live/graphql.ts';
-import type { TemplateRow } from '../../live/fragments.ts';
-import { useQuery } from '../../live/queries.ts';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Snippet } from '../../components/snippet.tsx';
+import type { TemplateRow } from '../../live/fragments.ts';
+import { graphql } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
 import { cloneTexts as texts } from '../../texts/templates.ts';
 import { buildSnippets } from './clone-snippets.ts';
 
@@ -36,7 +36,7 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
           ))}
         </select>
       </label>
-      <QueryResult answer={answer}>
+      <QueryResult result={answer}>
         {({ nearestTemplate: nearest }) =>
           nearest ? (
             <>

@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals';
 import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Placement, TemplateRow } from '../../live/fragments.ts';
-import { useClusters } from '../../live/use-clusters.ts';
 import { ClusterTags } from '../../components/cluster-tags.tsx';
 import { useHasBeenVisible, useIncrementalCount } from '../../components/hooks.ts';
 import { memo, useRenderCache } from '../../components/memo.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { StateIcon } from '../../components/state-icon.tsx';
+import type { Placement, TemplateRow } from '../../live/fragments.ts';
+import { useClusters } from '../../live/use-clusters.ts';
 import { placementLabels } from '../../texts/states.ts';
 import { templatesTexts as texts } from '../../texts/templates.ts';
 import { isCovered, isRequired, getDisplayState } from './filter.ts';
@@ -70,7 +70,8 @@ function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatr
   }, []);
   const nodes = rows[0]?.placements.map(({ node }) => node) ?? [];
   const isCompact = nodes.length > nodeThresholds.nodes;
-  const summarized = nodes.length > (isNarrow.value ? nodeThresholds.onNarrowScreens : nodeThresholds.tooManyNodes);
+  const summarized =
+    nodes.length > (isNarrow.value ? nodeThresholds.onNarrowScreens : nodeThresholds.tooManyNodes);
   const widths = measureColumns(rows, { nodes, isCompact, summarized });
   const move = (event: KeyboardEvent) => {
     const size = { rows: rows.length, columns: summarized ? 1 : nodes.length };
@@ -86,6 +87,7 @@ function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatr
     isMoving.current = false;
     table.current?.querySelector<HTMLElement>(`[data-place="${active.row}.${active.column}"]`)?.focus();
   }, [active]);
+  const close = () => setOpened(undefined);
   const openedNow = opened && rows.find(({ id }) => id === opened.row.id);
   const place = openedNow?.placements.find(({ node }) => node === opened?.node);
   return (
@@ -129,11 +131,9 @@ function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatr
           </tbody>
         </table>
       </div>
-      {openedNow && place && (
-        <PlacementSheet row={openedNow} place={place} onClose={() => setOpened(undefined)} />
-      )}
+      {openedNow && place && <PlacementSheet row={openedNow} placement={place} onClose={close} />}
       {openedNow && !place && (
-        <Sheet title={openedNow.name} isAside onClose={() => setOpened(undefined)}>
+        <Sheet title={openedNow.name} isAside onClose={close}>
           <PlacementList row={openedNow} />
         </Sheet>
       )}
@@ -181,7 +181,7 @@ interface MatrixRowProps {
  * An original: its name, what is the case on each node, and how far it is. Drawn again only when it changed; the places
  * are not there before the row came near to what is in sight, or the keyboard leads to them.
  */
-export const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
+const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
   const { row, index, summarized, activeColumn, isFirst, isSelected, toggle, open } = props;
   const { name, vmid, clusterId, placements } = row;
   const keep = useRenderCache();
@@ -218,7 +218,7 @@ export const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
             <MatrixCell
               key={place.node}
               name={name}
-              place={place}
+              placement={place}
               at={at}
               isActive={isActive}
               open={() => open(row, { row: index, column }, place)}
@@ -255,7 +255,7 @@ function StateCounts({ row: { name, placements }, place, isActive, open }: State
     >
       {looks.map(({ look, length }) => (
         <span key={look} class={`look-${look}`}>
-          <StateIcon look={look} /> {length}
+          <StateIcon state={look} /> {length}
         </span>
       ))}
     </button>
@@ -276,7 +276,7 @@ interface KeyPress {
 }
 
 /** Where a key leads in a grid, as the ARIA practices have it; undefined for keys that lead nowhere. */
-export function moveInGrid(
+function moveInGrid(
   { row, column }: GridPosition,
   { key, isControl, size }: KeyPress,
 ): GridPosition | undefined {
@@ -303,5 +303,5 @@ function clamp(value: number, last: number): number {
 const narrow = matchMedia('(width < 45rem)');
 
 /** Whether the page is too narrow for wide tables; the styles know the same width. */
-export const isNarrow = signal(narrow.matches);
+const isNarrow = signal(narrow.matches);
 narrow.addEventListener('change', () => (isNarrow.value = narrow.matches));

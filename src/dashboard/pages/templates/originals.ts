@@ -68,7 +68,7 @@ function isEqual(before: object, now: object): boolean {
 const collator = new Intl.Collator(undefined, { numeric: true });
 
 /** An original with its nodes in the order in which people count. */
-export function sortPlacements(row: TemplateRow): TemplateRow {
+function sortPlacements(row: TemplateRow): TemplateRow {
   return { ...row, placements: row.placements.toSorted((a, b) => collator.compare(a.node, b.node)) };
 }
 
@@ -104,7 +104,7 @@ const firstPageSize = 30;
 /** All originals with their places, page after page: the first is shown while the next is asked. */
 export const originalsQuery: LiveQueryOptions<Originals> = {
   kinds: ['templates'],
-  ask: fetchOriginals,
+  fetch: fetchOriginals,
   patch: patchOriginals,
   reuse: reuseOriginals,
   write: () => printQuery(originalsDocument, {}),

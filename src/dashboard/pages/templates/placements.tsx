@@ -1,14 +1,14 @@
 import { useState } from 'preact/hooks';
-import type { Activity } from '../../live/activity.ts';
-import { stepFields, type Placement, type TemplateRow } from '../../live/fragments.ts';
-import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
-import { canActAs } from '../../live/session.ts';
 import { Fact } from '../../components/fact.tsx';
 import { ProgressBar, TransferStats } from '../../components/progress.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { StateIcon } from '../../components/state-icon.tsx';
+import type { Activity } from '../../live/activity.ts';
+import { stepFields, type Placement, type TemplateRow } from '../../live/fragments.ts';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
 import { copyMethodLabels, phaseLabels, placementLabels } from '../../texts/states.ts';
 import { placementTexts, templatesTexts as texts } from '../../texts/templates.ts';
 import { findReplica, getDisplayState } from './filter.ts';
@@ -17,13 +17,13 @@ import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
 /** What is the case on each node; each leads to its story. */
 export function PlacementList({ row }: { row: TemplateRow }) {
   const [opened, setOpened] = useState<string>();
-  const place = row.placements.find(({ node }) => node === opened);
+  const placement = row.placements.find(({ node }) => node === opened);
   return (
     <>
       <ul class="lines">
         {row.placements.map((one) => (
           <li key={one.node}>
-            <StateIcon look={getDisplayState(one)} />{' '}
+            <StateIcon state={getDisplayState(one)} />{' '}
             <button type="button" class="plain" onClick={() => setOpened(one.node)}>
               {one.node}
             </button>{' '}
@@ -34,7 +34,7 @@ export function PlacementList({ row }: { row: TemplateRow }) {
           </li>
         ))}
       </ul>
-      {place && <PlacementSheet row={row} place={place} onClose={() => setOpened(undefined)} />}
+      {placement && <PlacementSheet row={row} placement={placement} onClose={() => setOpened(undefined)} />}
     </>
   );
 }
@@ -42,7 +42,7 @@ export function PlacementList({ row }: { row: TemplateRow }) {
 interface MatrixCellProps {
   /** What the template is called. */
   readonly name: string;
-  readonly place: Placement;
+  readonly placement: Placement;
   /** Its row and column in the grid. */
   readonly at: string;
   /** Whether Tab leads to it. */
@@ -51,9 +51,9 @@ interface MatrixCellProps {
 }
 
 /** What is the case for a template on one node. */
-export function MatrixCell({ name, place, at, isActive, open }: MatrixCellProps) {
-  const look = getDisplayState(place);
-  const state = describePlacement(place);
+export function MatrixCell({ name, placement, at, isActive, open }: MatrixCellProps) {
+  const look = getDisplayState(placement);
+  const state = describePlacement(placement);
   return (
     <td>
       <button
@@ -61,40 +61,40 @@ export function MatrixCell({ name, place, at, isActive, open }: MatrixCellProps)
         class={`place look-${look}`}
         data-place={at}
         tabIndex={isActive ? 0 : -1}
-        aria-label={texts.place(name, place.node, state)}
-        title={place.reason ?? state}
+        aria-label={texts.place(name, placement.node, state)}
+        title={placement.reason ?? state}
         style={
-          place.status === 'BEING_MADE' && place.step
-            ? { backgroundSize: `${place.step.percent}% 4px` }
+          placement.status === 'BEING_MADE' && placement.step
+            ? { backgroundSize: `${placement.step.percent}% 4px` }
             : undefined
         }
         onClick={open}
       >
         {/* There are thousands: each is one component, and not two. */}
-        {StateIcon({ look })}
+        {StateIcon({ state: look })}
       </button>
     </td>
   );
 }
 
 /** "migrating, 62 percent", or the word for the state. */
-export function describePlacement(place: Placement): string {
-  const { status, step } = place;
+export function describePlacement(placement: Placement): string {
+  const { status, step } = placement;
   if (status === 'BEING_MADE' && step) return texts.percent(phaseLabels[step.phase], step.percent);
-  return placementLabels[getDisplayState(place)];
+  return placementLabels[getDisplayState(placement)];
 }
 
 interface PlacementSheetProps {
   readonly row: TemplateRow;
-  readonly place: Placement;
+  readonly placement: Placement;
   onClose(): void;
 }
 
 /** The story of one place: what is the case there and why, how far it is, and what can be done. */
-export function PlacementSheet({ row, place, onClose }: PlacementSheetProps) {
+export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps) {
   const [acting, setActing] = useState<'copy' | 'remove'>();
-  const { node, vmid, reason, step, status } = place;
-  const replica = findReplica(place);
+  const { node, vmid, reason, step, status } = placement;
+  const replica = findReplica(placement);
   if (acting === 'copy') {
     return <ReplicateSheet templates={[row]} node={node} onClose={onClose} />;
   }
@@ -121,13 +121,15 @@ export function PlacementSheet({ row, place, onClose }: PlacementSheetProps) {
       <dl class="facts">
         <dt>{placementTexts.state}</dt>
         <dd>
-          <StateIcon look={getDisplayState(place)} /> {placementLabels[getDisplayState(place)]}
+          <StateIcon state={getDisplayState(placement)} /> {placementLabels[getDisplayState(placement)]}
         </dd>
         {vmid !== null && <Fact name={placementTexts.vmid}>{vmid}</Fact>}
         {reason !== null && <Fact name={placementTexts.reason}>{reason}</Fact>}
       </dl>
       {step && <StepDetails id={step.id} />}
-      <a href={`/templates/${encodeURIComponent(row.clusterId ?? '')}/${row.vmid}`}>{placementTexts.template}</a>
+      <a href={`/templates/${encodeURIComponent(row.clusterId ?? '')}/${row.vmid}`}>
+        {placementTexts.template}
+      </a>
     </Sheet>
   );
 }
@@ -146,10 +148,10 @@ const stepDocument = graphql(
 );
 
 /** How far the copy to a place is, or how it ended. */
-export function StepDetails({ id }: { id: string }) {
+function StepDetails({ id }: { id: string }) {
   const answer = useQuery(stepDocument, { id }, { kinds: ['runs'], patch: patchStep });
   return (
-    <QueryResult answer={answer}>
+    <QueryResult result={answer}>
       {({ node: step }) =>
         step && 'phase' in step ? (
           <dl class="facts">

@@ -1,9 +1,9 @@
 import { userErrorFields } from '../../actions/action.tsx';
 import { ActionSheet, type ActionRequest, type ActionResult } from '../../actions/sheets.tsx';
+import { Lines, planFields, PlanLines } from '../../components/plan-lines.tsx';
 import { send } from '../../live/client.ts';
 import type { TemplateRow } from '../../live/fragments.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { Lines, planFields, PlanLines } from '../../components/plan-lines.tsx';
 import { planTexts } from '../../texts/plan.ts';
 import { removeTexts, replicateTexts as texts } from '../../texts/templates.ts';
 
@@ -57,7 +57,7 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
   return (
     <ActionSheet
       title={texts.title}
-      ask={ask}
+      submit={ask}
       hasWork={(plans) => plans.some(({ lines }) => lines.some(({ way }) => way !== null))}
       describe={(plans) => plans.map((plan) => <PlanLines key={plan.clusterId} plan={plan} />)}
       onClose={onClose}
@@ -122,7 +122,7 @@ export function RemoveSheet({ clusterId, vmids, onClose }: RemoveSheetProps) {
       title={removeTexts.title}
       start={removeTexts.start}
       isDestructive
-      ask={ask}
+      submit={ask}
       hasWork={({ remove }) => remove.length > 0}
       nameToConfirm={({ remove }) => (remove.length > confirmationThreshold ? clusterId : undefined)}
       describe={({ remove, keep }) => (

@@ -1,11 +1,11 @@
-import { useSearchParams } from '../../components/hooks.ts';
-import { graphql } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
-import { QueryResult } from '../../components/query-result.tsx';
 import { formatBytes } from '../../components/format.ts';
+import { useSearchParams } from '../../components/hooks.ts';
 import { Pager, usePagination } from '../../components/pager.tsx';
+import { QueryResult } from '../../components/query-result.tsx';
 import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
+import { graphql } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
 import { listTexts as texts, templatesTexts } from '../../texts/templates.ts';
 
 const listDocument = graphql(`
@@ -54,7 +54,7 @@ export function TemplateList() {
           onInput={({ currentTarget }) => change({ text: currentTarget.value })}
         />
       </search>
-      <QueryResult answer={answer}>
+      <QueryResult result={answer}>
         {({ templates }) =>
           templates.totalCount === 0 ? (
             <p class="empty">{text ? templatesTexts.nothing : templatesTexts.none}</p>

@@ -1,15 +1,15 @@
 import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import { parseInteger } from '../../actions/input-parsers.ts';
-import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { templateFields } from '../../live/fragments.ts';
-import { canActAs } from '../../live/session.ts';
-import { useQuery } from '../../live/queries.ts';
-import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { Fact } from '../../components/fact.tsx';
 import { formatBytes } from '../../components/format.ts';
 import { usePageTitle } from '../../components/hooks.ts';
+import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { Age } from '../../components/time.tsx';
+import { templateFields } from '../../live/fragments.ts';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
 import { changeLabels, osLabels } from '../../texts/states.ts';
 import { templateTexts as texts } from '../../texts/templates.ts';
 import { CloneSnippets } from './clone-snippets.tsx';
@@ -71,7 +71,7 @@ export function TemplatePage() {
   const answer = useQuery(templateDocument, variables, { kinds: ['templates', 'changes', 'runs'] });
   usePageTitle(answer.data?.template?.name ?? texts.title(variables.vmid));
   return (
-    <QueryResult answer={answer}>
+    <QueryResult result={answer}>
       {(found) =>
         found.template ? (
           <TemplateDetails template={found.template} found={found} />

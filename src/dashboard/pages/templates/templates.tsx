@@ -1,17 +1,25 @@
 import { useCallback, useState } from 'preact/hooks';
-import type { TemplateRow } from '../../live/fragments.ts';
-import { useLiveQuery } from '../../live/queries.ts';
-import { canActAs } from '../../live/session.ts';
 import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
 import { QueryResult } from '../../components/query-result.tsx';
 import { ViewSwitcher } from '../../components/selectors.tsx';
 import { StateIcon, type DisplayState } from '../../components/state-icon.tsx';
+import type { TemplateRow } from '../../live/fragments.ts';
+import { useLiveQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
 import { osLabels, placementLabels } from '../../texts/states.ts';
 import { templatesTexts as texts } from '../../texts/templates.ts';
-import { countChoices, filterNames, findReplica, getDisplayState, matches, type Filter, type FilterName } from './filter.ts';
-import { describePlacement } from './placements.tsx';
+import {
+  countChoices,
+  filterNames,
+  findReplica,
+  getDisplayState,
+  matches,
+  type Filter,
+  type FilterName,
+} from './filter.ts';
 import { Matrix } from './matrix.tsx';
 import { originalsQuery, type Originals } from './originals.ts';
+import { describePlacement } from './placements.tsx';
 import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
 import { TemplateList } from './template-list.tsx';
 
@@ -21,7 +29,7 @@ const views = ['matrix', 'list', 'nodes'] as const;
 export function TemplatesPage() {
   usePageTitle(texts.title);
   const [query, change] = useSearchParams();
-  const { answer, refetch } = useLiveQuery(originalsQuery);
+  const { state, refetch } = useLiveQuery(originalsQuery);
   const view = views.find((name) => name === query['view']) ?? 'matrix';
   return (
     <>
@@ -37,7 +45,7 @@ export function TemplatesPage() {
       {view === 'list' ? (
         <TemplateList />
       ) : (
-        <QueryResult answer={{ ...answer.value, refetch }}>
+        <QueryResult result={{ ...state.value, refetch }}>
           {(originals) => <Placements originals={originals} view={view} filter={query} change={change} />}
         </QueryResult>
       )}
@@ -110,7 +118,7 @@ interface FiltersProps {
 }
 
 /** Narrows the templates; each choice tells how many it would leave, and stands in the page's address. */
-export function Filters({ rows, filter, change }: FiltersProps) {
+function Filters({ rows, filter, change }: FiltersProps) {
   const isFiltered = Boolean(filter.text) || filterNames.some((name) => filter[name]);
   const clear = { text: undefined, ...Object.fromEntries(filterNames.map((name) => [name, undefined])) };
   return (
@@ -174,7 +182,7 @@ function FacetSelect({ name, choices, filter, change }: FacetSelectProps) {
 }
 
 /** Node by node what is the case there: for who looks after one machine. */
-export function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
+function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
   const places = rows.flatMap((row) => row.placements.map((place) => ({ row, place })));
   const nodes = Map.groupBy(places, ({ row, place }) => `${row.clusterId} / ${place.node}`);
   return (
@@ -185,7 +193,7 @@ export function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
           <ul class="lines">
             {own.map(({ row, place }) => (
               <li key={row.id}>
-                <StateIcon look={getDisplayState(place)} />{' '}
+                <StateIcon state={getDisplayState(place)} />{' '}
                 <a href={`/templates/${encodeURIComponent(row.clusterId ?? '')}/${row.vmid}`}>{row.name}</a>{' '}
                 <small>{describePlacement(place)}</small>
               </li>
@@ -212,12 +220,12 @@ const legendStates: readonly DisplayState[] = [
 ];
 
 /** What the signs of the matrix mean. */
-export function Legend() {
+function Legend() {
   return (
     <ul class="legend" aria-label={texts.legend}>
       {legendStates.map((look) => (
         <li key={look}>
-          <StateIcon look={look} /> {placementLabels[look]}
+          <StateIcon state={look} /> {placementLabels[look]}
         </li>
       ))}
     </ul>

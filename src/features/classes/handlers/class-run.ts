@@ -1,15 +1,22 @@
+import type { RemoveStepSpec } from '../../../guests/index.ts';
+import { createToken, type RunRow, type StepRow } from '../../../jobs/index.ts';
 import type { Database } from '../../../store/database.ts';
-import type { RemoveStepSpec } from '../../../guests/step-spec.ts';
-import type { RunRow, StepRow } from '../../../jobs/rows.ts';
-import { createToken } from '../../../jobs/identifiers.ts';
-import { deleteLeftoverRecord, inspectPendingRemovals, markForRemoval, recordRemovalBlocker, recordRemovalBlockers, toPendingRemoval, type RemovalBlocker } from '../leftover-guests.ts';
-import { planDeletion } from '../plan/deletion.ts';
-import type { ClassRow } from '../model.ts';
-import { computeClassState } from '../state.ts';
-import { createRetryingClient } from '../context.ts';
+import type { PlannerContext } from '../../replication/index.ts';
 import { releaseBases } from '../bases.ts';
+import { createRetryingClient } from '../context.ts';
+import {
+  deleteLeftoverRecord,
+  inspectPendingRemovals,
+  markForRemoval,
+  recordRemovalBlocker,
+  recordRemovalBlockers,
+  toPendingRemoval,
+  type RemovalBlocker,
+} from '../leftover-guests.ts';
+import type { ClassRow } from '../model.ts';
+import { planDeletion } from '../plan/deletion.ts';
+import { computeClassState } from '../state.ts';
 import { toClassStepSpecs } from './step-specs.ts';
-import type { PlannerContext } from '../../replication/runtime.ts';
 
 /**
  * What is to go of the cluster's classes and can go now. Of what stays it is written why. A class that a run is open of is

@@ -1,14 +1,16 @@
-import type { StepHandler } from '../../../jobs/handlers.ts';
-import { cloneStepTraits } from '../../../guests/clone-step.ts';
-import { allocatePhase } from '../../../guests/phases/allocate.ts';
-import { clonePhase } from '../../../guests/phases/clone.ts';
-import { configurePhase } from '../../../guests/phases/configure.ts';
-import { migratePhase } from '../../../guests/phases/migrate.ts';
-import { convertPhase } from '../../../guests/phases/convert.ts';
-import { createRegisterPhase } from '../../../guests/phases/register.ts';
+import {
+  allocatePhase,
+  clonePhase,
+  cloneStepTraits,
+  configurePhase,
+  convertPhase,
+  createRegisterPhase,
+  migratePhase,
+  rollbackPhase,
+  startPhase,
+} from '../../../guests/index.ts';
+import type { StepHandler } from '../../../jobs/index.ts';
 import { recordClassBase, recordClassMachine } from './guest-records.ts';
-import { rollbackPhase } from '../../../guests/phases/rollback.ts';
-import { startPhase } from '../../../guests/phases/start.ts';
 
 /** CLASS_BASE: creates the template that a class's student machines are cloned from. */
 export const classBaseStepHandler: StepHandler = {

@@ -1,6 +1,6 @@
+import { recordCreatedTemplate } from '../../../guests/index.ts';
+import type { StepRow } from '../../../jobs/index.ts';
 import type { Database } from '../../../store/database.ts';
-import type { StepRow } from '../../../jobs/rows.ts';
-import { recordCreatedTemplate } from '../../../guests/phases/register.ts';
 import { markForRemoval, deleteLeftoverRecord, toPendingRemoval, type GuestKey } from '../leftover-guests.ts';
 import type { MachineRow } from '../model.ts';
 
@@ -80,7 +80,10 @@ export async function recordClassBase(database: Database, step: StepRow, now: Da
 }
 
 /** A class has a new generation when a base is made of an original that none of its bases was made of. */
-async function incrementGeneration(database: Database, { classId, sourceGeneration }: StepRow): Promise<void> {
+async function incrementGeneration(
+  database: Database,
+  { classId, sourceGeneration }: StepRow,
+): Promise<void> {
   if (classId === null) return;
   const same = await database.template.findFirst({
     where: { classId, isClassTemplate: true, sourceGeneration },
@@ -90,7 +93,7 @@ async function incrementGeneration(database: Database, { classId, sourceGenerati
 }
 
 /** A guest was made with an id that was free: what rows still name by it is gone, and the new guest is not theirs. */
-export async function clearVmidReferences(database: Database, { clusterId, vmid }: GuestKey): Promise<void> {
+async function clearVmidReferences(database: Database, { clusterId, vmid }: GuestKey): Promise<void> {
   await deleteLeftoverRecord(database, { clusterId, vmid });
   await database.classMachine.updateMany({
     where: { clusterId, vmid },

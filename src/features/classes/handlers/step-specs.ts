@@ -1,6 +1,6 @@
+import type { CloneOptionsInput, CloneStepSpec, RemoveStepSpec, StepSpec } from '../../../guests/index.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
-import type { CloneStepSpec, RemoveStepSpec, StepSpec } from '../../../guests/step-spec.ts';
-import type { CloneOptionsInput } from '../../../guests/step-state.ts';
+import { parseClassSettings, splitList, type ClassRow } from '../model.ts';
 import type {
   GuestPlan,
   GuestRole,
@@ -8,7 +8,6 @@ import type {
   PlannedGuestRemoval,
   PlannedStorage,
 } from '../plan/types.ts';
-import { parseClassSettings, splitList, type ClassRow } from '../model.ts';
 
 const stepKinds = {
   TEACHER: 'CLASS_TEACHER',
@@ -16,7 +15,11 @@ const stepKinds = {
   STUDENT: 'CLASS_STUDENT',
 } as const satisfies Record<GuestRole, CloneStepSpec['kind']>;
 
-const fullCopyMethods = { SAME_NODE: 'FULL_CLONE', TARGET: 'SHARED_TARGET', MIGRATE: 'LOCAL_MIGRATE' } as const;
+const fullCopyMethods = {
+  SAME_NODE: 'FULL_CLONE',
+  TARGET: 'SHARED_TARGET',
+  MIGRATE: 'LOCAL_MIGRATE',
+} as const;
 
 /** What machines do not take over from the original: they must not all start with their node. */
 const notInherited = ['onboot', 'startup'];
@@ -60,7 +63,11 @@ function toCreateSpec(found: ClassRow, guest: PlannedGuest, drafting: SpecContex
   };
 }
 
-function toCloneOptions(found: ClassRow, guest: PlannedGuest, { plan, tokenOf }: SpecContext): CloneOptionsInput {
+function toCloneOptions(
+  found: ClassRow,
+  guest: PlannedGuest,
+  { plan, tokenOf }: SpecContext,
+): CloneOptionsInput {
   const { role, full, transfer, baseKey } = guest;
   const { storage, snapshot, start } = parseClassSettings(found);
   const { pool, vmidFirst: first, vmidLast: last } = found;
@@ -82,7 +89,11 @@ function toCloneOptions(found: ClassRow, guest: PlannedGuest, { plan, tokenOf }:
   };
 }
 
-function toRemovalSpec(found: ClassRow, removal: PlannedGuestRemoval, { plan, tokenOf }: SpecContext): RemoveStepSpec {
+function toRemovalSpec(
+  found: ClassRow,
+  removal: PlannedGuestRemoval,
+  { plan, tokenOf }: SpecContext,
+): RemoveStepSpec {
   const { key, vmid, node, name, halfMade, after } = removal;
   return {
     kind: 'REMOVE',

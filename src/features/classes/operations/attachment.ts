@@ -1,10 +1,10 @@
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { getGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import type { Database } from '../../../store/database.ts';
-import { deleteLeftoverRecord, type GuestKey } from '../leftover-guests.ts';
 import { findClass, getRetryingClient, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { attachMachineSchema, parseClassInput, type AttachMachineInput } from '../input.ts';
+import { deleteLeftoverRecord, type GuestKey } from '../leftover-guests.ts';
 import type { MachineRow } from '../model.ts';
 
 /** Books a machine for a class that is kept for somebody: whoever made it, Template Hub never removes it. */

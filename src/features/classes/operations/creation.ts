@@ -8,8 +8,8 @@ import { createClassSchema, parseClassInput, type CreateClassInput } from '../in
 import { mergeClassSettings, type ClassRow } from '../model.ts';
 import type { ClassPlan } from '../plan/types.ts';
 import { chooseRange, overlaps, computeRangeSize, type VmidRange } from '../plan/vmid-range.ts';
-import { planMachines } from './deployment.ts';
 import { findOriginal } from '../source.ts';
+import { planMachines } from './deployment.ts';
 
 type ParsedInput = z.output<typeof createClassSchema>;
 
@@ -22,7 +22,7 @@ export async function createClass(context: ClassContext, input: CreateClassInput
 }
 
 /** Checks what is asked for. Returns what makes the row of the class, with the range of ids that is free then. */
-export async function prepareClassRow(context: ClassContext, input: CreateClassInput) {
+async function prepareClassRow(context: ClassContext, input: CreateClassInput) {
   const checked = parseClassInput(createClassSchema, input);
   const { clusterId, sourceVmid } = checked;
   const client = getRetryingClient(context, clusterId);

@@ -1,16 +1,16 @@
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import type { Database } from '../../../store/database.ts';
-import { submitClassRequest, type ClassResult } from './submission.ts';
-import { findClass, getRetryingClient, refreshInventory, type ClassContext } from '../context.ts';
-import { parseClassInput, deleteClassSchema, type DeleteClassInput } from '../input.ts';
-import type { GuestPlan } from '../plan/types.ts';
-import { inspectClassGuest, type ClassGuestInspection } from '../guest-inspection.ts';
-import { computeDeletionState } from '../state.ts';
 import { findManagedBaseVmids, readBases, releaseBases } from '../bases.ts';
+import { findClass, getRetryingClient, refreshInventory, type ClassContext } from '../context.ts';
+import { inspectClassGuest, type ClassGuestInspection } from '../guest-inspection.ts';
+import { parseClassInput, deleteClassSchema, type DeleteClassInput } from '../input.ts';
 import { inspectPendingRemovals } from '../leftover-guests.ts';
-import { planDeletion, type ClassGuest } from '../plan/deletion.ts';
-import type { ClassRow, MachineRow } from '../model.ts';
 import { syncMachines } from '../machines.ts';
+import type { ClassRow, MachineRow } from '../model.ts';
+import { planDeletion, type ClassGuest } from '../plan/deletion.ts';
+import type { GuestPlan } from '../plan/types.ts';
+import { computeDeletionState } from '../state.ts';
+import { submitClassRequest, type ClassResult } from './submission.ts';
 
 /** Removes what was made for a class, and nothing else. */
 export async function deleteClass(context: ClassContext, input: DeleteClassInput): Promise<ClassResult> {
@@ -23,7 +23,7 @@ export async function deleteClass(context: ClassContext, input: DeleteClassInput
     confirmed: { confirm },
     request: {},
     createPlan: () => loadDeletionPlan(context, found),
-    settle: (database) => markDeleted(database, found),
+    onNoChanges: (database) => markDeleted(database, found),
   });
 }
 

@@ -1,18 +1,31 @@
 import { listPools } from '../../../proxmox/endpoints/access.ts';
 import type { Database } from '../../../store/database.ts';
-import { findDeployableClass, getRetryingClient, type ClassContext, type DeployableClass } from '../context.ts';
+import {
+  findDeployableClass,
+  getRetryingClient,
+  type ClassContext,
+  type DeployableClass,
+} from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { loadClassFacts } from '../fact-loader.ts';
 import { inspectClassGuest, type ClassGuestInspection } from '../guest-inspection.ts';
-import { addStudentsSchema, deployClassSchema, parseClassInput, resetStudentSchema, type AddStudentsInput, type DeployClassInput, type ResetStudentInput } from '../input.ts';
+import {
+  addStudentsSchema,
+  deployClassSchema,
+  parseClassInput,
+  resetStudentSchema,
+  type AddStudentsInput,
+  type DeployClassInput,
+  type ResetStudentInput,
+} from '../input.ts';
 import { mergeClassSettings, parseClassSettings, type ClassSettings } from '../model.ts';
 import { addPendingRemovals } from '../plan/deletion.ts';
 import { planDeployment } from '../plan/deployment.ts';
 import type { ClassFacts } from '../plan/facts.ts';
 import { findOlderBases, planReset } from '../plan/reset.ts';
 import type { GuestPlan } from '../plan/types.ts';
-import { submitClassRequest, type ClassResult } from './submission.ts';
 import { computeDeploymentState } from '../state.ts';
+import { submitClassRequest, type ClassResult } from './submission.ts';
 
 /** Makes what is missing of a class. */
 export async function deployClass(context: ClassContext, input: DeployClassInput): Promise<ClassResult> {
@@ -28,9 +41,9 @@ export async function deployClass(context: ClassContext, input: DeployClassInput
     found,
     kind: 'CLASS_DEPLOY',
     request: wanted,
-    wanted,
+    settings: wanted,
     createPlan: () => planMachines(context, found, wanted),
-    settle: (database) => markDeployed(database, found),
+    onNoChanges: (database) => markDeployed(database, found),
   });
 }
 
@@ -44,7 +57,7 @@ export async function addStudents(context: ClassContext, input: AddStudentsInput
     found,
     kind: 'CLASS_STUDENTS',
     request: { count },
-    wanted,
+    settings: wanted,
     createPlan: () => planMachines(context, found, wanted),
   });
 }
@@ -69,7 +82,7 @@ export async function planMachines(
   const facts = await loadClassFacts(context, changed);
   const { students, teacherMachine } = parseClassSettings(changed);
   const made = planDeployment(facts, { students, teacher: teacherMachine });
-  return addPendingRemovals(made, facts.leaving);
+  return addPendingRemovals(made, facts.pendingRemovals);
 }
 
 /** Everything that was asked for is there already: a class that was damaged may have been mended by hand. */
@@ -101,7 +114,10 @@ export async function resetStudent(context: ClassContext, input: ResetStudentInp
     createPlan: async () => {
       const facts = await loadClassFacts(context, found);
       const inspections = await inspectReplacedGuests(context, found, { facts, numbers: unique });
-      return addPendingRemovals(planReset(facts, { numbers: unique, refreshBase, inspections }), facts.leaving);
+      return addPendingRemovals(
+        planReset(facts, { numbers: unique, refreshBase, inspections }),
+        facts.pendingRemovals,
+      );
     },
   });
 }

@@ -9,18 +9,18 @@ import {
 } from '../../../inventory/lineage/marker.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
-import { getGuestConfig, updateGuestConfig, type GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
+import {
+  getGuestConfig,
+  updateGuestConfig,
+  type GuestConfig,
+} from '../../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { GuestAddress } from '../../../proxmox/guests/address.ts';
-import type { Database } from '../../../store/database.ts';
 import { explainUnknownCluster } from '../../../store/clusters.ts';
+import type { Database } from '../../../store/database.ts';
 import { findClass, getRetryingClient, type ClassServiceOptions } from '../context.ts';
 import { ClassError } from '../errors.ts';
-import {
-  parseClassInput,
-  registerClassTemplateSchema,
-  type RegisterClassTemplateInput,
-} from '../input.ts';
+import { parseClassInput, registerClassTemplateSchema, type RegisterClassTemplateInput } from '../input.ts';
 import type { ClassRow, TemplateRow } from '../model.ts';
 import { findOriginal } from '../source.ts';
 
@@ -49,11 +49,16 @@ export async function registerClassTemplate(
     await markTemplate(client, confirmed, { ...registration, generation: original.generation });
   }
   const now = new Date(context.clock.now());
-  return context.store.transaction((database) => recordRegistration(database, registration, { ...findings, now }));
+  return context.store.transaction((database) =>
+    recordRegistration(database, registration, { ...findings, now }),
+  );
 }
 
 /** @throws ClassError */
-async function validateRegistration(context: ClassServiceOptions, registration: Registration): Promise<RegistrationFacts> {
+async function validateRegistration(
+  context: ClassServiceOptions,
+  registration: Registration,
+): Promise<RegistrationFacts> {
   const { classId, clusterId, vmid, sourceVmid } = registration;
   const { prisma } = context.store;
   const owner = await findClass(prisma, classId);
@@ -174,7 +179,7 @@ export interface ConfirmedTemplate {
 }
 
 /** Asks Proxmox whether a guest is a template on that node. @throws ClassError GUEST_NOT_FOUND, NOT_A_TEMPLATE */
-export async function confirmTemplate(
+async function confirmTemplate(
   client: ProxmoxClient,
   { vmid, node }: { vmid: number; node: string },
 ): Promise<ConfirmedTemplate> {
@@ -191,7 +196,7 @@ export async function confirmTemplate(
 }
 
 /** Writes the lineage of a base into its description, so that a scan with an empty database finds it. */
-export async function markTemplate(
+async function markTemplate(
   client: ProxmoxClient,
   { guest, config, marker }: ConfirmedTemplate,
   lineage: { classId: number; sourceVmid: number; generation: string | null },

@@ -1,8 +1,6 @@
+import { findConfirmationError } from '../../../guests/index.ts';
+import { createToken, JobError, type RunKind, type RunRow, type RunTrigger } from '../../../jobs/index.ts';
 import type { Database } from '../../../store/database.ts';
-import { findConfirmationError } from '../../../guests/removal/confirmation.ts';
-import { JobError } from '../../../jobs/errors.ts';
-import type { RunKind, RunRow, RunTrigger } from '../../../jobs/rows.ts';
-import { createToken } from '../../../jobs/identifiers.ts';
 import { findClass, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { toClassStepSpecs } from '../handlers/step-specs.ts';
@@ -31,11 +29,11 @@ export interface ClassRequest {
   /** What was asked for, kept with the run. */
   request: Readonly<Record<string, unknown>>;
   /** What the class is to be from now on; written when the request is served. */
-  wanted?: Partial<ClassSettings>;
+  settings?: Partial<ClassSettings>;
   /** Looks and decides; writes nothing that is asked for. Throws ClassErrors. */
   createPlan(): Promise<GuestPlan>;
   /** Called instead of a run when there is nothing to do. */
-  settle?(database: Database): Promise<void>;
+  onNoChanges?(database: Database): Promise<void>;
 }
 
 const emptyPlan: ClassPlan = {
@@ -57,25 +55,29 @@ const emptyPlan: ClassPlan = {
 export async function submitClassRequest(context: ClassContext, request: ClassRequest): Promise<ClassResult> {
   const { found, kind, trigger, dryRun, idempotencyKey } = request;
   const repeated = await findRunByIdempotencyKey(context, { classId: found.id, kind, idempotencyKey });
-  if (repeated !== undefined) return { class: await reloadClass(context, found), plan: emptyPlan, run: repeated };
+  if (repeated !== undefined)
+    return { class: await reloadClass(context, found), plan: emptyPlan, run: repeated };
   const lastRunId = dryRun ? 0 : await findLastRun(context.store.prisma, found);
   const takeBack = await findIncompleteGuests(context.store.prisma, found.id);
   const plan = { ...(await request.createPlan()), takeBack };
   if (dryRun) return { class: await reloadClass(context, found), plan };
   assertConfirmed(request, plan);
-  await recordRemovalBlockers(context.store, found.clusterId, { keep: plan.keep, now: new Date(context.clock.now()) });
+  await recordRemovalBlockers(context.store, found.clusterId, {
+    keep: plan.keep,
+    now: new Date(context.clock.now()),
+  });
   if (plan.make.length + plan.remove.length + plan.attempt.length + takeBack.length === 0) {
     await context.store.transaction(async (database) => {
       // Whose machines are being made meanwhile is not deleted.
       if (kind === 'CLASS_DELETE') await assertNoNewerRun(database, found, lastRunId);
-      await updateSettings(database, found, request.wanted);
-      await request.settle?.(database);
+      await updateSettings(database, found, request.settings);
+      await request.onNoChanges?.(database);
     });
     return { class: await reloadClass(context, found), plan };
   }
   const asked = { ...request.request, idempotencyKey };
-  const { wanted } = request;
-  const run = await submitPlan(context, { found, plan, kind, trigger, request: asked, wanted, lastRunId });
+  const { settings } = request;
+  const run = await submitPlan(context, { found, plan, kind, trigger, request: asked, settings, lastRunId });
   const { make, remove } = plan;
   context.logger.info(
     { classId: found.id, runId: run.id, make: make.length, remove: remove.length },
@@ -104,7 +106,7 @@ export interface PlanSubmission {
   /** What was asked for, kept with the run. */
   request: Readonly<Record<string, unknown>>;
   /** What the class is to be from now on. */
-  wanted?: Partial<ClassSettings>;
+  settings?: Partial<ClassSettings>;
   /** Id of the class's last run when the plan was made; 0 before the first. */
   lastRunId: number;
 }
@@ -116,7 +118,7 @@ export interface PlanSubmission {
  *
  * @throws ClassError CLASS_BUSY
  */
-export async function submitPlan(context: ClassContext, order: PlanSubmission): Promise<RunRow> {
+async function submitPlan(context: ClassContext, order: PlanSubmission): Promise<RunRow> {
   const { found, plan, kind, trigger, request, lastRunId } = order;
   try {
     return await context.replicator.submit({
@@ -127,17 +129,18 @@ export async function submitPlan(context: ClassContext, order: PlanSubmission): 
       idempotencyKey: `class-${found.id}-after-${lastRunId}`,
       request: { ...request, token: createToken(context.random) },
       steps: toClassStepSpecs(found, plan, () => createToken(context.random)),
-      takeBack: plan.takeBack.map(({ stepId }) => stepId),
-      book: (database) => recordPlan(database, order),
+      rollBack: plan.takeBack.map(({ stepId }) => stepId),
+      onCreated: (database) => recordPlan(database, order),
     });
   } catch (error) {
-    if (error instanceof JobError && error.code === 'IDEMPOTENCY_CONFLICT') throw createBusyError(found, error);
+    if (error instanceof JobError && error.code === 'IDEMPOTENCY_CONFLICT')
+      throw createBusyError(found, error);
     throw error;
   }
 }
 
 /** Id of a class's last run, 0 before the first. @throws ClassError CLASS_BUSY while one of its runs is not over. */
-export async function findLastRun(database: Database, found: ClassRow): Promise<number> {
+async function findLastRun(database: Database, found: ClassRow): Promise<number> {
   const runs = await database.replicationRun.findMany({
     where: { classId: found.id },
     select: { id: true, status: true },
@@ -150,22 +153,22 @@ export async function findLastRun(database: Database, found: ClassRow): Promise<
 }
 
 /** @throws ClassError CLASS_BUSY when a run of the class was begun since it was looked at. */
-export async function assertNoNewerRun(database: Database, found: ClassRow, lastRunId: number): Promise<void> {
+async function assertNoNewerRun(database: Database, found: ClassRow, lastRunId: number): Promise<void> {
   if ((await findLastRun(database, found)) !== lastRunId) throw createBusyError(found);
 }
 
 /** Writes what a class is to be from now on. */
-export async function updateSettings(
+async function updateSettings(
   database: Database,
   { id }: ClassRow,
-  wanted: Partial<ClassSettings> = {},
+  settings: Partial<ClassSettings> = {},
 ): Promise<void> {
   const found = await database.class.findUniqueOrThrow({ where: { id } });
-  await database.class.update({ where: { id }, data: { settings: mergeClassSettings(found, wanted) } });
+  await database.class.update({ where: { id }, data: { settings: mergeClassSettings(found, settings) } });
 }
 
 /** The run that a request with this key has begun before; undefined when it is the first. */
-export async function findRunByIdempotencyKey(
+async function findRunByIdempotencyKey(
   { store }: ClassContext,
   { classId, kind, idempotencyKey }: { classId: number; kind: RunKind; idempotencyKey: string | undefined },
 ): Promise<RunRow | undefined> {
@@ -178,7 +181,10 @@ export async function findRunByIdempotencyKey(
 }
 
 /** Books the planned machines. The place of an attached one that is gone is free again. */
-async function recordPlan(database: Database, { found, plan, kind, wanted }: PlanSubmission): Promise<void> {
+async function recordPlan(
+  database: Database,
+  { found, plan, kind, settings }: PlanSubmission,
+): Promise<void> {
   const { id: classId, clusterId } = found;
   const machines = await database.classMachine.findMany({ where: { classId } });
   for (const { role, number = null, name, node } of plan.make) {
@@ -190,7 +196,7 @@ async function recordPlan(database: Database, { found, plan, kind, wanted }: Pla
     if (left) await database.classMachine.update({ where: { id: left.id }, data });
     else await database.classMachine.create({ data: { ...data, classId, role, number } });
   }
-  await updateSettings(database, found, wanted);
+  await updateSettings(database, found, settings);
   const state: ClassState = kind === 'CLASS_DELETE' ? 'DELETING' : 'DEPLOYING';
   await database.class.update({ where: { id: classId }, data: { state } });
 }

@@ -52,7 +52,9 @@ export function planBases(facts: ClassFacts, { nodes, fit, refresh }: BaseReques
 /** Whether a base was made from the original as it is now, as far as that is known. */
 export function isCurrentBase({ source }: Pick<ClassFacts, 'source'>, base: BaseFacts): boolean {
   return (
-    base.sourceGeneration === undefined || source.generation === undefined || base.sourceGeneration === source.generation
+    base.sourceGeneration === undefined ||
+    source.generation === undefined ||
+    base.sourceGeneration === source.generation
   );
 }
 

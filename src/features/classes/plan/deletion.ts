@@ -36,7 +36,11 @@ const messages: Readonly<Partial<Record<RetainReason, string>>> = {
 };
 
 /** What is never asked to go, and what is gone: nothing is tried. */
-const finalReasons: ReadonlySet<RetainReason> = new Set(['NOT_MADE_HERE', 'NOT_OURS_ANY_MORE', 'ALREADY_GONE']);
+const finalReasons: ReadonlySet<RetainReason> = new Set([
+  'NOT_MADE_HERE',
+  'NOT_OURS_ANY_MORE',
+  'ALREADY_GONE',
+]);
 
 /** What is to be removed of a class that is deleted. */
 export function planDeletion({ guestKind, guests }: DeletionFacts): GuestPlan {

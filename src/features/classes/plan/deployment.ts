@@ -101,7 +101,11 @@ export function planStudent(
   };
 }
 
-function planTeacher(facts: ClassFacts, fit: StorageCapabilities, usable: readonly NodeFacts[]): PlannedGuest {
+function planTeacher(
+  facts: ClassFacts,
+  fit: StorageCapabilities,
+  usable: readonly NodeFacts[],
+): PlannedGuest {
   const { order, source } = facts;
   const node = chooseTeacherNode(facts, usable);
   return {

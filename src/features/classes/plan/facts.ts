@@ -1,8 +1,8 @@
 import type { GuestRequirements } from '../../../inventory/cluster-facts.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
+import type { ClassGuest } from './deletion.ts';
 import type { SourceTemplate } from './types.ts';
 import type { VmidRange } from './vmid-range.ts';
-import type { ClassGuest } from './deletion.ts';
 
 /** A class as it was ordered. */
 export interface ClassSpec {
@@ -110,5 +110,5 @@ export interface ClassFacts {
   bases: readonly BaseFacts[];
   students: readonly StudentFacts[];
   /** What was made for it, is to go and is still there. */
-  leaving: readonly ClassGuest[];
+  pendingRemovals: readonly ClassGuest[];
 }

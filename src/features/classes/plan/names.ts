@@ -58,7 +58,11 @@ function withSuffix(className: string, ending: string): string {
   return `${toLabel(className, maxNameLength - ending.length - 1) || 'class'}-${ending}`;
 }
 
-function expandPattern(pattern: string, { class: className, teacher, number }: NameParts, room: number): string {
+function expandPattern(
+  pattern: string,
+  { class: className, teacher, number }: NameParts,
+  room: number,
+): string {
   const words: Record<Placeholder, string> = {
     class: toLabel(className, room) || 'class',
     teacher: toLabel(teacher ?? '', room) || 'teacher',

@@ -88,14 +88,20 @@ export function findUsableNodes(facts: ClassFacts, fit: StorageCapabilities): No
 }
 
 /** Where nothing is yet, a copy of the original has to be moved there. */
-function findMigrationBlocker(node: NodeFacts, { source, bases }: ClassFacts, fit: StorageCapabilities): string | undefined {
+function findMigrationBlocker(
+  node: NodeFacts,
+  { source, bases }: ClassFacts,
+  fit: StorageCapabilities,
+): string | undefined {
   const isNear = [source, ...source.replicas, ...bases].some((template) => template.node === node.name);
   return isNear || fit.copyToTarget || fit.linkToTarget ? undefined : node.migrationBlocker;
 }
 
 /** Machines that are to be started need what their configuration names. */
 function findStartBlocker({ startBlockers }: NodeFacts): string | undefined {
-  return startBlockers.length === 0 ? undefined : `machines could not be started: ${startBlockers.join(', ')}`;
+  return startBlockers.length === 0
+    ? undefined
+    : `machines could not be started: ${startBlockers.join(', ')}`;
 }
 
 /** Without the original no base can be made: the nodes that have one are left. */

@@ -1,8 +1,5 @@
 import { ClassError } from '../errors.ts';
-import type { BaseFacts, ClassFacts, StudentFacts } from './facts.ts';
-import type { GuestPlan, PlannedGuest } from './types.ts';
 import type { ClassGuestInspection } from '../guest-inspection.ts';
-import { findUsableNodes, placeStudents } from './placement.ts';
 import { isCurrentBase, planBases } from './bases.ts';
 import { planRemovals, type ClassGuest } from './deletion.ts';
 import {
@@ -10,8 +7,13 @@ import {
   describeCopies,
   planStudent,
   assertCloneable,
-  assertEnoughVmids, toNodeCapacity } from './deployment.ts';
+  assertEnoughVmids,
+  toNodeCapacity,
+} from './deployment.ts';
+import type { BaseFacts, ClassFacts, StudentFacts } from './facts.ts';
+import { findUsableNodes, placeStudents } from './placement.ts';
 import { computeStorageCapabilities } from './storage.ts';
+import type { GuestPlan, PlannedGuest } from './types.ts';
 
 export interface ResetRequest {
   /** The students whose machines are made anew. */

@@ -1,5 +1,5 @@
+import type { DeletionBlockerCode } from '../../../guests/index.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type { DeletionBlockerCode } from '../../../guests/removal/blockers.ts';
 
 /** What a guest is to a class. */
 export type GuestRole = 'TEACHER' | 'BASE' | 'STUDENT';

@@ -13,7 +13,10 @@ export interface LeftoverGuestSummary {
 }
 
 /** Guests that Template Hub made and that nothing stands for any more: what hangs, why, and what is to be done. Pure. */
-export function checkLeftoverGuests(clusterId: string, guests: readonly LeftoverGuestSummary[]): DoctorCheck[] {
+export function checkLeftoverGuests(
+  clusterId: string,
+  guests: readonly LeftoverGuestSummary[],
+): DoctorCheck[] {
   return guests.map((guest) => {
     const { vmid, name, node, state } = guest;
     const what = `${vmid} ${name} on ${node}${describeOwner(guest)}`;
@@ -27,7 +30,11 @@ function reportUntracked(what: string, { reason, vmid, node }: LeftoverGuestSumm
 }
 
 /** It goes with the next pass, whatever the reason was, once that is gone. */
-function reportPendingRemoval(what: string, { reasonCode, reason }: LeftoverGuestSummary, clusterId: string): DoctorCheck {
+function reportPendingRemoval(
+  what: string,
+  { reasonCode, reason }: LeftoverGuestSummary,
+  clusterId: string,
+): DoctorCheck {
   const why = reason === null ? 'its removal is under way' : `${reasonCode ?? 'FAILED'}: ${reason}`;
   const commands = [`hub replicate run --cluster ${clusterId}`];
   return { level: 'warn', subject: 'leftovers', message: `${what} is to go: ${why}`, commands };

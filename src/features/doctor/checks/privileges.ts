@@ -101,7 +101,10 @@ export function findMissingPrivileges(
 }
 
 /** Of a token's right it is not told whether its user's holds below as well: a path there tells. */
-function isPropagated({ path, privilege }: { path: string; privilege: string }, held: PrivilegesByPath): boolean {
+function isPropagated(
+  { path, privilege }: { path: string; privilege: string },
+  held: PrivilegesByPath,
+): boolean {
   const place = probePaths[path];
   const rights = place === undefined ? undefined : held.get(place)?.[place];
   return rights === undefined || rights[privilege] !== undefined;
@@ -117,7 +120,7 @@ export function listPathLevels(path: string): string[] {
  * A path below another that hardly has roles of its own: what is held there comes from above. That may be more than is
  * held above: a user's role that does not hold below hides those of its groups on the path itself alone.
  */
-export const probePaths: Readonly<Record<string, string>> = {
+const probePaths: Readonly<Record<string, string>> = {
   '/': '/nodes',
   '/vms': '/vms/999999999',
   '/storage': '/storage/none',
@@ -126,7 +129,7 @@ export const probePaths: Readonly<Record<string, string>> = {
 };
 
 /** Everything that a new role on a path would replace, sorted. */
-export function listGrantedPrivileges(held: PrivilegesByPath, path: string): string[] {
+function listGrantedPrivileges(held: PrivilegesByPath, path: string): string[] {
   const places = [path, probePaths[path] ?? path];
   return [...new Set(places.flatMap((place) => Object.keys(held.get(place)?.[place] ?? {})))].sort();
 }
@@ -155,7 +158,7 @@ const privilegePattern = '[A-Z][A-Za-z]+([.][A-Z][A-Za-z]+)+';
  * that as well; and a role of a user, which goes before those of its groups, so the same holds. It may take them twice
  * where nobody can see everything at first.
  */
-export function buildGrantCommands(requirement: PrivilegeRequirement, question: PrivilegeCheckInput): string[] {
+function buildGrantCommands(requirement: PrivilegeRequirement, question: PrivilegeCheckInput): string[] {
   const { held, account } = question;
   const { user, token } = account;
   if (token === undefined) return grantUser(requirement, { user, held: held.effective }, question);
@@ -178,7 +181,11 @@ function grantUser(
   const hasNothing = [...held.keys()].every((path) => listGrantedPrivileges(held, path).length === 0);
   const suffices = requirement.privileges.every((privilege) => rolePrivileges.includes(privilege));
   const path = hasNothing && suffices ? '/' : requirement.path;
-  const wanted = new Set([...rolePrivileges, ...requirement.privileges, ...listGrantedPrivileges(held, path)]);
+  const wanted = new Set([
+    ...rolePrivileges,
+    ...requirement.privileges,
+    ...listGrantedPrivileges(held, path),
+  ]);
   return grantRole(`-user '${user}'`, { path, wanted, rolePrivileges });
 }
 
@@ -194,10 +201,15 @@ function grantToken(
 ): string[] {
   const { held, rolePrivileges } = question;
   const missingAt = (path: string) =>
-    findMissingPrivileges({ ...requirement, path, below: requirement.below || path !== requirement.path }, held.effective);
+    findMissingPrivileges(
+      { ...requirement, path, below: requirement.below || path !== requirement.path },
+      held.effective,
+    );
   const path = listPathLevels(requirement.path).find((level) => missingAt(level).length > 0);
   if (path === undefined) return [];
-  const isOwn = missingAt(path).every((privilege) => hasExtraPrivilege(users.held, held.effective, { path, privilege }));
+  const isOwn = missingAt(path).every((privilege) =>
+    hasExtraPrivilege(users.held, held.effective, { path, privilege }),
+  );
   if (path !== '/' && !isOwn) return userLacks ? [] : grantUser({ ...requirement, path }, users, question);
   const wanted = new Set([...rolePrivileges, ...requirement.privileges]);
   return grantRole(`-token '${token}'`, { path, wanted, rolePrivileges });
@@ -217,7 +229,10 @@ function hasExtraPrivilege(
  * For a token whose user's rights are not shown: a role at the top for both. What the user holds there besides the node's
  * own shell asks for, as root, when the command is run. After that both can be looked at.
  */
-function grantUserAndToken({ user, token }: Required<ProxmoxAccount>, { rolePrivileges }: PrivilegeCheckInput): string[] {
+function grantUserAndToken(
+  { user, token }: Required<ProxmoxAccount>,
+  { rolePrivileges }: PrivilegeCheckInput,
+): string[] {
   const shown = ['/', probePaths['/']].map(
     (path) =>
       `$(pveum user permissions '${user}' --path ${path} | grep -oE '${privilegePattern}' | tr '\\n' ' ')`,

@@ -1,19 +1,25 @@
 import { z } from 'zod';
-import type { ReasonCode } from '../../../guests/preconditions/reasons.ts';
-import type { ClusterObservation } from '../../../inventory/observation.ts';
-import { observeCluster } from '../../../inventory/scan/scanner.ts';
+import type { ReasonCode } from '../../../guests/index.ts';
 import { readClusterFacts } from '../../../inventory/cluster-facts.ts';
+import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { createTemplateCache } from '../../../inventory/scan/cache.ts';
+import { observeCluster } from '../../../inventory/scan/scanner.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
-import { planReplication } from '../../replication/plan/planner.ts';
-import type { PlannedPlacement } from '../../replication/plan/types.ts';
-import type { ReplicationPolicy } from '../../replication/policy/policy.ts';
-import { formatReplicaName, sanitizeGuestName } from '../../replication/policy/replica-name.ts';
+import {
+  formatReplicaName,
+  planReplication,
+  sanitizeGuestName,
+  type PlannedPlacement,
+  type ReplicationPolicy,
+} from '../../replication/index.ts';
 import { orUndefined } from '../client.ts';
 import type { DoctorCheck } from '../types.ts';
 
 /** Told by checks of their own. */
-const separatelyCheckedCodes: ReadonlySet<ReasonCode> = new Set<ReasonCode>(['NODE_OFFLINE', 'RIGHT_MISSING']);
+const separatelyCheckedCodes: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
+  'NODE_OFFLINE',
+  'RIGHT_MISSING',
+]);
 
 /** More of them are in the plan. */
 const maxMessages = 10;
@@ -77,7 +83,9 @@ export function checkReplicaNames(
       .replaceAll('<node>', node)
       .replaceAll('<vmid>', `${vmid}`);
     const given = formatReplicaName(policy.namePattern, { name, node, vmid });
-    return plain === given && sanitizeGuestName(plain) === plain ? [] : [`${plain} (${vmid}) becomes ${given}`];
+    return plain === given && sanitizeGuestName(plain) === plain
+      ? []
+      : [`${plain} (${vmid}) becomes ${given}`];
   });
   if (changed.length === 0)
     return { level: 'ok', subject: 'names', message: 'copies can be named as the pattern says' };
@@ -112,7 +120,9 @@ const clusterOptionsSchema = z.looseObject({ 'next-id': z.unknown() });
 
 /** The datacenter's range of free VMIDs, or Proxmox's own. */
 export async function readVmidRange(client: ProxmoxClient): Promise<VmidRange> {
-  const options = await orUndefined(client.call({ method: 'GET', path: '/cluster/options', schema: clusterOptionsSchema }));
+  const options = await orUndefined(
+    client.call({ method: 'GET', path: '/cluster/options', schema: clusterOptionsSchema }),
+  );
   const text = JSON.stringify(options?.['next-id'] ?? '');
   const read = (key: string, otherwise: number) =>
     Number(new RegExp(`${key}"?[=:]"?(\\d+)`).exec(text)?.[1] ?? otherwise);

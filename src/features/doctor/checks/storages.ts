@@ -1,5 +1,5 @@
+import { supportsLinkedClones } from '../../../guests/index.ts';
 import type { StorageDefinition } from '../../../proxmox/endpoints/storages.ts';
-import { supportsLinkedClones } from '../../../guests/preconditions/storage.ts';
 import type { DoctorCheck } from '../types.ts';
 
 /** Types that disk images can lie on. */
@@ -11,12 +11,18 @@ export function listImageStorages(definitions: readonly StorageDefinition[]): St
 }
 
 /** Nodes that none of these storages is on. */
-export function listNodesWithoutStorage(storages: readonly StorageDefinition[], nodes: readonly string[]): string[] {
+export function listNodesWithoutStorage(
+  storages: readonly StorageDefinition[],
+  nodes: readonly string[],
+): string[] {
   return nodes.filter((node) => !storages.some((storage) => isAvailableOn(storage, node)));
 }
 
 /** Storages for images: whether linked clones can be made on them, and whether every node has one. */
-export function checkStorages(definitions: readonly StorageDefinition[], nodes: readonly string[]): DoctorCheck[] {
+export function checkStorages(
+  definitions: readonly StorageDefinition[],
+  nodes: readonly string[],
+): DoctorCheck[] {
   const usable = listImageStorages(definitions);
   if (definitions.length === 0) {
     // Every node has one at least: it is the account that does not see them.

@@ -1,15 +1,18 @@
-import { inspectVmid, type PresentGuest } from '../../../guests/inspection.ts';
-import { findDependentBlocker } from '../../../guests/preconditions/dependents.ts';
-import { checkOriginalIdentity } from '../../../guests/removal/blockers.ts';
-import type { StepRow } from '../../../jobs/rows.ts';
-import { StepFailure } from '../../../jobs/step-failure.ts';
+import {
+  checkOriginalIdentity,
+  findDependentBlocker,
+  inspectVmid,
+  readRemoveOptions,
+  requireVmid,
+  type PresentGuest,
+  type RetiredOriginal,
+} from '../../../guests/index.ts';
+import { StepFailure, type StepContext, type StepRow } from '../../../jobs/index.ts';
 import type { Clock } from '../../../lib/clock.ts';
 import type { GuestAddress } from '../../../proxmox/guests/address.ts';
 import type { Database } from '../../../store/database.ts';
 import type { Store } from '../../../store/store.ts';
-import type { DeferralReason, PendingOriginalRemoval, PlanInput } from '../../replication/plan/types.ts';
-import { readRemoveOptions, requireVmid, type RetiredOriginal } from '../../../guests/step-state.ts';
-import type { StepContext } from '../../../jobs/handlers.ts';
+import type { DeferralReason, PendingOriginalRemoval, PlanInput } from '../../replication/index.ts';
 import { computeRemovalDate } from '../plan/retention.ts';
 import { reconcileFamilies } from '../reconciler.ts';
 import { lockFamilies } from '../repository.ts';
@@ -21,7 +24,11 @@ import { parseStoredFamily } from '../spec.ts';
  *
  * @throws {StepFailure} If the original must be kept.
  */
-export async function authorizeOriginalRemoval(context: StepContext, step: StepRow, original: RetiredOriginal): Promise<GuestAddress> {
+export async function authorizeOriginalRemoval(
+  context: StepContext,
+  step: StepRow,
+  original: RetiredOriginal,
+): Promise<GuestAddress> {
   const { clock, journal, logger } = context;
   const { address } = await verifyStillRetired(context, step, original);
   const begun = { original, outcome: 'BEGUN', at: new Date(clock.now()) } as const;
@@ -38,7 +45,11 @@ export async function auditOriginalRemoved(database: Database, step: StepRow, at
 }
 
 /** Completes the audit entry if the step failed to remove an original. */
-export async function auditOriginalFailure({ clock, journal }: StepContext, step: StepRow, code: string): Promise<void> {
+export async function auditOriginalFailure(
+  { clock, journal }: StepContext,
+  step: StepRow,
+  code: string,
+): Promise<void> {
   const { original } = readRemoveOptions(step);
   if (!original) return;
   const entry = { original, outcome: 'FAILED', code, at: new Date(clock.now()) } as const;
@@ -46,7 +57,11 @@ export async function auditOriginalFailure({ clock, journal }: StepContext, step
 }
 
 /** @throws StepFailure when anything is not as it was when the removal was planned. */
-async function verifyStillRetired(context: StepContext, step: StepRow, original: RetiredOriginal): Promise<PresentGuest> {
+async function verifyStillRetired(
+  context: StepContext,
+  step: StepRow,
+  original: RetiredOriginal,
+): Promise<PresentGuest> {
   const { client, clock, store, signal } = context;
   const vmid = requireVmid(step);
   const place = { clusterId: step.clusterId, vmid };
@@ -81,7 +96,7 @@ interface AuditEntry {
 }
 
 /** Notes in the audit what becomes of an original: one row a step, begun before the call. */
-export async function writeAuditEntry(
+async function writeAuditEntry(
   database: Pick<Database, 'auditEvent'>,
   step: StepRow,
   { original, outcome, code, at }: AuditEntry,
@@ -109,13 +124,18 @@ export async function listOriginalRemovals(
       const { vmid } = original;
       return {
         ...original,
-        stays: findGracePeriodBlocker(original, now) ?? (await findDependentBlocker(store.prisma, { clusterId, vmid })),
+        stays:
+          findGracePeriodBlocker(original, now) ??
+          (await findDependentBlocker(store.prisma, { clusterId, vmid })),
       };
     }),
   );
 }
 
-function findGracePeriodBlocker({ vmid, family, version, goesAt }: PendingOriginalRemoval, now: number): DeferralReason | undefined {
+function findGracePeriodBlocker(
+  { vmid, family, version, goesAt }: PendingOriginalRemoval,
+  now: number,
+): DeferralReason | undefined {
   if (goesAt.getTime() <= now) return undefined;
   const day = goesAt.toISOString().slice(0, 10);
   const message = `Original ${vmid} goes on ${day}: ${family} has retired ${version} and removes its originals. To keep it, let a channel point to ${version}.`;
@@ -128,10 +148,12 @@ export async function confirmPendingOriginal(
   { clusterId, vmid }: { clusterId: string; vmid: number },
 ): Promise<PendingOriginalRemoval | undefined> {
   // Whoever moves a channel now is waited for; whoever comes later sees that the original is being removed.
-      await tools.store.transaction(lockFamilies);
-      // Rules and versions may be others than at the last scan.
-      await reconcileFamilies(tools);
-      return (await readPendingOriginals(tools.store.prisma, clusterId)).find((original) => original.vmid === vmid);
+  await tools.store.transaction(lockFamilies);
+  // Rules and versions may be others than at the last scan.
+  await reconcileFamilies(tools);
+  return (await readPendingOriginals(tools.store.prisma, clusterId)).find(
+    (original) => original.vmid === vmid,
+  );
 }
 
 /** Reads the originals of a cluster that are recorded as pending removal. */

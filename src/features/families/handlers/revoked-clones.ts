@@ -1,9 +1,9 @@
+import { dependsOnTemplate, referencesBase } from '../../../guests/index.ts';
 import type { Clock } from '../../../lib/clock.ts';
 import { getGuestConfig, type GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Database } from '../../../store/database.ts';
-import { dependsOnTemplate, referencesBase } from '../../../guests/removal/linked-clones.ts';
-import type { RecordedScan } from '../../replication/runtime.ts';
+import type { RecordedScan } from '../../replication/index.ts';
 
 /** Milliseconds. As long as no other version is revoked, guests are not all read again before. */
 const rescanIntervalMs = 60 * 60_000;
@@ -11,22 +11,26 @@ const rescanIntervalMs = 60 * 60_000;
 type Guest = RecordedScan['observation']['guests'][number];
 
 /** Writes down after scans what was cloned from revoked versions. Where there is none no guest is read for that. */
-export function createRevokedCloneTracker({ clock }: { clock: Clock }): (scan: RecordedScan) => Promise<void> {
+export function createRevokedCloneTracker({
+  clock,
+}: {
+  clock: Clock;
+}): (scan: RecordedScan) => Promise<void> {
   const looks = new Map<string, { readonly about: string; readonly at: number }>();
   return async (stock) => {
-      const { clusterId } = stock.observation;
-      const { prisma } = stock.store;
-      const revoked = await prisma.familyVersion.findMany({
-        where: { revokedFrom: { not: null }, templates: { some: { clusterId } } },
-        select: { id: true },
-        orderBy: { id: 'asc' },
-      });
-      const about = revoked.map(({ id }) => id).join();
-      const last = looks.get(clusterId);
-      const at = clock.now();
-      if (revoked.length === 0 || (last?.about === about && at - last.at < rescanIntervalMs)) return;
-      await recordClones(stock, await readRevokedTemplates(prisma, clusterId));
-      looks.set(clusterId, { about, at });
+    const { clusterId } = stock.observation;
+    const { prisma } = stock.store;
+    const revoked = await prisma.familyVersion.findMany({
+      where: { revokedFrom: { not: null }, templates: { some: { clusterId } } },
+      select: { id: true },
+      orderBy: { id: 'asc' },
+    });
+    const about = revoked.map(({ id }) => id).join();
+    const last = looks.get(clusterId);
+    const at = clock.now();
+    if (revoked.length === 0 || (last?.about === about && at - last.at < rescanIntervalMs)) return;
+    await recordClones(stock, await readRevokedTemplates(prisma, clusterId));
+    looks.set(clusterId, { about, at });
   };
 }
 
@@ -67,7 +71,7 @@ async function inspectClone(
 }
 
 /** The templates of a cluster that are of revoked versions, with the replicas and class bases that were made of them. */
-export async function readRevokedTemplates(
+async function readRevokedTemplates(
   database: Pick<Database, 'template'>,
   clusterId: string,
 ): Promise<RevokedTemplate[]> {
@@ -114,7 +118,7 @@ export interface CloneSource {
 type CloneConfig = Pick<GuestConfig, 'disks' | 'description' | 'template' | 'createdAt'>;
 
 /** What a guest was cloned from, as far as its configuration tells: by its volumes, an inherited marker or its age. */
-export function findCloneSource(
+function findCloneSource(
   config: CloneConfig,
   templates: readonly RevokedTemplate[],
 ): CloneSource | undefined {
@@ -122,7 +126,8 @@ export function findCloneSource(
   if (base) return { versionId: base.versionId, linked: true };
   if (config.template) return undefined;
   const source = templates.find(
-    ({ vmid, stamp }) => dependsOnTemplate(config, vmid) || (stamp !== undefined && stamp === config.createdAt),
+    ({ vmid, stamp }) =>
+      dependsOnTemplate(config, vmid) || (stamp !== undefined && stamp === config.createdAt),
   );
   return source && { versionId: source.versionId, linked: false };
 }

@@ -1,5 +1,5 @@
-import { compareVersions, computeVersionState, isValidVersion, type VersionFacts } from './versions.ts';
 import type { FamilySpec } from '../spec.ts';
+import { compareVersions, computeVersionState, isValidVersion, type VersionFacts } from './versions.ts';
 
 /** The channel that follows the newest version by itself. */
 export const latestChannel = 'latest';

@@ -1,11 +1,11 @@
 import { compareStrings } from '../../../lib/compare.ts';
-import type { Assignment } from './membership.ts';
-import { isValidVersion, type VersionFacts } from './versions.ts';
-import { validateVersionPattern, type FamilySpec } from '../spec.ts';
-import { findLatest, latestChannel } from './channels.ts';
-import { findRetired } from './retention.ts';
 import type { Coverage } from '../coverage.ts';
 import type { StoredFamily, StoredOriginal } from '../repository.ts';
+import { validateVersionPattern, type FamilySpec } from '../spec.ts';
+import { findLatest, latestChannel } from './channels.ts';
+import type { Assignment } from './membership.ts';
+import { findRetired } from './retention.ts';
+import { isValidVersion, type VersionFacts } from './versions.ts';
 
 /** A version as it is to be written. */
 export interface DesiredVersion extends VersionFacts {
@@ -33,7 +33,10 @@ interface DesiredFamilyInput {
 const maxWarnings = 20;
 
 /** Works out what a family is by the originals that belong to it. */
-export function computeDesiredFamily(family: StoredFamily, { members, coverage, now }: DesiredFamilyInput): DesiredFamily {
+export function computeDesiredFamily(
+  family: StoredFamily,
+  { members, coverage, now }: DesiredFamilyInput,
+): DesiredFamily {
   const { spec, channels } = family;
   const versions = listVersions(family, { members, coverage, now });
   const nameOf = (id: number | null) => family.versions.find((version) => version.id === id)?.name;
@@ -57,7 +60,9 @@ export function computeDesiredFamily(family: StoredFamily, { members, coverage, 
         return { ...version, retiredAt };
       })
       // A revocation is remembered: the version may come back.
-      .filter(({ hasOriginal, name, revokedFrom }) => hasOriginal || revokedFrom !== null || pointedTo.has(name)),
+      .filter(
+        ({ hasOriginal, name, revokedFrom }) => hasOriginal || revokedFrom !== null || pointedTo.has(name),
+      ),
     remarks: [
       ...describeInvalidPattern(spec),
       ...members.flatMap((member) => listMemberWarnings(member, spec)),

@@ -1,6 +1,5 @@
 import { matchesGlob } from '../../../lib/glob.ts';
-import { channelTagPrefix } from '../../replication/policy/replica-tags.ts';
-import type { SelectableTemplate } from '../../replication/policy/selection.ts';
+import { channelTagPrefix, type SelectableTemplate } from '../../replication/index.ts';
 import { createVersionReader, type FamilySpec } from '../spec.ts';
 
 /** An original as the rules of families know it. */
@@ -102,7 +101,7 @@ function formatTimestamp(at: Date): string {
 export type GlobIndex<Value> = (text: string) => readonly Value[];
 
 /** Orders patterns by what stands before their first `*` or `?`: only those are tried that begin as the text does. */
-export function createGlobIndex<Value>(
+function createGlobIndex<Value>(
   patterns: readonly { readonly pattern: string; readonly value: Value }[],
 ): GlobIndex<Value> {
   const byStart = Map.groupBy(patterns, ({ pattern }) => /^[^*?]*/.exec(pattern)?.[0] ?? '');

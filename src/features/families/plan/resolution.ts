@@ -106,7 +106,10 @@ function checkPointer(
   return ['REVOKED', `Version ${version} of ${family} was revoked: ${revokedReason}`];
 }
 
-function checkLocation(request: ResolutionRequest, { clusterIds }: ResolutionFacts): ResolutionFailure | undefined {
+function checkLocation(
+  request: ResolutionRequest,
+  { clusterIds }: ResolutionFacts,
+): ResolutionFailure | undefined {
   const { node, clusterId } = request;
   const [first, ...others] = clusterIds;
   if (typeof node !== 'string')

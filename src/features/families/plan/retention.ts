@@ -65,7 +65,13 @@ interface RemovalSearch {
  * `removeOriginals`. The days of grace begin when that is first so: also for one that comes late to an old version, is
  * rebuilt or renamed, or whose family said so only now.
  */
-export function findOriginalsToRemove({ family, members, retired, notices, now }: RemovalSearch): Map<number, RemovalNotice> {
+export function findOriginalsToRemove({
+  family,
+  members,
+  retired,
+  notices,
+  now,
+}: RemovalSearch): Map<number, RemovalNotice> {
   if (!family.removeOriginals) return new Map();
   return new Map(
     members.flatMap(({ original: { id, name, generation }, version }) => {

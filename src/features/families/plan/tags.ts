@@ -1,4 +1,9 @@
-import { channelTagPrefix, normalizeTag, computeReplicaTags, type ReplicaTags } from '../../replication/policy/replica-tags.ts';
+import {
+  channelTagPrefix,
+  normalizeTag,
+  computeReplicaTags,
+  type ReplicaTags,
+} from '../../replication/index.ts';
 import { isRevoked, type VersionFacts } from './versions.ts';
 
 /** What was wanted of a guest when its tags were last put right. */

@@ -1,9 +1,17 @@
-import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import type { GivenTags, Template } from '../../../../prisma/generated/sqlite/client.ts';
+import { finalPhases } from '../../../jobs/index.ts';
+import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../../store/database.ts';
-import { finalPhases } from '../../../jobs/rows.ts';
-import { normalizeTag, type ReplicaTags } from '../../replication/policy/replica-tags.ts';
-import { computeDesiredTags, isSameTags, mergeTags, type ChannelTags, type DesiredTags, type TagFacts, type TaggedGuest } from '../plan/tags.ts';
+import { normalizeTag, type ReplicaTags } from '../../replication/index.ts';
+import {
+  computeDesiredTags,
+  isSameTags,
+  mergeTags,
+  type ChannelTags,
+  type DesiredTags,
+  type TagFacts,
+  type TaggedGuest,
+} from '../plan/tags.ts';
 
 /** A cluster whose templates are to have the right tags. */
 export interface TaggedCluster {
@@ -59,7 +67,12 @@ function planGuestTags(guest: GuestTagState, policy: ReplicaTags | undefined): G
   const { tags } = guest;
   const { facts, wanted } = computeDesiredTags(guest, policy);
   const next = mergeTags({ ...facts, current: tags });
-  return { guest, facts, wanted, tagCountChange: isSameTags(next, tags) ? undefined : next.length - tags.length };
+  return {
+    guest,
+    facts,
+    wanted,
+    tagCountChange: isSameTags(next, tags) ? undefined : next.length - tags.length,
+  };
 }
 
 /** Those of which something can be done or told now. */
@@ -110,7 +123,10 @@ async function findBusyVmids(
   );
 }
 
-async function findOnlineNodes(database: Pick<Database, 'node'>, clusterId: string): Promise<ReadonlySet<string>> {
+async function findOnlineNodes(
+  database: Pick<Database, 'node'>,
+  clusterId: string,
+): Promise<ReadonlySet<string>> {
   const nodes = await database.node.findMany({ where: { clusterId, state: 'ONLINE' } });
   return new Set(nodes.map(({ name }) => name));
 }

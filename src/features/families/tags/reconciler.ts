@@ -1,15 +1,15 @@
-import type { Replicator } from '../../replication/types.ts';
-import type { Store } from '../../../store/store.ts';
 import { createWakeSignal } from '../../../lib/concurrency.ts';
-import { readFamilies } from '../repository.ts';
+import type { Store } from '../../../store/store.ts';
+import type { Replicator } from '../../replication/index.ts';
 import { computeChannelTags } from '../plan/tags.ts';
+import { readFamilies } from '../repository.ts';
 import { findTagDrift, type FamilyTags, type TaggedCluster } from './drift.ts';
 import { syncClusterTags, type TagSyncContext } from './sync.ts';
 
 /** Keeps the tags of templates in Proxmox as policies and the channels of families want them. */
 export interface TagReconciler {
   /** Something may have changed: tags are looked at as soon as the last look is over. */
-  nudge(): void;
+  trigger(): void;
   /** Resolves when nobody looks any more. */
   settled(): Promise<void>;
   /** Lets the look that is under way come to its end for some seconds. The next keeper goes on. */
@@ -54,16 +54,16 @@ export function createTagReconciler(options: TagReconcilerOptions): TagReconcile
     looking = undefined;
   };
   return {
-    nudge: () => {
+    trigger: () => {
       isWanted = true;
-      bell.ring();
+      bell.notify();
       looking ??= look();
     },
     settled: async () => looking,
     stop: async () => {
       isStopping = true;
       isWanted = false;
-      bell.ring();
+      bell.notify();
       const over = new AbortController();
       const patience = options.clock.sleep(stopTimeoutMs, over.signal).catch(() => undefined);
       await Promise.race([looking, patience]);
@@ -96,7 +96,7 @@ async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluste
   const { clusterId } = cluster;
   const find = (one: TaggedCluster) => findTagDrift(store.prisma, one, clock.now());
   if (!(await find(cluster))) return true;
-  return replicator.withLease({ clusterId, what: 'tags', signal }, (held) =>
+  return replicator.withLease({ clusterId, purpose: 'tags', signal }, (held) =>
     syncClusterTags({ ...held, clock, random, logger }, async () => {
       const [anew] = await readClusters(options, [clusterId]);
       return anew && find(anew);
@@ -105,7 +105,10 @@ async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluste
 }
 
 /** Those of which nobody wants anything of tags, and nobody did, are passed over; so are those that are paused. */
-async function readClusters(options: ReconcileContext, clusterIds: readonly string[]): Promise<TaggedCluster[]> {
+async function readClusters(
+  options: ReconcileContext,
+  clusterIds: readonly string[],
+): Promise<TaggedCluster[]> {
   const { store, replicator } = options;
   const findFamily = await readChannelTags(options);
   const policies = await replicator.readPolicies(clusterIds);

@@ -19,7 +19,10 @@ import type { DriftedGuest, GuestTagPlan, GuestTagState, TagDrift } from './drif
  *
  * @param findWork reads what there is to be done by what is known at that moment.
  */
-export async function syncClusterTags(tools: TagSyncContext, findWork: () => Promise<TagDrift | undefined>): Promise<void> {
+export async function syncClusterTags(
+  tools: TagSyncContext,
+  findWork: () => Promise<TagDrift | undefined>,
+): Promise<void> {
   const { store, client, signal } = tools;
   const { clusterId } = client;
   const { gone, unrecorded, drifted } = (await findWork()) ?? { gone: [], unrecorded: [], drifted: [] };
@@ -67,7 +70,7 @@ const backOff = { firstMs: 60_000, maxMs: 3_600_000 };
  *
  * @returns false when the cluster does not answer, so that others would fail as well.
  */
-export async function syncGuestTags(
+async function syncGuestTags(
   tools: TagSyncContext,
   { isReachable, ...drifted }: DriftedGuest,
   judgeAnew: () => Promise<GuestTagPlan | undefined>,
@@ -139,7 +142,7 @@ export interface TagChange {
  * @returns the tags that it has now; undefined where it is not there any more: another guest in its place is left alone.
  * @throws ProxmoxError DIGEST_MISMATCH when somebody else changed it meanwhile
  */
-export async function writeTags(
+async function writeTags(
   client: ProxmoxClient,
   { guest, generation, facts }: TagChange,
   signal: AbortSignal,
@@ -173,19 +176,23 @@ interface RecordContext {
 const noFailure = { failures: 0, errorCode: null, errorMessage: null, retryAt: null, family: null };
 
 /** Of guests that are gone nothing is kept. */
-export async function deleteTagRecords({ database, clusterId }: RecordContext, vmids: readonly number[]): Promise<void> {
+async function deleteTagRecords(
+  { database, clusterId }: RecordContext,
+  vmids: readonly number[],
+): Promise<void> {
   await database.givenTags.deleteMany({ where: { clusterId, vmid: { in: [...vmids] } } });
 }
 
 /** Writes down that a guest is about to get tags of channels: whatever happens, they are known as ours. */
-export async function recordIntent(notebook: RecordContext, guest: GuestTagState): Promise<void> {
+async function recordIntent(notebook: RecordContext, guest: GuestTagState): Promise<void> {
   const known = guest.last?.channels ?? [];
   const channels = [...new Set([...known, ...guest.channels.wanted])];
-  if (channels.length > known.length) await upsertTagRecord(notebook, guest, { channels: channels.join(';') });
+  if (channels.length > known.length)
+    await upsertTagRecord(notebook, guest, { channels: channels.join(';') });
 }
 
 /** Writes down what is wanted of a guest's tags, now that they are right. Where that is nothing, nothing is kept. */
-export async function recordAppliedTags(
+async function recordAppliedTags(
   notebook: RecordContext,
   guest: GuestTagState,
   { byPolicy, channels }: DesiredTags,
@@ -201,14 +208,20 @@ export async function recordAppliedTags(
 }
 
 /** Writes down why a guest's tags are not right. */
-export async function recordFailure(
+async function recordFailure(
   notebook: RecordContext,
   guest: GuestTagState,
   { code, message, retryAt }: TagFailure,
 ): Promise<void> {
   const failures = (guest.note?.failures ?? 0) + 1;
   const { family = null } = guest;
-  await upsertTagRecord(notebook, guest, { failures, errorCode: code, errorMessage: message, retryAt, family });
+  await upsertTagRecord(notebook, guest, {
+    failures,
+    errorCode: code,
+    errorMessage: message,
+    retryAt,
+    family,
+  });
 }
 
 async function upsertTagRecord(

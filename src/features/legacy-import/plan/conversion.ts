@@ -2,7 +2,17 @@ import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { formatEndpoint, listEndpointAliases, type ClusterEndpoints } from '../../../lib/endpoint.ts';
 import { getTable, type LegacyTable, type LegacyTables } from '../legacy-database.ts';
 import type { ImportNotes } from '../report.ts';
-import { convertDate, convertFlag, maxInteger, readFlag, readId, readInteger, readNumber, readText, type LegacyRow } from '../values.ts';
+import {
+  convertDate,
+  convertFlag,
+  maxInteger,
+  readFlag,
+  readId,
+  readInteger,
+  readNumber,
+  readText,
+  type LegacyRow,
+} from '../values.ts';
 
 /** Everything of an old database that has a place in the store, with the old ids. */
 export interface LegacyContent {
@@ -86,7 +96,7 @@ export interface ClusterIndex {
 }
 
 /** Rows of the predecessor's `clusters` table. */
-export function convertClusters(rows: readonly LegacyRow[], notes: ImportNotes): ClusterDraft[] {
+function convertClusters(rows: readonly LegacyRow[], notes: ImportNotes): ClusterDraft[] {
   return rows.flatMap((row) => {
     const id = readText(row['cluster_id'])?.trim();
     const host = readText(row['host'])?.trim();
@@ -108,10 +118,7 @@ export function convertClusters(rows: readonly LegacyRow[], notes: ImportNotes):
  * them apart by their hosts alone. The first with an id or an address stands, and a further host of the same id still leads
  * to it.
  */
-export function indexClusters(
-  configured: readonly ClusterDraft[],
-  legacy: readonly ClusterDraft[],
-): ClusterIndex {
+function indexClusters(configured: readonly ClusterDraft[], legacy: readonly ClusterDraft[]): ClusterIndex {
   const byId = new Map<string, ClusterDraft>();
   const idByPlace = new Map<string, string>();
   const add = (cluster: ClusterDraft, id = cluster.id) => {
@@ -163,7 +170,7 @@ const trackingColumns = [
 ];
 
 /** Converts the `templates` table of any of its shapes; rows without a usable VMID are left. */
-export function convertTemplates(table: LegacyTable, context: ConversionContext): TemplateDraft[] {
+function convertTemplates(table: LegacyTable, context: ConversionContext): TemplateDraft[] {
   reportMissingColumns(table.columns, context.notes);
   return table.rows.flatMap((row) => {
     const vmid = readInteger(row['proxmox_vmid']);
@@ -265,7 +272,7 @@ const mappedClassColumns = new Set([
 ]);
 
 /** Converts the `classes` table; the source template is the original that the class's own template was made from. */
-export function convertClasses(
+function convertClasses(
   rows: readonly LegacyRow[],
   templates: readonly TemplateDraft[],
   context: ConversionContext,
@@ -323,7 +330,7 @@ export interface MachineDraft extends Omit<Prisma.ClassMachineCreateManyInput, '
 }
 
 /** Converts the `vm_assignments` table: who has which machine of which class. */
-export function convertMachines(
+function convertMachines(
   rows: readonly LegacyRow[],
   classes: readonly ClassDraft[],
   context: ConversionContext,

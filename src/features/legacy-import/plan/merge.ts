@@ -9,7 +9,7 @@ export interface ImportPlan {
   readonly clusters: readonly ClusterDraft[];
   readonly classes: readonly Prisma.ClassCreateManyInput[];
   readonly templates: readonly Prisma.TemplateCreateManyInput[];
-  readonly completions: readonly { id: number; data: TemplateUpdate }[];
+  readonly updates: readonly { id: number; data: TemplateUpdate }[];
   readonly machines: readonly Prisma.ClassMachineCreateManyInput[];
   /** Ids below these are never to be given to new rows, so that a dangling reference stays dangling. */
   readonly highestIds: { readonly templates: number; readonly classes: number };
@@ -40,7 +40,7 @@ export function mergeLegacy(content: LegacyContent, stored: StoredContent, notes
       classId: translateClass(row.classId),
       originalTemplateId: translateTemplate(row.originalTemplateId),
     })),
-    completions: templates.updates.map(({ id, data }) => ({
+    updates: templates.updates.map(({ id, data }) => ({
       id,
       data: data.classId === undefined ? data : { ...data, classId: translateClass(data.classId) },
     })),
@@ -80,7 +80,7 @@ export interface ClassMerge {
 }
 
 /** Gives each class its id: that of the same class of an earlier import, its old one, or a new one. */
-export function mergeClasses(
+function mergeClasses(
   drafts: readonly ClassDraft[],
   context: { stored: StoredContent['classes']; claimed: readonly (number | null)[]; notes: ImportNotes },
 ): ClassMerge {
@@ -95,7 +95,7 @@ export function mergeClasses(
   const creates: Prisma.ClassCreateManyInput[] = [];
   for (const draft of drafts) {
     const row = stored.find((candidate) => isSameClass(candidate, draft));
-    const id = row?.id ?? (book.keep(draft.legacyId) ? draft.legacyId : book.next());
+    const id = row?.id ?? (book.claim(draft.legacyId) ? draft.legacyId : book.next());
     if (draft.legacyId !== undefined) ids.set(draft.legacyId, id);
     if (row) continue;
     if (id !== draft.legacyId) {
@@ -135,7 +135,7 @@ export interface MachineMerge {
 }
 
 /** Machines that their class does not have yet; `classIds` translates old ids of classes. */
-export function mergeMachines(
+function mergeMachines(
   drafts: readonly MachineDraft[],
   stored: StoredContent['machines'],
   classIds: ReadonlyMap<number, number>,
@@ -149,7 +149,7 @@ export function mergeMachines(
     const classId = classIds.get(data.classId) ?? data.classId;
     if (known.has(`${classId}/${data.vmid}`)) return [];
     known.add(`${classId}/${data.vmid}`);
-    return [{ ...data, classId, id: book.keep(legacyId) ? legacyId : book.next() }];
+    return [{ ...data, classId, id: book.claim(legacyId) ? legacyId : book.next() }];
   });
   return { creates, unchanged: drafts.length - creates.length };
 }
@@ -170,7 +170,7 @@ export interface TemplateMerge {
 }
 
 /** Decides for each draft whether it is new, known, or adds something; references are not translated yet. */
-export function mergeTemplates(
+function mergeTemplates(
   drafts: readonly TemplateDraft[],
   stored: readonly StoredTemplate[],
   notes: ImportNotes,
@@ -231,7 +231,7 @@ function pickLatest(one: Date | null, other: Date | null): Date | null {
 }
 
 function assignId(draft: TemplateDraft, book: IdAllocator, notes: ImportNotes): number {
-  if (book.keep(draft.legacyId)) return draft.legacyId;
+  if (book.claim(draft.legacyId)) return draft.legacyId;
   const id = book.next();
   const why = draft.legacyId === undefined ? 'it had none' : 'another row has its own';
   notes.mended.push({
@@ -273,7 +273,7 @@ function computeUpdate(row: StoredTemplate, draft: TemplateDraft): TemplateUpdat
 type TemplateLocation = Pick<TemplateDraft, 'clusterIp' | 'clusterId' | 'node' | 'vmid'>;
 
 /** The unique key of a template, or undefined where NULLs keep it from having one. */
-export function getUniqueKey(template: TemplateLocation): string | undefined {
+function getUniqueKey(template: TemplateLocation): string | undefined {
   if (template.clusterIp === null || template.node === null) return undefined;
   return JSON.stringify([template.clusterIp, template.node, template.vmid]);
 }
@@ -288,7 +288,7 @@ function getLocationKey({ clusterId, node, vmid }: TemplateLocation): string | u
  * another address now; for rows without a key by everything they have; and by the old id where the guest has moved since.
  * Each row is found once.
  */
-export function createTemplateMatcher(stored: readonly StoredTemplate[]) {
+function createTemplateMatcher(stored: readonly StoredTemplate[]) {
   const byId = new Map(stored.map((row) => [row.id, row]));
   const byKey = new Map(stored.map((row) => [getUniqueKey(row), row]));
   const byPlace = new Map(stored.map((row) => [getLocationKey(row), row]));
@@ -324,7 +324,7 @@ export function createTemplateMatcher(stored: readonly StoredTemplate[]) {
 }
 
 /** Hands out ids of one table: the old one where it is free, otherwise one above all that were ever used. */
-export class IdAllocator {
+class IdAllocator {
   readonly #used: Set<number>;
   #highest: number;
 
@@ -337,7 +337,7 @@ export class IdAllocator {
   }
 
   /** True when the id was free; it is taken from now on. */
-  keep(id: number | undefined): id is number {
+  claim(id: number | undefined): id is number {
     if (id === undefined || this.#used.has(id)) return false;
     this.#used.add(id);
     return true;

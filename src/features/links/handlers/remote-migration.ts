@@ -1,20 +1,33 @@
+import {
+  addVolumeAdvice,
+  awaitTask,
+  awaitUnlock,
+  beginDeletion,
+  classifyOwnership,
+  countCloned,
+  describeHidden,
+  describeLineage,
+  describeTaskFailure,
+  failWithoutEffect,
+  findLeftoverVolumes,
+  findOwnGuest,
+  findRunningTasks,
+  formatCloneState,
+  inspectVmid,
+  isRetryableTask,
+  isSuccess,
+  readCloneState,
+  requireVmid,
+  type GuestInspection,
+  type PresentGuest,
+} from '../../../guests/index.ts';
 import { markDescription, unknownGeneration } from '../../../inventory/lineage/marker.ts';
+import { StepFailure, type StepContext, type StepRow } from '../../../jobs/index.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { findTunnelTask, migrateToCluster } from '../../../proxmox/endpoints/guest-tasks.ts';
 import { getTaskLog } from '../../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { TaskResult } from '../../../proxmox/tasks/polling.ts';
-import { countCloned } from '../../../guests/copy-progress.ts';
-import type { StepRow } from '../../../jobs/rows.ts';
-import { formatCloneState, readCloneState, requireVmid } from '../../../guests/step-state.ts';
-import { awaitTask, describeTaskFailure, failWithoutEffect, findRunningTasks, isRetryableTask, isSuccess } from '../../../guests/tasks.ts';
-import { awaitUnlock, classifyOwnership, findOwnGuest } from '../../../guests/ownership.ts';
-import type { StepContext } from '../../../jobs/handlers.ts';
-import { beginDeletion } from '../../../guests/removal/deletion.ts';
-import { StepFailure } from '../../../jobs/step-failure.ts';
-import { describeHidden, inspectVmid, type PresentGuest, type GuestInspection } from '../../../guests/inspection.ts';
-import { findLeftoverVolumes, addVolumeAdvice } from '../../../guests/volumes.ts';
-import { describeLineage } from '../../../guests/clone-source.ts';
 import type { LinkEndpoint, Link } from '../link.ts';
 import { allocateTargetVmid, inspectTransferTarget, type TransferTarget } from './transfer-target.ts';
 
@@ -46,10 +59,15 @@ export async function migrateToTarget(
     if (running !== undefined) return running;
   }
   const { sight, judgement } = await inspectTransferTarget(there);
-  if (judgement === 'OURS') return completeMigration(context, await recordStaleVolumes(context, step, { there, sight }));
+  if (judgement === 'OURS')
+    return completeMigration(context, await recordStaleVolumes(context, step, { there, sight }));
   if (judgement === 'HIDDEN') throw new StepFailure('retry', describeHidden(there.vmid));
   if (judgement === 'LOCKED') {
-    await awaitUnlock(there.context, there.step, { types: tunnelTaskTypes, nodes: [there.node], vmid: there.vmid });
+    await awaitUnlock(there.context, there.step, {
+      types: tunnelTaskTypes,
+      nodes: [there.node],
+      vmid: there.vmid,
+    });
     return step;
   }
   const guest = await findOwnGuest(context, step, migrationTaskTypes);
@@ -68,7 +86,9 @@ async function adoptTask(context: StepContext, step: StepRow): Promise<StepRow |
     findRunningTasks(client, { node: step.targetNode, type, vmid, signal }),
   );
   const [running] = (await Promise.all(searches)).flat();
-  return running && recordTunnelTask(context, await journal.writeStep(step, { upid: running.upid }), running.upid);
+  return (
+    running && recordTunnelTask(context, await journal.writeStep(step, { upid: running.upid }), running.upid)
+  );
 }
 
 /** The copy is there. Its clone is gone, unless the transfer was broken off between the two. */
@@ -121,7 +141,11 @@ interface MigrationInput {
   crossing: TransferRoute;
 }
 
-async function startMigration(context: StepContext, step: StepRow, sending: MigrationInput): Promise<StepRow> {
+async function startMigration(
+  context: StepContext,
+  step: StepRow,
+  sending: MigrationInput,
+): Promise<StepRow> {
   const { guest, there, crossing } = sending;
   const { client, journal, lease, signal } = context;
   const { crossing: names } = readCloneState(step).recipe;
@@ -174,5 +198,7 @@ export async function recordStaleVolumes(
   if (sight.state !== 'present') return step;
   const stale = await findLeftoverVolumes(there.context, sight);
   if (stale.length === 0) return step;
-  return journal.writeStep(step, { parameters: formatCloneState(addVolumeAdvice(readCloneState(step), stale)) });
+  return journal.writeStep(step, {
+    parameters: formatCloneState(addVolumeAdvice(readCloneState(step), stale)),
+  });
 }

@@ -1,19 +1,19 @@
-import { toRowKind } from '../../../inventory/template-rows.ts';
+import { toRemoveStepSpec, type CloneStepSpec } from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
+import { toRowKind } from '../../../inventory/template-rows.ts';
+import { createToken } from '../../../jobs/index.ts';
 import type { Random } from '../../../lib/clock.ts';
 import { describeError } from '../../../lib/hub-error.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Store } from '../../../store/store.ts';
-import { toRemoveStepSpec, type CloneStepSpec } from '../../../guests/step-spec.ts';
-import { createToken } from '../../../jobs/identifiers.ts';
+import type { PlannerContext, PlannedStepSpec, PlannerResult } from '../../replication/index.ts';
+import { getClient, type LinkContext } from '../context.ts';
 import { findLeftoverClones, type LeftoverClone } from '../leftover-clones.ts';
 import type { Link } from '../link.ts';
-import { getClient, type LinkContext } from '../context.ts';
+import { loadLinkPlan } from '../plan-loader.ts';
 import type { LinkPlan, PlannedTransfer } from '../plan/types.ts';
 import { readLinks } from '../repository.ts';
-import { loadLinkPlan } from '../plan-loader.ts';
 import { isSlotComplete, findDueSlot, recordSlot } from '../schedule.ts';
-import type { PlannerContext, PlannedStepSpec, PlannerResult } from '../../replication/runtime.ts';
 
 /** What a pass over a cluster does for the links that lead away from it. */
 export async function planTransferSteps(tools: LinkContext, pass: PlannerContext): Promise<PlannerResult> {
@@ -32,9 +32,9 @@ export async function planTransferSteps(tools: LinkContext, pass: PlannerContext
     ({ marker, config }) => !known.has(marker.passage.to) && config.lock === undefined,
   );
   return {
-    orders: [...begun.flatMap(({ orders }) => orders), ...lost.map((clone) => toRemovalSpec(clone, random))],
-    also: async (database) => {
-      for (const link of begun) await link.also?.(database);
+    steps: [...begun.flatMap(({ steps }) => steps), ...lost.map((clone) => toRemovalSpec(clone, random))],
+    onCreated: async (database) => {
+      for (const link of begun) await link.onCreated?.(database);
     },
   };
 }
@@ -65,7 +65,11 @@ interface LinkRunInput {
 }
 
 /** A target that fails now has its turn in the next pass; the source's own replicas do not wait for it. */
-async function planStepsForLink(tools: LinkContext, link: Link, { pass, here, names }: LinkRunInput): Promise<PlannerResult> {
+async function planStepsForLink(
+  tools: LinkContext,
+  link: Link,
+  { pass, here, names }: LinkRunInput,
+): Promise<PlannerResult> {
   const { observation, request, signal, random, store } = pass;
   try {
     const { plan, target } = await loadLinkPlan(tools, link, { observation, request, signal });
@@ -75,14 +79,14 @@ async function planStepsForLink(tools: LinkContext, link: Link, { pass, here, na
     const came = await findLeftoverClones({ client, store, observation: target, names, signal });
     const there = came.filter(({ marker }) => marker.kind === 'arrival' && marker.passage.from === link.from);
     const turn = request === undefined ? await findDueSlot(tools, link) : undefined;
-    const begins = plan.held === undefined && (request !== undefined || turn !== undefined);
+    const begins = plan.blocker === undefined && (request !== undefined || turn !== undefined);
     // What has arrived is finished at any time.
     if (!begins)
-      return { orders: toLinkStepSpecs({ link, plan: { lines: [], steps: [] }, here: [], there, random }) };
-    const orders = toLinkStepSpecs({ link, plan, here, there, random });
+      return { steps: toLinkStepSpecs({ link, plan: { lines: [], steps: [] }, here: [], there, random }) };
+    const steps = toLinkStepSpecs({ link, plan, here, there, random });
     const now = tools.clock.now();
-    if (turn === undefined || !isSlotComplete(turn, plan, now)) return { orders };
-    return { orders, also: (database) => recordSlot(database, link, now) };
+    if (turn === undefined || !isSlotComplete(turn, plan, now)) return { steps };
+    return { steps, onCreated: (database) => recordSlot(database, link, now) };
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
     const { from, to } = link;
@@ -90,7 +94,7 @@ async function planStepsForLink(tools: LinkContext, link: Link, { pass, here, na
       { from, to, code: error.code },
       `nothing is sent over the link now: ${describeError(error)}`,
     );
-    return { orders: [] };
+    return { steps: [] };
   }
 }
 
@@ -146,12 +150,15 @@ export interface LinkStepsInput {
  * What a pass does for a link: it goes on with what is begun already, whoever knows of it, and begins the rest. A clone
  * that is of no use any more is removed. Pure but for the tokens.
  */
-export function toLinkStepSpecs({ link, plan, here, there, random }: LinkStepsInput): PlannedStepSpec[] {
+function toLinkStepSpecs({ link, plan, here, there, random }: LinkStepsInput): PlannedStepSpec[] {
   // What is locked for good waits for an administrator; what has arrived is not sent again for that.
   const arrived = there.filter(isUnlocked).map((guest) => toConversionSpec(guest, link));
   const came = new Set(there.map(({ marker }) => marker.token));
   const left = plan.steps.filter(
-    (step) => !there.some(({ marker }) => marker.source === step.sourceVmid && isSameGeneration(marker.generation, step)),
+    (step) =>
+      !there.some(
+        ({ marker }) => marker.source === step.sourceVmid && isSameGeneration(marker.generation, step),
+      ),
   );
   const later = plan.lines.filter(({ reason }) => reason?.code === 'NOT_REQUESTED');
   const begun = here
@@ -178,7 +185,11 @@ function isSameGeneration(generation: string, { sourceGeneration }: PlannedTrans
 }
 
 /** The clone is there, or on its way: its marker says which guest it will be. */
-function toResumeSpec({ address, marker }: LeftoverClone, step: PlannedTransfer, link: Link): PlannedStepSpec {
+function toResumeSpec(
+  { address, marker }: LeftoverClone,
+  step: PlannedTransfer,
+  link: Link,
+): PlannedStepSpec {
   const order = toTransferSpec({ ...step, vmid: marker.vmid }, link, marker.token);
   return { ...order, vmid: address.vmid, adoptedIn: 'CLONING' };
 }
@@ -203,14 +214,14 @@ function toConversionSpec({ address, config, marker }: LeftoverClone, link: Link
 }
 
 /** A clone at the source that no link wants any more. */
-export function toRemovalSpec({ address, config, marker }: LeftoverClone, random: Random): PlannedStepSpec {
+function toRemovalSpec({ address, config, marker }: LeftoverClone, random: Random): PlannedStepSpec {
   const { vmid, node, kind: guestKind } = address;
   const doomed = { vmid, node, guestKind, name: config.name ?? `VM ${vmid}`, sourceVmid: marker.source };
   return toRemoveStepSpec(doomed, createToken(random), { halfMade: true });
 }
 
 /** Writes which copies are outdated, and which are not any more: only who sees both clusters can tell. */
-export async function updateCopyStates(
+async function updateCopyStates(
   store: Pick<Store, 'transaction'>,
   { from, to, lines }: LinkPlan,
 ): Promise<void> {

@@ -1,16 +1,20 @@
+import {
+  allocatePhase,
+  classifyOwnership,
+  formatCloneState,
+  inspectVmid,
+  pickVmid,
+  readCloneState,
+  readReservedVmids,
+  type GuestInspection,
+  type Ownership,
+} from '../../../guests/index.ts';
+import { guardClient, StepFailure, type StepContext, type StepRow } from '../../../jobs/index.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { getNextId } from '../../../proxmox/endpoints/cluster.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
-import { findQuietEnd } from '../../replication/policy/timing.ts';
-import type { StepRow } from '../../../jobs/rows.ts';
-import { guardClient } from '../../../jobs/lease.ts';
-import { formatCloneState, readCloneState } from '../../../guests/step-state.ts';
-import type { StepContext } from '../../../jobs/handlers.ts';
-import { StepFailure } from '../../../jobs/step-failure.ts';
-import { classifyOwnership, type Ownership } from '../../../guests/ownership.ts';
-import { inspectVmid, type GuestInspection } from '../../../guests/inspection.ts';
-import { allocatePhase, pickVmid, readReservedVmids } from '../../../guests/phases/allocate.ts';
+import { findQuietEnd } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
 
 /**

@@ -1,26 +1,39 @@
+import {
+  awaitTask,
+  classifyOwnership,
+  clonePhase,
+  cloneStepTraits,
+  configurePhase,
+  convertPhase,
+  createRegisterPhase,
+  fullCloneGroup,
+  inspectVmid,
+  readCloneState,
+  requireVmid,
+  rollbackPhase,
+} from '../../../guests/index.ts';
 import { readClusterAddress } from '../../../inventory/template-rows.ts';
+import {
+  StepFailure,
+  type ConcurrencyGroup,
+  type StepContext,
+  type StepHandler,
+  type StepPhase,
+  type StepRow,
+} from '../../../jobs/index.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import type { Database } from '../../../store/database.ts';
-import type { StepPhase, StepRow } from '../../../jobs/rows.ts';
-import { awaitTask } from '../../../guests/tasks.ts';
-import { clonePhase } from '../../../guests/phases/clone.ts';
-import type { ConcurrencyGroup, StepContext, StepHandler } from '../../../jobs/handlers.ts';
-import { convertPhase } from '../../../guests/phases/convert.ts';
-import { StepFailure } from '../../../jobs/step-failure.ts';
-import { classifyOwnership } from '../../../guests/ownership.ts';
-import { inspectVmid } from '../../../guests/inspection.ts';
-import { rollbackPhase } from '../../../guests/phases/rollback.ts';
-import { readCloneState, requireVmid } from '../../../guests/step-state.ts';
-import type { Link } from '../link.ts';
 import type { LinkContext } from '../context.ts';
-import { readLinks } from '../repository.ts';
+import type { Link } from '../link.ts';
 import { probeEndpoints } from '../plan-loader.ts';
+import { readLinks } from '../repository.ts';
 import { migrateToTarget, recordStaleVolumes, type TransferRoute } from './remote-migration.ts';
-import { inspectTransferTarget, openTransferTarget, startTransfer, type TransferTarget } from './transfer-target.ts';
-import { cloneStepTraits } from '../../../guests/clone-step.ts';
-import { configurePhase } from '../../../guests/phases/configure.ts';
-import { createRegisterPhase } from '../../../guests/phases/register.ts';
-import { fullCloneGroup } from '../../../guests/concurrency.ts';
+import {
+  inspectTransferTarget,
+  openTransferTarget,
+  startTransfer,
+  type TransferTarget,
+} from './transfer-target.ts';
 
 type TransferPhase = (context: StepContext, step: StepRow, there: TransferTarget) => Promise<StepRow>;
 
@@ -35,18 +48,21 @@ export function createTransferStepHandler(tools: LinkContext): StepHandler {
   return {
     ...cloneStepTraits,
     phases: {
-        PLANNED: withThere(async (context, step, there) => {
-          const link = await findLink(tools, step);
-          return startTransfer(context, step, { there, link });
-        }),
-        CLONING: withThere(cloneForTransfer),
-        PREPARING: configurePhase,
-        MIGRATING: withThere(async (context, step, there) => {
-          const link = await findLink(tools, step);
-          return migrateToTarget(context, step, { there, crossing: createTransferRoute(tools, link, context.signal) });
-        }),
-        CONVERTING: withThere(convertAtTarget),
-        REGISTERING: createRegisterPhase(recordTransferredTemplate),
+      PLANNED: withThere(async (context, step, there) => {
+        const link = await findLink(tools, step);
+        return startTransfer(context, step, { there, link });
+      }),
+      CLONING: withThere(cloneForTransfer),
+      PREPARING: configurePhase,
+      MIGRATING: withThere(async (context, step, there) => {
+        const link = await findLink(tools, step);
+        return migrateToTarget(context, step, {
+          there,
+          crossing: createTransferRoute(tools, link, context.signal),
+        });
+      }),
+      CONVERTING: withThere(convertAtTarget),
+      REGISTERING: createRegisterPhase(recordTransferredTemplate),
       TAKING_BACK: withThere(rollBackTransfer),
     },
     // A copy that has arrived is always finished, because the target cluster does not look for incomplete ones.
@@ -60,12 +76,19 @@ export function createTransferStepHandler(tools: LinkContext): StepHandler {
 }
 
 /** CONVERTING: with the target's own account. What is returned unchanged is the step as it is here. */
-async function convertAtTarget(_context: StepContext, step: StepRow, there: TransferTarget): Promise<StepRow> {
+async function convertAtTarget(
+  _context: StepContext,
+  step: StepRow,
+  there: TransferTarget,
+): Promise<StepRow> {
   const converted = await convertPhase(there.context, there.step);
   return converted === there.step ? step : converted;
 }
 
-async function findLink(tools: LinkContext, { clusterId: from, remoteClusterId: to }: StepRow): Promise<Link> {
+async function findLink(
+  tools: LinkContext,
+  { clusterId: from, remoteClusterId: to }: StepRow,
+): Promise<Link> {
   const link = (await readLinks(tools)).find((one) => one.from === from && one.to === to);
   if (link) return link;
   const message = `No link leads from ${from} to ${to ?? ''} any more: nothing is sent there`;
@@ -88,23 +111,39 @@ function createTransferRoute(tools: LinkContext, link: Link, signal: AbortSignal
 }
 
 /** CLONING: as everywhere, unless the clone is on its way already, or there: then a database was lost meanwhile. */
-export async function cloneForTransfer(context: StepContext, step: StepRow, there: TransferTarget): Promise<StepRow> {
+async function cloneForTransfer(
+  context: StepContext,
+  step: StepRow,
+  there: TransferTarget,
+): Promise<StepRow> {
   const isGone = step.upid === null && (await isMigrationStarted(context, step, there));
   return isGone ? context.journal.writeStep(step, { phase: 'MIGRATING' }) : clonePhase(context, step);
 }
 
-async function isMigrationStarted(context: StepContext, step: StepRow, there: TransferTarget): Promise<boolean> {
+async function isMigrationStarted(
+  context: StepContext,
+  step: StepRow,
+  there: TransferTarget,
+): Promise<boolean> {
   const { judgement } = await inspectTransferTarget(there);
   if (judgement === 'OURS' || judgement === 'LOCKED') return true;
   const sight = await inspectVmid(context.client, requireVmid(step), context.signal);
-  return classifyOwnership(sight, step) === 'LOCKED' && sight.state === 'present' && sight.config.lock === 'migrate';
+  return (
+    classifyOwnership(sight, step) === 'LOCKED' &&
+    sight.state === 'present' &&
+    sight.config.lock === 'migrate'
+  );
 }
 
 /**
  * TAKING_BACK: a transfer under way is let to its end, for one that is stopped leaves something at the target that only an
  * administrator can remove. What has arrived is finished, not sent again some day; else the clone is removed.
  */
-export async function rollBackTransfer(context: StepContext, step: StepRow, there: TransferTarget): Promise<StepRow> {
+async function rollBackTransfer(
+  context: StepContext,
+  step: StepRow,
+  there: TransferTarget,
+): Promise<StepRow> {
   const isSending = step.upid !== null && parseUpid(step.upid).type.endsWith('migrate');
   if (isSending && step.upid !== null) await awaitTask(context, step, step.upid);
   const { sight, judgement } = await inspectTransferTarget(there);
@@ -116,7 +155,7 @@ export async function rollBackTransfer(context: StepContext, step: StepRow, ther
 }
 
 /** Writes the row of a copy that has arrived, as the next scan of its cluster would find it. */
-export async function recordTransferredTemplate(database: Database, step: StepRow, now: Date): Promise<void> {
+async function recordTransferredTemplate(database: Database, step: StepRow, now: Date): Promise<void> {
   const { remoteClusterId: clusterId, remoteVmid: vmid, remoteNode: node, name, runId } = step;
   if (clusterId === null || vmid === null) return;
   const data = {

@@ -1,9 +1,14 @@
+import {
+  acceptsDisks,
+  canMigrateVolume,
+  findNodeBlocker,
+  getStorageKey,
+  supportsLinkedClones,
+  type CopiedDisk,
+  type SpaceLedger,
+} from '../../../guests/index.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
-import type { ClusterModel, ObservedPlanTemplate } from '../../replication/plan/cluster-model.ts';
-import type { CopiedDisk } from '../../../guests/preconditions/source-disks.ts';
-import type { SpaceLedger } from '../../../guests/preconditions/space.ts';
-import { acceptsDisks, canMigrateVolume, getStorageKey, supportsLinkedClones } from '../../../guests/preconditions/storage.ts';
-import { findNodeBlocker } from '../../../guests/preconditions/blockers.ts';
+import type { ClusterModel, ObservedPlanTemplate } from '../../replication/index.ts';
 import { mapName } from '../link.ts';
 import { describeMissingPrivileges, findMissingPrivileges, listRequiredPrivileges } from './privileges.ts';
 import type { EndpointFacts, LinkPlanInput, LinkReason } from './types.ts';
@@ -24,7 +29,9 @@ interface DestinationQuery {
 }
 
 /** The entry with the most room left of those that can take the guest, or why the first cannot. Pure. */
-export function chooseDestination(choice: DestinationQuery): { place: TransferDestination } | { reason: LinkReason } {
+export function chooseDestination(
+  choice: DestinationQuery,
+): { place: TransferDestination } | { reason: LinkReason } {
   const open = choice.input.target.entries.filter(({ node }) => node !== undefined);
   const results = open.map((facts) => evaluateEndpoint(facts, choice));
   const places = results.flatMap((result) => ('place' in result ? [result.place] : []));
@@ -37,11 +44,14 @@ export function chooseDestination(choice: DestinationQuery): { place: TransferDe
 
 /** What earlier transfers of the same plan were promised counts as taken: so they are spread over the nodes. */
 function measureFreeSpace({ disks }: TransferDestination, ledger: SpaceLedger): number {
-  const rooms = disks.map(({ storage }) => ledger.measureLeft(getStorageKey(storage)) ?? 0);
+  const rooms = disks.map(({ storage }) => ledger.getUnreservedBytes(getStorageKey(storage)) ?? 0);
   return Math.min(...rooms, Number.MAX_SAFE_INTEGER);
 }
 
-function evaluateEndpoint(facts: EndpointFacts, choice: DestinationQuery): { place: TransferDestination } | { reason: LinkReason } {
+function evaluateEndpoint(
+  facts: EndpointFacts,
+  choice: DestinationQuery,
+): { place: TransferDestination } | { reason: LinkReason } {
   const { input, target, disks, original } = choice;
   const node = target.nodes.find(({ name }) => name === facts.node);
   if (!node) {
@@ -101,7 +111,8 @@ function findStorage(
     const message = `Storage ${name} (${storage.type}) ${where} cannot hold the bases of linked clones; name another one in the link's "storage"`;
     return { reason: { code: 'STORAGE_CANNOT_HOLD_BASES', message } };
   }
-  if (canMigrateVolume({ from: disk.storage.type, format: disk.format, to: storage.type })) return { storage };
+  if (canMigrateVolume({ from: disk.storage.type, format: disk.format, to: storage.type }))
+    return { storage };
   const message = `Disk ${disk.drive} (${disk.format} on ${disk.storage.type}) cannot be carried to storage ${name} (${storage.type}) ${where}; name another one in the link's "storage"`;
   return { reason: { code: 'FORMAT_NOT_CONVERTIBLE', message } };
 }

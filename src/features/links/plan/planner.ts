@@ -1,12 +1,18 @@
-import { createSpaceLedger } from '../../../guests/preconditions/space.ts';
+import { createSpaceLedger } from '../../../guests/index.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import { isSuccessor } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
-import { buildClusterModel, type ClusterModel, type ObservedPlanTemplate, type PlanTemplate } from '../../replication/plan/cluster-model.ts';
-import { isRequested, findSourceBlocker } from '../../replication/plan/placement-rules.ts';
-import { matchesSelector } from '../../replication/policy/selection.ts';
-import type { LinkPlacement, LinkPlan, LinkPlanInput, LinkReason, PlannedTransfer } from './types.ts';
+import {
+  buildClusterModel,
+  findSourceBlocker,
+  isRequested,
+  matchesSelector,
+  type ClusterModel,
+  type ObservedPlanTemplate,
+  type PlanTemplate,
+} from '../../replication/index.ts';
 import { planTransfer, type Ledgers } from './transfer.ts';
+import type { LinkPlacement, LinkPlan, LinkPlanInput, LinkReason, PlannedTransfer } from './types.ts';
 
 interface PlanContext {
   input: LinkPlanInput;
@@ -36,12 +42,12 @@ export function planLink(input: LinkPlanInput): LinkPlan {
   const originals = planning.source.sources.filter(
     ({ lineage }) => lineage.role === 'original' && lineage.origin === undefined,
   );
-  const held = findLinkBlocker(input, planning.target);
-  const results = originals.map((original) => planOriginal(original, { ...planning, held }));
+  const blocker = findLinkBlocker(input, planning.target);
+  const results = originals.map((original) => planOriginal(original, { ...planning, blocker }));
   return {
     from: link.from,
     to: link.to,
-    held,
+    blocker,
     lines: results.map(({ line }) => line),
     steps: results.flatMap(({ step }) => step ?? []),
   };
@@ -52,8 +58,11 @@ interface OriginalPlan {
   step?: PlannedTransfer;
 }
 
-function planOriginal(original: PlanTemplate, planning: PlanContext & { held?: LinkReason }): OriginalPlan {
-  const { input, held } = planning;
+function planOriginal(
+  original: PlanTemplate,
+  planning: PlanContext & { blocker?: LinkReason },
+): OriginalPlan {
+  const { input, blocker } = planning;
   const { vmid: sourceVmid, name: sourceName } = original;
   const base = { sourceVmid, sourceName, warnings: [] };
   const copy = findCopy(original, planning);
@@ -67,7 +76,7 @@ function planOriginal(original: PlanTemplate, planning: PlanContext & { held?: L
     const status = reason.code === 'REFUSED_BEFORE' ? 'FAILED' : 'NOT_POSSIBLE';
     return { line: { ...base, ...there, status: copy ? 'OUTDATED' : status, reason } };
   };
-  const impossible = held ?? findSourceBlocker(original, planning.source);
+  const impossible = blocker ?? findSourceBlocker(original, planning.source);
   if (impossible) return refuse(impossible);
   if (!isObserved(original))
     return refuse({ code: 'SOURCE_NOT_SEEN', message: `Template ${sourceVmid} was not seen` });
@@ -93,7 +102,12 @@ function planOriginal(original: PlanTemplate, planning: PlanContext & { held?: L
 /** Finds the target's copy of an original. Ignores copies of unrelated templates that had the same VMID. */
 function findCopy(original: PlanTemplate, { input, target }: PlanContext): PlanTemplate | undefined {
   const { vmid } = original;
-  const identify = ({ name, seen }: PlanTemplate) => ({ vmid, name, tags: seen?.tags ?? [], pool: seen?.pool });
+  const identify = ({ name, seen }: PlanTemplate) => ({
+    vmid,
+    name,
+    tags: seen?.tags ?? [],
+    pool: seen?.pool,
+  });
   const copies = target.sources.filter(
     ({ lineage: { origin } }) => origin?.clusterId === input.link.from && origin.vmid === vmid,
   );
@@ -145,7 +159,7 @@ function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {
 const maxLeftovers = 2;
 
 /** Why nothing at all is sent over a link. What is not known of the target is never taken for missing there. Pure. */
-export function findLinkBlocker(input: LinkPlanInput, there: ClusterModel): LinkReason | undefined {
+function findLinkBlocker(input: LinkPlanInput, there: ClusterModel): LinkReason | undefined {
   const { source, target, link, leftovers = [] } = input;
   const closed = findClusterBlocker(source.observation) ?? findClusterBlocker(target.observation);
   if (closed) return closed;
@@ -186,7 +200,8 @@ function findClusterBlocker({
     const message = failure?.message ?? 'it does not answer';
     return { code: 'CLUSTER_UNREACHABLE', message: `Cluster ${clusterId} cannot be reached: ${message}` };
   }
-  if (guestsHidden) return { code: 'NO_GUESTS_VISIBLE', message: `Cluster ${clusterId}: ${guestsHidden.message}` };
+  if (guestsHidden)
+    return { code: 'NO_GUESTS_VISIBLE', message: `Cluster ${clusterId}: ${guestsHidden.message}` };
   if (quorate !== false) return undefined;
   return { code: 'NO_QUORUM', message: `Cluster ${clusterId} has no quorum and refuses every change` };
 }

@@ -1,11 +1,15 @@
 import { createHash } from 'node:crypto';
+import {
+  findHostBlocker,
+  getStorageKey,
+  listSpaceUses,
+  resolveCopySource,
+  type CopySource,
+  type SpaceLedger,
+  type Warning,
+} from '../../../guests/index.ts';
 import { unknownFacts } from '../../../inventory/cluster-facts.ts';
-import { findHostBlocker } from '../../../guests/preconditions/blockers.ts';
-import type { ClusterModel, ObservedPlanTemplate } from '../../replication/plan/cluster-model.ts';
-import type { Warning } from '../../../guests/preconditions/reasons.ts';
-import { resolveCopySource, listSpaceUses, type CopySource } from '../../../guests/preconditions/source-disks.ts';
-import type { SpaceLedger } from '../../../guests/preconditions/space.ts';
-import { getStorageKey } from '../../../guests/preconditions/storage.ts';
+import type { ClusterModel, ObservedPlanTemplate } from '../../replication/index.ts';
 import { mapName } from '../link.ts';
 import { chooseDestination, type TransferDestination } from './destination.ts';
 import type { LinkPlanInput, LinkReason, PlannedTransfer } from './types.ts';
@@ -48,11 +52,18 @@ export function planTransfer(original: ObservedPlanTemplate, drafting: TransferC
     const message = `No id is free in cluster ${input.link.to} that is free in ${input.link.from} as well`;
     return { reason: { code: 'NO_FREE_VMID', message } };
   }
-  const step = toPlannedTransfer(original, { copy: described.source, place: chosen.place, vmid: free, input });
+  const step = toPlannedTransfer(original, {
+    copy: described.source,
+    place: chosen.place,
+    vmid: free,
+    input,
+  });
   const repeated = findPreviousRejection(step, input);
   if (repeated) return { reason: repeated };
   const room = reserveSpace(described.source, { place: chosen.place, drafting });
-  return 'reason' in room ? room : { step, warnings: [...room.warnings, ...listDriveWarnings(original, step)] };
+  return 'reason' in room
+    ? room
+    : { step, warnings: [...room.warnings, ...listDriveWarnings(original, step)] };
 }
 
 /** The lowest id that is free at both ends: at the source the copy's marker names it, and is to name nobody there. */
@@ -71,7 +82,10 @@ interface TransferDetails {
   input: LinkPlanInput;
 }
 
-function toPlannedTransfer(original: ObservedPlanTemplate, { copy, place, vmid, input }: TransferDetails): PlannedTransfer {
+function toPlannedTransfer(
+  original: ObservedPlanTemplate,
+  { copy, place, vmid, input }: TransferDetails,
+): PlannedTransfer {
   const { seen, name } = original;
   const { details, kind, node } = seen;
   const { protection, onboot, disks, needs } = details;
@@ -125,7 +139,7 @@ function reserveSpace(
   { place, drafting }: { place: TransferDestination; drafting: TransferContext },
 ): { warnings: Warning[] } | { reason: LinkReason } {
   const { ledgers, input } = drafting;
-  const here = ledgers.source.take({
+  const here = ledgers.source.reserve({
     permanent: [],
     temporary: listSpaceUses(copy.disks, { target: copy.node }),
   });
@@ -136,7 +150,7 @@ function reserveSpace(
     from: `${input.link.from}: ${getStorageKey(disk.storage)}`,
     target: place.node,
   }));
-  const there = ledgers.target.take({ permanent, temporary: [] });
+  const there = ledgers.target.reserve({ permanent, temporary: [] });
   if ('reason' in there)
     return { reason: { ...there.reason, message: `${input.link.to}: ${there.reason.message}` } };
   return { warnings: [...here.warnings, ...there.warnings] };

@@ -1,10 +1,10 @@
-import type { FamilyLookup } from '../../../inventory/lineage/lineage.ts';
+import type { ReasonCode, Warning } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
+import type { FamilyLookup } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type { PlannedPlacementStatus, PlanRequest, PlanRow } from '../../replication/plan/types.ts';
-import type { ReasonCode, Warning } from '../../../guests/preconditions/reasons.ts';
+import type { PlannedPlacementStatus, PlanRequest, PlanRow } from '../../replication/index.ts';
 import type { LinkEndpoint, Link } from '../link.ts';
 
 /** Why a template is not brought to the other cluster, as words for programs. The list is closed. */
@@ -115,7 +115,7 @@ export interface LinkPlan {
   from: string;
   to: string;
   /** Why nothing at all is sent. */
-  held?: LinkReason;
+  blocker?: LinkReason;
   /** By the originals' VMIDs. */
   lines: LinkPlacement[];
   steps: PlannedTransfer[];

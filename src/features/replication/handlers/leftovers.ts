@@ -1,7 +1,14 @@
-import { inspectVmid, type GuestInspection, type PresentGuest } from '../../../guests/inspection.ts';
+import {
+  classifyOwnership,
+  formatCloneState,
+  inspectVmid,
+  readCloneState,
+  readTaskHistory,
+  type GuestInspection,
+  type PresentGuest,
+} from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
-import type { StepChange } from '../../../jobs/journal.ts';
-import type { StepRow } from '../../../jobs/rows.ts';
+import type { StepChange, StepRow } from '../../../jobs/index.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { hasOwnBase } from '../../../proxmox/guests/disks.ts';
@@ -10,15 +17,12 @@ import type { Plan, PlannedStep, PlanRequest } from '../plan/types.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 import { formatReplicaName } from '../policy/replica-name.ts';
 import type { ReplicationRunContext } from '../runtime.ts';
-import { formatCloneState, readCloneState } from '../../../guests/step-state.ts';
-import { readTaskHistory } from '../../../guests/tasks.ts';
-import { classifyOwnership } from '../../../guests/ownership.ts';
 
 /** A step that failed or was cancelled and left something under its id, and what is there now. */
 export interface LeftoverStep {
   step: StepRow;
   /** Undefined when its node does not answer: nothing is known. */
-  sight?: GuestInspection;
+  inspection?: GuestInspection;
 }
 
 /** A replica that is no template yet, and that no step of the store knows. */
@@ -27,7 +31,11 @@ export interface UntrackedClone {
 }
 
 /** Steps of earlier runs whose guest could not be taken back: they still name its id. */
-export async function findLeftoverSteps({ engine, cluster, signal }: ReplicationRunContext): Promise<LeftoverStep[]> {
+export async function findLeftoverSteps({
+  engine,
+  cluster,
+  signal,
+}: ReplicationRunContext): Promise<LeftoverStep[]> {
   const steps = await engine.store.prisma.replicationStep.findMany({
     where: {
       clusterId: cluster.id,
@@ -62,7 +70,9 @@ export async function findUntrackedClones(
   const looks = suspects
     .filter(({ node }) => online.includes(node))
     .map(({ vmid }) => tryInspect(cluster.client, vmid, signal));
-  const found = (await Promise.all(looks)).flatMap((sight) => (sight && toUntrackedClone(sight)) ?? []);
+  const found = (await Promise.all(looks)).flatMap(
+    (inspection) => (inspection && toUntrackedClone(inspection)) ?? [],
+  );
   const tokens = found.map(({ guest }) => guest.marker.token);
   const known = await engine.store.prisma.replicationStep.findMany({
     where: {
@@ -74,7 +84,9 @@ export async function findUntrackedClones(
   const taken = new Set(known.map(({ token }) => token));
   const unknown = found.filter(({ guest }) => !taken.has(guest.marker.token));
   const look = { client: cluster.client, observation, signal };
-  const finished = await Promise.all(unknown.map(({ guest }) => ignoreProxmoxError(wasFinished(guest, look))));
+  const finished = await Promise.all(
+    unknown.map(({ guest }) => ignoreProxmoxError(wasFinished(guest, look))),
+  );
   return unknown.filter((_stray, index) => finished[index] === false);
 }
 
@@ -102,10 +114,10 @@ function replicaNames({ templates, nodes }: ClusterObservation, policy: Replicat
   return new Set(pairs.map((pair) => formatReplicaName(policy.namePattern, pair)));
 }
 
-function toUntrackedClone(sight: GuestInspection): UntrackedClone | undefined {
-  if (sight.state !== 'present' || sight.config.template || sight.marker?.kind !== 'replica')
+function toUntrackedClone(inspection: GuestInspection): UntrackedClone | undefined {
+  if (inspection.state !== 'present' || inspection.config.template || inspection.marker?.kind !== 'replica')
     return undefined;
-  return { guest: { ...sight, marker: sight.marker } };
+  return { guest: { ...inspection, marker: inspection.marker } };
 }
 
 interface InspectionContext {
@@ -122,7 +134,7 @@ interface InspectionContext {
  * snapshot of it.
  * @throws ProxmoxError when its node does not answer.
  */
-export async function wasFinished(
+async function wasFinished(
   { address, config, marker }: PresentGuest,
   { client, observation, signal }: InspectionContext,
 ): Promise<boolean> {
@@ -153,7 +165,10 @@ export interface CloneAssignment {
  * Gives strays to the planned steps whose beginnings they are: same source, same generation, and on the way: on the
  * target node already, or on the node that the copy is made on. Pure.
  */
-export function assignUntrackedClones(steps: readonly PlannedStep[], strays: readonly UntrackedClone[]): CloneAssignment {
+export function assignUntrackedClones(
+  steps: readonly PlannedStep[],
+  strays: readonly UntrackedClone[],
+): CloneAssignment {
   const rest = [...steps];
   const adopted: CloneAssignment['adopted'] = [];
   const surplus: UntrackedClone[] = [];
@@ -190,18 +205,18 @@ export interface Reopening {
  * on with in this run, finished or taken back. Where the plan cannot tell now whether it is wanted, it stays. Pure.
  */
 export function reopenStep(
-  { step, sight }: LeftoverStep,
+  { step, inspection }: LeftoverStep,
   { runId, plan, request }: { runId: number; plan: Plan; request?: PlanRequest },
 ): Reopening {
   // Until it is known what is there, nothing else is begun for the same pair. What we may not see may never be known:
   // somebody who asks for another try gets a copy under another id.
-  if (sight === undefined) return { step, change: {}, active: true };
-  if (sight.state === 'hidden') return { step, change: {}, active: request?.retry !== true };
-  const judgement = classifyOwnership(sight, step);
+  if (inspection === undefined) return { step, change: {}, active: true };
+  if (inspection.state === 'hidden') return { step, change: {}, active: request?.retry !== true };
+  const judgement = classifyOwnership(inspection, step);
   if (judgement === 'ABSENT' || judgement === 'FOREIGN')
     return { step, change: { vmid: null }, active: false };
-  const finished = judgement === 'OURS' && sight.state === 'present' && sight.config.template;
-  if (finished && sight.address.node === step.targetNode)
+  const finished = judgement === 'OURS' && inspection.state === 'present' && inspection.config.template;
+  if (finished && inspection.address.node === step.targetNode)
     return { step, change: { ...doneColumns, bytesDone: step.bytesTotal }, active: false };
   const wish = findDemand(step, plan);
   if (wish === 'UNKNOWN') return { step, change: {}, active: false };

@@ -1,24 +1,38 @@
-import { cloneStepTraits } from '../../../guests/clone-step.ts';
-import { allocatePhase } from '../../../guests/phases/allocate.ts';
-import { clonePhase } from '../../../guests/phases/clone.ts';
-import { configurePhase } from '../../../guests/phases/configure.ts';
-import { convertPhase } from '../../../guests/phases/convert.ts';
-import { migratePhase } from '../../../guests/phases/migrate.ts';
-import { createRegisterPhase, recordCreatedTemplate } from '../../../guests/phases/register.ts';
-import { rollbackPhase } from '../../../guests/phases/rollback.ts';
-import { createStorageMap } from '../../../guests/preconditions/storage.ts';
+import {
+  allocatePhase,
+  clonePhase,
+  cloneStepTraits,
+  configurePhase,
+  convertPhase,
+  createRegisterPhase,
+  createStorageMap,
+  migratePhase,
+  recordCreatedTemplate,
+  rollbackPhase,
+  type CloneStepSpec,
+} from '../../../guests/index.ts';
 import { observeStorages } from '../../../inventory/scan/nodes.ts';
 import { fromRowKind, toRowKind } from '../../../inventory/template-rows.ts';
-import type { RejectionRecord, StepContext, StepHandler } from '../../../jobs/handlers.ts';
-import type { StepRow } from '../../../jobs/rows.ts';
-import { toFailure } from '../../../jobs/step-failure.ts';
+import {
+  toFailure,
+  type RejectionRecord,
+  type StepContext,
+  type StepHandler,
+  type StepRow,
+} from '../../../jobs/index.ts';
 import { computeBackoff } from '../../../lib/backoff.ts';
 import { getPermissions } from '../../../proxmox/endpoints/access.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { getGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
-import type { CloneStepSpec } from '../../../guests/step-spec.ts';
-import { digestPrivileges, digestStorages, digestTemplate, formatBasis, hasBasisChanged, parseBasis } from '../plan/rejections.ts';
+import {
+  digestPrivileges,
+  digestStorages,
+  digestTemplate,
+  formatBasis,
+  hasBasisChanged,
+  parseBasis,
+} from '../plan/rejections.ts';
 import type { PlanBasis, PlannedStep } from '../plan/types.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 
@@ -30,7 +44,7 @@ const maxReadAttempts = 5;
  * meanwhile, it may come back, and is no reason then. What was not known of it is read now. What we may not read has not
  * changed, as far as we know; where Proxmox does not answer nothing is remembered.
  */
-export async function describeRejection(context: StepContext, step: StepRow): Promise<RejectionRecord> {
+async function describeRejection(context: StepContext, step: StepRow): Promise<RejectionRecord> {
   const refusedAt = new Date(context.clock.now());
   if (step.basis === null) return { refusedAt };
   const basis = parseBasis(step.basis);
@@ -40,7 +54,10 @@ export async function describeRejection(context: StepContext, step: StepRow): Pr
 }
 
 /** What the copy was planned from, as it is now; undefined when Proxmox does not tell, however often it is asked. */
-async function readCurrentBasis(context: StepContext, step: StepRow): Promise<Partial<PlanBasis> | undefined> {
+async function readCurrentBasis(
+  context: StepContext,
+  step: StepRow,
+): Promise<Partial<PlanBasis> | undefined> {
   const { clock, random, settings, signal } = context;
   for (let tries = 1; tries <= maxReadAttempts; tries += 1) {
     try {
@@ -105,7 +122,11 @@ export const replicaStepHandler: StepHandler = {
 };
 
 /** A planned replica as an order to the step machine. */
-export function toReplicaStepSpec(step: PlannedStep, policy: ReplicationPolicy, token: string): CloneStepSpec {
+export function toReplicaStepSpec(
+  step: PlannedStep,
+  policy: ReplicationPolicy,
+  token: string,
+): CloneStepSpec {
   const { guestKind, way, sourceVmid, sourceNode, sourceGeneration, copyVmid, copyNode, targetNode } = step;
   const { clone, migrate, prepare, bandwidthLimit, storages } = step;
   return {

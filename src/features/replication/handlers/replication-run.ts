@@ -1,18 +1,40 @@
-import { chunk } from '../../../store/chunk.ts';
+import {
+  toNewStep,
+  toRemoveStepSpec,
+  type CloneStepSpec,
+  type RemovalTarget,
+  type StepSpec,
+} from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
+import {
+  createToken,
+  guardStore,
+  recount,
+  type PlanFailure,
+  type RunHandler,
+  type RunRow,
+  type StepData,
+} from '../../../jobs/index.ts';
+import { chunk } from '../../../store/chunk.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from '../plan/types.ts';
-import { guardStore } from '../../../jobs/lease.ts';
-import { toNewStep, toRemoveStepSpec, type CloneStepSpec, type RemovalTarget, type StepSpec } from '../../../guests/step-spec.ts';
-import { recount } from '../../../jobs/progress.ts';
-import type { RunRow } from '../../../jobs/rows.ts';
-import { createToken } from '../../../jobs/identifiers.ts';
-import { assignUntrackedClones, findLeftoverSteps, findUntrackedClones, isSamePlacement, reopenStep, type Reopening, type UntrackedClone } from './leftovers.ts';
-import { savePlanDecisions, scanAndPlan, type ClusterPlan } from '../scan.ts';
 import { partitionRemovals } from '../removals.ts';
-import type { PlannedStepSpec, PlannerResult, ReplicationRuntime, ReplicationRunContext } from '../runtime.ts';
-import type { StepData } from '../../../jobs/submission.ts';
-import type { RunHandler, PlanFailure } from '../../../jobs/handlers.ts';
 import { retryReplication, storedRequestSchema } from '../requests.ts';
+import type {
+  PlannedStepSpec,
+  PlannerResult,
+  ReplicationRuntime,
+  ReplicationRunContext,
+} from '../runtime.ts';
+import { savePlanDecisions, scanAndPlan, type ClusterPlan } from '../scan.ts';
+import {
+  assignUntrackedClones,
+  findLeftoverSteps,
+  findUntrackedClones,
+  isSamePlacement,
+  reopenStep,
+  type Reopening,
+  type UntrackedClone,
+} from './leftovers.ts';
 import { toReplicaStepSpec } from './replica-step.ts';
 
 /** Creates the handler of REPLICATION runs, which plan their own steps and then remove the replicas they replaced. */
@@ -29,28 +51,30 @@ export function createReplicationRunHandler(engine: ReplicationRuntime): RunHand
  * Surveys the cluster and writes the run's steps, all in one transaction: what is planned, what earlier runs left half
  * made, and what is to be removed; and with them why nothing is made elsewhere. A run without steps that is found later was not prepared yet, so it is safe to repeat.
  */
-export async function planRun(context: ReplicationRunContext, run: RunRow): Promise<PlanFailure | undefined> {
+async function planRun(context: ReplicationRunContext, run: RunRow): Promise<PlanFailure | undefined> {
   const seen = await loadRunPlan(context, run);
-  const { held } = seen.plan;
-  if (held?.code === 'NO_GUESTS_VISIBLE')
-    return { ...held, final: seen.observation.failure?.code === held.code };
-  if (!seen.observation.reachable || held?.code === 'NO_QUORUM') {
-    const fault = seen.observation.failure ?? held;
+  const { blocker } = seen.plan;
+  if (blocker?.code === 'NO_GUESTS_VISIBLE')
+    return { ...blocker, final: seen.observation.failure?.code === blocker.code };
+  if (!seen.observation.reachable || blocker?.code === 'NO_QUORUM') {
+    const fault = seen.observation.failure ?? blocker;
     return {
       code: fault?.code ?? 'UNREACHABLE',
       message: fault?.message ?? 'The cluster cannot be reached.',
     };
   }
-  if (held !== undefined) {
+  if (blocker !== undefined) {
     await context.journal.transaction((database) => savePlanDecisions(database, seen.plan));
     return undefined;
   }
   const leftovers = await findLeftoverSteps(context);
   const request = readManualRequest(run);
-  const reopened = leftovers.map((leftover) => reopenStep(leftover, { runId: run.id, plan: seen.plan, request }));
+  const reopened = leftovers.map((leftover) =>
+    reopenStep(leftover, { runId: run.id, plan: seen.plan, request }),
+  );
   const drafted = await buildStepSpecs(context, seen, reopened);
   const takenUp = await runPlanners(context, seen.observation, request);
-  const orders = [...drafted, ...takenUp.flatMap((part) => part.orders)];
+  const orders = [...drafted, ...takenUp.flatMap((part) => part.steps)];
   await writePlannedRun(context, run, { plan: seen.plan, reopened, orders, takenUp });
   logPlan(context, run, { seen, steps: orders.length });
   return undefined;
@@ -75,7 +99,7 @@ function logPlan(
 }
 
 /** Removals that became possible by what the run made: the old ones that were replaced. */
-export async function planReplacedRemovals(context: ReplicationRunContext, run: RunRow): Promise<number> {
+async function planReplacedRemovals(context: ReplicationRunContext, run: RunRow): Promise<number> {
   const seen = await loadRunPlan(context, run);
   const orders = await buildRemoveSpecs(
     context,
@@ -85,7 +109,10 @@ export async function planReplacedRemovals(context: ReplicationRunContext, run: 
   return orders.length;
 }
 
-function loadRunPlan({ engine, cluster, lease, signal }: ReplicationRunContext, run: RunRow): Promise<ClusterPlan> {
+function loadRunPlan(
+  { engine, cluster, lease, signal }: ReplicationRunContext,
+  run: RunRow,
+): Promise<ClusterPlan> {
   return scanAndPlan({ engine, cluster, request: readManualRequest(run), lease, signal });
 }
 
@@ -102,14 +129,18 @@ async function buildStepSpecs(
 ): Promise<PlannedStepSpec[]> {
   const { random } = context.engine;
   const active = reopened.filter((one) => one.active);
-  const steps = seen.plan.steps.filter((planned) => !active.some(({ step }) => isSamePlacement(planned, step)));
+  const steps = seen.plan.steps.filter(
+    (planned) => !active.some(({ step }) => isSamePlacement(planned, step)),
+  );
   const { adopted, surplus, rest } = assignUntrackedClones(steps, await findUntrackedClones(context, seen));
   return [
     ...adopted.map(({ step, stray }) =>
       adopt(toReplicaStepSpec(step, seen.policy, stray.guest.marker.token), stray),
     ),
     ...rest.map((step) => toReplicaStepSpec(step, seen.policy, createToken(random))),
-    ...surplus.map((stray) => toRemoveStepSpec(toRemovalTarget(stray), createToken(random), { halfMade: true })),
+    ...surplus.map((stray) =>
+      toRemoveStepSpec(toRemovalTarget(stray), createToken(random), { halfMade: true }),
+    ),
     ...(await buildRemoveSpecs(context, seen.plan.removals)),
   ];
 }
@@ -156,7 +187,7 @@ interface PlannedRun {
   reopened: readonly Reopening[];
   orders: readonly PlannedStepSpec[];
   /** What else is written with them. */
-  takenUp: readonly Pick<PlannerResult, 'also'>[];
+  takenUp: readonly Pick<PlannerResult, 'onCreated'>[];
 }
 
 async function writePlannedRun(
@@ -175,7 +206,7 @@ async function writePlannedRun(
     for (const data of chunk(rows)) await database.replicationStep.createMany({ data });
     await recount(database, run.id);
     await savePlanDecisions(database, plan);
-    for (const part of takenUp) await part.also?.(database);
+    for (const part of takenUp) await part.onCreated?.(database);
   });
 }
 

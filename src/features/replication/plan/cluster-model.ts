@@ -1,6 +1,6 @@
-import { createStorageMap, type StorageMap } from '../../../guests/preconditions/storage.ts';
-import { resolveLineage, type Lineage } from '../../../inventory/lineage/lineage.ts';
+import { createStorageMap, type StorageMap } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
+import { resolveLineage, type Lineage } from '../../../inventory/lineage/lineage.ts';
 import type { ObservedNode, ObservedTemplate, TemplateDetails } from '../../../inventory/observation.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
@@ -30,7 +30,13 @@ export function formatPlacementKey(sourceVmid: number | undefined, node: string 
   return `${sourceVmid}/${node}`;
 }
 
-export function buildClusterModel({ observation, rows, running, facts, findFamily }: ClusterModelInput): ClusterModel {
+export function buildClusterModel({
+  observation,
+  rows,
+  running,
+  facts,
+  findFamily,
+}: ClusterModelInput): ClusterModel {
   const gone = new Set(observation.gone);
   const alive = rows.filter(({ vmid, state }) => state !== 'MISSING' && !gone.has(vmid));
   const nodes = [...observation.nodes].sort((a, b) => compareStrings(a.name, b.name));
@@ -51,7 +57,11 @@ export function buildClusterModel({ observation, rows, running, facts, findFamil
     replicas: Map.groupBy(replicas, ({ lineage, node }) =>
       formatPlacementKey(lineage.sourceReused ? undefined : lineage.sourceVmid, node),
     ),
-    running: new Map(running.filter(isReplicaStep).map((step) => [formatPlacementKey(step.sourceVmid, step.targetNode), step])),
+    running: new Map(
+      running
+        .filter(isReplicaStep)
+        .map((step) => [formatPlacementKey(step.sourceVmid, step.targetNode), step]),
+    ),
     gone,
     facts,
   };
@@ -114,7 +124,7 @@ export interface SameNameIndex {
   others(source: PlanTemplate): readonly PlanTemplate[];
 }
 
-export function indexSameNames(sources: readonly PlanTemplate[]): SameNameIndex {
+function indexSameNames(sources: readonly PlanTemplate[]): SameNameIndex {
   const originals = sources.filter(({ lineage, kind }) => lineage.role === 'original' && kind !== undefined);
   const groups = Map.groupBy(originals, ({ name, kind }) => `${kind} ${name}`);
   return {

@@ -1,6 +1,6 @@
 import type { PlanVerdict } from '../../../../prisma/generated/sqlite/client.ts';
+import type { ReasonCode } from '../../../guests/index.ts';
 import type { PlannedPlacement, Plan } from './types.ts';
-import type { ReasonCode } from '../../../guests/preconditions/reasons.ts';
 
 /** Why an original has no current replica on a node, as a plan says it. */
 export type PlacementDecision = Omit<PlanVerdict, 'clusterId'>;
@@ -21,7 +21,7 @@ const nodeStateCodes: ReadonlySet<ReasonCode> = new Set(['NODE_OFFLINE', 'NODE_U
  * storage and space, what stood in the way there still counts. Pure.
  */
 export function diffPlacementDecisions(known: readonly PlacementDecision[], plan: Plan): DecisionChanges {
-  if (plan.held !== undefined && plan.held.code !== 'PAUSED') return { written: [], taken: [] };
+  if (plan.blocker !== undefined && plan.blocker.code !== 'PAUSED') return { written: [], taken: [] };
   const left = new Map(known.map((verdict) => [formatKey(verdict), verdict]));
   const steps = new Set(plan.steps.map((step) => formatKey({ ...step, node: step.targetNode })));
   const written: PlacementDecision[] = [];

@@ -1,5 +1,4 @@
-import { findNodeBlocker } from '../../../guests/preconditions/blockers.ts';
-import type { Reason, Warning } from '../../../guests/preconditions/reasons.ts';
+import { findNodeBlocker, type Reason, type Warning } from '../../../guests/index.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
@@ -70,11 +69,16 @@ function findPlacementReasons(
       findSharedStorageExclusion(pair, { policy, model }) ??
       findSameNameExclusion({ ...pair, policy, others: model.sameNames.others(source) }),
     blocker:
-      findNodeBlocker(node, model) ?? findSourceBlocker(source, model) ?? findSharedStorageBlocker(pair, { policy, model }),
+      findNodeBlocker(node, model) ??
+      findSourceBlocker(source, model) ??
+      findSharedStorageBlocker(pair, { policy, model }),
   };
 }
 
-function evaluateMissing(base: PlacementBase, { source, refusal }: { source: PlanTemplate; refusal: PlacementReasons }): PlacementEvaluation {
+function evaluateMissing(
+  base: PlacementBase,
+  { source, refusal }: { source: PlanTemplate; refusal: PlacementReasons },
+): PlacementEvaluation {
   const { exclusion, blocker } = refusal;
   if (exclusion) return { placement: { ...base, status: 'NOT_WANTED', reason: exclusion } };
   if (blocker) return { placement: { ...base, status: 'NOT_POSSIBLE', reason: blocker } };
@@ -83,7 +87,12 @@ function evaluateMissing(base: PlacementBase, { source, refusal }: { source: Pla
 
 function evaluateOutdated(
   placement: PlannedPlacement,
-  { source, outdated, refusal, input }: { source: PlanTemplate; outdated: PlanTemplate; refusal: PlacementReasons; input: PlanInput },
+  {
+    source,
+    outdated,
+    refusal,
+    input,
+  }: { source: PlanTemplate; outdated: PlanTemplate; refusal: PlacementReasons; input: PlanInput },
 ): PlacementEvaluation {
   const reason = refusal.exclusion ?? refusal.blocker;
   if (reason) return { placement: { ...placement, reason } };
@@ -105,7 +114,7 @@ export function isCurrentReplica({ lineage, row }: PlanTemplate, source: PlanTem
 }
 
 /** Why a source is not wanted on a node; undefined when it is. */
-export function findExclusion(
+function findExclusion(
   { source, node }: { source: PlanTemplate; node: string },
   { policy, classes = [], request, retired }: Pick<PlanInput, 'policy' | 'classes' | 'request' | 'retired'>,
 ): Reason | undefined {
@@ -161,7 +170,10 @@ interface SharedStorageInput {
 }
 
 /** With `sharedStorage: skip`, a template wholly on storage that the node shares is as good as there. */
-export function findSharedStorageExclusion(pair: { source: PlanTemplate; node: string }, input: SharedStorageInput): Reason | undefined {
+function findSharedStorageExclusion(
+  pair: { source: PlanTemplate; node: string },
+  input: SharedStorageInput,
+): Reason | undefined {
   const storages = findSharedStorages(pair, input);
   if (storages === undefined || storages.some(({ active }) => !active)) return undefined;
   const { source, node } = pair;
@@ -170,7 +182,10 @@ export function findSharedStorageExclusion(pair: { source: PlanTemplate; node: s
 }
 
 /** Such a storage may be away from the node for a while, as after a start: that is no reason for a copy. */
-export function findSharedStorageBlocker(pair: { source: PlanTemplate; node: string }, input: SharedStorageInput): Reason | undefined {
+function findSharedStorageBlocker(
+  pair: { source: PlanTemplate; node: string },
+  input: SharedStorageInput,
+): Reason | undefined {
   const away = findSharedStorages(pair, input)?.find(({ active }) => !active);
   if (away === undefined) return undefined;
   const message = `Storage ${away.name}, which node ${pair.node} shares, is not active there now`;
@@ -189,7 +204,11 @@ function findSharedStorages(
   return policy.sharedStorage === 'skip' && names.length > 0 && isShared ? storages : undefined;
 }
 
-function toSelectable({ name, seen }: PlanTemplate): { name: string; tags: readonly string[]; pool?: string } {
+function toSelectable({ name, seen }: PlanTemplate): {
+  name: string;
+  tags: readonly string[];
+  pool?: string;
+} {
   return { name, tags: seen?.tags ?? [], pool: seen?.pool };
 }
 
@@ -201,7 +220,7 @@ interface SameNameInput {
 }
 
 /** With `sameName: one`: why another one of the name stands for this one on a node. */
-export function findSameNameExclusion({ source, node, others, policy }: SameNameInput): Reason | undefined {
+function findSameNameExclusion({ source, node, others, policy }: SameNameInput): Reason | undefined {
   if (policy.sameName !== 'one') return undefined;
   const there = others.find((other) => other.node === node);
   if (there) {
@@ -215,7 +234,10 @@ export function findSameNameExclusion({ source, node, others, policy }: SameName
 }
 
 /** Without it: two of a name become one on each node for each of them, which is seldom what was meant. */
-export function listSameNameWarnings({ source, others }: Pick<SameNameInput, 'source' | 'others'>): Warning[] {
+export function listSameNameWarnings({
+  source,
+  others,
+}: Pick<SameNameInput, 'source' | 'others'>): Warning[] {
   if (others.length === 0) return [];
   const named = others.map(({ vmid, node }) => `${vmid} on ${node}`).join(', ');
   const message = `${source.name} is there more than once (${source.vmid} on ${source.node}, ${named}), and each is copied by itself; if it is one template made by hand on each node, set sameName: one in the policy`;

@@ -1,14 +1,26 @@
+import { createSpaceLedger, type Reason, type SpaceLedger } from '../../../guests/index.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
-import { draftStep, type StepDraft } from './step-draft.ts';
-import { planOriginalRemovals, planReplicaRemovals } from './removals.ts';
-import { evaluatePlacement, isCurrentReplica, isRequested, listSameNameWarnings, type CopyCandidate, type PlacementEvaluation } from './placement-rules.ts';
-import type { PastRejection, PlannedPlacement, Plan, PlanInput, PlannedStep } from './types.ts';
-import type { Reason } from '../../../guests/preconditions/reasons.ts';
-import { findRejectionBlocker } from './rejections.ts';
-import { createSpaceLedger, type SpaceLedger } from '../../../guests/preconditions/space.ts';
-import { findUnknownPolicyNames } from '../policy/validation.ts';
 import { compareStrings } from '../../../lib/compare.ts';
-import { buildClusterModel, formatPlacementKey, type ClusterModel, type ObservedPlanTemplate, type PlanTemplate } from './cluster-model.ts';
+import { findUnknownPolicyNames } from '../policy/validation.ts';
+import {
+  buildClusterModel,
+  formatPlacementKey,
+  type ClusterModel,
+  type ObservedPlanTemplate,
+  type PlanTemplate,
+} from './cluster-model.ts';
+import {
+  evaluatePlacement,
+  isCurrentReplica,
+  isRequested,
+  listSameNameWarnings,
+  type CopyCandidate,
+  type PlacementEvaluation,
+} from './placement-rules.ts';
+import { findRejectionBlocker } from './rejections.ts';
+import { planOriginalRemovals, planReplicaRemovals } from './removals.ts';
+import { draftStep, type StepDraft } from './step-draft.ts';
+import type { PastRejection, PlannedPlacement, Plan, PlanInput, PlannedStep } from './types.ts';
 
 /**
  * What should be there minus what is there. Pure: the same input, in whatever order its lists are, gives the same plan,
@@ -17,18 +29,18 @@ import { buildClusterModel, formatPlacementKey, type ClusterModel, type Observed
 export function planReplication(input: PlanInput): Plan {
   const { observation, policy } = input;
   const model = buildClusterModel(input);
-  const held = findClusterBlocker(input);
+  const blocker = findClusterBlocker(input);
   const ledger = createSpaceLedger(observation.storages, policy.overcommit);
   const placed = model.sources
     .flatMap((source) => model.nodes.map((node) => evaluatePlacement({ source, node }, { input, model })))
     .sort(bySizeDescending);
   const results = placed.map((one) => planPlacement(one, { input, model, ledger }));
-  const steps = held ? [] : results.flatMap(({ step }) => step ?? []);
-  const removals = held ? { now: [], later: [] } : planReplicaRemovals({ input, model, policy }, steps);
-  const originals = held ? { ready: [], deferred: [] } : planOriginalRemovals({ input, model });
+  const steps = blocker ? [] : results.flatMap(({ step }) => step ?? []);
+  const removals = blocker ? { now: [], later: [] } : planReplicaRemovals({ input, model, policy }, steps);
+  const originals = blocker ? { ready: [], deferred: [] } : planOriginalRemovals({ input, model });
   return {
     clusterId: observation.clusterId,
-    held,
+    blocker,
     placements: results.map(({ placement }) => placement).sort(bySourceAndNode),
     steps,
     remarks: findUnknownPolicyNames(policy, {
@@ -92,20 +104,23 @@ function planPlacement(
 }
 
 /** A draft may be carried out unless it was refused before, or there is no room. */
-function admitDraft(draft: StepDraft, { input, model, ledger }: PlanningContext): StepDraft | { reason: Reason } {
+function admitDraft(
+  draft: StepDraft,
+  { input, model, ledger }: PlanningContext,
+): StepDraft | { reason: Reason } {
   const { step } = draft;
   const past = input.request?.retry ? undefined : findPastRejection(step, input);
   const repeated = findRejectionBlocker(past, step);
   if (repeated) return { reason: repeated };
-  const room = ledger.take(draft.route);
+  const room = ledger.reserve(draft.route);
   if ('reason' in room) return room;
   const source = model.sources.find(({ vmid }) => vmid === step.sourceVmid);
   const named = source ? listSameNameWarnings({ source, others: model.sameNames.others(source) }) : [];
   return { ...draft, warnings: [...draft.warnings, ...room.warnings, ...named] };
 }
 
-function findPastRejection(step: PlannedStep, { refusals = [] }: PlanInput): PastRejection | undefined {
-  return refusals.find(
+function findPastRejection(step: PlannedStep, { rejections = [] }: PlanInput): PastRejection | undefined {
+  return rejections.find(
     ({ sourceVmid, targetNode }) => sourceVmid === step.sourceVmid && targetNode === step.targetNode,
   );
 }

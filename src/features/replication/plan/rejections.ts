@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import type { Reason } from '../../../guests/preconditions/reasons.ts';
-import { getStorageKey, type StorageMap } from '../../../guests/preconditions/storage.ts';
+import { getStorageKey, type Reason, type StorageMap } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
 import { compareStrings } from '../../../lib/compare.ts';
@@ -56,7 +55,10 @@ export function hasBasisChanged(before: PlanBasis, now: Partial<PlanBasis>): boo
   });
 }
 
-function hasFreedSpace({ room: before }: PlanBasis, { basis, bytes }: { basis: PlanBasis; bytes: number }): boolean {
+function hasFreedSpace(
+  { room: before }: PlanBasis,
+  { basis, bytes }: { basis: PlanBasis; bytes: number },
+): boolean {
   if (before === undefined || basis.room === undefined) return false;
   return basis.room - before >= Math.min(bytes, significantFreedBytes);
 }

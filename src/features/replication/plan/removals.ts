@@ -1,7 +1,12 @@
-import { describeDependentCopies } from '../../../guests/preconditions/dependents.ts';
+import { describeDependentCopies } from '../../../guests/index.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
-import { formatPlacementKey, type ClusterModel, type ObservedPlanTemplate, type PlanTemplate } from './cluster-model.ts';
+import {
+  formatPlacementKey,
+  type ClusterModel,
+  type ObservedPlanTemplate,
+  type PlanTemplate,
+} from './cluster-model.ts';
 import { isCurrentReplica, isRequested } from './placement-rules.ts';
 import type { DeferredOriginalRemoval, PlanInput, PlannedRemoval, PlannedStep } from './types.ts';
 
@@ -25,7 +30,9 @@ export interface PlannedRemovals {
  */
 export function planReplicaRemovals(removal: RemovalInput, steps: readonly PlannedStep[]): PlannedRemovals {
   const replicas = [...removal.model.replicas.values()].flat();
-  const planned = new Set(steps.map(({ sourceVmid, targetNode }) => formatPlacementKey(sourceVmid, targetNode)));
+  const planned = new Set(
+    steps.map(({ sourceVmid, targetNode }) => formatPlacementKey(sourceVmid, targetNode)),
+  );
   const judged = replicas.map((replica) => decideRemoval(replica, removal, planned));
   const pick = (when: RemovalDecision['when']) =>
     judged
@@ -72,7 +79,8 @@ function decideRemoval(
     return when && { removal: { ...removal, why: 'REPLACED' }, when };
   }
   const orphaned = !source && model.gone.has(sourceVmid) && lineage.classId === undefined;
-  if (!orphaned || policy.orphans !== 'remove' || maySourceReappear(sourceVmid, guestKind, input)) return undefined;
+  if (!orphaned || policy.orphans !== 'remove' || maySourceReappear(sourceVmid, guestKind, input))
+    return undefined;
   return { removal: { ...removal, why: 'ORPHANED' }, when: 'NOW' };
 }
 
@@ -119,7 +127,13 @@ export interface PlannedOriginalRemovals {
  * Sorts the originals that their families give up. One that was not seen, lies on a node that is not online, or is no
  * original is left alone in silence. What is made of one goes before it.
  */
-export function planOriginalRemovals({ input, model }: { input: PlanInput; model: ClusterModel }): PlannedOriginalRemovals {
+export function planOriginalRemovals({
+  input,
+  model,
+}: {
+  input: PlanInput;
+  model: ClusterModel;
+}): PlannedOriginalRemovals {
   const planned: PlannedOriginalRemovals = { ready: [], deferred: [] };
   for (const { vmid, goesAt, stays, tags: _tags, ...original } of input.leaving ?? []) {
     const source = model.sources.find((one) => one.vmid === vmid);

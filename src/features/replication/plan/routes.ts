@@ -1,7 +1,17 @@
-import { blockedBy, type Reason } from '../../../guests/preconditions/reasons.ts';
-import { listSpaceUses, type CopiedDisk, type CopySource } from '../../../guests/preconditions/source-disks.ts';
-import type { SpaceDemand } from '../../../guests/preconditions/space.ts';
-import { acceptsDisks, canMigrateVolume, getStorageKey, isFileStorage, supportsLinkedClones, type StorageMap } from '../../../guests/preconditions/storage.ts';
+import {
+  acceptsDisks,
+  blockedBy,
+  canMigrateVolume,
+  getStorageKey,
+  isFileStorage,
+  listSpaceUses,
+  supportsLinkedClones,
+  type CopiedDisk,
+  type CopySource,
+  type Reason,
+  type SpaceDemand,
+  type StorageMap,
+} from '../../../guests/index.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
 import type { CloneParameters, MigrateParameters, CopyMethod } from './types.ts';
 
@@ -84,7 +94,14 @@ function routeToStorage(request: RouteRequest, storage: ObservedStorage): RouteR
     const migrate = { target, targetStorage: storage.name };
     const temporary = listSpaceUses(source.disks, { target });
     return {
-      route: { way: 'LOCAL_MIGRATE_STORAGE', clone: {}, migrate, targetStorage: storage.name, permanent, temporary },
+      route: {
+        way: 'LOCAL_MIGRATE_STORAGE',
+        clone: {},
+        migrate,
+        targetStorage: storage.name,
+        permanent,
+        temporary,
+      },
     };
   }
   return findConvertingRoute({ source, target, storage, storages: request.storages });
@@ -128,7 +145,10 @@ function canMove({ storage, format }: CopiedDisk, to: ObservedStorage | undefine
   return canMigrateVolume({ from: storage.type, format, to: to.type });
 }
 
-function findUsableStorage({ storages, target, source }: RouteRequest, name: string): ObservedStorage | undefined {
+function findUsableStorage(
+  { storages, target, source }: RouteRequest,
+  name: string,
+): ObservedStorage | undefined {
   const storage = storages.find(target, name);
   return storage && acceptsDisks(storage, source.kind) ? storage : undefined;
 }
@@ -155,7 +175,7 @@ export interface ConvertingRequest {
  * A full clone converts anything to anything on its own node, a migration nothing: so the copy is cloned to a storage
  * there whose volumes can be carried to the target's. Where the target's storage is shared, that storage is it.
  */
-export function findConvertingRoute(request: ConvertingRequest): RouteResult {
+function findConvertingRoute(request: ConvertingRequest): RouteResult {
   const { source, target, storage, storages } = request;
   const ways = storages.usable(source.node, source.kind).filter((one) => canMigrateVia(one, request));
   // A storage of the same name needs no mapping; otherwise the roomiest comes first.

@@ -1,14 +1,21 @@
-import { findHostBlocker, findPrivilegeBlocker, findStartBlockers, getFileAvailability } from '../../../guests/preconditions/blockers.ts';
-import { blockedBy, type Reason, type Warning } from '../../../guests/preconditions/reasons.ts';
-import { resolveCopySource } from '../../../guests/preconditions/source-disks.ts';
-import { getStorageKey } from '../../../guests/preconditions/storage.ts';
-import { isCopiedDisk } from '../../../inventory/lineage/generation.ts';
+import {
+  blockedBy,
+  findHostBlocker,
+  findPrivilegeBlocker,
+  findStartBlockers,
+  getFileAvailability,
+  getStorageKey,
+  resolveCopySource,
+  type Reason,
+  type Warning,
+} from '../../../guests/index.ts';
 import { unknownFacts } from '../../../inventory/cluster-facts.ts';
+import { isCopiedDisk } from '../../../inventory/lineage/generation.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 import { formatReplicaName } from '../policy/replica-name.ts';
 import { getTargetStorage } from '../policy/selection.ts';
-import { computeBasis } from './rejections.ts';
 import type { ClusterModel, ObservedPlanTemplate } from './cluster-model.ts';
+import { computeBasis } from './rejections.ts';
 import { findRoute, type CopyRoute, type RouteResult } from './routes.ts';
 import type { CopyMethod, CopyPreparation, PlannedStep } from './types.ts';
 
@@ -30,7 +37,12 @@ export interface StepDraft {
 }
 
 /** From the cheapest, which copies nothing over the network, to the dearest. */
-const methodsByCost: readonly CopyMethod[] = ['SHARED_TARGET', 'LOCAL_MIGRATE', 'LOCAL_MIGRATE_STORAGE', 'CONVERTING_CLONE'];
+const methodsByCost: readonly CopyMethod[] = [
+  'SHARED_TARGET',
+  'LOCAL_MIGRATE',
+  'LOCAL_MIGRATE_STORAGE',
+  'CONVERTING_CLONE',
+];
 
 /** The cheapest step that brings a source to a node, or why there is none. */
 export function draftStep(request: DraftRequest): StepDraft | { reason: Reason } {
@@ -40,7 +52,8 @@ export function draftStep(request: DraftRequest): StepDraft | { reason: Reason }
   );
   const best = routes.sort(
     (a, b) =>
-      getRouteCost(a.route) - getRouteCost(b.route) || request.copies.indexOf(a.copy) - request.copies.indexOf(b.copy),
+      getRouteCost(a.route) - getRouteCost(b.route) ||
+      request.copies.indexOf(a.copy) - request.copies.indexOf(b.copy),
   )[0];
   if (best) return buildDraft(request, best);
   const [refusal] = results.flatMap(({ result }) => ('reason' in result ? [result] : []));
@@ -114,7 +127,11 @@ function buildStep(
     bytes: copy.seen.details.diskBytes,
     bandwidthLimit: policy.bandwidthLimit,
     storages: [
-      ...new Set([...listSourceStorageKeys(copy, model), ...route.temporary.map(toKey), ...route.permanent.map(toKey)]),
+      ...new Set([
+        ...listSourceStorageKeys(copy, model),
+        ...route.temporary.map(toKey),
+        ...route.permanent.map(toKey),
+      ]),
     ].sort(),
     replacesVmid,
     classId: lineage.classId,
@@ -134,7 +151,7 @@ function toKey({ key }: { key: string }): string {
 }
 
 /** What the copy's configuration loses on its way, and what is worth telling of it. */
-export function planPreparation(
+function planPreparation(
   { seen, vmid }: ObservedPlanTemplate,
   { target, route, model }: { target: string; route: CopyRoute; model: ClusterModel },
 ): { prepare: CopyPreparation; warnings: Warning[] } {
@@ -184,7 +201,7 @@ interface HostWarningInput {
 }
 
 /** What a replica has of its host, or misses there: it is made all the same. */
-export function listHostWarnings({ seen, vmid }: ObservedPlanTemplate, step: HostWarningInput): Warning[] {
+function listHostWarnings({ seen, vmid }: ObservedPlanTemplate, step: HostWarningInput): Warning[] {
   const { target, route, prepare, model } = step;
   const { needs, disks } = seen.details;
   const { facts = unknownFacts, storages } = model;

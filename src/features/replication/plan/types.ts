@@ -1,12 +1,10 @@
-import type { FamilyLookup, LineageRow } from '../../../inventory/lineage/lineage.ts';
+import type { DependentCode, Reason, RetiredOriginal, Warning } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { CopyTimes } from '../../../inventory/lineage/generation.ts';
+import type { FamilyLookup, LineageRow } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
-import type { DependentCode } from '../../../guests/preconditions/dependents.ts';
-import type { Reason, Warning } from '../../../guests/preconditions/reasons.ts';
-import type { RetiredOriginal } from '../../../guests/step-state.ts';
 
 /**
  * How a replica comes to its node:
@@ -158,7 +156,7 @@ export interface DeferralReason {
 export interface Plan {
   clusterId: string;
   /** Why nothing is begun at all: unreachable, blind, no quorum, paused. */
-  held?: Reason;
+  blocker?: Reason;
   /** Sorted by source and node. */
   placements: PlannedPlacement[];
   /** Longest first. */
@@ -227,7 +225,7 @@ export interface PlanInput {
   /** What the cluster said of itself beyond its lists; without it nothing of that kind is known. */
   facts?: ClusterFacts;
   /** The last copies for their source and node, where Proxmox refused them for good. */
-  refusals?: readonly PastRejection[];
+  rejections?: readonly PastRejection[];
   /** What was asked for: with it only these sources and nodes get steps, in the mode ON_DEMAND too. */
   request?: PlanRequest;
 }

@@ -20,7 +20,7 @@ export const templateSelectorSchema = z.strictObject({
 const nothing = { names: [], tags: [], pools: [], vmids: [] };
 
 /** A time of day at which no copy is begun; over midnight when `from` is later than `to`. */
-export const quietHoursSchema = z.strictObject({
+const quietHoursSchema = z.strictObject({
   from: dayTime,
   to: dayTime,
   /** Days on which it begins, 0 (Sunday) to 6; every day unless told. */
@@ -106,8 +106,6 @@ export type ReplicationPolicy = z.output<typeof replicationPolicySchema>;
 /** A policy as it is written: everything that has a default may be left out. */
 export type ReplicationPolicyInput = z.input<typeof replicationPolicySchema>;
 export type TemplateSelector = z.output<typeof templateSelectorSchema>;
-export type QuietHours = z.output<typeof quietHoursSchema>;
-export type CopyLimits = ReplicationPolicy['limits'];
 
 /** What holds where nobody says otherwise. */
 export const defaultPolicy: ReplicationPolicy = replicationPolicySchema.parse({});

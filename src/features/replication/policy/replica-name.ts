@@ -24,7 +24,9 @@ export function formatReplicaName(pattern: string, { name, node, vmid }: NamePar
     places === 0
       ? 0
       : Math.max(0, Math.floor((maxNameLength - (filled.length - places * '<name>'.length)) / places));
-  return truncateName(sanitizeGuestName(filled.replaceAll('<name>', source.slice(0, room)))) || `template-${vmid}`;
+  return (
+    truncateName(sanitizeGuestName(filled.replaceAll('<name>', source.slice(0, room)))) || `template-${vmid}`
+  );
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { Reason } from '../../../guests/preconditions/reasons.ts';
+import type { Reason } from '../../../guests/index.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
 import type { ReplicationPolicy, TemplateSelector } from './policy.ts';
 
@@ -11,7 +11,10 @@ export interface SelectableTemplate {
 }
 
 /** Whether any of the selector's lists names the template. */
-export function matchesSelector(selector: TemplateSelector, { vmid, name, tags, pool }: SelectableTemplate): boolean {
+export function matchesSelector(
+  selector: TemplateSelector,
+  { vmid, name, tags, pool }: SelectableTemplate,
+): boolean {
   return (
     selector.vmids.includes(vmid) ||
     matchesAnyGlob(selector.names, name) ||

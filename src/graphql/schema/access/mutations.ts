@@ -1,11 +1,11 @@
 import type { ApiToken } from '../../../../prisma/generated/sqlite/client.ts';
 import type { IssuedToken, TokenService } from '../../../access/token-service.ts';
-import { AccessRole, ApiTokenRef } from './types.ts';
-import { builder } from '../builder.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { RequestError } from '../../errors.ts';
 import { parseId } from '../../ids.ts';
+import { builder } from '../builder.ts';
 import { runMutation, definePayload } from '../payloads.ts';
+import { AccessRole, ApiTokenRef } from './types.ts';
 
 const idDescription = 'Global id of the token, or its number.';
 
@@ -84,8 +84,7 @@ builder.mutationFields((t) => ({
     type: CreatePayload,
     args: { input: t.arg({ type: CreateTokenInput, required: true, description: 'The token.' }) },
     description: 'Makes a token and shows its text, this once.',
-    resolve: (_parent, { input }, context) =>
-      runMutation(async () => requireTokens(context).create(input)),
+    resolve: (_parent, { input }, context) => runMutation(async () => requireTokens(context).create(input)),
   }),
   revokeToken: t.field({
     authScopes: { hubAdmin: true },

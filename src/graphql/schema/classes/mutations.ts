@@ -1,18 +1,17 @@
 import type { Class, ClassMachine, Template } from '../../../../prisma/generated/sqlite/client.ts';
-import type { ClassResult } from '../../../features/classes/operations/submission.ts';
-import type { ClassPlan } from '../../../features/classes/plan/types.ts';
+import type { ClassPlan, ClassResult } from '../../../features/classes/index.ts';
 import { parseIdArguments } from '../../ids.ts';
-import { ReplicationRunRef } from '../runs/types.ts';
-import { TemplateRef } from '../templates/types.ts';
 import { builder } from '../builder.ts';
 import { MachineRole } from '../enums.ts';
 import { confirmDescription, dropNulls, idempotencyKeyDescription } from '../inputs.ts';
 import { definePayload, MutationError, requireService, runMutation } from '../payloads.ts';
+import { ReplicationRunRef } from '../runs/types.ts';
+import { TemplateRef } from '../templates/types.ts';
 import { ClassPlanRef } from './plan.ts';
 import { ClassMachineRef, ClassRef } from './types.ts';
 
 /** Descriptions of the two ways in which an input names its class. */
-export const classKey = {
+const classKey = {
   id: 'Global id of the class, or its number.',
   classId: 'Number of the class, when there is no id.',
 } as const;
@@ -27,14 +26,14 @@ interface ClassKey {
  *
  * @throws {MutationError} INVALID_INPUT when it does not say which class.
  */
-export function readClassInput<Input extends ClassKey>({ id, classId, ...input }: Input) {
+function readClassInput<Input extends ClassKey>({ id, classId, ...input }: Input) {
   const number = parseIdArguments('Class', { id, databaseId: classId });
   if (number === undefined) throw new MutationError('INVALID_INPUT', 'say which class by "id" or "classId"');
   return { ...dropNulls(input), classId: number };
 }
 
 /** Makes the payload type of a mutation that answers a class, its plan and its run. */
-export function defineClassPayload(name: string, description: string) {
+function defineClassPayload(name: string, description: string) {
   return definePayload<ClassResult>(name, {
     description,
     fields: (t) => ({
@@ -61,7 +60,7 @@ export function defineClassPayload(name: string, description: string) {
 }
 
 /** Descriptions of the fields that the inputs about classes have in common. */
-export const classFields = {
+const classFields = {
   dryRun: 'Only answer the plan.',
 } as const;
 
@@ -185,7 +184,10 @@ builder.mutationFields((t) => ({
       "Makes what is missing of a class: base templates, the teacher's machine, and students' machines as linked clones. Asking again mends a class.",
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
-        requireService(context, 'classes').deployClass({ ...readClassInput(input), trigger: context.trigger }),
+        requireService(context, 'classes').deployClass({
+          ...readClassInput(input),
+          trigger: context.trigger,
+        }),
       ),
   }),
   addStudents: t.field({
@@ -194,7 +196,10 @@ builder.mutationFields((t) => ({
     description: 'Makes machines for more students.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
-        requireService(context, 'classes').addStudents({ ...readClassInput(input), trigger: context.trigger }),
+        requireService(context, 'classes').addStudents({
+          ...readClassInput(input),
+          trigger: context.trigger,
+        }),
       ),
   }),
 }));
@@ -237,7 +242,10 @@ builder.mutationFields((t) => ({
       "Replaces students' machines by fresh ones without touching the others. The old one goes when the new one is there.",
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
-        requireService(context, 'classes').resetStudent({ ...readClassInput(input), trigger: context.trigger }),
+        requireService(context, 'classes').resetStudent({
+          ...readClassInput(input),
+          trigger: context.trigger,
+        }),
       ),
   }),
   deleteClass: t.field({
@@ -248,7 +256,10 @@ builder.mutationFields((t) => ({
       'Removes what was made for a class, children before bases. The original and what others attached stay.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
-        requireService(context, 'classes').deleteClass({ ...readClassInput(input), trigger: context.trigger }),
+        requireService(context, 'classes').deleteClass({
+          ...readClassInput(input),
+          trigger: context.trigger,
+        }),
       ),
   }),
 }));
@@ -269,16 +280,16 @@ const AttachClassMachineInput = builder.inputType('AttachClassMachineInput', {
 });
 
 const AttachClassMachinePayload = definePayload<ClassMachine>('AttachClassMachinePayload', {
-    description: 'The machine as it was attached.',
-    fields: (t) => ({
-      machine: t.field({
-        type: ClassMachineRef,
-        nullable: true,
-        description: 'The machine; null when there are errors.',
-        resolve: ({ result }) => result,
-      }),
+  description: 'The machine as it was attached.',
+  fields: (t) => ({
+    machine: t.field({
+      type: ClassMachineRef,
+      nullable: true,
+      description: 'The machine; null when there are errors.',
+      resolve: ({ result }) => result,
     }),
-  });
+  }),
+});
 
 builder.mutationField('attachClassMachine', (t) =>
   t.field({
@@ -314,16 +325,16 @@ const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput
 });
 
 const RegisterClassTemplatePayload = definePayload<Template | null>('RegisterClassTemplatePayload', {
-    description: 'The base template as it was registered.',
-    fields: (t) => ({
-      template: t.field({
-        type: TemplateRef,
-        nullable: true,
-        description: 'The template; null in a dry run and when there are errors.',
-        resolve: ({ result }) => result,
-      }),
+  description: 'The base template as it was registered.',
+  fields: (t) => ({
+    template: t.field({
+      type: TemplateRef,
+      nullable: true,
+      description: 'The template; null in a dry run and when there are errors.',
+      resolve: ({ result }) => result,
     }),
-  });
+  }),
+});
 
 builder.mutationField('registerClassTemplate', (t) =>
   t.field({

@@ -4,7 +4,7 @@ import type {
   PlannedGuest,
   PlannedGuestRemoval,
   IncompleteGuest,
-} from '../../../features/classes/plan/types.ts';
+} from '../../../features/classes/index.ts';
 import { builder } from '../builder.ts';
 
 const ClassGuestRole = builder.enumType('ClassGuestRole', {

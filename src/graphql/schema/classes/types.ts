@@ -1,16 +1,16 @@
 import type { Class, Prisma } from '../../../../prisma/generated/sqlite/client.ts';
-import { findIncompleteGuests } from '../../../features/classes/state.ts';
+import { findIncompleteGuests } from '../../../features/classes/index.ts';
 import { sql } from '../../../store/sql/sql.ts';
+import { parseRowId } from '../../ids.ts';
+import { describeField, describeRoot, exposesColumn, type RowsRead } from '../../sql/descriptors.ts';
+import { belongsTo, computed, defineLookupById, related } from '../../sql/fields.ts';
+import { resolveList, resolveOne } from '../../sql/resolvers.ts';
+import { numberKeys } from '../../sql/rows.ts';
 import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
-import { IncompleteGuestRef } from './plan.ts';
-import { belongsTo, computed, defineLookupById, related } from '../../sql/fields.ts';
-import { describeField, describeRoot, exposesColumn, type RowsRead } from '../../sql/descriptors.ts';
-import { resolveList, resolveOne } from '../../sql/resolvers.ts';
 import { splitList } from '../conversions.ts';
 import { ClassState, MachineRole, MachineState } from '../enums.ts';
-import { parseRowId } from '../../ids.ts';
-import { numberKeys } from '../../sql/rows.ts';
+import { IncompleteGuestRef } from './plan.ts';
 
 /** Finds the teacher's machine among those of a class. */
 const teacherMachine = { where: { role: 'TEACHER' }, orderBy: { id: 'asc' }, take: 1 } as const;

@@ -1,9 +1,9 @@
 import type { Cluster, PrismaClient } from '../../../../prisma/generated/sqlite/client.ts';
 import { describeUnknownCluster, suggestAlternatives } from '../../../lib/suggestions.ts';
-import { RequestError } from '../../errors.ts';
 import { explainUnknownCluster } from '../../../store/clusters.ts';
-import { builder } from '../builder.ts';
 import type { GraphqlContext } from '../../context.ts';
+import { RequestError } from '../../errors.ts';
+import { builder } from '../builder.ts';
 import { MutationError } from '../payloads.ts';
 
 /** Refuses the id of a cluster that the store has never heard of. @throws {RequestError} CLUSTER_NOT_FOUND */
@@ -34,7 +34,10 @@ export async function requireNode(
   });
   const names = nodes.map((one) => one.name);
   if (names.length === 0 || names.includes(name)) return;
-  throw new RequestError('BAD_USER_INPUT', `${clusterId} has no node "${name}"${suggestAlternatives(name, names)}`);
+  throw new RequestError(
+    'BAD_USER_INPUT',
+    `${clusterId} has no node "${name}"${suggestAlternatives(name, names)}`,
+  );
 }
 
 /** Arguments of every query that can be narrowed to a cluster. */

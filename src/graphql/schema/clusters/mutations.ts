@@ -1,6 +1,6 @@
 import type { Cluster } from '../../../../prisma/generated/sqlite/client.ts';
 import { getActorName } from '../../../access/caller.ts';
-import type { DoctorCheck } from '../../../features/doctor/types.ts';
+import type { DoctorCheck } from '../../../features/doctor/index.ts';
 import { builder } from '../builder.ts';
 import { definePayload, requireService, runMutation } from '../payloads.ts';
 import { defineClusterInput, readCluster } from './arguments.ts';
@@ -114,6 +114,6 @@ builder.mutationField('examineCluster', (t) =>
     description:
       'Looks at a cluster from all sides, as `hub doctor` does: what keeps replication from working, and the commands that put it right. It changes nothing. A cluster that does not answer is a finding.',
     resolve: (_parent, { input }, context) =>
-      runMutation(() => requireService(context, 'doctor').examine(input.clusterId)),
+      runMutation(() => requireService(context, 'doctor').diagnose(input.clusterId)),
   }),
 );

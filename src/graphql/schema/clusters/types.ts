@@ -3,7 +3,6 @@ import { findMeasurement, parseMeasurement, type Measurement } from '../../../in
 import type { RowRef } from '../../../store/sql/row-ref.ts';
 import { raw, sql, type Sql, type SqlValue } from '../../../store/sql/sql.ts';
 import { parseRowId } from '../../ids.ts';
-import { ReplicationPolicyRef } from '../replication/policy.ts';
 import { describeField, describeRoot, exposesColumn, type RowsRead } from '../../sql/descriptors.ts';
 import { belongsTo, related } from '../../sql/fields.ts';
 import { resolveList, resolveOne } from '../../sql/resolvers.ts';
@@ -11,6 +10,7 @@ import { stringKeys } from '../../sql/rows.ts';
 import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
 import { ClusterStatus, GuestKind, LeftoverGuestRole, LeftoverGuestState, NodeState } from '../enums.ts';
+import { ReplicationPolicyRef } from '../replication/policy.ts';
 
 /** A row of a node or a storage, with the measures of its cluster. */
 interface MeasuredRow {
@@ -20,10 +20,10 @@ interface MeasuredRow {
 }
 
 /** What is selected of a row besides its own names. */
-export const selectMeasurements = { cluster: { select: { measures: true } } } as const;
+const selectMeasurements = { cluster: { select: { measures: true } } } as const;
 
 /** Describes a field that shows what scans measured of a node or a storage: the row of its cluster has it. */
-export function measurementField<Value>(show: (measure: Measurement) => Value) {
+function measurementField<Value>(show: (measure: Measurement) => Value) {
   return {
     resolve: ({ cluster, ...row }: MeasuredRow) => show(findMeasurement(cluster.measures, row)),
     extensions: {
@@ -38,12 +38,12 @@ export function measurementField<Value>(show: (measure: Measurement) => Value) {
 }
 
 /** Bytes as the API has them. */
-export function toBytes(bytes: number | null | undefined): bigint | null {
+function toBytes(bytes: number | null | undefined): bigint | null {
   return bytes === null || bytes === undefined ? null : BigInt(Math.round(bytes));
 }
 
 /** A time of a measure. */
-export function toTime(text: string | null | undefined): Date | null {
+function toTime(text: string | null | undefined): Date | null {
   return text === null || text === undefined ? null : new Date(text);
 }
 

@@ -1,12 +1,16 @@
-import type { FamilyMember, SavedFamily } from '../../../features/families/definitions.ts';
-import type { ChannelMoveResult, RevocationResult } from '../../../features/families/releases.ts';
-import type { FamilyService } from '../../../features/families/service.ts';
+import type {
+  ChannelMoveResult,
+  FamilyMember,
+  FamilyService,
+  RevocationResult,
+  SavedFamily,
+} from '../../../features/families/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
 import { definePayload, MutationError, runMutation } from '../payloads.ts';
 
 /** @throws {MutationError} OFFLINE */
-export function requireFamilies({ services }: GraphqlContext): FamilyService {
+function requireFamilies({ services }: GraphqlContext): FamilyService {
   if (services.families) return services.families;
   throw new MutationError('OFFLINE', 'This server has no service of families.');
 }
@@ -200,15 +204,15 @@ const SaveFamilyPayload = definePayload<SavedFamily>('SaveFamilyPayload', {
 });
 
 const RemoveFamilyPayload = definePayload<{ readonly name: string }>('RemoveFamilyPayload', {
-    description: 'Which family was forgotten.',
-    fields: (t) => ({
-      name: t.string({
-        nullable: true,
-        description: 'Its name; null when there are errors.',
-        resolve: ({ result }) => result?.name,
-      }),
+  description: 'Which family was forgotten.',
+  fields: (t) => ({
+    name: t.string({
+      nullable: true,
+      description: 'Its name; null when there are errors.',
+      resolve: ({ result }) => result?.name,
     }),
-  });
+  }),
+});
 
 builder.mutationFields((t) => ({
   saveFamily: t.field({

@@ -1,26 +1,38 @@
-import { findVersionInstance, resolveTemplate, type Resolution, type ResolutionRequest } from '../../../features/families/plan/resolution.ts';
-import { collectResolutionFacts, parseResolutionFact, readResolutionFacts, selectResolvedVersion, type ResolutionFact } from '../../../features/families/resolution-query.ts';
+import {
+  collectResolutionFacts,
+  findVersionInstance,
+  parseResolutionFact,
+  readResolutionFacts,
+  resolveTemplate,
+  selectResolvedVersion,
+  type Resolution,
+  type ResolutionFact,
+  type ResolutionRequest,
+} from '../../../features/families/index.ts';
 import { RequestError } from '../../errors.ts';
 import { describeRoot, plainType, type AggregateRead } from '../../sql/descriptors.ts';
 import { alsoReads } from '../../sql/table-dependencies.ts';
-import { TemplateRef } from '../templates/types.ts';
 import { builder } from '../builder.ts';
+import { TemplateRef } from '../templates/types.ts';
 import { readTimeForRevocations } from './types.ts';
 
 /** The template to clone from, or why there is none. */
-export const templateResolution: AggregateRead<
-  ResolutionRequest,
-  ResolutionRequest,
-  ResolutionFact,
-  Resolution
-> = {
+const templateResolution: AggregateRead<ResolutionRequest, ResolutionRequest, ResolutionFact, Resolution> = {
   kind: 'aggregate',
   read: (request) => {
     if (typeof request.node === 'string' || typeof request.clusterId === 'string') return request;
     throw new RequestError('BAD_USER_INPUT', 'say where the clone is to be, by "node" or "clusterId"');
   },
   select: (request, target, { write }) => selectResolvedVersion(request, target, write),
-  keep: ['Family', 'FamilyChannel', 'FamilyVersion', 'Template', 'Node', 'Cluster', 'ReplicationStep/still'],
+  cacheModels: [
+    'Family',
+    'FamilyChannel',
+    'FamilyVersion',
+    'Template',
+    'Node',
+    'Cluster',
+    'ReplicationStep/still',
+  ],
   parse: parseResolutionFact,
   // What a revocation means depends on the time, and what is not there wants words: the resolver finds both.
   needsResolver: (facts, request) => {
@@ -28,7 +40,7 @@ export const templateResolution: AggregateRead<
     const instance = findVersionInstance(instances, request);
     return !instance?.isCertain || (pointer?.revokedFrom ?? null) !== null;
   },
-  arrange: (facts, request) => {
+  aggregate: (facts, request) => {
     const { pointer, instances } = collectResolutionFacts(facts);
     const clusterIds = instances.map(({ clusterId }) => clusterId);
     return resolveTemplate(request, { pointer, instances, clusterIds: clusterIds.slice(0, 1) }, 0);
@@ -116,7 +128,11 @@ builder.queryField('resolveTemplate', (t) =>
       'The template to clone from on a node, by family and channel. Never one of another node: where there is none, it says why.',
     resolve: async (_parent, args, context) => {
       const facts = await readResolutionFacts(context.store, templateResolution.read(args));
-      return resolveTemplate(args, facts, readTimeForRevocations(context, [facts.pointer?.revokedFrom ?? null]));
+      return resolveTemplate(
+        args,
+        facts,
+        readTimeForRevocations(context, [facts.pointer?.revokedFrom ?? null]),
+      );
     },
   }),
 );

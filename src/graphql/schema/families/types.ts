@@ -1,16 +1,16 @@
 import type { ChannelMove, VersionClone } from '../../../../prisma/generated/sqlite/client.ts';
 import {
-  listVisibleFamilies,
+  computeVersionState,
   listVisibleChannelMoves,
+  listVisibleFamilies,
   listVisibleVersions,
   type ChannelView,
   type FamilyView,
   type VersionView,
-} from '../../../features/families/views.ts';
-import { computeVersionState } from '../../../features/families/plan/versions.ts';
+} from '../../../features/families/index.ts';
+import { readTimeUncached, type GraphqlContext } from '../../context.ts';
 import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
-import { readTimeUncached, type GraphqlContext } from '../../context.ts';
 
 const FamilyVersionState = builder.enumType('FamilyVersionState', {
   description: 'How far a version is.',
@@ -24,7 +24,10 @@ const FamilyVersionState = builder.enumType('FamilyVersionState', {
 });
 
 /** The time, for what revocations that lie ahead will change: only then the answer is for this request alone. */
-export function readTimeForRevocations(context: GraphqlContext, revokedFrom: readonly (Date | null)[]): number {
+export function readTimeForRevocations(
+  context: GraphqlContext,
+  revokedFrom: readonly (Date | null)[],
+): number {
   const now = context.clock.now();
   return revokedFrom.some((from) => from !== null && from.getTime() > now) ? readTimeUncached(context) : now;
 }
@@ -49,7 +52,8 @@ const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').impleme
     state: t.field({
       type: FamilyVersionState,
       description: 'How far it is.',
-      resolve: (version, _args, context) => computeVersionState(version, readTimeForRevocations(context, [version.revokedFrom])),
+      resolve: (version, _args, context) =>
+        computeVersionState(version, readTimeForRevocations(context, [version.revokedFrom])),
     }),
     appearedAt: t.expose('appearedAt', { type: 'DateTime', description: 'When it was first seen.' }),
     readySince: t.expose('readySince', {

@@ -1,11 +1,17 @@
-import type { Link } from '../../../features/links/link.ts';
-import type { LinkPlanResult } from '../../../features/links/plan-loader.ts';
-import { InvalidPolicyError, type PolicyIssue } from '../../../features/replication/policy/validation.ts';
+import type { Link, LinkPlanResult } from '../../../features/links/index.ts';
+import { InvalidPolicyError, type PolicyIssue } from '../../../features/replication/index.ts';
 import type { GraphqlContext } from '../../context.ts';
-import { OutdatedRule, policyFields, QuietHours, TemplateSelection } from '../replication/policy.ts';
 import { builder } from '../builder.ts';
 import { dropAllNulls } from '../inputs.ts';
-import { definePayload, MutationError, requireService, runMutation, type MutationResult, type UserErrorShape } from '../payloads.ts';
+import {
+  definePayload,
+  MutationError,
+  requireService,
+  runMutation,
+  type MutationResult,
+  type UserErrorShape,
+} from '../payloads.ts';
+import { OutdatedRule, policyFields, QuietHours, TemplateSelection } from '../replication/policy.ts';
 import { LinkPlanRef } from './plan.ts';
 import { LinkRef } from './types.ts';
 
@@ -17,7 +23,7 @@ const NameMappingInput = builder.inputType('LinkNameChoiceInput', {
   }),
 });
 
-export const LinkRulesInput = builder.inputType('LinkRulesInput', {
+const LinkRulesInput = builder.inputType('LinkRulesInput', {
   description: 'All rules of a link: what is absent has its default, whatever held before.',
   fields: (t) => ({
     paused: t.boolean({ description: 'Nothing is sent while true. Default false.' }),
@@ -41,7 +47,10 @@ export const LinkRulesInput = builder.inputType('LinkRulesInput', {
     }),
     quietHours: t.field({ type: [QuietHours.input], description: policyFields.quietHours.description }),
     timezone: t.string({ description: `${policyFields.timezone.description} Default UTC.` }),
-    outdated: t.field({ type: OutdatedRule.input, description: `${policyFields.outdated.description} Default REPLACE.` }),
+    outdated: t.field({
+      type: OutdatedRule.input,
+      description: `${policyFields.outdated.description} Default REPLACE.`,
+    }),
   }),
 });
 
@@ -51,7 +60,7 @@ type NameMappings = RulesInput['storage'];
 const rulesPath = ['input', 'rules'];
 
 /** The rules in the form of the clusters file, unchecked. @throws {MutationError} INVALID_INPUT: a name twice */
-export function toRulesConfig({ storage, bridge, ...rest }: RulesInput): unknown {
+function toRulesConfig({ storage, bridge, ...rest }: RulesInput): unknown {
   const names = { storage: toMap(storage, 'storage'), bridge: toMap(bridge, 'bridge') };
   return dropAllNulls({ ...rest, ...names });
 }
@@ -69,7 +78,7 @@ function toMap(choices: NameMappings, key: string): Record<string, string> | und
 }
 
 /** What is wrong with rules as errors of the input that they came from. */
-export function toRuleErrors(faults: readonly PolicyIssue[]): UserErrorShape[] {
+function toRuleErrors(faults: readonly PolicyIssue[]): UserErrorShape[] {
   return faults.map(({ path, message }) => {
     const [key] = path;
     const inside = key === 'storage' || key === 'bridge' ? [key] : path;
@@ -162,7 +171,7 @@ async function setRules(
     return await runMutation(async () => {
       const links = requireService(context, 'links');
       const written = toRulesConfig(rules);
-      return dryRun ? links.tryOut({ from, to }, written) : { link: await links.set({ from, to }, written) };
+      return dryRun ? links.preview({ from, to }, written) : { link: await links.set({ from, to }, written) };
     });
   } catch (error) {
     if (!(error instanceof InvalidPolicyError)) throw error;

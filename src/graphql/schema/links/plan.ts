@@ -1,9 +1,12 @@
-import type { LinkPlanResult } from '../../../features/links/plan-loader.ts';
-import { checkLinkEndpoints, type LinkEndpointStatus } from '../../../features/links/plan/privileges.ts';
-import type { LinkPlacement } from '../../../features/links/plan/types.ts';
+import {
+  checkLinkEndpoints,
+  type LinkEndpointStatus,
+  type LinkPlacement,
+  type LinkPlanResult,
+} from '../../../features/links/index.ts';
 import { builder } from '../builder.ts';
-import { PlanState, ReplicationPlanWarning } from '../replication/plan.ts';
 import { runMutation, requireService, definePayload } from '../payloads.ts';
+import { PlanState, ReplicationPlanWarning } from '../replication/plan.ts';
 
 const LinkPlanLine = builder.objectRef<LinkPlacement>('LinkPlanLine').implement({
   description: 'One original of the source, and what would be done about it at the target.',
@@ -66,12 +69,12 @@ export const LinkPlanRef = builder.objectRef<LinkPlanResult>('LinkPlan').impleme
     errorCode: t.string({
       nullable: true,
       description: 'Why nothing at all is sent, as a word for programs.',
-      resolve: ({ plan }) => plan.held?.code,
+      resolve: ({ plan }) => plan.blocker?.code,
     }),
     errorMessage: t.string({
       nullable: true,
       description: 'Why nothing at all is sent, in words.',
-      resolve: ({ plan }) => plan.held?.message,
+      resolve: ({ plan }) => plan.blocker?.message,
     }),
     entries: t.field({
       type: [LinkEndpointRef],

@@ -1,7 +1,7 @@
-import { mapName, type Link } from '../../../features/links/link.ts';
-import { finalPhases } from '../../../jobs/rows.ts';
-import { builder } from '../builder.ts';
+import { mapName, type Link } from '../../../features/links/index.ts';
+import { finalPhases } from '../../../jobs/index.ts';
 import { alsoReads } from '../../sql/table-dependencies.ts';
+import { builder } from '../builder.ts';
 import { OutdatedRule, policyFields, QuietHours, TemplateSelection } from '../replication/policy.ts';
 
 const NameMapping = builder

@@ -1,10 +1,10 @@
 import type { ReplicationRun } from '../../../../prisma/generated/sqlite/client.ts';
-import type { PlanPreview, RemovalResult } from '../../../features/replication/types.ts';
+import type { PlanPreview, RemovalResult } from '../../../features/replication/index.ts';
 import type { GraphqlContext } from '../../context.ts';
-import { ReplicationRunRef } from '../runs/types.ts';
 import { builder } from '../builder.ts';
 import { confirmDescription, idempotencyKeyDescription } from '../inputs.ts';
 import { definePayload, MutationError, requireService, runMutation } from '../payloads.ts';
+import { ReplicationRunRef } from '../runs/types.ts';
 import { DeferredRemovalRef, ReplicaRemovalRef, ReplicationPlan } from './plan.ts';
 
 /** What `replicate` did, or would do. */

@@ -1,9 +1,9 @@
-import { alsoReads } from '../../sql/table-dependencies.ts';
-import { builder } from '../builder.ts';
-import { describeField, describeRoot, plainType } from '../../sql/descriptors.ts';
 import { resolveAggregate } from '../../sql/aggregates.ts';
+import { describeField, describeRoot, plainType } from '../../sql/descriptors.ts';
 import { placementCounts, type PlacementCount } from '../../sql/reads/placement-counts.ts';
 import { placements, type Placement } from '../../sql/reads/placements.ts';
+import { alsoReads } from '../../sql/table-dependencies.ts';
+import { builder } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
 
 const PlacementStatus = builder.enumType('PlacementStatus', {

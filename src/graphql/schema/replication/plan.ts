@@ -1,4 +1,9 @@
-import type { DeferredRemoval, PlanPreview, PlanLine, ReplicaRemoval } from '../../../features/replication/types.ts';
+import type {
+  DeferredRemoval,
+  PlanPreview,
+  PlanLine,
+  ReplicaRemoval,
+} from '../../../features/replication/index.ts';
 import { builder } from '../builder.ts';
 import { GuestKind } from '../enums.ts';
 

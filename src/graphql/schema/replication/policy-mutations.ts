@@ -1,12 +1,22 @@
-import { InvalidPolicyError, type PolicyIssue } from '../../../features/replication/policy/validation.ts';
-import type { PolicyChangeResult } from '../../../features/replication/types.ts';
+import {
+  InvalidPolicyError,
+  type PolicyChangeResult,
+  type PolicyIssue,
+} from '../../../features/replication/index.ts';
 import type { GraphqlContext } from '../../context.ts';
-import { ReplicationPlan } from './plan.ts';
 import { builder } from '../builder.ts';
 import { defineClusterInput, readCluster } from '../clusters/arguments.ts';
 import { ClusterRef } from '../clusters/types.ts';
 import { dropAllNulls, idempotencyKeyDescription } from '../inputs.ts';
-import { definePayload, MutationError, requireService, runMutation, type MutationResult, type UserErrorShape } from '../payloads.ts';
+import {
+  definePayload,
+  MutationError,
+  requireService,
+  runMutation,
+  type MutationResult,
+  type UserErrorShape,
+} from '../payloads.ts';
+import { ReplicationPlan } from './plan.ts';
 import { ReplicationPolicyInput, ReplicationPolicyRef } from './policy.ts';
 
 type PolicyInput = typeof ReplicationPolicyInput.$inferInput;
@@ -14,7 +24,7 @@ type PolicyInput = typeof ReplicationPolicyInput.$inferInput;
 const policyPath = ['input', 'policy'];
 
 /** The policy in the form of the clusters file, unchecked. @throws {MutationError} INVALID_INPUT: a node twice */
-export function toPolicyConfig({ storage, ...rest }: PolicyInput): unknown {
+function toPolicyConfig({ storage, ...rest }: PolicyInput): unknown {
   const nodes = new Set<unknown>();
   for (const [index, { node }] of (storage ?? []).entries()) {
     if (nodes.has(node)) {
@@ -28,7 +38,7 @@ export function toPolicyConfig({ storage, ...rest }: PolicyInput): unknown {
 }
 
 /** What is wrong with a policy as errors of the input that it came from. */
-export function toUserErrors(faults: readonly PolicyIssue[], { storage }: PolicyInput): UserErrorShape[] {
+function toUserErrors(faults: readonly PolicyIssue[], { storage }: PolicyInput): UserErrorShape[] {
   return faults.map(({ path: [key, ...rest], message }) => {
     const [node] = rest;
     const index = storage?.findIndex(({ node: name }) => name === node) ?? -1;
@@ -52,51 +62,51 @@ const SetReplicationPolicyInput = builder.inputType('SetReplicationPolicyInput',
 });
 
 const SetReplicationPolicyPayload = definePayload<PolicyChangeResult>('SetReplicationPolicyPayload', {
-    description: 'The policy that was set, or of a dry run what it would lead to.',
-    fields: (t) => ({
-      cluster: t.field({
-        type: ClusterRef,
-        nullable: true,
-        description: 'The cluster as it is now; null when there are errors.',
-        resolve: ({ result }, _args, context) => result && readCluster(result.clusterId, context),
-      }),
-      policy: t.field({
-        type: ReplicationPolicyRef,
-        nullable: true,
-        description: 'The policy with its defaults, as it holds or would hold; null when there are errors.',
-        resolve: ({ result }) => result,
-      }),
-      plan: t.field({
-        type: ReplicationPlan,
-        nullable: true,
-        description: 'Of a dry run: what a replication would do under this policy. Null otherwise.',
-        resolve: ({ result }) => result?.plan,
-      }),
-      remarks: t.stringList({
-        description: 'What deserves a look although it was set: names that the cluster does not have.',
-        resolve: ({ result }) => result?.remarks ?? [],
-      }),
+  description: 'The policy that was set, or of a dry run what it would lead to.',
+  fields: (t) => ({
+    cluster: t.field({
+      type: ClusterRef,
+      nullable: true,
+      description: 'The cluster as it is now; null when there are errors.',
+      resolve: ({ result }, _args, context) => result && readCluster(result.clusterId, context),
     }),
-    errorsDescription: 'What the caller can mend, every fault of the policy; empty when it was done.',
-  });
+    policy: t.field({
+      type: ReplicationPolicyRef,
+      nullable: true,
+      description: 'The policy with its defaults, as it holds or would hold; null when there are errors.',
+      resolve: ({ result }) => result,
+    }),
+    plan: t.field({
+      type: ReplicationPlan,
+      nullable: true,
+      description: 'Of a dry run: what a replication would do under this policy. Null otherwise.',
+      resolve: ({ result }) => result?.plan,
+    }),
+    remarks: t.stringList({
+      description: 'What deserves a look although it was set: names that the cluster does not have.',
+      resolve: ({ result }) => result?.remarks ?? [],
+    }),
+  }),
+  errorsDescription: 'What the caller can mend, every fault of the policy; empty when it was done.',
+});
 
 const ResetReplicationPolicyPayload = definePayload<PolicyChangeResult>('ResetReplicationPolicyPayload', {
-    description: 'The policy that holds again.',
-    fields: (t) => ({
-      cluster: t.field({
-        type: ClusterRef,
-        nullable: true,
-        description: 'The cluster; null when there are errors.',
-        resolve: ({ result }, _args, context) => result && readCluster(result.clusterId, context),
-      }),
-      policy: t.field({
-        type: ReplicationPolicyRef,
-        nullable: true,
-        description: 'The policy that holds now; null when there are errors.',
-        resolve: ({ result }) => result,
-      }),
+  description: 'The policy that holds again.',
+  fields: (t) => ({
+    cluster: t.field({
+      type: ClusterRef,
+      nullable: true,
+      description: 'The cluster; null when there are errors.',
+      resolve: ({ result }, _args, context) => result && readCluster(result.clusterId, context),
     }),
-  });
+    policy: t.field({
+      type: ReplicationPolicyRef,
+      nullable: true,
+      description: 'The policy that holds now; null when there are errors.',
+      resolve: ({ result }) => result,
+    }),
+  }),
+});
 
 const ResetInput = defineClusterInput(
   'ResetReplicationPolicyInput',

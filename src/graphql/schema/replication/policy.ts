@@ -1,7 +1,17 @@
 import { z } from 'zod';
-import { replicationPolicySchema, type EffectivePolicy, type ReplicationPolicy } from '../../../features/replication/policy/policy.ts';
+import {
+  replicationPolicySchema,
+  type EffectivePolicy,
+  type ReplicationPolicy,
+} from '../../../features/replication/index.ts';
 import { builder } from '../builder.ts';
-import { defineOptionEnum, defineOptionTypes, deriveInputFields, deriveOutputFields, type OptionFields } from '../option-types.ts';
+import {
+  defineOptionEnum,
+  defineOptionTypes,
+  deriveInputFields,
+  deriveOutputFields,
+  type OptionFields,
+} from '../option-types.ts';
 
 const { shape } = replicationPolicySchema;
 
@@ -54,23 +64,42 @@ const OrphanRule = defineOptionEnum<ReplicationPolicy['orphans']>('OrphanRule', 
   },
 });
 
-const TemplateSelector = defineOptionTypes('TemplateSelector', shape.templates.unwrap().shape.exclude.unwrap(), {
-  description: 'Templates that fit any of these lists; without any it fits nothing.',
-  fields: { names: { description: 'Patterns of names: `*` stands for any characters, `?` for one.' }, tags: { description: 'Patterns of tags.' }, pools: { description: 'Patterns of resource pools.' }, vmids: { description: 'VMIDs.' } },
-});
+const TemplateSelector = defineOptionTypes(
+  'TemplateSelector',
+  shape.templates.unwrap().shape.exclude.unwrap(),
+  {
+    description: 'Templates that fit any of these lists; without any it fits nothing.',
+    fields: {
+      names: { description: 'Patterns of names: `*` stands for any characters, `?` for one.' },
+      tags: { description: 'Patterns of tags.' },
+      pools: { description: 'Patterns of resource pools.' },
+      vmids: { description: 'VMIDs.' },
+    },
+  },
+);
 
 export const TemplateSelection = defineOptionTypes('TemplateSelection', shape.templates.unwrap(), {
   description: 'Which templates are replicated.',
   fields: {
-    include: { type: TemplateSelector, description: 'Templates that are; null for all (for none where the mode is SELECTED).', inputDescription: 'Templates that are; all when absent (none where the mode is SELECTED).' },
-    exclude: { type: TemplateSelector, description: 'Templates that are not, also when a request names them.' },
+    include: {
+      type: TemplateSelector,
+      description: 'Templates that are; null for all (for none where the mode is SELECTED).',
+      inputDescription: 'Templates that are; all when absent (none where the mode is SELECTED).',
+    },
+    exclude: {
+      type: TemplateSelector,
+      description: 'Templates that are not, also when a request names them.',
+    },
   },
 });
 
 const NodeSelection = defineOptionTypes('NodeSelection', shape.nodes.unwrap(), {
   description: 'Nodes that get replicas.',
   fields: {
-    include: { description: 'Patterns of nodes that get replicas; null for all.', inputDescription: 'Patterns of nodes that get replicas; all when absent.' },
+    include: {
+      description: 'Patterns of nodes that get replicas; null for all.',
+      inputDescription: 'Patterns of nodes that get replicas; all when absent.',
+    },
     exclude: { description: 'Patterns of nodes that get nothing; they stand over `include`.' },
   },
 });
@@ -81,17 +110,27 @@ const ReplicaVmidRange = defineOptionTypes('ReplicaVmidRange', shape.vmidRange.u
   fields: { first: { description: 'The lowest.' }, last: { description: 'The highest.' } },
 });
 
-const tagsDescription = 'Which tags replicas have. They are kept so; what people put on a replica or took off it stays.';
+const tagsDescription =
+  'Which tags replicas have. They are kept so; what people put on a replica or took off it stays.';
 
 const ReplicaTags = defineOptionTypes('ReplicaTags', shape.tags.unwrap(), {
   description: tagsDescription,
-  fields: { copy: { description: 'Whether they have those of their original.' }, add: { description: 'Tags that they have besides.' }, remove: { description: 'Tags of their original that they do not have.' } },
+  fields: {
+    copy: { description: 'Whether they have those of their original.' },
+    add: { description: 'Tags that they have besides.' },
+    remove: { description: 'Tags of their original that they do not have.' },
+  },
 });
 
 const CopyLimits = defineOptionTypes('CopyLimits', shape.limits.unwrap(), {
   description: 'How many copies are made at a time.',
   inputDescription: 'How many copies are made at a time: 1 to 64.',
-  fields: { perSource: { description: 'From one node.' }, perTarget: { description: 'To one node.' }, perStorage: { description: 'On one storage.' }, perCluster: { description: 'In the cluster.' } },
+  fields: {
+    perSource: { description: 'From one node.' },
+    perTarget: { description: 'To one node.' },
+    perStorage: { description: 'On one storage.' },
+    perCluster: { description: 'In the cluster.' },
+  },
 });
 
 export const QuietHours = defineOptionTypes('QuietHours', shape.quietHours.unwrap().element, {
@@ -99,28 +138,67 @@ export const QuietHours = defineOptionTypes('QuietHours', shape.quietHours.unwra
   fields: {
     from: { description: 'When it begins, such as 22:30.' },
     to: { description: 'When it ends; the next day when that is not later than `from`.' },
-    days: { description: 'Days on which it begins, 0 (Sunday) to 6.', inputDescription: 'Days on which it begins, 0 (Sunday) to 6; every day when absent.' },
+    days: {
+      description: 'Days on which it begins, 0 (Sunday) to 6.',
+      inputDescription: 'Days on which it begins, 0 (Sunday) to 6; every day when absent.',
+    },
   },
 });
 
 /** The fields of the policy's input and output types, except `storage`: GraphQL has no map type. */
 export const policyFields = {
-  paused: { description: 'Nothing is begun while true; the cluster is scanned all the same.', outputNote: '`pauseReplication` is apart from it: see `Cluster.paused`.' },
+  paused: {
+    description: 'Nothing is begun while true; the cluster is scanned all the same.',
+    outputNote: '`pauseReplication` is apart from it: see `Cluster.paused`.',
+  },
   mode: { type: ReplicationMode, description: 'What is replicated.' },
   templates: { type: TemplateSelection, description: 'Which templates are replicated.' },
   nodes: { type: NodeSelection, description: 'To which nodes, by patterns.' },
-  pool: { description: 'Pool that replicas are made in; an account with rights in a pool only needs one.', outputNote: 'Null: none.', inputNote: 'None when absent.' },
-  namePattern: { description: 'Name of a replica; `<name>`, `<node>` and `<vmid>` of the source are put in.', inputNote: 'Default `<name>-replica`.' },
-  tags: { type: ReplicaTags, description: tagsDescription, outputNote: 'Null: they stay as they were copied.', inputNote: 'When absent they stay as they were copied.' },
-  vmidRange: { type: ReplicaVmidRange, description: "VMIDs that replicas may have; null for the cluster's own range.", inputDescription: "VMIDs that replicas may have; the cluster's own range when absent." },
-  bandwidthLimit: { description: "KiB/s of one copy; null for Proxmox's own limits.", inputDescription: "KiB/s of one copy; Proxmox's own limits when absent." },
+  pool: {
+    description: 'Pool that replicas are made in; an account with rights in a pool only needs one.',
+    outputNote: 'Null: none.',
+    inputNote: 'None when absent.',
+  },
+  namePattern: {
+    description: 'Name of a replica; `<name>`, `<node>` and `<vmid>` of the source are put in.',
+    inputNote: 'Default `<name>-replica`.',
+  },
+  tags: {
+    type: ReplicaTags,
+    description: tagsDescription,
+    outputNote: 'Null: they stay as they were copied.',
+    inputNote: 'When absent they stay as they were copied.',
+  },
+  vmidRange: {
+    type: ReplicaVmidRange,
+    description: "VMIDs that replicas may have; null for the cluster's own range.",
+    inputDescription: "VMIDs that replicas may have; the cluster's own range when absent.",
+  },
+  bandwidthLimit: {
+    description: "KiB/s of one copy; null for Proxmox's own limits.",
+    inputDescription: "KiB/s of one copy; Proxmox's own limits when absent.",
+  },
   limits: { type: CopyLimits, description: 'Copies at a time.' },
-  schedule: { description: "Cron expression of the runs; null for the server's own interval.", inputDescription: 'Cron expression of the runs, such as `0 2 * * *`; the interval of the server when absent.' },
+  schedule: {
+    description: "Cron expression of the runs; null for the server's own interval.",
+    inputDescription:
+      'Cron expression of the runs, such as `0 2 * * *`; the interval of the server when absent.',
+  },
   quietHours: { type: QuietHours, description: 'Times of day at which nothing is begun.' },
   timezone: { description: 'Of `schedule` and `quietHours`, such as Europe/Vienna.' },
-  sharedStorage: { type: SharedStorageRule, description: 'What becomes of templates wholly on storage that a node shares.' },
-  fullCloneOnly: { type: FullCloneOnlyRule, description: 'What becomes of nodes whose storage can not hold the bases of linked clones (thick LVM).' },
-  overcommit: { description: 'How many times what is free on thin storage may be promised to copies.', outputNote: "Null: as long as all that is written on the source's storage fits.", inputNote: "When absent: as long as all that is written on the source's storage fits." },
+  sharedStorage: {
+    type: SharedStorageRule,
+    description: 'What becomes of templates wholly on storage that a node shares.',
+  },
+  fullCloneOnly: {
+    type: FullCloneOnlyRule,
+    description: 'What becomes of nodes whose storage can not hold the bases of linked clones (thick LVM).',
+  },
+  overcommit: {
+    description: 'How many times what is free on thin storage may be promised to copies.',
+    outputNote: "Null: as long as all that is written on the source's storage fits.",
+    inputNote: "When absent: as long as all that is written on the source's storage fits.",
+  },
   sameName: { type: SameNameRule, description: 'What originals of one name on different nodes are.' },
   outdated: { type: OutdatedRule, description: 'What becomes of replicas of an older generation.' },
   orphans: { type: OrphanRule, description: 'What becomes of replicas whose original is gone.' },
@@ -130,7 +208,10 @@ const storageMapping = z.object({ node: z.string(), storage: z.string() });
 
 const StorageMapping = defineOptionTypes('StorageChoice', storageMapping, {
   description: 'Where the disks of replicas on a node lie.',
-  fields: { node: { description: 'Name of the node; `*` for all others.' }, storage: { description: 'Id of the storage.' } },
+  fields: {
+    node: { description: 'Name of the node; `*` for all others.' },
+    storage: { description: 'Id of the storage.' },
+  },
 });
 
 const PolicySource = builder.enumType('PolicySource', {

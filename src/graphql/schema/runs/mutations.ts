@@ -1,7 +1,7 @@
+import type { ReplicationRun } from '../../../../prisma/generated/sqlite/client.ts';
+import { parseId } from '../../ids.ts';
 import { builder } from '../builder.ts';
 import { definePayload, requireService, runMutation } from '../payloads.ts';
-import { parseId } from '../../ids.ts';
-import type { ReplicationRun } from '../../../../prisma/generated/sqlite/client.ts';
 import { ReplicationRunRef } from './types.ts';
 
 const CancelReplicationRunInput = builder.inputType('CancelReplicationRunInput', {
@@ -27,7 +27,9 @@ builder.mutationFields((t) => ({
     args: { input: t.arg({ type: CancelReplicationRunInput, required: true, description: 'Which run.' }) },
     description: 'Cancels a run: tasks under way in Proxmox are stopped and what is half made is taken back.',
     resolve: (_parent, { input }, context) =>
-      runMutation(async () => requireService(context, 'replicator').cancel(parseId('ReplicationRun', input.runId))),
+      runMutation(async () =>
+        requireService(context, 'replicator').cancel(parseId('ReplicationRun', input.runId)),
+      ),
   }),
   retryReplicationRun: t.field({
     type: RetryPayload,

@@ -1,12 +1,6 @@
 import type { ReplicationRun, ReplicationStep } from '../../../../prisma/generated/sqlite/client.ts';
-import type { RunWait } from '../../../features/replication/run-waits.ts';
-import {
-  estimateEnd,
-  estimateRunEnd,
-  measureRate,
-  measureRun,
-  measureStep,
-} from '../../../jobs/progress.ts';
+import type { RunWait } from '../../../features/replication/index.ts';
+import { estimateEnd, estimateRunEnd, measureRate, measureRun, measureStep } from '../../../jobs/index.ts';
 import { isUnchanged, type TableVersions } from '../../../store/revision.ts';
 import { readTimeUncached, type GraphqlContext } from '../../context.ts';
 import { parseId } from '../../ids.ts';
@@ -189,7 +183,7 @@ async function* watchRun(runId: number, context: GraphqlContext): AsyncGenerator
   const wake = watch({
     clock,
     interval: pollIntervalMs,
-    rest: throttleMs,
+    throttle: throttleMs,
     signal,
     listen: (notify) => listenToRun(runId, context, notify),
   });
@@ -201,8 +195,8 @@ async function* watchRun(runId: number, context: GraphqlContext): AsyncGenerator
     const { versions, value } = runStates.read(runId);
     revision = versions;
     const state = await value;
-    if (state.text !== told) yield runId;
-    told = state.text;
+    if (state.fingerprint !== told) yield runId;
+    told = state.fingerprint;
     if (state.final) return;
   }
 }

@@ -1,10 +1,10 @@
 import { encodeGlobalID } from '@pothos/plugin-relay';
-import { listVisibleFamilies } from '../../../features/families/views.ts';
-import { builder } from '../builder.ts';
+import { listVisibleFamilies } from '../../../features/families/index.ts';
 import type { GraphqlContext } from '../../context.ts';
-import { FamilyRef } from '../families/types.ts';
 import { hasActivity, type Activity } from '../../subscriptions/activity-query.ts';
 import { watch } from '../../subscriptions/watch.ts';
+import { builder } from '../builder.ts';
+import { FamilyRef } from '../families/types.ts';
 
 /** Who was not notified looks all the same, milliseconds. */
 const pollIntervalMs = 60_000;
@@ -93,7 +93,7 @@ async function* watchActivity(
   { clock, signal, caller, server: { activity } }: GraphqlContext,
 ): AsyncGenerator<Activity> {
   const listen = (notify: () => void) => activity.listen(notify);
-  await activity.look();
+  await activity.poll();
   let cursor = after;
   let isFirst = true;
   for await (const _ of watch({ clock, interval: pollIntervalMs, signal, listen })) {

@@ -1,6 +1,6 @@
 import manifest from '../../../../package.json' with { type: 'json' };
-import type { Schedule } from '../../../features/replication/types.ts';
-import { readServers, type ServerInstance } from '../../../jobs/membership.ts';
+import type { Schedule } from '../../../features/replication/index.ts';
+import { readServers, type ServerInstance } from '../../../jobs/index.ts';
 import { readTimeUncached, type GraphqlContext } from '../../context.ts';
 import { RequestError } from '../../errors.ts';
 import type { SettingView } from '../../server-state.ts';

@@ -2,13 +2,31 @@ import type { InputRef } from '@pothos/core';
 import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { isNodeOf, isSourceOf } from '../../../inventory/lineage/sql.ts';
 import { all, sql } from '../../../store/sql/sql.ts';
-import { columnFilter, relationFilter, writeOperators, writeWhere, type FilterFields, type Where } from '../../sql/filters.ts';
+import {
+  columnFilter,
+  relationFilter,
+  writeOperators,
+  writeWhere,
+  type FilterFields,
+  type Where,
+} from '../../sql/filters.ts';
 import type { Orders } from '../../sql/rows.ts';
 import { builder } from '../builder.ts';
-import { BigIntFilter, BooleanFilter, ClassStateFilter, DateTimeFilter, defineFilterInput, GuestKindFilter, IntFilter, NodeStateFilter, StringFilter, TemplateStateFilter } from '../filters.ts';
+import {
+  BigIntFilter,
+  BooleanFilter,
+  ClassStateFilter,
+  DateTimeFilter,
+  defineFilterInput,
+  GuestKindFilter,
+  IntFilter,
+  NodeStateFilter,
+  StringFilter,
+  TemplateStateFilter,
+} from '../filters.ts';
 
 /** What a cluster has to be. */
-export const clusterFilter = {
+const clusterFilter = {
   clusterId: columnFilter('id', StringFilter, 'Id of the clusters file.'),
   name: columnFilter('name', StringFilter, 'Name of the clusters file.'),
   host: columnFilter('host', StringFilter, 'Address as configured.'),
@@ -16,21 +34,21 @@ export const clusterFilter = {
   paused: columnFilter('paused', BooleanFilter, 'Whether its replication is held.'),
 };
 
-export const ClusterWhere = defineFilterInput(
+const ClusterWhere = defineFilterInput(
   'ClusterWhere',
   'What a cluster has to be. All given fields must hold.',
   clusterFilter,
 );
 
 /** What a class has to be. */
-export const classFilter = {
+const classFilter = {
   databaseId: columnFilter('id', IntFilter, 'Number of the class.'),
   name: columnFilter('name', StringFilter, 'Name of the class.'),
   teacher: columnFilter('teacher', StringFilter, 'Who teaches it.'),
   state: columnFilter('state', ClassStateFilter, 'How far it is.'),
 };
 
-export const ClassWhere = defineFilterInput(
+const ClassWhere = defineFilterInput(
   'ClassWhere',
   'What a class has to be. All given fields must hold.',
   classFilter,
@@ -47,20 +65,12 @@ export const templateFilter: FilterFields = {
   kind: columnFilter('kind', GuestKindFilter, 'Virtual machine or container.'),
   state: columnFilter('state', TemplateStateFilter, 'What is known of it at the moment.'),
   isReplica: columnFilter('isReplica', BooleanFilter, 'Whether it is a copy of an original.'),
-  isClassTemplate: columnFilter(
-    'isClassTemplate',
-    BooleanFilter,
-    'Whether it is the base of a class.',
-  ),
+  isClassTemplate: columnFilter('isClassTemplate', BooleanFilter, 'Whether it is the base of a class.'),
   sourceVmid: columnFilter('sourceVmid', IntFilter, 'VMID of the original it was made from.'),
   sourceNode: columnFilter('sourceNode', StringFilter, 'Node of the original at that time.'),
   classId: columnFilter('classId', IntFilter, 'Number of the class it belongs to.'),
   diskBytes: columnFilter('diskBytes', BigIntFilter, 'Sum of its disks, bytes.'),
-  onSharedStorage: columnFilter(
-    'onSharedStorage',
-    BooleanFilter,
-    'Whether all disks lie on shared storage.',
-  ),
+  onSharedStorage: columnFilter('onSharedStorage', BooleanFilter, 'Whether all disks lie on shared storage.'),
   createdAt: columnFilter('createdAt', DateTimeFilter, 'When it was first recorded.'),
   lastVerifiedAt: columnFilter('lastVerifiedAt', DateTimeFilter, 'When a scan last saw it.'),
   missingSince: columnFilter('missingSince', DateTimeFilter, 'Since when scans no longer find it.'),
@@ -77,7 +87,7 @@ export const templateFilter: FilterFields = {
     type: () => TemplateWhere,
     inner: () => templateFilter,
     write: (where, row) => {
-      const source = row.beside('Template');
+      const source = row.sibling('Template');
       const fits = all([isSourceOf(source, row), writeWhere(where, source, templateFilter)]);
       return [sql`${row.column('isReplica')} = TRUE`, source.exists(fits)];
     },
@@ -86,7 +96,7 @@ export const templateFilter: FilterFields = {
     description: 'What the state of its node has to be.',
     type: () => NodeStateFilter,
     write: (words, row) => {
-      const node = row.beside('Node');
+      const node = row.sibling('Node');
       return [node.exists(all([isNodeOf(node, row), ...writeOperators(words, node, 'state')]))];
     },
   },

@@ -1,15 +1,20 @@
-import { readOrder, templateFilter, TemplateOrder, TemplateWhere } from './filters.ts';
 import { resolveAggregate } from '../../sql/aggregates.ts';
 import { describeRoot, plainType } from '../../sql/descriptors.ts';
 import { validateFilter, writeWhere, type Where } from '../../sql/filters.ts';
 import { pageComplexity, totalCountField, type PageArguments, type PagedList } from '../../sql/pagination.ts';
-import { distribution, nearestTemplate, type CrossClusterDistribution, type Instance } from '../../sql/reads/distribution.ts';
+import {
+  distribution,
+  nearestTemplate,
+  type CrossClusterDistribution,
+  type Instance,
+} from '../../sql/reads/distribution.ts';
 import { templateLookup, templatesByName } from '../../sql/reads/templates.ts';
 import { resolveList, resolveOne, resolvePage } from '../../sql/resolvers.ts';
 import { numberKeys } from '../../sql/rows.ts';
 import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
 import { clusterArguments, requireCluster, requireNode } from '../clusters/arguments.ts';
+import { readOrder, templateFilter, TemplateOrder, TemplateWhere } from './filters.ts';
 import { TemplateRef } from './types.ts';
 
 interface ListArguments extends PageArguments {

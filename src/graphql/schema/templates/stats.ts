@@ -1,9 +1,5 @@
-import { alsoReads } from '../../sql/table-dependencies.ts';
-import { builder } from '../builder.ts';
-import { TemplateState } from '../enums.ts';
-import { describeRoot, plainType } from '../../sql/descriptors.ts';
 import { resolveAggregate } from '../../sql/aggregates.ts';
-import { clusterArguments, requireCluster } from '../clusters/arguments.ts';
+import { describeRoot, plainType } from '../../sql/descriptors.ts';
 import {
   sumCounts,
   sumCountsBy,
@@ -12,6 +8,10 @@ import {
   type TemplateCount,
   type TemplateGroup,
 } from '../../sql/reads/template-counts.ts';
+import { alsoReads } from '../../sql/table-dependencies.ts';
+import { builder } from '../builder.ts';
+import { clusterArguments, requireCluster } from '../clusters/arguments.ts';
+import { TemplateState } from '../enums.ts';
 
 interface NodeCountShape extends TemplateCount {
   readonly node: string | null;
@@ -79,11 +79,13 @@ const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
     }),
     originalTemplates: t.int({
       description: 'Neither class templates nor replicas.',
-      resolve: ({ present }) => sumCounts(present.filter((one) => !one.isClassTemplate && !one.isReplica)).count,
+      resolve: ({ present }) =>
+        sumCounts(present.filter((one) => !one.isClassTemplate && !one.isReplica)).count,
     }),
     replicaTemplates: t.int({
       description: 'Replicas that are no class templates.',
-      resolve: ({ present }) => sumCounts(present.filter((one) => !one.isClassTemplate && one.isReplica)).count,
+      resolve: ({ present }) =>
+        sumCounts(present.filter((one) => !one.isClassTemplate && one.isReplica)).count,
     }),
     classTemplates: t.int({
       description: 'Base templates of classes, and their replicas.',
@@ -122,7 +124,10 @@ function countByNode(groups: readonly TemplateGroup[]): NodeCountShape[] {
 }
 
 function countByCluster(groups: readonly TemplateGroup[]): ClusterCountShape[] {
-  const byCluster = sumCountsBy(groups, ({ clusterId, clusterIp }) => `${clusterId ?? ''} ${clusterIp ?? ''}`);
+  const byCluster = sumCountsBy(
+    groups,
+    ({ clusterId, clusterIp }) => `${clusterId ?? ''} ${clusterIp ?? ''}`,
+  );
   return byCluster.map(({ groups: [first], total }) => ({
     clusterId: first.clusterId,
     clusterIp: first.clusterIp,

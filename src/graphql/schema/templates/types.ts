@@ -1,11 +1,11 @@
 import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
-import { builder } from '../builder.ts';
-import { belongsTo, computed, crossClusterField } from '../../sql/fields.ts';
-import { GuestKind, TemplateState } from '../enums.ts';
-import { describeField, exposesColumn } from '../../sql/descriptors.ts';
-import { replicaLink, sourceLink } from '../../loaders.ts';
 import { parseRowId } from '../../ids.ts';
+import { replicaLink, sourceLink } from '../../loaders.ts';
+import { describeField, exposesColumn } from '../../sql/descriptors.ts';
+import { belongsTo, computed, crossClusterField } from '../../sql/fields.ts';
+import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
+import { GuestKind, TemplateState } from '../enums.ts';
 
 export const TemplateRef = builder.prismaNode('Template', {
   extensions: { model: 'Template' },

@@ -11,7 +11,7 @@ import { definePayload, runMutation } from '../payloads.ts';
 import { WebhookRef } from './types.ts';
 
 /** Descriptions of the fields that the inputs about webhooks have in common. */
-export const webhookFields = {
+const webhookFields = {
   id: 'Global id of the webhook, or its number.',
   url: 'Where it is told: http or https, at most 2000 characters, no user and password in it.',
   secret:
@@ -24,7 +24,7 @@ export const webhookFields = {
 } as const;
 
 /** The service of webhooks. @throws {RequestError} NOT_AVAILABLE on a server that was put together without. */
-export function requireWebhooks({ services }: GraphqlContext): WebhookService {
+function requireWebhooks({ services }: GraphqlContext): WebhookService {
   if (services.webhooks) return services.webhooks;
   throw new RequestError('NOT_AVAILABLE', 'this server has no webhooks');
 }

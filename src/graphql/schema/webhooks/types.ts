@@ -1,12 +1,12 @@
 import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
 import type { RowRef } from '../../../store/sql/row-ref.ts';
 import { all, sql, type Sql } from '../../../store/sql/sql.ts';
-import { builder } from '../builder.ts';
-import { ChangeKind, HubEventKind, RunOutcome } from '../enums.ts';
-import { pageComplexity, totalCountField, type PageArguments, type PagedList } from '../../sql/pagination.ts';
 import { parseRowId } from '../../ids.ts';
+import { pageComplexity, totalCountField, type PageArguments, type PagedList } from '../../sql/pagination.ts';
 import { resolvePage } from '../../sql/resolvers.ts';
+import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
+import { ChangeKind, HubEventKind, RunOutcome } from '../enums.ts';
 import { TemplateChangeRef } from '../templates/changes.ts';
 
 const WebhookDeliveryState = builder.enumType('WebhookDeliveryState', {

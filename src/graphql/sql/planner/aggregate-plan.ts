@@ -1,12 +1,12 @@
 import { Kind, type FragmentDefinitionNode, type GraphQLObjectType } from 'graphql';
 import type { RowRef } from '../../../store/sql/row-ref.ts';
-import { findModels } from '../table-dependencies.ts';
 import { aggregateResultSchema, collectRows, parseAggregateRows, rowSeparator } from '../aggregates.ts';
 import type { AggregateRead } from '../descriptors.ts';
-import { collectSubfields, isSelected, type SelectedField } from './selections.ts';
+import { findModels } from '../table-dependencies.ts';
 import { joinParts, ResolverFallback } from './json-parts.ts';
-import { partSeparator, type PlanScope, type ResultRow, type RootField, type RootPlan } from './types.ts';
 import { writeRow } from './row-json.ts';
+import { collectSubfields, isSelected, type SelectedField } from './selections.ts';
+import { partSeparator, type PlanScope, type ResultRow, type RootField, type RootPlan } from './types.ts';
 import { createValueWriter, type WriteValue } from './value-json.ts';
 
 /**
@@ -36,11 +36,11 @@ export function planAggregate(
   });
   return {
     statement: collectRows(select),
-    keep: read.keep && [...read.keep, ...rows.findModels()],
+    cacheModels: read.cacheModels && [...read.cacheModels, ...rows.findModels()],
     write: (found, values) => {
       const arranged = parse(found);
       if (read.needsResolver?.(arranged, values)) throw new ResolverFallback();
-      return write(read.arrange(arranged, values));
+      return write(read.aggregate(arranged, values));
     },
   };
 }
@@ -86,7 +86,10 @@ class EmbeddedRows {
   /** Writes of a row all that is selected of it. */
   write(row: RowRef) {
     const parts = this.#selections.map(({ type, field }) =>
-      writeRow({ type, fields: collectSubfields(type, field, this.#scope.selectionContext), row }, this.#scope),
+      writeRow(
+        { type, fields: collectSubfields(type, field, this.#scope.selectionContext), row },
+        this.#scope,
+      ),
     );
     this.needsResolver = parts.includes(undefined);
     return joinParts(parts.flatMap((part, place) => [place === 0 ? '' : partSeparator, ...(part ?? [])]));
@@ -104,7 +107,8 @@ class EmbeddedRows {
     if (this.#selections.length === 0) return;
     const texts = written.split(rowSeparator);
     for (const [place, row] of rows.entries()) {
-      if (typeof row === 'object' && row !== null) this.#texts.set(row, (texts[place] ?? '').split(partSeparator));
+      if (typeof row === 'object' && row !== null)
+        this.#texts.set(row, (texts[place] ?? '').split(partSeparator));
     }
   }
 }

@@ -1,5 +1,11 @@
 import { isEnumType, isScalarType, type GraphQLNamedType } from 'graphql';
-import { asList, decodeColumn, decodeTimestamp, encodeColumns, isoTimestampFormat } from '../../../store/sql/json-codec.ts';
+import {
+  asList,
+  decodeColumn,
+  decodeTimestamp,
+  encodeColumns,
+  isoTimestampFormat,
+} from '../../../store/sql/json-codec.ts';
 import type { RowRef } from '../../../store/sql/row-ref.ts';
 import { raw, sql, type Sql } from '../../../store/sql/sql.ts';
 import { ResolverFallback, type JsonParts, type Placeholders } from './json-parts.ts';
@@ -80,7 +86,8 @@ function writeBigInt(column: Sql): Sql {
 /** Prisma stores times in SQLite as `2024-01-15T10:30:00.000+00:00`; what others wrote in another form is finished later. */
 function writeTime(row: RowRef, name: string, placeholders: Placeholders): Sql {
   const column = row.column(name);
-  if (row.target.provider !== 'sqlite') return orNull(sql`'"' || to_char(${column}, ${isoTimestampFormat}) || '"'`);
+  if (row.target.provider !== 'sqlite')
+    return orNull(sql`'"' || to_char(${column}, ${isoTimestampFormat}) || '"'`);
   const other = placeholders.addSql('time', sql`json_quote(${column})`, finishTime);
   return sql`CASE WHEN instr(${column}, '+00:00') = 24 THEN '"' || substr(${column}, 1, 23) || 'Z"'
     WHEN ${column} IS NULL THEN 'null' ELSE ${other} END`;

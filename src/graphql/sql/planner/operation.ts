@@ -8,11 +8,16 @@ import {
   type OperationDefinitionNode,
 } from 'graphql';
 import type { SqlTarget } from '../../../store/sql/row-ref.ts';
-import { Parameter, prepareStatement, type PreparedStatement, type SqlValue } from '../../../store/sql/sql.ts';
+import {
+  Parameter,
+  prepareStatement,
+  type PreparedStatement,
+  type SqlValue,
+} from '../../../store/sql/sql.ts';
 import type { RootRead } from '../descriptors.ts';
-import { collectFields, type SelectedField, type SelectionContext } from './selections.ts';
 import { Placeholders } from './json-parts.ts';
 import { planRoot } from './root-fields.ts';
+import { collectFields, type SelectedField, type SelectionContext } from './selections.ts';
 import type { RootRequest, ResultRow } from './types.ts';
 
 /** How an operation is answered, with values of a shape. */
@@ -27,7 +32,7 @@ export interface PlannedField {
   /** Absent where nothing has to be read. */
   readonly statement?: PreparedStatement;
   /** Absent where what was found is not kept. */
-  readonly keep?: ResultCacheKey | undefined;
+  readonly cacheKey?: ResultCacheKey | undefined;
   write(found: readonly ResultRow[], values: unknown): string;
 }
 
@@ -60,8 +65,11 @@ export function planOperation(
     });
     if (!plan) return undefined;
     const statement = prepareStatement(plan.statement, target.provider);
-    const keep = plan.keep && { statement: hash('sha256', statement.text, 'base64'), models: plan.keep };
-    fields.push({ key, statement, keep, write: (found, values) => plan.write(found, values) });
+    const cacheKey = plan.cacheModels && {
+      statement: hash('sha256', statement.text, 'base64'),
+      models: plan.cacheModels,
+    };
+    fields.push({ key, statement, cacheKey, write: (found, values) => plan.write(found, values) });
   }
   return { fields, placeholders };
 }
@@ -104,7 +112,10 @@ export interface SelectedRoot {
 }
 
 /** The fields that an operation selects. undefined when one is not described: the whole is left alone. */
-export function selectRoots(operation: Operation, selectionContext: SelectionContext): SelectedRoot[] | undefined {
+export function selectRoots(
+  operation: Operation,
+  selectionContext: SelectionContext,
+): SelectedRoot[] | undefined {
   const query = selectionContext.schema.getQueryType();
   if (!query) return undefined;
   const roots: SelectedRoot[] = [];
@@ -138,13 +149,11 @@ export function extractShape(value: unknown, bindValues: BindValue[]): string {
 }
 
 /** The same values with parameters in place of those that are given to the statement, numbered in the same order. */
-export function parameterize(value: unknown, count = { places: 0 }): unknown {
+function parameterize(value: unknown, count = { places: 0 }): unknown {
   if (isBindValue(value)) return new Parameter(count.places++);
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map((one) => parameterize(one, count));
-  return Object.fromEntries(
-    Object.entries(value).map(([name, inner]) => [name, parameterize(inner, count)]),
-  );
+  return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, parameterize(inner, count)]));
 }
 
 function isBindValue(value: unknown): value is BindValue {

@@ -3,15 +3,15 @@ import { z } from 'zod';
 import { RowRef } from '../../../store/sql/row-ref.ts';
 import { raw, sql, type Sql } from '../../../store/sql/sql.ts';
 import { rowSeparator } from '../aggregates.ts';
+import { writeCursor, writePosition } from '../cursors.ts';
 import type { PageRead } from '../descriptors.ts';
 import { toPage, queryPage, type PageRequest, type Page } from '../pagination.ts';
-import { writeCursor, writePosition } from '../cursors.ts';
 import { writeCount, writeRowQuery } from '../rows.ts';
-import { collectSubfields, type SelectedField } from './selections.ts';
 import { joinParts, type JsonParts } from './json-parts.ts';
+import { writeRow } from './row-json.ts';
+import { collectSubfields, type SelectedField } from './selections.ts';
 import { partSeparator, type PlanScope, type RootField, type RootPlan } from './types.ts';
 import { writeObject } from './value-json.ts';
-import { writeRow } from './row-json.ts';
 
 /** A page that was found: of each row what was written of it, its position last. */
 interface SerializedPage extends Page<readonly string[]> {
@@ -61,7 +61,9 @@ export function planPage(
     statement,
     write: (found, values) =>
       // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- parseRootRequest returns these values for a page
-      write(readPage(pageResultSchema.parse(found)[0], { ...request, values: values as typeof request.values })),
+      write(
+        readPage(pageResultSchema.parse(found)[0], { ...request, values: values as typeof request.values }),
+      ),
   };
 }
 
@@ -87,7 +89,10 @@ function selectTotal(
   return sql`(${writeCount({ model, where: (row) => where(request.values.list, row) }, scope.target)})`;
 }
 
-function readPage({ found, total }: z.output<typeof pageResultSchema>[0], request: PageRequest<unknown>): SerializedPage {
+function readPage(
+  { found, total }: z.output<typeof pageResultSchema>[0],
+  request: PageRequest<unknown>,
+): SerializedPage {
   const rows = found === null ? [] : found.split(rowSeparator).map((one) => one.split(partSeparator));
   return { ...toPage(rows, request), total };
 }

@@ -1,11 +1,28 @@
 import { randomUUID } from 'node:crypto';
-import { getArgumentValues, getVariableValues, GraphQLError, type DocumentNode, type GraphQLSchema, type VariableValues } from 'graphql';
+import {
+  getArgumentValues,
+  getVariableValues,
+  GraphQLError,
+  type DocumentNode,
+  type GraphQLSchema,
+  type VariableValues,
+} from 'graphql';
 import { LRUCache } from 'lru-cache';
 import type { Store } from '../../../store/store.ts';
 import type { PageReader } from '../pagination.ts';
-import { ResultCache } from './result-cache.ts';
 import { ResolverFallback } from './json-parts.ts';
-import { extractShape, planOperation, readOperation, selectRoots, type BindValue, type Operation, type Plan, type PlannedField, type SelectedRoot } from './operation.ts';
+import {
+  extractShape,
+  planOperation,
+  readOperation,
+  selectRoots,
+  type BindValue,
+  type Operation,
+  type Plan,
+  type PlannedField,
+  type SelectedRoot,
+} from './operation.ts';
+import { ResultCache } from './result-cache.ts';
 import { parseRootRequest } from './root-fields.ts';
 import type { ResultRow, RootRequest } from './types.ts';
 
@@ -15,7 +32,7 @@ export interface Planner {
    * Answers a query: the whole result as JSON. undefined when it is left alone, as a whole: its resolvers answer it, and
    * tell what is wrong with it.
    */
-  answer(request: PlannedRequest): Promise<string | undefined>;
+  execute(request: PlannedRequest): Promise<string | undefined>;
 }
 
 /** A query as it was prepared. */
@@ -35,14 +52,14 @@ export interface PlannedRequest {
 export function createPlanner(schema: GraphQLSchema, kept: Pick<Store, 'revision' | 'tables'>): Planner {
   const known = new WeakMap<DocumentNode, CachedOperation>();
   const plans = createPlanCache();
-  const facts = new ResultCache(kept);
+  const resultCache = new ResultCache(kept);
   return {
-    answer: async ({ document, variables, store, unlimited, now }) => {
+    execute: async ({ document, variables, store, unlimited, now }) => {
       let operation = known.get(document);
       if (!operation) known.set(document, (operation = new CachedOperation(document, { schema, plans })));
       try {
         const ready = operation.prepare(variables, { target: store, unlimited });
-        return ready && (await execute(ready, { store, facts, now }));
+        return ready && (await execute(ready, { store, resultCache, now }));
       } catch (error) {
         // What is wrong is found again, and told, by the resolvers.
         if (error instanceof ResolverFallback || error instanceof GraphQLError) return undefined;
@@ -55,7 +72,7 @@ export function createPlanner(schema: GraphQLSchema, kept: Pick<Store, 'revision
 /** What a plan is executed with. */
 interface Execution {
   readonly store: Store;
-  readonly facts: ResultCache;
+  readonly resultCache: ResultCache;
   readonly now: () => number;
 }
 
@@ -70,16 +87,19 @@ async function execute({ plan, request }: BoundPlan, execution: Execution): Prom
 }
 
 async function queryField(
-  { statement, keep }: PlannedField,
+  { statement, cacheKey }: PlannedField,
   bindValues: readonly unknown[],
-  { store, facts }: Execution,
+  { store, resultCache }: Execution,
 ): Promise<readonly ResultRow[]> {
   if (!statement) return [];
   const values = statement.bind(bindValues);
   // Taken out of what Prisma found: V8 keeps that until its next full collection, for the sake of a getter of
   // Prisma's promise, and an answer is large.
-  const ask = async () => (await store.prisma.$queryRawUnsafe<ResultRow[]>(statement.text, ...values)).splice(0);
-  return keep ? facts.read(`${keep.statement}${JSON.stringify(values)}`, keep.models, ask) : ask();
+  const ask = async () =>
+    (await store.prisma.$queryRawUnsafe<ResultRow[]>(statement.text, ...values)).splice(0);
+  return cacheKey
+    ? resultCache.read(`${cacheKey.statement}${JSON.stringify(values)}`, cacheKey.models, ask)
+    : ask();
 }
 
 /** Choices of `@skip` and `@include` that are remembered of one operation. */
@@ -152,7 +172,10 @@ export class CachedOperation {
       roots: this.#operation && selectRoots(this.#operation, selectionContext),
     }));
     if (!roots) return undefined;
-    const askedRoots = roots.map((root) => ({ ...root, request: this.#parseRequest(root, variables, reader) }));
+    const askedRoots = roots.map((root) => ({
+      ...root,
+      request: this.#parseRequest(root, variables, reader),
+    }));
     let shape = `${this.#name}\n${choice}\n${JSON.stringify(reader.target.scope)}`;
     const request = askedRoots.map(({ request: { form, values } }) => {
       const bindValues: BindValue[] = [];
@@ -165,7 +188,11 @@ export class CachedOperation {
     return plan && { plan, request };
   }
 
-  #parseRequest({ described, selected }: SelectedRoot, variables: VariableValues, reader: PageReader): RootRequest {
+  #parseRequest(
+    { described, selected }: SelectedRoot,
+    variables: VariableValues,
+    reader: PageReader,
+  ): RootRequest {
     if (!described) return { form: null, values: null };
     const args = getArgumentValues(described.field, selected.nodes[0], variables);
     return parseRootRequest(described.read, args, { ...reader, schema: this.#schema });

@@ -2,15 +2,15 @@ import { getNamedType, isObjectType, type GraphQLSchema } from 'graphql';
 import { z } from 'zod';
 import { RowRef, type SqlTarget } from '../../../store/sql/row-ref.ts';
 import { sql, type SqlValue } from '../../../store/sql/sql.ts';
-import type { RootRead, RowsRead } from '../descriptors.ts';
 import { parseGlobalId, parseRowId } from '../../ids.ts';
+import type { RootRead, RowsRead } from '../descriptors.ts';
 import { parsePageRequest, type PageRequest, type PageReader } from '../pagination.ts';
-import { collectSubfields } from './selections.ts';
-import { joinParts, ResolverFallback } from './json-parts.ts';
 import { planAggregate } from './aggregate-plan.ts';
+import { joinParts, ResolverFallback } from './json-parts.ts';
 import { planPage } from './page-plan.ts';
-import type { RootField, RootPlan, RootRequest } from './types.ts';
 import { writeFirst, writeList, writeRow } from './row-json.ts';
+import { collectSubfields } from './selections.ts';
+import type { RootField, RootPlan, RootRequest } from './types.ts';
 
 /** The arguments of a field, as GraphQL has checked them against its definition. */
 export type Arguments = Readonly<Record<string, unknown>>;
@@ -53,14 +53,17 @@ export function planRoot(read: RootRead, field: RootField): RootPlan | undefined
 }
 
 /** What `node` is asked: an object of a type that rows of a table are shown as, and which of them. */
-export type NodeRequest = RootRequest<{ readonly type: string; readonly model: string }, { readonly id: SqlValue }>;
+export type NodeRequest = RootRequest<
+  { readonly type: string; readonly model: string },
+  { readonly id: SqlValue }
+>;
 
 /**
  * Reads which object a global id means.
  *
  * @throws {LeaveAlone} for what is no id of a row.
  */
-export function parseNodeRequest(id: unknown, schema: GraphQLSchema, { tables }: SqlTarget): NodeRequest {
+function parseNodeRequest(id: unknown, schema: GraphQLSchema, { tables }: SqlTarget): NodeRequest {
   const decoded = parseGlobalId(String(id));
   const model = readModel(schema.getType(decoded.typename));
   const column = model === undefined ? undefined : tables.get(model)?.columns.get('id');
@@ -76,7 +79,7 @@ function readModel(type: unknown): string | undefined {
 }
 
 /** Plans `node`. */
-export function planNode(field: RootField<NodeRequest['form'], NodeRequest['values']>): RootPlan | undefined {
+function planNode(field: RootField<NodeRequest['form'], NodeRequest['values']>): RootPlan | undefined {
   const { type, model } = field.request.form;
   const list: RowsRead['list'] = {
     model,
@@ -91,7 +94,7 @@ export function planNode(field: RootField<NodeRequest['form'], NodeRequest['valu
 const jsonResultSchema = z.tuple([z.object({ json: z.string() })]);
 
 /** Plans a field that shows one row, or all rows, of a list: the statement writes the whole answer. */
-export function planRows(
+function planRows(
   { kind, list }: Pick<RowsRead, 'kind' | 'list'>,
   { type, selected, request, scope }: RootField,
 ): RootPlan | undefined {

@@ -1,15 +1,30 @@
 import { encodeGlobalID } from '@pothos/plugin-relay';
-import { getNamedType, getNullableType, isListType, isNonNullType, isObjectType, type GraphQLField, type GraphQLObjectType } from 'graphql';
+import {
+  getNamedType,
+  getNullableType,
+  isListType,
+  isNonNullType,
+  isObjectType,
+  type GraphQLField,
+  type GraphQLObjectType,
+} from 'graphql';
 import { z } from 'zod';
 import { asList, decodeColumn, encodeColumns, type ColumnValue } from '../../../store/sql/json-codec.ts';
 import type { RowRef } from '../../../store/sql/row-ref.ts';
 import { all, empty, raw, sql, type Sql } from '../../../store/sql/sql.ts';
-import type { ComputedRead, CountRead, FieldRead, LinkRead, RelationRead, SubqueryRead } from '../descriptors.ts';
+import type {
+  ComputedRead,
+  CountRead,
+  FieldRead,
+  LinkRead,
+  RelationRead,
+  SubqueryRead,
+} from '../descriptors.ts';
 import { writeOrder, type Order, type Orders } from '../rows.ts';
-import { collectSubfields, type SelectedField } from './selections.ts';
-import { joinParts, ResolverFallback, type JsonParts } from './json-parts.ts';
-import type { PlanScope } from './types.ts';
 import { isColumnCompatible, writeColumn, writeNumberOr } from './column-json.ts';
+import { joinParts, ResolverFallback, type JsonParts } from './json-parts.ts';
+import { collectSubfields, type SelectedField } from './selections.ts';
+import type { PlanScope } from './types.ts';
 import { createValueWriter } from './value-json.ts';
 
 /** What is selected of a row. */
@@ -99,11 +114,15 @@ function writeLinked(
   shown: RowField,
   scope: PlanScope,
 ): JsonParts | undefined {
-  const row = shown.row.beside(model);
+  const row = shown.row.sibling(model);
   return writeNestedRows({ row, where: where(row, shown.row), orders }, shown, scope);
 }
 
-function writeNestedRows(rows: RowSource, { field, selected }: RowField, scope: PlanScope): JsonParts | undefined {
+function writeNestedRows(
+  rows: RowSource,
+  { field, selected }: RowField,
+  scope: PlanScope,
+): JsonParts | undefined {
   const type = getNamedType(field.type);
   if (!isObjectType(type)) return undefined;
   const fields = collectSubfields(type, selected, scope.selectionContext);
@@ -128,7 +147,7 @@ export interface RowField {
 }
 
 /** Works a value out of the columns of a row, which are written as a JSON list. */
-export function finishComputed(
+function finishComputed(
   { columns, compute }: ComputedRead,
   { field, selected, row }: RowField,
   written: JsonParts,
@@ -140,13 +159,14 @@ export function finishComputed(
   return placeholders.add(selected, written, (text, now) => {
     const values = asList(JSON.parse(text));
     const facts: Record<string, ColumnValue> = {};
-    for (const [place, [name, column]] of described.entries()) facts[name] = decodeColumn(column, values[place]);
+    for (const [place, [name, column]] of described.entries())
+      facts[name] = decodeColumn(column, values[place]);
     return write(compute(facts, now));
   });
 }
 
 /** Works a value out of what was gathered of other rows, which is written as JSON. */
-export function finishSubquery(
+function finishSubquery(
   { finish }: SubqueryRead,
   { field, selected }: RowField,
   written: JsonParts,
@@ -204,7 +224,7 @@ export interface RelationQuery {
 }
 
 /** Reads a query in Prisma's words. */
-export function readRelationQuery(query: object): RelationQuery {
+function readRelationQuery(query: object): RelationQuery {
   const { where, orderBy, take } = relationQuerySchema.parse(query);
   return {
     orders: [orderBy]
@@ -215,6 +235,9 @@ export function readRelationQuery(query: object): RelationQuery {
   };
 }
 
-function compare(column: Sql, wanted: z.output<typeof scalarSchema> | { not: z.output<typeof scalarSchema> }): Sql {
+function compare(
+  column: Sql,
+  wanted: z.output<typeof scalarSchema> | { not: z.output<typeof scalarSchema> },
+): Sql {
   return typeof wanted === 'object' ? sql`${column} <> ${wanted.not}` : sql`${column} = ${wanted}`;
 }

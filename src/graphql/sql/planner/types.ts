@@ -1,8 +1,8 @@
 import type { GraphQLOutputType } from 'graphql';
 import type { SqlTarget } from '../../../store/sql/row-ref.ts';
 import type { Sql } from '../../../store/sql/sql.ts';
-import type { SelectedField, SelectionContext } from './selections.ts';
 import type { Placeholders } from './json-parts.ts';
+import type { SelectedField, SelectionContext } from './selections.ts';
 
 /** What a field of Query is asked. */
 export interface RootRequest<Form = unknown, Values = unknown> {
@@ -28,7 +28,7 @@ export type ResultRow = Readonly<Record<string, unknown>>;
 export interface RootPlan {
   readonly statement: Sql;
   /** Whether what was found is kept, see `PlannedField`. */
-  readonly keep?: readonly string[] | undefined;
+  readonly cacheModels?: readonly string[] | undefined;
   /** Makes the answer, as JSON, of what the statement gave; what stands between marks is finished later. */
   write(found: readonly ResultRow[], values: unknown): string;
 }

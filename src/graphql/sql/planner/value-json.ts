@@ -1,8 +1,17 @@
-import { defaultFieldResolver, isLeafType, isListType, isNonNullType, isObjectType, type GraphQLField, type GraphQLObjectType, type GraphQLOutputType } from 'graphql';
+import {
+  defaultFieldResolver,
+  isLeafType,
+  isListType,
+  isNonNullType,
+  isObjectType,
+  type GraphQLField,
+  type GraphQLObjectType,
+  type GraphQLOutputType,
+} from 'graphql';
 import { asList, asRecord } from '../../../store/sql/json-codec.ts';
 import { isPlainType } from '../descriptors.ts';
-import { collectSubfields, type SelectedField, type SelectionContext } from './selections.ts';
 import { ResolverFallback } from './json-parts.ts';
+import { collectSubfields, type SelectedField, type SelectionContext } from './selections.ts';
 
 /** Writes a value as JSON. @throws {LeaveAlone} where the resolvers would tell of an error. */
 export type WriteValue = (value: unknown) => string;
@@ -87,7 +96,10 @@ export function writeObject<Shown>(
   {
     selectionContext,
     write,
-  }: { selectionContext: SelectionContext; write: (field: SelectedField) => ((shown: Shown) => string) | undefined },
+  }: {
+    selectionContext: SelectionContext;
+    write: (field: SelectedField) => ((shown: Shown) => string) | undefined;
+  },
 ): ((shown: Shown) => string) | undefined {
   const writers: ((shown: Shown) => string)[] = [];
   for (const field of collectSubfields(type, selected, selectionContext)) {

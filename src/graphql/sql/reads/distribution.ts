@@ -29,7 +29,7 @@ export interface LineageRow extends Pick<Template, 'clusterId' | 'clusterIp' | '
 }
 
 /** Whether a template's cluster is configured no longer. */
-export function isInRemovedCluster(row: RowRef): Sql {
+function isInRemovedCluster(row: RowRef): Sql {
   const { other: cluster, condition } = row.follow('cluster');
   return cluster.exists(sql`${condition} AND ${cluster.column('configured')} = FALSE`);
 }
@@ -47,7 +47,7 @@ export interface Distribution<Row extends LineageRow = Instance> {
 export type DistributionArguments = ClusterScope & { readonly vmid: SqlValue };
 
 /** The originals with a vmid and the replicas that name it as their source, as far as they are there. */
-export const distributionRows: RowList<DistributionArguments> = {
+const distributionRows: RowList<DistributionArguments> = {
   model: 'Template',
   orders: [{ column: 'id', direction: 'asc' }],
   where: ({ vmid, ...cluster }, row) =>
@@ -99,9 +99,12 @@ export const distribution: AggregateRead<
   CrossClusterDistribution
 > = defineAggregate(crossClusterRows, {
   columns: [...columns, 'sourceClusterId', 'sourceVmid'],
-  conditions: { isClusterRemoved: isInRemovedCluster, isLocal: (row, asked) => distributionRows.where(asked, row) },
+  conditions: {
+    isClusterRemoved: isInRemovedCluster,
+    isLocal: (row, asked) => distributionRows.where(asked, row),
+  },
   read: ({ vmid, clusterId, clusterIp }) => ({ vmid, clusterId, clusterIp }),
-  arrange: (rows) => {
+  aggregate: (rows) => {
     const found = buildDistribution(rows.filter(({ isLocal }) => isLocal));
     return found && { ...found, remoteCopies: rows.filter((row) => isSentFrom(found.original, row)) };
   },
@@ -115,7 +118,7 @@ function isSentFrom({ clusterId, vmid }: Instance, row: InstanceRow): boolean {
  * Puts those rows, sorted by id, in their places; null when there is no original among them. One of a cluster that is
  * configured no longer is only taken where there is no other: it may be the same under its old id.
  */
-export function buildDistribution<Row extends LineageRow>(rows: readonly Row[]): Distribution<Row> | null {
+function buildDistribution<Row extends LineageRow>(rows: readonly Row[]): Distribution<Row> | null {
   const originals = rows.filter(({ isReplica }) => !isReplica);
   const original = originals.find(({ isClusterRemoved }) => !isClusterRemoved) ?? originals[0];
   if (!original) return null;
@@ -152,7 +155,8 @@ export const nearestTemplate = defineAggregate<NearestArguments, NearestArgument
     conditions: { isClusterRemoved: isInRemovedCluster, isOnline: isOnOnlineNode, hasNode: clusterHasNode },
     read: ({ vmid, node, clusterId, clusterIp }) => ({ vmid, node, clusterId, clusterIp }),
     needsResolver: (rows) => rows.every(({ hasNode }) => !hasNode),
-    arrange: (rows, { node }) => pickNearest(buildDistribution(preferClusterWithNode(rows))?.instances ?? [], node),
+    aggregate: (rows, { node }) =>
+      pickNearest(buildDistribution(preferClusterWithNode(rows))?.instances ?? [], node),
   },
 );
 
@@ -181,12 +185,12 @@ function rankCandidate(candidate: Candidate, node: SqlValue): number {
 }
 
 function isOnOnlineNode(row: RowRef): Sql {
-  const node = row.beside('Node');
+  const node = row.sibling('Node');
   return node.exists(all([isNodeOf(node, row), sql`${node.column('state')} = 'ONLINE'`]));
 }
 
 function clusterHasNode(row: RowRef, { node: name }: NearestArguments): Sql {
-  const node = row.beside('Node');
+  const node = row.sibling('Node');
   return node.exists(
     sql`${node.column('clusterId')} = ${row.column('clusterId')} AND ${node.column('name')} = ${name}`,
   );

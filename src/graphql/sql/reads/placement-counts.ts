@@ -5,12 +5,20 @@ import {
   StepPhase,
   TemplateState,
 } from '../../../../prisma/generated/sqlite/enums.ts';
+import {
+  computePlacementStatus,
+  hasPlacements,
+  isPlacementNode,
+  selectDecision,
+  selectLatestStep,
+  selectReplica,
+  type PlacementStatus,
+} from '../../../features/replication/index.ts';
 import { encodeColumns } from '../../../store/sql/json-codec.ts';
 import { RowRef } from '../../../store/sql/row-ref.ts';
 import { all, sql, type Sql, type SqlValue } from '../../../store/sql/sql.ts';
 import type { AggregateRead } from '../descriptors.ts';
 import { equalColumns } from '../rows.ts';
-import { computePlacementStatus, hasPlacements, isPlacementNode, selectDecision, selectLatestStep, selectReplica, type PlacementStatus } from '../../../features/replication/placement-status.ts';
 
 /** How often something is the case in a cluster, for an original on a node. */
 export interface PlacementCount {
@@ -49,7 +57,7 @@ export const placementCounts: AggregateRead<
   readonly PlacementCount[]
 > = {
   kind: 'aggregate',
-  keep: ['Template', 'Node', 'ReplicationStep/still', 'PlanVerdict'],
+  cacheModels: ['Template', 'Node', 'ReplicationStep/still', 'PlanVerdict'],
   read: ({ clusterId }) => ({ clusterId }),
   select: (scope, target) => {
     const row = new RowRef(target, 'Template', 't');
@@ -65,11 +73,11 @@ export const placementCounts: AggregateRead<
     return { clusterId, status: computePlacementStatus(known), count };
   },
   needsResolver: (groups, { clusterId }) => groups.length === 0 && typeof clusterId === 'string',
-  arrange: sumByStatus,
+  aggregate: sumByStatus,
 };
 
 function selectPlacements(original: RowRef, chosen: readonly Sql[]): Sql {
-  const node = original.beside('Node');
+  const node = original.sibling('Node');
   const place = { original, node };
   const isHome = sql`${node.column('name')} = ${original.column('node')}`;
   const replica = selectReplica(place, (one) => one.column('state'));

@@ -11,7 +11,17 @@ import {
   StepPhase,
   TemplateState,
 } from '../../../../prisma/generated/sqlite/enums.ts';
-import { computePlacementStatus, formerMemberCode, hasPlacements, isPlacementNode, noGuestsVisibleCode, selectDecision, selectLatestStep, selectReplica, type PlacementStatus } from '../../../features/replication/placement-status.ts';
+import {
+  computePlacementStatus,
+  formerMemberCode,
+  hasPlacements,
+  isPlacementNode,
+  noGuestsVisibleCode,
+  selectDecision,
+  selectLatestStep,
+  selectReplica,
+  type PlacementStatus,
+} from '../../../features/replication/index.ts';
 import { encodeColumns } from '../../../store/sql/json-codec.ts';
 import type { RowRef } from '../../../store/sql/row-ref.ts';
 import { all, join, sql, type Sql } from '../../../store/sql/sql.ts';
@@ -46,7 +56,10 @@ export interface PlacementRecords {
 }
 
 /** Works out what is the case for an original on one node of its cluster. */
-export function computePlacement(node: PlacementNode, { guest, step: last, verdict }: PlacementRecords): Placement {
+export function computePlacement(
+  node: PlacementNode,
+  { guest, step: last, verdict }: PlacementRecords,
+): Placement {
   const step = last?.phase === 'DONE' || last?.phase === 'CANCELLED' ? null : last;
   const status = computePlacementStatus({
     nodeState: node.state,
@@ -100,7 +113,11 @@ function findReason(
 }
 
 /** Other errors of a node are of a time when more was known of it: of a cluster that is not reached they stay. */
-const currentNodeErrorCodes: ReadonlySet<string> = new Set(['NODE_UNKNOWN', formerMemberCode, noGuestsVisibleCode]);
+const currentNodeErrorCodes: ReadonlySet<string> = new Set([
+  'NODE_UNKNOWN',
+  formerMemberCode,
+  noGuestsVisibleCode,
+]);
 
 function explainNode({ name, state, lastErrorCode, lastErrorMessage }: PlacementNode): Reason {
   if (state === 'OFFLINE') return { reasonCode: 'NODE_OFFLINE', reason: `the node ${name} is offline` };
@@ -128,7 +145,12 @@ const nodeSchema = z
     lastErrorCode,
     lastErrorMessage,
   }));
-const placementSchema = z.tuple([nodeSchema, guestSchema.nullable(), stepSchema.nullable(), decisionSchema.nullable()]);
+const placementSchema = z.tuple([
+  nodeSchema,
+  guestSchema.nullable(),
+  stepSchema.nullable(),
+  decisionSchema.nullable(),
+]);
 const resultSchema = z.tuple([guestSchema, z.tuple([text]), z.array(placementSchema)]);
 
 /**
@@ -160,13 +182,15 @@ function writeGuest(row: RowRef): Sql {
 }
 
 function writePlacements(original: RowRef): Sql {
-  const node = original.beside('Node');
+  const node = original.sibling('Node');
   const place = { original, node };
   const facts = writeList([
     encodeColumns(node, ['name', 'state', 'lastErrorCode', 'lastErrorMessage']),
     orNull(selectReplica(place, writeGuest)),
     orNull(
-      selectLatestStep(place, (step) => encodeColumns(step, ['id', 'phase', 'vmid', 'errorCode', 'errorMessage'])),
+      selectLatestStep(place, (step) =>
+        encodeColumns(step, ['id', 'phase', 'vmid', 'errorCode', 'errorMessage']),
+      ),
     ),
     orNull(selectDecision(place, (verdict) => encodeColumns(verdict, ['status', 'reasonCode', 'reason']))),
   ]);

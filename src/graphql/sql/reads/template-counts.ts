@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { TemplateState } from '../../../../prisma/generated/sqlite/enums.ts';
+import { compareStrings } from '../../../lib/compare.ts';
 import { encodeColumns } from '../../../store/sql/json-codec.ts';
 import { RowRef } from '../../../store/sql/row-ref.ts';
 import { all, join, sql } from '../../../store/sql/sql.ts';
 import type { AggregateRead } from '../descriptors.ts';
 import { equalColumns } from '../rows.ts';
-import { compareStrings } from '../../../lib/compare.ts';
 import { readScope, type ClusterScope } from './templates.ts';
 
 /** How many templates there are under one heading, and how much disk they take. */
@@ -53,7 +53,7 @@ const groupSchema = z.tuple([
  */
 export const templateCounts: AggregateRead<ClusterScope, ClusterScope, TemplateGroup, TemplateCounts> = {
   kind: 'aggregate',
-  keep: ['Template'],
+  cacheModels: ['Template'],
   read: readScope,
   select: (scope, target, { selects }) => {
     const row = new RowRef(target, 'Template', 't');
@@ -75,7 +75,7 @@ export const templateCounts: AggregateRead<ClusterScope, ClusterScope, TemplateG
     return { ...headed, isReplica: Boolean(isReplica), isClassTemplate: Boolean(isClassTemplate) };
   },
   needsResolver: (groups, { clusterId }) => groups.length === 0 && typeof clusterId === 'string',
-  arrange: (groups) => ({
+  aggregate: (groups) => ({
     present: groups.filter(({ state }) => state !== 'MISSING'),
     missing: groups.filter(({ state }) => state === 'MISSING'),
   }),

@@ -87,13 +87,13 @@ export const templatesByName: RowsRead<NameArguments, NameArguments> = {
 };
 
 function selectNamed({ name }: NameArguments, row: RowRef): Sql {
-  const named = row.beside('Template');
+  const named = row.sibling('Template');
   return sql`SELECT ${named.column('id')} FROM ${named.from} WHERE ${named.column('name')} = ${name}`;
 }
 
 function selectReplicas(wanted: NameArguments, row: RowRef): Sql {
-  const original = row.beside('Template');
-  const replica = original.beside('Template');
+  const original = row.sibling('Template');
+  const replica = original.sibling('Template');
   const isOriginal = [
     sql`${original.column('name')} = ${wanted.name}`,
     sql`${original.column('isReplica')} = FALSE`,

@@ -1,6 +1,10 @@
-import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
-import { resolveTemplate, type VersionInstance, type Resolution } from '../../../../src/features/families/plan/resolution.ts';
+import {
+  resolveTemplate,
+  type VersionInstance,
+  type Resolution,
+} from '../../../../src/features/families/plan/resolution.ts';
 import { readResolutionFacts } from '../../../../src/features/families/resolution-query.ts';
+import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
 import type { Laboratory } from '../../../features/replication/support/laboratory.ts';
 import type { Ledger } from './ledger.ts';
@@ -21,7 +25,7 @@ export class ResolutionAuditor {
   #until: string | undefined;
   #checking: Promise<void> | undefined;
   /** Answers that were looked at. */
-  asked = 0;
+  queried = 0;
   readonly wrong = new Set<string>();
   readonly deleted = new Set<string>();
 
@@ -31,7 +35,7 @@ export class ResolutionAuditor {
   }
 
   /** Asks if anything has changed since the last time, in the clusters or in the database. */
-  look(): Promise<void> {
+  check(): Promise<void> {
     this.#checking ??= this.#checkOnce().finally(() => {
       this.#checking = undefined;
     });
@@ -63,7 +67,7 @@ export class ResolutionAuditor {
     const asked = await this.#resolve(['latest', 'stable', ...versions]);
     const states = [before, simulator.state()];
     for (const one of asked) {
-      this.asked += 1;
+      this.queried += 1;
       const fault = this.#evaluate(one, states);
       if (fault !== undefined) this.wrong.add(`${describe(one)}: ${fault}`);
     }
@@ -75,7 +79,7 @@ export class ResolutionAuditor {
     const until = await changes.findEnd(after);
     this.#until = until;
     if (after === until) return false;
-    const changed = after === undefined ? undefined : await changes.read({ after, until, most: 1000 });
+    const changed = after === undefined ? undefined : await changes.read({ after, until, limit: 1000 });
     return changed?.some(({ kind }) => kind === 'Template') !== false;
   }
 
@@ -98,7 +102,10 @@ export class ResolutionAuditor {
   }
 
   /** What was read from the database while the clusters went on is right if it was so before or after. */
-  #evaluate({ channel, clusterId, node, answer }: ResolutionSample, states: readonly SimulatorState[]): string | undefined {
+  #evaluate(
+    { channel, clusterId, node, answer }: ResolutionSample,
+    states: readonly SimulatorState[],
+  ): string | undefined {
     const { instance, version } = answer;
     if (instance === null || version === null) return undefined;
     if (channel === 'stable' && !this.#ledger.stable.has(version)) return `nobody promoted ${version}`;

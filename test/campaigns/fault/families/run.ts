@@ -1,13 +1,20 @@
-import { createFamilyReconciler, type FamilyReconciler } from '../../../../src/features/families/reconciler.ts';
+import {
+  createFamilyReconciler,
+  type FamilyReconciler,
+} from '../../../../src/features/families/reconciler.ts';
 import { cloneLinked, linkedVmid } from '../../../features/replication/support/clone-linked.ts';
-import { createLaboratory, type Laboratory, type LabServer } from '../../../features/replication/support/laboratory.ts';
+import {
+  createLaboratory,
+  type Laboratory,
+  type LabServer,
+} from '../../../features/replication/support/laboratory.ts';
 import type { KillPoint } from '../../../features/replication/support/life.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import { emptyViolations, findUntrackedGuests, isClean } from '../support/audit.ts';
 import type { FaultRunResult } from '../support/run-in-process.ts';
-import { ResolutionAuditor } from './resolution-audit.ts';
 import { isRemovable, readDeletion, type Deletion } from './deletions.ts';
 import { Ledger } from './ledger.ts';
+import { ResolutionAuditor } from './resolution-audit.ts';
 import { SimulatedUsers } from './users.ts';
 import { submitWeeklyRequests } from './weekly-requests.ts';
 import { buildFamilyWorld, weeks as allWeeks } from './world.ts';
@@ -27,7 +34,12 @@ const linked = { from: 4, until: 10 } as const;
 const weekMs = 7 * 24 * 60 * 60 * 1000;
 
 /** A quarter of weekly builds: each week a server is killed and another one succeeds it, and every answer is looked at. */
-export async function runFamilies({ seed, killAt, weeks = allWeeks, observe }: FamilyRun): Promise<FaultRunResult> {
+export async function runFamilies({
+  seed,
+  killAt,
+  weeks = allWeeks,
+  observe,
+}: FamilyRun): Promise<FaultRunResult> {
   const random = createRandom(seed);
   const ledger = new Ledger();
   const keepers = new Map<LabServer, FamilyReconciler>();
@@ -41,7 +53,7 @@ export async function runFamilies({ seed, killAt, weeks = allWeeks, observe }: F
     if (life) life.pending += 1;
     for (const deletion of deletions.splice(0))
       if (await isRemovable(deletion, laboratory, ledger)) ledger.release(deletion);
-    await answers.look();
+    await answers.check();
     if (life) life.pending -= 1;
   };
   const laboratory = await createLaboratory({
@@ -103,7 +115,7 @@ export async function runFamilies({ seed, killAt, weeks = allWeeks, observe }: F
     await people.switchOn();
     // Two more without faults: what was retired at the end of the one goes in the other.
     for (let rest = 0; rest < 2; rest += 1) await live();
-    people.told.push(`${ledger.removedOriginals} originals were given up`);
+    people.history.push(`${ledger.removedOriginals} originals were given up`);
     books.wrongAnswers.push(...answers.wrong, ...(await answers.findMissing(['latest', 'stable'])));
     books.foreignDeleted.push(...answers.deleted);
     books.lost.push(...(await findLost(laboratory)), ...troubles);
@@ -111,7 +123,7 @@ export async function runFamilies({ seed, killAt, weeks = allWeeks, observe }: F
       books,
       clean: isClean(books),
       repeated: 0,
-      troubles: people.told,
+      troubles: people.history,
       passes: 1,
       died: lives.map(({ life }) => (life.killed ? (life.points.at(-1) ?? '') : 'not killed')),
       points: lives.flatMap(({ life }) => life.points),
@@ -123,14 +135,17 @@ export async function runFamilies({ seed, killAt, weeks = allWeeks, observe }: F
 }
 
 /** As the product's own workshop does it. */
-function startFamilyReconciler({ store, clock, replicator, life }: LabServer, troubles: string[]): FamilyReconciler {
+function startFamilyReconciler(
+  { store, clock, replicator, life }: LabServer,
+  troubles: string[],
+): FamilyReconciler {
   const error = ({ err }: { err?: unknown }) => {
     if (!life.killed) troubles.push(`families could not be written down: ${String(err)}`);
   };
   const keeper = createFamilyReconciler({ store, clock, logger: { error } });
-  replicator.events.on('scan', keeper.nudge);
+  replicator.events.on('scan', keeper.trigger);
   replicator.events.on('run', ({ status }) => {
-    if (status === 'FINISHED') keeper.nudge();
+    if (status === 'FINISHED') keeper.trigger();
   });
   return keeper;
 }

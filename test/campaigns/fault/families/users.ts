@@ -15,7 +15,7 @@ export class SimulatedUsers {
   readonly #options: SimulatedUsersOptions;
   #stamps = 0;
   /** What they did, in words. */
-  readonly told: string[] = [];
+  readonly history: string[] = [];
 
   constructor(options: SimulatedUsersOptions) {
     this.#options = options;
@@ -32,7 +32,7 @@ export class SimulatedUsers {
       if (nodes.length > 2 && random() < 0.4) {
         const node = this.#pick(nodes);
         await simulator.control({ do: 'fault-on', cluster, fault: { kind: 'node-off', node } });
-        this.told.push(`week ${week}: ${node} of ${cluster} is off`);
+        this.history.push(`week ${week}: ${node} of ${cluster} is off`);
       }
     }
   }
@@ -80,7 +80,7 @@ export class SimulatedUsers {
     await simulator.control(writeBuild(made, now()));
     ledger.builds.push(made);
     ledger.change(made);
-    this.told.push(`${made.stamp}: ${build.version} as ${build.clusterId}/${build.vmid}`);
+    this.history.push(`${made.stamp}: ${build.version} as ${build.clusterId}/${build.vmid}`);
   }
 
   async #remove(build: Build): Promise<void> {
@@ -92,7 +92,7 @@ export class SimulatedUsers {
       await simulator.control({ do: 'remove-guest', cluster, vmid });
     ledger.builds = ledger.builds.filter((one) => one !== build);
     ledger.change(build);
-    this.told.push(`${build.stamp} is removed`);
+    this.history.push(`${build.stamp} is removed`);
   }
 
   #pick<Item>(list: readonly [Item, ...Item[]]): Item {

@@ -1,7 +1,14 @@
 import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
 import type { ClusterState, GuestState, SimulatorState } from '../../../../src/simulator/state.ts';
 import type { Store } from '../../../../src/store/store.ts';
-import { emptyViolations, findLostOriginals, findOrphanedVolumes, findUntrackedGuests, isManaged, type Violations } from '../support/audit.ts';
+import {
+  emptyViolations,
+  findLostOriginals,
+  findOrphanedVolumes,
+  findUntrackedGuests,
+  isManaged,
+  type Violations,
+} from '../support/audit.ts';
 import { readAdvice } from './advice.ts';
 
 export interface LinkAudit {

@@ -1,6 +1,6 @@
+import type { FaultInput } from '../../../../src/simulator/faults.ts';
 import type { LabServer } from '../../../features/replication/support/laboratory.ts';
 import type { KillPoint } from '../../../features/replication/support/life.ts';
-import type { FaultInput } from '../../../../src/simulator/faults.ts';
 
 /** Where and by what a transfer breaks, once. */
 export type Break = Pick<Extract<FaultInput, { kind: 'transfer-breaks' }>, 'at' | 'by'>;

@@ -1,10 +1,14 @@
 import type { Transport } from '../../../../src/proxmox/http/transport.ts';
 import { northToSouth } from '../../../features/links/support/two-sites.ts';
-import { createLaboratory, type Laboratory, type LabServer } from '../../../features/replication/support/laboratory.ts';
+import {
+  createLaboratory,
+  type Laboratory,
+  type LabServer,
+} from '../../../features/replication/support/laboratory.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import { isClean } from '../support/audit.ts';
-import { noticeMs, waitForTasks, type FaultRunResult } from '../support/run-in-process.ts';
 import { createFaultInjector, injectedErrors, type FaultInjector } from '../support/injector.ts';
+import { noticeMs, waitForTasks, type FaultRunResult } from '../support/run-in-process.ts';
 import { followLinkAdvice } from './advice.ts';
 import { auditLinks, findUnreported } from './audit-links.ts';
 import type { LinkRun } from './link-run.ts';
@@ -47,7 +51,12 @@ export async function runLinks(run: LinkRun): Promise<FaultRunResult> {
       // Links connect anew for each look.
       if (isPeace) return transport;
       const made = ['north', 'south'].map((cluster) =>
-        createFaultInjector({ ...run, random, cluster, control: (step) => laboratory.simulator.control(step) }),
+        createFaultInjector({
+          ...run,
+          random,
+          cluster,
+          control: (step) => laboratory.simulator.control(step),
+        }),
       );
       spoilers.push(...made);
       return injectIntoBoth(made, transport);

@@ -7,27 +7,32 @@ import { audit, isClean } from '../support/audit.ts';
 export interface ConvergenceContext {
   store: Store;
   before: SimulatorState;
-  look(): SimulatorState;
+  readState(): SimulatorState;
   /** Asks a server that lives for all that is missing. */
-  ask(): void;
+  submit(): void;
 }
 
 /** Real milliseconds without any step forward, after which nothing more is expected. A busy machine is slow, not stuck. */
 const stuckMs = 60_000;
 
 /** Waits until nothing is left to be done and all is as it should be. @returns what is not, in words. */
-export async function waitForConvergence({ store, before, look, ask }: ConvergenceContext): Promise<string[]> {
+export async function waitForConvergence({
+  store,
+  before,
+  readState,
+  submit,
+}: ConvergenceContext): Promise<string[]> {
   let [seen, movedAt] = ['', Date.now()];
   for (let turn = 1; ; turn += 1) {
     const now = await describeWork(store);
     if (now !== seen) [seen, movedAt] = [now, Date.now()];
-    const after = look();
+    const after = readState();
     const isBusy =
       !now.endsWith('[]') ||
       after.clusters.some(({ tasks }) => tasks.some(({ status }) => status === 'running'));
     const faults = isBusy ? [`not finished: ${now}`] : await findViolations({ store, before, after });
     if (faults.length === 0 || Date.now() - movedAt > stuckMs) return faults;
-    if (!isBusy && turn % 10 === 0) ask();
+    if (!isBusy && turn % 10 === 0) submit();
     await delay(200);
   }
 }

@@ -20,9 +20,9 @@ export interface Victim {
 
 export interface DisruptionContext {
   readonly store: Store;
-  readonly witness: WriteMonitor;
+  readonly monitor: WriteMonitor;
   readonly clock: Clock;
-  readonly roads: readonly TcpProxy[];
+  readonly proxies: readonly TcpProxy[];
   /** Ends PostgreSQL; the answer starts it again. */
   pausePostgres(): Promise<() => Promise<void>>;
 }
@@ -36,15 +36,15 @@ export async function disrupt(
   fate: Disruption,
   surroundings: DisruptionContext,
 ): Promise<number[]> {
-  const { store, witness, clock, roads } = surroundings;
-  if (fate === 'CUT') await witness.cutConnections(name);
+  const { store, monitor, clock, proxies } = surroundings;
+  if (fate === 'CUT') await monitor.cutConnections(name);
   if (fate === 'RESTART') await restart(surroundings);
   if (fate === 'DEAF')
     for (let count = 0; count < 40; count += 1) {
-      await witness.cutListening();
+      await monitor.cutListening();
       await delay(100);
     }
-  if (fate === 'ADDRESS') await Promise.all(roads.map((road) => road.die()));
+  if (fate === 'ADDRESS') await Promise.all(proxies.map((road) => road.die()));
   if (fate !== 'SIGKILL' && fate !== 'SIGSTOP' && fate !== 'SIGTERM') return [];
   child.kill(fate);
   const takeovers = await watchTakeovers({ name, struckAt: clock.now() }, { store, clock });

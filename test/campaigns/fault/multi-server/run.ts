@@ -10,8 +10,8 @@ import { buildWorld } from '../../../features/replication/support/small-world.ts
 import { startPostgres } from '../../../support/postgres.ts';
 import { createScaledClock } from '../../../support/scaled-clock.ts';
 import { countDuplicates, waitForConvergence } from './convergence.ts';
-import type { ServerOptions } from './server.ts';
 import { disruptions, disrupt, type DisruptionContext, type Victim } from './disruptions.ts';
+import type { ServerOptions } from './server.ts';
 import { startTcpProxy } from './tcp-proxy.ts';
 import { watchWrites } from './write-monitor.ts';
 
@@ -20,11 +20,16 @@ export interface MultiServerOptions {
   readonly servers: number;
   readonly seed: number;
   /** Told of what went wrong. */
-  readonly tell: (line: string) => void;
+  readonly log: (line: string) => void;
 }
 
 /** Lets several servers work on one PostgreSQL, again and again. Answers one line, and whether all went well. */
-export async function runMultiServerCampaign({ runs, servers, seed, tell }: MultiServerOptions): Promise<[string, boolean]> {
+export async function runMultiServerCampaign({
+  runs,
+  servers,
+  seed,
+  log,
+}: MultiServerOptions): Promise<[string, boolean]> {
   const postgres = await startPostgres();
   const reports: MultiServerReport[] = [];
   try {
@@ -39,9 +44,9 @@ export async function runMultiServerCampaign({ runs, servers, seed, tell }: Mult
       reports.push(report);
       const { story, converged, doubles, stale, takeovers, faults } = report;
       const longest = Math.max(0, ...takeovers).toFixed(1);
-      tell(`run ${run}: ${story}, ${takeovers.length} runs taken over, the last after ${longest} s`);
+      log(`run ${run}: ${story}, ${takeovers.length} runs taken over, the last after ${longest} s`);
       if (!converged || doubles > 0 || stale.length > 0)
-        tell(`FAILED run ${run}: ${doubles} doubles; ${[...stale, ...faults].join('; ')}`);
+        log(`FAILED run ${run}: ${doubles} doubles; ${[...stale, ...faults].join('; ')}`);
     }
   } finally {
     await postgres.stop();
@@ -92,23 +97,23 @@ const struckWithinMs = 3_000;
 const program = join(import.meta.dirname, 'server.ts');
 
 /** Several servers on one database replicate what is missing on all clusters; one of them, or what they need, is struck meanwhile. */
-export async function runMultiServer(run: MultiServerRun): Promise<MultiServerReport> {
+async function runMultiServer(run: MultiServerRun): Promise<MultiServerReport> {
   const { databaseUrl, servers: count, seed, pausePostgres } = run;
   const random = createRandom(seed);
   const fate = disruptions[seed % disruptions.length] ?? 'SIGKILL';
   const clock = createScaledClock(speed);
   const { simulator, addresses, close } = await startSimulator({ world: buildClusters(), clock, random });
   const ports = addresses.map(({ port }) => port);
-  const roads = fate === 'ADDRESS' ? await Promise.all(ports.map(startTcpProxy)) : [];
+  const proxies = fate === 'ADDRESS' ? await Promise.all(ports.map(startTcpProxy)) : [];
   const clusters = ports.map((port, index) => {
     const place = { clusterId: `lab${index}`, host: '127.0.0.1' };
-    const road = roads[index];
+    const road = proxies[index];
     return road
       ? { ...place, port: road.port, alternatives: [{ host: place.host, port }] }
       : { ...place, port };
   });
   const store = await openStore({ url: databaseUrl });
-  const witness = await watchWrites(databaseUrl);
+  const monitor = await watchWrites(databaseUrl);
   await store.prisma.cluster.createMany({
     data: clusters.map(({ clusterId: id, host, port }) => ({ id, name: id, host, port })),
   });
@@ -123,19 +128,24 @@ export async function runMultiServer(run: MultiServerRun): Promise<MultiServerRe
     const [victim, other] = choose(servers, random);
     await waitUntilWorking(store, victim.name);
     await delay(random() * struckWithinMs);
-    const takeovers = await disrupt(victim, fate, { store, witness, clock, roads, pausePostgres });
-    const look = () => simulator.state();
-    const rest = await waitForConvergence({ store, before, look, ask: () => other.child.send('ask') });
+    const takeovers = await disrupt(victim, fate, { store, monitor, clock, proxies, pausePostgres });
+    const readState = () => simulator.state();
+    const rest = await waitForConvergence({
+      store,
+      before,
+      readState,
+      submit: () => other.child.send('ask'),
+    });
     const crashed = servers
       .filter(({ child }) => (child.exitCode ?? 0) > 0)
       .map(({ name }) => `${name} crashed`);
     const faults = [...rest, ...crashed];
     const doubles = countDuplicates(before, simulator.state());
-    const [stale, story] = [await witness.readStale(), `${fate} (${victim.name})`];
+    const [stale, story] = [await monitor.readStale(), `${fate} (${victim.name})`];
     return { story, converged: faults.length === 0, doubles, stale, takeovers, faults };
   } finally {
     await Promise.all(servers.map(({ child }) => end(child)));
-    await Promise.all([witness.close(), store.close(), ...roads.map((road) => road.die())]);
+    await Promise.all([monitor.close(), store.close(), ...proxies.map((road) => road.die())]);
     await close();
   }
 }

@@ -4,13 +4,13 @@
  */
 import { once } from 'node:events';
 import { z } from 'zod';
+import { createJobServices } from '../../../../src/app/job-services.ts';
 import { createProxmoxClient } from '../../../../src/proxmox/client.ts';
 import { openStore } from '../../../../src/store/store.ts';
 import { silentLogger } from '../../../features/replication/support/laboratory.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import { password, user } from '../../../features/replication/support/small-world.ts';
 import { createScaledClock } from '../../../support/scaled-clock.ts';
-import { createJobServices } from '../../../../src/app/job-services.ts';
 
 const optionsSchema = z.object({
   /** Its name in leases and for PostgreSQL. No process is named, so that its death is only known by its silence. */

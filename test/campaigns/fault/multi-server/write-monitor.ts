@@ -1,6 +1,6 @@
 import pg from 'pg';
-import { heartbeatQuery } from '../../../../src/store/postgresql/listener.ts';
 import { z } from 'zod';
+import { heartbeatQuery } from '../../../../src/store/postgresql/listener.ts';
 
 /**
  * Lets PostgreSQL itself note each write of a step that comes from a server without the lease of the cluster, and each scan

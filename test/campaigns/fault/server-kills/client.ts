@@ -22,13 +22,21 @@ export interface Client {
   /** Sends a mutation that is called done only when its answer has come. @throws when it has not, or refuses it. */
   write(write: Write): Promise<Payload>;
   /** A mutation whose answer says which thing there is from now on. */
-  ask(write: Pick<Write, 'mutation' | 'input' | 'fields'>): Promise<Payload>;
-  readonly book: AckTracker;
+  mutate(write: Pick<Write, 'mutation' | 'input' | 'fields'>): Promise<Payload>;
+  readonly tracker: AckTracker;
 }
 
 /** Connects to a server; `token` is an administrator's. */
-export function connectClient({ url, token, book }: { url: string; token: string; book: AckTracker }): Client {
-  const ask: Client['ask'] = async ({ mutation, input, fields = '' }) => {
+export function connectClient({
+  url,
+  token,
+  book: tracker,
+}: {
+  url: string;
+  token: string;
+  book: AckTracker;
+}): Client {
+  const mutate: Client['mutate'] = async ({ mutation, input, fields = '' }) => {
     const type = `${mutation.charAt(0).toUpperCase()}${mutation.slice(1)}Input!`;
     const query = `mutation ($input: ${type}) { ${mutation}(input: $input) { userErrors { code message } ${fields} } }`;
     const response = await fetch(`${url}/graphql`, {
@@ -42,12 +50,12 @@ export function connectClient({ url, token, book }: { url: string; token: string
     return answer;
   };
   return {
-    book,
-    ask,
+    tracker,
+    mutate,
     write: async ({ thing, state, ...asked }) => {
-      book.send(thing, state);
-      const payload = await ask(asked);
-      book.acknowledge(thing, state);
+      tracker.send(thing, state);
+      const payload = await mutate(asked);
+      tracker.acknowledge(thing, state);
       return payload;
     },
   };

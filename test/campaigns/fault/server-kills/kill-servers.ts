@@ -13,7 +13,7 @@ export interface KillOptions {
   /** How many servers get SIGKILL while clients write. */
   readonly kills: number;
   readonly random: Random;
-  readonly tell?: (line: string) => void;
+  readonly log?: (line: string) => void;
 }
 
 /** What became of the store. */
@@ -39,7 +39,7 @@ const interruptedStarts = { share: 0.1, withinMs: 3000 };
  * Starts the server as users do, on a SQLite file and a simulated cluster whose templates it replicates, lets five
  * clients write and kills it at any moment, again and again. The next one has to have all that clients were told is done.
  */
-export async function killServers({ kills, random, tell }: KillOptions): Promise<KillReport> {
+export async function killServers({ kills, random, log }: KillOptions): Promise<KillReport> {
   const place = createTempFolder();
   const simulator = await startSimulated(place.folder);
   const book = new AckTracker();
@@ -86,8 +86,8 @@ export async function killServers({ kills, random, tell }: KillOptions): Promise
     if (damages.length === 0 && report.kills > 0) report.integrity += 1;
     report.lost.push(...lost);
     report.copies = copies;
-    for (const line of [...damages, ...lost]) tell?.(`after kill ${report.kills}: ${line}`);
-    if (report.kills > 0 && report.kills % 10 === 0) tell?.(`${report.kills} servers killed`);
+    for (const line of [...damages, ...lost]) log?.(`after kill ${report.kills}: ${line}`);
+    if (report.kills > 0 && report.kills % 10 === 0) log?.(`${report.kills} servers killed`);
   }
 }
 
@@ -95,7 +95,7 @@ export async function killServers({ kills, random, tell }: KillOptions): Promise
 async function prepare(folder: string, book: AckTracker): Promise<void> {
   const { hub, url } = await startServer(folder);
   try {
-    await connectClient({ url, token, book }).ask({ mutation: 'scanCluster', input: { clusterId } });
+    await connectClient({ url, token, book }).mutate({ mutation: 'scanCluster', input: { clusterId } });
   } finally {
     await end(hub, 'SIGTERM');
   }
@@ -119,9 +119,9 @@ async function writeUntilKilled(client: Client, { hub, life, random }: Life): Pr
     }
   };
   const writing = Promise.all(writers.map(writeOn));
-  const last = client.book.acknowledged + Math.floor(random() * maxLifetime.writes);
+  const last = client.tracker.acknowledged + Math.floor(random() * maxLifetime.writes);
   const enough = async (): Promise<void> => {
-    while (!killed.aborted && client.book.acknowledged < last) await delay(5);
+    while (!killed.aborted && client.tracker.acknowledged < last) await delay(5);
     await delay(random() * maxLifetime.thenMs);
   };
   try {

@@ -8,7 +8,13 @@ export type Writer = (client: Client, name: string) => Promise<void>;
 const numbered = z.object({ databaseId: z.int() });
 
 /** A client for each: they write at the same time, each about things of its own. */
-export const writers: readonly Writer[] = [writeToken, writeWebhook, changePolicy, writeClass, controlReplication];
+export const writers: readonly Writer[] = [
+  writeToken,
+  writeWebhook,
+  changePolicy,
+  writeClass,
+  controlReplication,
+];
 
 async function writeToken(client: Client, name: string): Promise<void> {
   const thing = `token ${name}`;
@@ -51,8 +57,8 @@ async function controlReplication(client: Client): Promise<void> {
   await client.write({ ...common, state: 'RUNNING', mutation: 'resumeReplication' });
   const asked = { mutation: 'replicate', input: { clusterId }, fields: 'run { databaseId }' };
   for (let turn = 0; turn < 20; turn += 1) {
-    const id = readNumber(await client.ask(asked), 'run');
-    client.book.acknowledge(`run ${id}`, 'THERE');
+    const id = readNumber(await client.mutate(asked), 'run');
+    client.tracker.acknowledge(`run ${id}`, 'THERE');
   }
 }
 

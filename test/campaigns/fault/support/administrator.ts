@@ -1,5 +1,5 @@
-import type { SimulatorState } from '../../../../src/simulator/state.ts';
 import type { ControlStepInput } from '../../../../src/simulator/control/schema.ts';
+import type { SimulatorState } from '../../../../src/simulator/state.ts';
 import type { Store } from '../../../../src/store/store.ts';
 
 export interface Administration {

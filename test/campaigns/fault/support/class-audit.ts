@@ -2,7 +2,14 @@ import type { ClassRow, MachineRow } from '../../../../src/features/classes/mode
 import { parseMarker, type Marker } from '../../../../src/inventory/lineage/marker.ts';
 import type { ClusterState, GuestState } from '../../../../src/simulator/state.ts';
 import type { Store } from '../../../../src/store/store.ts';
-import { findLostOriginals, findOrphanedVolumes, findUntrackedGuests, isManaged, type Audit, type Violations } from './audit.ts';
+import {
+  findLostOriginals,
+  findOrphanedVolumes,
+  findUntrackedGuests,
+  isManaged,
+  type Audit,
+  type Violations,
+} from './audit.ts';
 
 interface Marked extends GuestState {
   marker: Marker;

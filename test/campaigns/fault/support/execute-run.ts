@@ -1,5 +1,5 @@
-import { runLinks } from '../links/run-links.ts';
 import { runFamilies } from '../families/run.ts';
+import { runLinks } from '../links/run-links.ts';
 import { findScenario } from '../scenarios.ts';
 import { emptyViolations } from './audit.ts';
 import type { PlannedRun } from './plan-runs.ts';
@@ -19,14 +19,24 @@ export async function executePlannedRun(run: PlannedRun): Promise<RunReport> {
     if (run.kind === 'process') return toReport(await runProcess(run));
     if (run.kind === 'in-process') {
       const { scenario } = run;
-      return await retryUntilKilled(run, (seed) => runInProcess({ ...run, seed, scenario: findScenario(scenario) }));
+      return await retryUntilKilled(run, (seed) =>
+        runInProcess({ ...run, seed, scenario: findScenario(scenario) }),
+      );
     }
     if (run.kind === 'links') return await retryUntilKilled(run, (seed) => runLinks({ ...run, seed }));
     if (run.kind === 'quarter') return toReport(await runFamilies(run));
     return toReport(await runTwoServers({ seed: run.seed, scenario: findScenario(run.scenario) }));
   } catch (error) {
     const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    return { books: emptyViolations(), clean: false, repeated: 0, troubles: [], passes: 0, died: [], error: text };
+    return {
+      books: emptyViolations(),
+      clean: false,
+      repeated: 0,
+      troubles: [],
+      passes: 0,
+      died: [],
+      error: text,
+    };
   }
 }
 

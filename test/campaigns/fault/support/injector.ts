@@ -1,6 +1,11 @@
-import { TransportError, type Transport, type TransportRequest, type TransportResponse } from '../../../../src/proxmox/http/transport.ts';
-import type { ControlStepInput } from '../../../../src/simulator/control/schema.ts';
 import type { Random } from '../../../../src/lib/clock.ts';
+import {
+  TransportError,
+  type Transport,
+  type TransportRequest,
+  type TransportResponse,
+} from '../../../../src/proxmox/http/transport.ts';
+import type { ControlStepInput } from '../../../../src/simulator/control/schema.ts';
 
 export interface FaultInjectorOptions {
   random: Random;
@@ -35,7 +40,14 @@ export const injectedErrors = [
 type Fault = (request: TransportRequest, next: Transport) => Promise<TransportResponse>;
 
 /** Makes a share of the answers faulty, before or after the work was done. */
-export function createFaultInjector({ random, share, cluster, control, trace, onStrike }: FaultInjectorOptions): FaultInjector {
+export function createFaultInjector({
+  random,
+  share,
+  cluster,
+  control,
+  trace,
+  onStrike,
+}: FaultInjectorOptions): FaultInjector {
   const counts = new Map<string, number>();
   let stopped = false;
   return {
@@ -98,7 +110,10 @@ const taskTypes: readonly (readonly [RegExp, string])[] = [
 interface TaskFaultOptions extends Pick<FaultInjectorOptions, 'cluster' | 'control' | 'random'> {}
 
 /** Faults of the task that a request begins: it fails before or after its work, is killed, or its id is taken. */
-function listTaskFaults({ method, path }: TransportRequest, options: TaskFaultOptions): Record<string, Fault> {
+function listTaskFaults(
+  { method, path }: TransportRequest,
+  options: TaskFaultOptions,
+): Record<string, Fault> {
   const { cluster, control, random } = options;
   const type = method === 'DELETE' ? 'qmdestroy' : taskTypes.find(([pattern]) => pattern.test(path))?.[1];
   if (type === undefined || method === 'GET') return {};

@@ -31,7 +31,7 @@ export class InterferenceInjector {
   #left: number;
   #interference: Interference | undefined;
   /** What was done, in words. */
-  readonly told: string[] = [];
+  readonly history: string[] = [];
 
   constructor(options: InterferenceOptions) {
     const { random, share } = options;
@@ -43,13 +43,13 @@ export class InterferenceInjector {
   }
 
   /** Whether something is still to be undone. */
-  get stands(): boolean {
+  get isActive(): boolean {
     return this.#interference !== undefined;
   }
 
   /** Whether one kept copies of the original on its node: what was placed meanwhile is not moved. */
   get wasConfined(): boolean {
-    return this.told.some((name) => confining.has(name));
+    return this.history.some((name) => confining.has(name));
   }
 
   /** Called before the first request, and with each one. */
@@ -63,7 +63,7 @@ export class InterferenceInjector {
     const definition = simulator.snapshot().clusters.find(({ id }) => id === cluster);
     this.#interference = state && definition && pickInterference({ cluster: state, definition, random });
     if (!this.#interference) return;
-    this.told.push(this.#interference.name);
+    this.history.push(this.#interference.name);
     onChange();
     await this.#execute(this.#interference.begin);
   }
@@ -109,7 +109,7 @@ export interface Situation {
 }
 
 /** One of the troubles that are possible now; undefined when none is. */
-export function pickInterference(situation: Situation): Interference | undefined {
+function pickInterference(situation: Situation): Interference | undefined {
   const possible = Object.entries(kinds).flatMap(([name, make]) => {
     const steps = make(situation);
     return steps === undefined ? [] : [{ name, ...steps }];
@@ -118,7 +118,7 @@ export function pickInterference(situation: Situation): Interference | undefined
 }
 
 /** Troubles with which a guest may be cloned, and not moved to another node. */
-export const confining: ReadonlySet<string> = new Set(['serial device', 'mapped device']);
+const confining: ReadonlySet<string> = new Set(['serial device', 'mapped device']);
 
 type Steps = Omit<Interference, 'name'>;
 
@@ -140,7 +140,10 @@ function changeOriginal({ cluster, random }: Situation, key: string, value: stri
   return chosen && changeConfig(chosen, { [key]: value });
 }
 
-function changeManagedGuest({ cluster, random }: Situation, config: Record<string, string>): Steps | undefined {
+function changeManagedGuest(
+  { cluster, random }: Situation,
+  config: Record<string, string>,
+): Steps | undefined {
   const chosen = pick(cluster.guests.filter(isManaged), random);
   return chosen && changeConfig(chosen, config);
 }

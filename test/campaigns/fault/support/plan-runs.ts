@@ -1,7 +1,7 @@
 import type { KillPoint } from '../../../features/replication/support/life.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
-import { findScenario } from '../scenarios.ts';
 import type { LinkRun } from '../links/link-run.ts';
+import { findScenario } from '../scenarios.ts';
 import { runInProcess } from './run-in-process.ts';
 import { sampleEvenly } from './sampling.ts';
 

@@ -9,10 +9,10 @@ import { createRandom } from '../../../features/replication/support/random.ts';
 import { clusterId } from '../../../features/replication/support/small-world.ts';
 import { followAdvice } from './administrator.ts';
 import { isClean, type Audit, type Violations } from './audit.ts';
-import type { Scenario } from './scenario.ts';
 import { CopyTracker } from './copy-tracker.ts';
 import { createFaultInjector } from './injector.ts';
 import { InterferenceInjector } from './interference.ts';
+import type { Scenario } from './scenario.ts';
 
 export interface FaultRun {
   scenario: Scenario;
@@ -97,8 +97,8 @@ export async function runInProcess(options: FaultRun): Promise<FaultRunResult> {
     let books = await check();
     let passes = 1;
     await passOn();
-    for (; (troubles.stands || !isClean(books)) && passes < maxRounds; passes += 1) {
-      await laboratory.drive(scenario.ask(last, laboratory));
+    for (; (troubles.isActive || !isClean(books)) && passes < maxRounds; passes += 1) {
+      await laboratory.drive(scenario.submit(last, laboratory));
       books = await check();
       await passOn();
     }
@@ -108,7 +108,7 @@ export async function runInProcess(options: FaultRun): Promise<FaultRunResult> {
       books,
       clean: isClean(books) && book.repeated === 0,
       repeated: book.repeated,
-      troubles: troubles.told,
+      troubles: troubles.history,
       passes,
       died,
       points: lives[0]?.life.points ?? [],
@@ -130,7 +130,7 @@ async function runUntilKilled(
     servers.push(server);
     await laboratory.settle(server);
     if (!server.life.killed)
-      await laboratory.drive(scenario.ask(server, laboratory), () => server.life.killed);
+      await laboratory.drive(scenario.submit(server, laboratory), () => server.life.killed);
     if (!server.life.killed) await laboratory.drive(server.replicator.stop(), () => server.life.killed);
     onDeath();
   }

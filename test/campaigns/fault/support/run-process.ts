@@ -8,14 +8,14 @@ import { startSimulator } from '../../../../src/simulator/simulator.ts';
 import { openStore } from '../../../../src/store/store.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import { clusterId } from '../../../features/replication/support/small-world.ts';
+import { createScaledClock } from '../../../support/scaled-clock.ts';
 import { findScenario } from '../scenarios.ts';
 import type { ServerMessage, ServerProcessOptions } from '../server-process.ts';
 import { followAdvice } from './administrator.ts';
 import { isClean } from './audit.ts';
 import { CopyTracker } from './copy-tracker.ts';
-import { createScaledClock } from '../../../support/scaled-clock.ts';
-import { noticeMs, interferenceSeed, interferenceShare, type FaultRunResult } from './run-in-process.ts';
 import { InterferenceInjector } from './interference.ts';
+import { noticeMs, interferenceSeed, interferenceShare, type FaultRunResult } from './run-in-process.ts';
 
 export interface ProcessRun {
   scenario: string;
@@ -32,7 +32,12 @@ const roundTimeoutMs = 120_000;
 const program = join(import.meta.dirname, '..', 'server-process.ts');
 
 /** One run over HTTPS: a server in a process of its own gets SIGKILL, another one is started and left alone. */
-export async function runProcess({ scenario: name, seed, share, killAfterMs }: ProcessRun): Promise<FaultRunResult> {
+export async function runProcess({
+  scenario: name,
+  seed,
+  share,
+  killAfterMs,
+}: ProcessRun): Promise<FaultRunResult> {
   const scenario = findScenario(name);
   const clock = createScaledClock(speed);
   const book = new CopyTracker(() => simulator.state());
@@ -89,7 +94,7 @@ export async function runProcess({ scenario: name, seed, share, killAfterMs }: P
       if (await troubles.passed()) await clock.sleep(noticeMs);
     };
     await passOn();
-    for (; (troubles.stands || !isClean(books)) && passes < maxRounds; passes += 1) {
+    for (; (troubles.isActive || !isClean(books)) && passes < maxRounds; passes += 1) {
       last.send('ask');
       await settled(last);
       books = await check();
@@ -100,7 +105,7 @@ export async function runProcess({ scenario: name, seed, share, killAfterMs }: P
     await ended;
     const { repeated } = book;
     const clean = isClean(books) && repeated === 0;
-    const said = { died: [died], troubles: troubles.told, points: [], faults: new Map() };
+    const said = { died: [died], troubles: troubles.history, points: [], faults: new Map() };
     return { books, clean, repeated, passes, ...said };
   } finally {
     await store.close();

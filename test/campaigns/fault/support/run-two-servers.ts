@@ -1,8 +1,8 @@
-import { createLaboratory } from '../../../features/replication/support/laboratory.ts';
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
+import { createLaboratory } from '../../../features/replication/support/laboratory.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
-import type { FaultRunResult } from './run-in-process.ts';
 import { isClean } from './audit.ts';
+import type { FaultRunResult } from './run-in-process.ts';
 import type { Scenario } from './scenario.ts';
 
 export interface TwoServersRun {

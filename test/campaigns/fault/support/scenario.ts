@@ -1,5 +1,5 @@
-import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import type { Random } from '../../../../src/lib/clock.ts';
+import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import type { LabServer } from '../../../features/replication/support/laboratory.ts';
 import type { Audit, Violations } from './audit.ts';
 
@@ -9,7 +9,7 @@ export interface Scenario {
   world: WorldInput;
   policy?: unknown;
   /** Asks a server for what is still missing, and waits for it; called for each server and again in each pass. */
-  ask(server: LabServer, chance: { random: Random }): Promise<void>;
+  submit(server: LabServer, chance: { random: Random }): Promise<void>;
   /** Holds the simulator's books against what was to be. */
   audit(audit: Audit): Promise<Violations>;
 }

@@ -92,7 +92,10 @@ function sendBroken({ query, variables }: GeneratedOperation, choice: Choice): F
 
 function sendWrongVariables({ query, variables }: GeneratedOperation, choice: Choice): FuzzRequest {
   const wrong = Object.fromEntries(
-    [...Object.keys(variables), generateUnusualString(choice)].map((name) => [name, generateInvalidValue(choice)]),
+    [...Object.keys(variables), generateUnusualString(choice)].map((name) => [
+      name,
+      generateInvalidValue(choice),
+    ]),
   );
   const body = { query, variables: choice.chance(0.8) ? wrong : generateInvalidValue(choice) };
   return post(JSON.stringify(body), { accept: pickAccept(choice) });
@@ -109,9 +112,13 @@ const contentTypes = [
 function sendWrongBody(choice: Choice): FuzzRequest {
   const bodies: (() => string | Buffer)[] = [
     () => JSON.stringify(generateInvalidValue(choice)),
-    () => JSON.stringify({ query: generateInvalidValue(choice), operationName: generateInvalidValue(choice) }),
+    () =>
+      JSON.stringify({ query: generateInvalidValue(choice), operationName: generateInvalidValue(choice) }),
     () => JSON.stringify([{ query: '{ __typename }' }]),
-    () => JSON.stringify({ extensions: { persistedQuery: { version: 1, sha256Hash: generateUnusualString(choice) } } }),
+    () =>
+      JSON.stringify({
+        extensions: { persistedQuery: { version: 1, sha256Hash: generateUnusualString(choice) } },
+      }),
     () =>
       JSON.stringify({
         query: '{ __typename }',

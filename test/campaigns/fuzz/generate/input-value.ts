@@ -25,7 +25,9 @@ export function generateInputValue(type: GraphQLInputType, choice: Choice, wrong
   if (type instanceof GraphQLNonNull) return generateInputValue(type.ofType, choice, wrongness);
   if (choice.chance(0.05)) return null;
   if (type instanceof GraphQLList)
-    return Array.from({ length: choice.between(0, 3) }, () => generateInputValue(type.ofType, choice, wrongness));
+    return Array.from({ length: choice.between(0, 3) }, () =>
+      generateInputValue(type.ofType, choice, wrongness),
+    );
   if (type instanceof GraphQLEnumType) return choice.pick(type.getValues()).name;
   if (type instanceof GraphQLInputObjectType) return generateObject(type, choice, wrongness);
   return generateScalar(type.name, choice);
@@ -34,7 +36,9 @@ export function generateInputValue(type: GraphQLInputType, choice: Choice, wrong
 function generateObject(type: GraphQLInputObjectType, choice: Choice, wrongness: number): InputValue {
   const fields = Object.values(type.getFields());
   const given = fields.filter((field) => isRequiredInputField(field) || choice.chance(2 / fields.length));
-  return Object.fromEntries(given.map(({ name, type }) => [name, generateInputValue(type, choice, wrongness)]));
+  return Object.fromEntries(
+    given.map(({ name, type }) => [name, generateInputValue(type, choice, wrongness)]),
+  );
 }
 
 function generateScalar(name: string, choice: Choice): InputValue {
@@ -58,7 +62,13 @@ function generateScalar(name: string, choice: Choice): InputValue {
   }
 }
 
-const cursorValues = ['cluster1', 'PRESENT', '0000-01-01T00:00:00.000Z', '2026-01-01T00:00:00.000Z', null] as const;
+const cursorValues = [
+  'cluster1',
+  'PRESENT',
+  '0000-01-01T00:00:00.000Z',
+  '2026-01-01T00:00:00.000Z',
+  null,
+] as const;
 
 /** Something like a cursor of a list, by its id alone or by another column as well. */
 function generateCursor(choice: Choice): string {

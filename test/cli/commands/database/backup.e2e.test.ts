@@ -4,7 +4,14 @@ import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { findSample, createTempFolder, runHub, runHubInProcess, startHub, type RunningHub } from '../../support.ts';
+import {
+  findSample,
+  createTempFolder,
+  runHub,
+  runHubInProcess,
+  startHub,
+  type RunningHub,
+} from '../../support.ts';
 
 let place: ReturnType<typeof createTempFolder>;
 let servers: RunningHub[] = [];

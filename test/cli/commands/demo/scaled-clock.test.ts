@@ -19,7 +19,7 @@ it('may be hastened, also for those who sleep already', async () => {
   const fast = createScaledClock(clock, 10);
   const sleeping = fast.sleep(60_000);
   await clock.advance(1000);
-  fast.hasten(1000);
+  fast.setSpeed(1000);
   await clock.advance(0);
   expect(fast.now()).toBe(10_000);
   await clock.advance(50);

@@ -1,7 +1,7 @@
+import { writeFileSync } from 'node:fs';
 /** Commands that only decide what is done: pause, resume, policy and webhooks; no cluster answers here. */
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { print } from '@0no-co/graphql.web';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';

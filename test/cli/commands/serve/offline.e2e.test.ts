@@ -3,12 +3,21 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { findSample, legacyClusters, createTempFolder, runHub, startHub, type RunningHub } from '../../support.ts';
+import {
+  findSample,
+  legacyClusters,
+  createTempFolder,
+  runHub,
+  startHub,
+  type RunningHub,
+} from '../../support.ts';
 
 const caseSchema = z.object({ path: z.string(), status: z.int(), body: z.unknown() });
 const cases = z
   .array(caseSchema)
-  .parse(JSON.parse(readFileSync(join(import.meta.dirname, '..', '..', '..', 'data', 'rest-cases.json'), 'utf8')));
+  .parse(
+    JSON.parse(readFileSync(join(import.meta.dirname, '..', '..', '..', 'data', 'rest-cases.json'), 'utf8')),
+  );
 
 const place = createTempFolder();
 let server: RunningHub;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { ChangeRow } from '../../../../src/dashboard/live/fragments.ts';
-import { readChangeFilter } from '../../../../src/dashboard/pages/changes/query.ts';
-import { groupByDay } from '../../../../src/dashboard/pages/changes/history.ts';
 import { exporters } from '../../../../src/dashboard/pages/changes/export.ts';
+import { groupByDay } from '../../../../src/dashboard/pages/changes/history.ts';
+import { readChangeFilter } from '../../../../src/dashboard/pages/changes/query.ts';
 
 const change: ChangeRow = {
   id: 'a',

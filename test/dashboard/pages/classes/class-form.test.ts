@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSchema, isInputObjectType } from 'graphql';
 import { describe, expect, it } from 'vitest';
-import { createClassSchema } from '../../../../src/features/classes/input.ts';
 import { emptyClass, toClassInput } from '../../../../src/dashboard/pages/classes/class-form.ts';
+import { createClassSchema } from '../../../../src/features/classes/input.ts';
 
 const source = { clusterId: 'lab', vmid: 9000 };
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { matchesRun, readRunFilter } from '../../../../src/dashboard/pages/runs/runs.tsx';
 import { canRetry } from '../../../../src/dashboard/pages/runs/run-model.ts';
+import { matchesRun, readRunFilter } from '../../../../src/dashboard/pages/runs/runs.tsx';
 import { createRun, createStep } from '../../support/rows.ts';
 
 const isOperator = (role: string) => role === 'OPERATOR';

@@ -30,7 +30,9 @@ test('news of others change nothing, new originals are asked for, and those that
   expect(patchOriginals(cached, createActivity({ steps: [other] }))).toBe(cached);
   const replica = { ...createOriginal({ vmid: 9100 }), isReplica: true };
   expect(patchOriginals(cached, createActivity({ templates: [replica] }))).toBe(cached);
-  expect(patchOriginals(cached, createActivity({ templates: [createOriginal({ vmid: 9002 })] }))).toBeUndefined();
+  expect(
+    patchOriginals(cached, createActivity({ templates: [createOriginal({ vmid: 9002 })] })),
+  ).toBeUndefined();
   const gone = patchOriginals(cached, createActivity({ removedTemplateIds: [moving.id] }));
   expect(gone).toEqual({ rows: [still], total: 1 });
 });

@@ -1,7 +1,12 @@
 /** What is written of a class's guests once a step or a run is over. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { finishClassRun } from '../../../../src/features/classes/handlers/class-run.ts';
-import { deleteGuestRecords, isAttached, recordClassBase, recordClassMachine } from '../../../../src/features/classes/handlers/guest-records.ts';
+import {
+  deleteGuestRecords,
+  isAttached,
+  recordClassBase,
+  recordClassMachine,
+} from '../../../../src/features/classes/handlers/guest-records.ts';
 import type { RunRow, StepRow } from '../../../../src/jobs/rows.ts';
 import type { Store } from '../../../../src/store/store.ts';
 import { openTemporaryStore } from '../../../inventory/support/temporary-store.ts';
@@ -81,9 +86,17 @@ it('a base takes its id from whoever had it, and one of a new original makes a g
   await recordClassBase(store.prisma, await addStep({ kind: 'CLASS_BASE', sourceGeneration: 'a' }), now);
   expect((await machines()).some(({ vmid }) => vmid === 300)).toBe(false);
   expect(await generation()).toBe(1);
-  await recordClassBase(store.prisma, await addStep({ kind: 'CLASS_BASE', vmid: 301, sourceGeneration: 'a' }), now);
+  await recordClassBase(
+    store.prisma,
+    await addStep({ kind: 'CLASS_BASE', vmid: 301, sourceGeneration: 'a' }),
+    now,
+  );
   expect(await generation()).toBe(1);
-  await recordClassBase(store.prisma, await addStep({ kind: 'CLASS_BASE', vmid: 302, sourceGeneration: 'b' }), now);
+  await recordClassBase(
+    store.prisma,
+    await addStep({ kind: 'CLASS_BASE', vmid: 302, sourceGeneration: 'b' }),
+    now,
+  );
   expect(await generation()).toBe(2);
 });
 

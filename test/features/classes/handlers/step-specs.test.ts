@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { mergeClassSettings, type ClassRow } from '../../../../src/features/classes/model.ts';
 import { toClassStepSpecs } from '../../../../src/features/classes/handlers/step-specs.ts';
+import { mergeClassSettings, type ClassRow } from '../../../../src/features/classes/model.ts';
 import { planDeployment } from '../../../../src/features/classes/plan/deployment.ts';
 import { planReset } from '../../../../src/features/classes/plan/reset.ts';
 import type { CloneStepSpec, StepSpec } from '../../../../src/guests/step-spec.ts';
@@ -68,7 +68,9 @@ describe('draftOrders', () => {
   });
 
   it('orders students as linked clones of the base that another step makes, with snapshot and start', () => {
-    const bases = new Map(findCreateSpec(orders, 'CLASS_BASE').map(({ token, targetNode }) => [token, targetNode]));
+    const bases = new Map(
+      findCreateSpec(orders, 'CLASS_BASE').map(({ token, targetNode }) => [token, targetNode]),
+    );
     for (const { way, targetNode, recipe, sourceVmid } of findCreateSpec(orders, 'CLASS_STUDENT')) {
       expect([way, sourceVmid]).toEqual(['LINKED_CLONE', 0]);
       expect(bases.get(recipe.sourceStep ?? '')).toBe(targetNode);

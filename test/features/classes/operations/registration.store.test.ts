@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { createClassService } from '../../../../src/features/classes/service.ts';
 import type { ClassRow } from '../../../../src/features/classes/model.ts';
+import { createClassService } from '../../../../src/features/classes/service.ts';
 import { createFamilyService } from '../../../../src/features/families/service.ts';
 import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
 import { clusterId, createGuestInput, original, unmanagedVmid } from '../support/class-world.ts';
@@ -13,7 +13,11 @@ afterEach(() => classroom.close());
 
 async function open(): Promise<ClassRow> {
   classroom = await openClassroom({ nodes: 2 });
-  const guest = { ...createGuestInput(base, { storage: 'data', bytes: 2 ** 20 }), template: true, name: 'by-hand' };
+  const guest = {
+    ...createGuestInput(base, { storage: 'data', bytes: 2 ** 20 }),
+    template: true,
+    name: 'by-hand',
+  };
   await classroom.simulator.control({ do: 'add-guest', guest });
   return classroom.drive(
     classroom.classes.createClass({ name: 'Linux', clusterId, sourceVmid: original, students: 2 }),

@@ -1,8 +1,8 @@
 /** Two requests about one class at a time: one is served, and of the other nothing is written. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { findIncompleteGuests } from '../../../../src/features/classes/state.ts';
 import type { ClassResult } from '../../../../src/features/classes/operations/submission.ts';
 import { createClassService } from '../../../../src/features/classes/service.ts';
+import { findIncompleteGuests } from '../../../../src/features/classes/state.ts';
 import { createRandom } from '../../replication/support/random.ts';
 import { clusterId, original } from '../support/class-world.ts';
 import { openClassroom, type Classroom } from '../support/classroom.ts';
@@ -53,7 +53,8 @@ async function overtake(
   return classroom.drive(asked);
 }
 
-const reset = () => classroom.finish(classroom.classes.resetStudent({ classId, numbers: [2], trigger: 'MUTATION' }));
+const reset = () =>
+  classroom.finish(classroom.classes.resetStudent({ classId, numbers: [2], trigger: 'MUTATION' }));
 
 it('a class says what is done with it, and its run once more where it is asked for again', async () => {
   const order = { classId, trigger: 'MUTATION', idempotencyKey: 'one' } as const;
@@ -98,7 +99,9 @@ it('students that were refused are not there when they are asked for again', asy
 
 it('a class that never had a cluster has nothing to be removed, and is deleted', async () => {
   const { id } = await classroom.store.prisma.class.create({ data: { name: 'Paper', state: 'DRAFT' } });
-  const { run, plan } = await classroom.drive(classroom.classes.deleteClass({ classId: id, trigger: 'MUTATION' }));
+  const { run, plan } = await classroom.drive(
+    classroom.classes.deleteClass({ classId: id, trigger: 'MUTATION' }),
+  );
   expect([run, plan.remove]).toEqual([undefined, []]);
   expect(await classroom.store.prisma.class.findUniqueOrThrow({ where: { id } })).toMatchObject({
     state: 'DELETED',

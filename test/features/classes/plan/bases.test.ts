@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { BaseFacts, ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
 import { planBases } from '../../../../src/features/classes/plan/bases.ts';
+import type { BaseFacts, ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
 import { computeStorageCapabilities } from '../../../../src/features/classes/plan/storage.ts';
 import { generation, createClassFacts, createNodeFacts, shareStorage } from '../support/facts.ts';
 

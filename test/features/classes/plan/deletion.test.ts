@@ -3,7 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { planDeletion, type ClassGuest } from '../../../../src/features/classes/plan/deletion.ts';
 
 function createGuest(change: Partial<ClassGuest> & { vmid: number }): ClassGuest {
-  return { role: 'STUDENT', node: 'pve1', name: `g${change.vmid}`, madeHere: true, status: 'OURS', ...change };
+  return {
+    role: 'STUDENT',
+    node: 'pve1',
+    name: `g${change.vmid}`,
+    madeHere: true,
+    status: 'OURS',
+    ...change,
+  };
 }
 
 const base = createGuest({ vmid: 200, role: 'BASE', children: [301, 302] });
@@ -102,7 +109,10 @@ describe('planDeletion', () => {
     fc.assert(
       fc.property(guests, (given) => {
         for (const { vmid } of planDeletion({ guestKind: 'qemu', guests: given }).remove) {
-          expect(given.find((guest) => guest.vmid === vmid)).toMatchObject({ madeHere: true, status: 'OURS' });
+          expect(given.find((guest) => guest.vmid === vmid)).toMatchObject({
+            madeHere: true,
+            status: 'OURS',
+          });
         }
       }),
     );

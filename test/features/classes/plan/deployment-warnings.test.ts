@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
-import type { PlannedGuest } from '../../../../src/features/classes/plan/types.ts';
-import { computeStorageCapabilities } from '../../../../src/features/classes/plan/storage.ts';
 import { listWarnings } from '../../../../src/features/classes/plan/deployment.ts';
+import type { ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
+import { computeStorageCapabilities } from '../../../../src/features/classes/plan/storage.ts';
+import type { PlannedGuest } from '../../../../src/features/classes/plan/types.ts';
 import { generation, gib, createClassFacts, createNodeFacts, createStorageFacts } from '../support/facts.ts';
 
 const guest = (role: PlannedGuest['role'], node: string, bytes = 0): PlannedGuest => ({
@@ -16,7 +16,11 @@ const guest = (role: PlannedGuest['role'], node: string, bytes = 0): PlannedGues
 });
 
 function warn(facts: ClassFacts, make: PlannedGuest[] = [], overcommitted = 0): string[] {
-  return listWarnings(facts, { make, overcommitted, fit: computeStorageCapabilities(facts.order, facts.source, facts.nodes) });
+  return listWarnings(facts, {
+    make,
+    overcommitted,
+    fit: computeStorageCapabilities(facts.order, facts.source, facts.nodes),
+  });
 }
 
 it('nothing is warned of where all is well', () => {
@@ -70,7 +74,10 @@ describe('room for full copies', () => {
   it('is looked for on the storage that was asked for', () => {
     const { order } = createClassFacts();
     const storages = [createStorageFacts({ available: 0 }), createStorageFacts({ name: 'big' })];
-    const facts = createClassFacts({ nodes: [createNodeFacts('pve1', { storages })], order: { ...order, storage: 'big' } });
+    const facts = createClassFacts({
+      nodes: [createNodeFacts('pve1', { storages })],
+      order: { ...order, storage: 'big' },
+    });
     expect(warn(facts, [guest('BASE', 'pve1', gib)])).toEqual([]);
     const unknown = [createNodeFacts('pve1', { storages: [createStorageFacts({ available: undefined })] })];
     expect(warn(createClassFacts({ nodes: unknown }), [guest('BASE', 'pve1', gib)])).toEqual([]);

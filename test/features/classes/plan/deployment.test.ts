@@ -1,8 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
 import { planDeployment } from '../../../../src/features/classes/plan/deployment.ts';
-import { applyPlan, gib, createClassFacts, createNodeFacts, createStorageFacts, shareStorage } from '../support/facts.ts';
+import type { ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
+import {
+  applyPlan,
+  gib,
+  createClassFacts,
+  createNodeFacts,
+  createStorageFacts,
+  shareStorage,
+} from '../support/facts.ts';
 
 const whole = { students: 30, teacher: true };
 
@@ -99,7 +106,10 @@ describe('the teacher’s machine', () => {
 });
 
 it('more students are like those before them, though the original was built anew since', () => {
-  const before = applyPlan(createClassFacts(), planDeployment(createClassFacts(), { students: 3, teacher: false }));
+  const before = applyPlan(
+    createClassFacts(),
+    planDeployment(createClassFacts(), { students: 3, teacher: false }),
+  );
   const facts = { ...before, source: { ...before.source, generation: 'fedcba9876543210' } };
   const { make } = planDeployment(facts, { students: 6, teacher: false });
   expect(make.map(({ role }) => role)).toEqual(['STUDENT', 'STUDENT', 'STUDENT']);
@@ -151,7 +161,11 @@ describe('planDeployment refuses before it begins', () => {
 
   it('a node that was asked for and cannot', () => {
     const facts = createClassFacts({
-      nodes: [createNodeFacts('pve1'), createNodeFacts('pve2', { storages: [] }), createNodeFacts('pve3', { online: false })],
+      nodes: [
+        createNodeFacts('pve1'),
+        createNodeFacts('pve2', { storages: [] }),
+        createNodeFacts('pve3', { online: false }),
+      ],
     });
     for (const [node, reason] of Object.entries({
       pve2: 'does not exist on',
@@ -165,7 +179,9 @@ describe('planDeployment refuses before it begins', () => {
   });
 
   it('a cluster without any node that can', () => {
-    const facts = createClassFacts({ nodes: [createNodeFacts('pve1', { storages: [createStorageFacts({ usable: false })] })] });
+    const facts = createClassFacts({
+      nodes: [createNodeFacts('pve1', { storages: [createStorageFacts({ usable: false })] })],
+    });
     expect(() => planDeployment(facts, whole)).toThrow(expect.objectContaining({ code: 'NO_NODE' }));
   });
 });
@@ -182,7 +198,10 @@ describe('planDeployment', () => {
     const inAnyOrder = fc.shuffledSubarray(nodes, { minLength: nodes.length });
     fc.assert(
       fc.property(inAnyOrder, (shuffled) => {
-        const { make } = planDeployment(createClassFacts({ nodes: shuffled }), { students: 0, teacher: true });
+        const { make } = planDeployment(createClassFacts({ nodes: shuffled }), {
+          students: 0,
+          teacher: true,
+        });
         expect(make).toMatchObject([{ role: 'TEACHER', node: 'pve4' }]);
       }),
     );

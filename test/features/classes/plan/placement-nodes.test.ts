@@ -2,10 +2,18 @@ import { describe, expect, it } from 'vitest';
 import type { ClassFacts, NodeFacts } from '../../../../src/features/classes/plan/facts.ts';
 import { findUsableNodes } from '../../../../src/features/classes/plan/placement.ts';
 import { computeStorageCapabilities } from '../../../../src/features/classes/plan/storage.ts';
-import { generation, createClassFacts, createNodeFacts, createStorageFacts, shareStorage } from '../support/facts.ts';
+import {
+  generation,
+  createClassFacts,
+  createNodeFacts,
+  createStorageFacts,
+  shareStorage,
+} from '../support/facts.ts';
 
 const find = (facts: ClassFacts) =>
-  findUsableNodes(facts, computeStorageCapabilities(facts.order, facts.source, facts.nodes)).map(({ name }) => name);
+  findUsableNodes(facts, computeStorageCapabilities(facts.order, facts.source, facts.nodes)).map(
+    ({ name }) => name,
+  );
 const { order, source } = createClassFacts();
 const base = { vmid: 10_001, node: 'pve2', name: 'base', removable: true };
 
@@ -41,7 +49,10 @@ describe('a node', () => {
     expect(find(createClassFacts({ ...facts, nodes }))).toEqual(usable ? ['pve1', 'pve2'] : ['pve1']);
     const named = { order: { ...(facts.order ?? order), nodes: ['pve2'] }, nodes };
     if (usable) expect(find(createClassFacts({ ...facts, ...named }))).toEqual(['pve2']);
-    else expect(() => find(createClassFacts({ ...facts, ...named }))).toThrow(/The class cannot use node pve2: /);
+    else
+      expect(() => find(createClassFacts({ ...facts, ...named }))).toThrow(
+        /The class cannot use node pve2: /,
+      );
   });
 
   it('of shared storage is handed its copies, and nothing is moved', () => {
@@ -52,7 +63,9 @@ describe('a node', () => {
 });
 
 it('a node that there is not is refused by name, and none at all with every reason', () => {
-  expect(() => find(createClassFacts({ order: { ...order, nodes: ['pve9'] } }))).toThrow('there is no node pve9');
+  expect(() => find(createClassFacts({ order: { ...order, nodes: ['pve9'] } }))).toThrow(
+    'there is no node pve9',
+  );
   const nodes = ['pve1', 'pve2'].map((name) => createNodeFacts(name, { online: false }));
   expect(() => find(createClassFacts({ nodes }))).toThrow(/node pve1 is not online; node pve2 is not online/);
 });

@@ -40,7 +40,10 @@ describe('placeStudents', () => {
 
   it('says how many do not fit and places them anyway', () => {
     const nodes = [{ node: 'a', freeMemory: 2 * gib, students: 0 }];
-    expect(placeStudents({ nodes, count: 3, memory: gib })).toEqual({ nodes: ['a', 'a', 'a'], overcommitted: 1 });
+    expect(placeStudents({ nodes, count: 3, memory: gib })).toEqual({
+      nodes: ['a', 'a', 'a'],
+      overcommitted: 1,
+    });
   });
 
   it('places nobody where there is no node', () => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
 import { planDeployment } from '../../../../src/features/classes/plan/deployment.ts';
+import type { ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
 import { findOlderBases, planReset } from '../../../../src/features/classes/plan/reset.ts';
 import { applyPlan, createClassFacts, createNodeFacts, shareStorage } from '../support/facts.ts';
 
@@ -40,7 +40,11 @@ describe('planReset', () => {
   it('leaves a base that was registered, and one that is as the original is now', () => {
     const base = { vmid: 1, node: 'pve1', name: 'base', sourceGeneration: 'old', removable: true };
     const facts = createClassFacts({
-      bases: [base, { ...base, vmid: 2, removable: false }, { ...base, vmid: 3, sourceGeneration: undefined }],
+      bases: [
+        base,
+        { ...base, vmid: 2, removable: false },
+        { ...base, vmid: 3, sourceGeneration: undefined },
+      ],
     });
     expect(findOlderBases(facts).map(({ vmid }) => vmid)).toEqual([1]);
   });

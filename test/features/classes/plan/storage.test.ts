@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { ClassFacts, DriveUse } from '../../../../src/features/classes/plan/facts.ts';
-import { findNodeBlocker, computeStorageCapabilities } from '../../../../src/features/classes/plan/storage.ts';
+import {
+  findNodeBlocker,
+  computeStorageCapabilities,
+} from '../../../../src/features/classes/plan/storage.ts';
 import { createClassFacts, createNodeFacts, createStorageFacts } from '../support/facts.ts';
 
 /** A class whose original has these drives, on storages of these types. */
@@ -107,7 +110,10 @@ describe('fitStorage', () => {
       copyToTarget: false,
       linkToTarget: true,
     });
-    expect(compute(createCase([['DISK', 'rbd']]), 'thick').unlinkable).toEqual({ storage: 'thick', type: 'lvm' });
+    expect(compute(createCase([['DISK', 'rbd']]), 'thick').unlinkable).toEqual({
+      storage: 'thick',
+      type: 'lvm',
+    });
   });
 });
 

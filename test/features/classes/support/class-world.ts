@@ -53,7 +53,10 @@ export function buildClassWorld({
 }
 
 /** A machine on pve1 as it is written in a world. */
-export function createGuestInput(vmid: number, { storage, bytes }: { storage: string; bytes: number }): GuestInput {
+export function createGuestInput(
+  vmid: number,
+  { storage, bytes }: { storage: string; bytes: number },
+): GuestInput {
   const format = storage === 'data' || storage === 'nas' ? 'qcow2' : 'raw';
   const uuid = `00000000-0000-4000-8000-${String(vmid).padStart(12, '0')}`;
   return {

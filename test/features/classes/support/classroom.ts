@@ -1,23 +1,23 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createClassService, type ClassService } from '../../../../src/features/classes/service.ts';
+import { createJobServices } from '../../../../src/app/job-services.ts';
 import type { ClassResult } from '../../../../src/features/classes/operations/submission.ts';
-import { createProxmoxClient, type ProxmoxClient } from '../../../../src/proxmox/client.ts';
+import { createClassService, type ClassService } from '../../../../src/features/classes/service.ts';
 import type { Replicator } from '../../../../src/features/replication/types.ts';
 import type { RunRow } from '../../../../src/jobs/rows.ts';
+import type { JobLogger } from '../../../../src/jobs/runtime.ts';
+import { ManualClock } from '../../../../src/lib/manual-clock.ts';
+import { createProxmoxClient, type ProxmoxClient } from '../../../../src/proxmox/client.ts';
 import { createSimulator, type Simulator } from '../../../../src/simulator/simulator.ts';
 import type { GuestState } from '../../../../src/simulator/state.ts';
 import { openStore, type Store } from '../../../../src/store/store.ts';
-import { ManualClock } from '../../../../src/lib/manual-clock.ts';
 import { createSimulatorTransport } from '../../../proxmox/support/simulator-transport.ts';
+import { createTestDatabase } from '../../../support/database.ts';
 import { driveUntil } from '../../replication/support/drive-until.ts';
 import { Life } from '../../replication/support/life.ts';
-import { createTestDatabase } from '../../../support/database.ts';
 import { createRandom } from '../../replication/support/random.ts';
 import { buildClassWorld, clusterId, password, user, type ClassWorld } from './class-world.ts';
-import type { JobLogger } from '../../../../src/jobs/runtime.ts';
-import { createJobServices } from '../../../../src/app/job-services.ts';
 
 /** A simulator, a store and one server with the class service, all on one driven clock. */
 export interface Classroom {

@@ -9,7 +9,14 @@ export function createStorageFacts(change: Partial<StorageFacts> = {}): StorageF
 }
 
 export function createNodeFacts(name: string, change: Partial<NodeFacts> = {}): NodeFacts {
-  return { name, online: true, freeMemory: 64 * gib, storages: [createStorageFacts()], startBlockers: [], ...change };
+  return {
+    name,
+    online: true,
+    freeMemory: 64 * gib,
+    storages: [createStorageFacts()],
+    startBlockers: [],
+    ...change,
+  };
 }
 
 /** A class of one original (9000 on pve1) on three nodes with local thin storage, without any machine. */
@@ -45,7 +52,7 @@ export function createClassFacts(change: Partial<ClassFacts> = {}): ClassFacts {
     teacherPresent: false,
     bases: [],
     students: [],
-    leaving: [],
+    pendingRemovals: [],
     ...change,
   };
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { checkCertificate } from '../../../../src/features/doctor/diagnosis.ts';
+import { checkClocks } from '../../../../src/features/doctor/checks/clocks.ts';
 import { checkReplicaNames, checkVmids } from '../../../../src/features/doctor/checks/replicas.ts';
 import { checkStorages } from '../../../../src/features/doctor/checks/storages.ts';
-import { checkClocks } from '../../../../src/features/doctor/checks/clocks.ts';
+import { checkCertificate } from '../../../../src/features/doctor/diagnosis.ts';
 import { replicationPolicySchema } from '../../../../src/features/replication/policy/policy.ts';
 
 function storage(

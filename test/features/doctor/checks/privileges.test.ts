@@ -1,7 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { checkPrivileges, findMissingPrivileges, listPathLevels } from '../../../../src/features/doctor/checks/privileges.ts';
-import { listRequirements, listRolePrivileges } from '../../../../src/features/doctor/checks/privilege-requirements.ts';
+import {
+  listRequirements,
+  listRolePrivileges,
+} from '../../../../src/features/doctor/checks/privilege-requirements.ts';
+import {
+  checkPrivileges,
+  findMissingPrivileges,
+  listPathLevels,
+} from '../../../../src/features/doctor/checks/privileges.ts';
 
 const version = '8.4.21';
 const demand = { version, storages: ['local-lvm', 'tank'], storagesHidden: false, templates: [] };

@@ -10,7 +10,10 @@ const place: PlannedPlacement = {
   original: true,
 };
 
-function impossible(code: 'NO_STORAGE' | 'NODE_OFFLINE' | 'RIGHT_MISSING', message: string): PlannedPlacement {
+function impossible(
+  code: 'NO_STORAGE' | 'NODE_OFFLINE' | 'RIGHT_MISSING',
+  message: string,
+): PlannedPlacement {
   return { ...place, status: 'NOT_POSSIBLE', reason: { code, message } };
 }
 

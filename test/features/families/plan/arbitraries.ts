@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import type { Original } from '../../../../src/features/families/plan/membership.ts';
-import { familySchema, type FamilySpec } from '../../../../src/features/families/spec.ts';
 import type { VersionFacts } from '../../../../src/features/families/plan/versions.ts';
+import { familySchema, type FamilySpec } from '../../../../src/features/families/spec.ts';
 
 const word = fc.constantFrom('debian', 'ubuntu', 'alma', 'golden', 'old');
 const glob = fc.tuple(word, fc.constantFrom('*', '-*', '-?.*', '')).map(([start, end]) => `${start}${end}`);

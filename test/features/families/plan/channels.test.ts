@@ -1,7 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findLatest, validateChannelMove } from '../../../../src/features/families/plan/channels.ts';
-import { compareVersions, computeVersionState, type VersionFacts } from '../../../../src/features/families/plan/versions.ts';
+import {
+  compareVersions,
+  computeVersionState,
+  type VersionFacts,
+} from '../../../../src/features/families/plan/versions.ts';
 import { familySchema } from '../../../../src/features/families/spec.ts';
 import { order, today, versions } from './arbitraries.ts';
 
@@ -26,7 +30,8 @@ describe('latest', () => {
           const now = today + hour * 3_600_000;
           const next = findLatest({ family: one, versions: known, current, now });
           const held = known.find(({ name }) => name === current);
-          const isUsable = held !== undefined && !['REVOKED', 'GONE'].includes(computeVersionState(held, now));
+          const isUsable =
+            held !== undefined && !['REVOKED', 'GONE'].includes(computeVersionState(held, now));
           if (isUsable) expect(compareVersions(by, next ?? '', held.name)).toBeGreaterThanOrEqual(0);
           const target = known.find(({ name }) => name === next);
           if (next !== current) expect(target && computeVersionState(target, now)).toBe(next && 'READY');

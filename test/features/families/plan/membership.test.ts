@@ -29,7 +29,8 @@ describe('which family an original belongs to', () => {
         const claimed = given.flatMap((original) => {
           const claims = specs.filter(
             ({ originals: selector }) =>
-              matchesSelector(selector, original) && (selector.clusters?.includes(original.clusterId) ?? true),
+              matchesSelector(selector, original) &&
+              (selector.clusters?.includes(original.clusterId) ?? true),
           );
           const [first, ...others] = claims.map(({ name }) => name);
           return first === undefined ? [] : [{ original, family: first, others }];

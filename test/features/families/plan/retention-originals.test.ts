@@ -1,8 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { assignOriginals } from '../../../../src/features/families/plan/membership.ts';
+import {
+  computeRemovalDate,
+  findOriginalsToRemove,
+  findRetired,
+  type RemovalNotice,
+} from '../../../../src/features/families/plan/retention.ts';
 import { familySchema } from '../../../../src/features/families/spec.ts';
-import { computeRemovalDate, findOriginalsToRemove, findRetired, type RemovalNotice } from '../../../../src/features/families/plan/retention.ts';
 import { families, originals, today } from './arbitraries.ts';
 
 const day = 24 * 60 * 60 * 1000;
@@ -28,7 +33,13 @@ describe('the originals that go', () => {
           const at = { appearedAt: since, readySince: since, retiredAt: null, revokedFrom: null };
           const versions = names.map((name) => ({ ...at, name, hasOriginal: true }));
           const retired = findRetired({ family, versions, pointedTo, now: today });
-          const found = findOriginalsToRemove({ family, members: own, retired, notices: new Map(), now: today });
+          const found = findOriginalsToRemove({
+            family,
+            members: own,
+            retired,
+            notices: new Map(),
+            now: today,
+          });
           for (const id of found.keys()) {
             const version = own.find((one) => one.original.id === id)?.version ?? '';
             expect([family.removeOriginals, names.includes(version), pointedTo.has(version)]).toEqual([
@@ -74,6 +85,8 @@ describe('the originals that go', () => {
     const search = { members, retired: new Set(['1']), notices: new Map(), now: today };
     expect(findOriginalsToRemove({ family: silent, ...search }).size).toBe(0);
     const unread = [{ original: { ...original, generation: null }, version: '1' }];
-    expect(findOriginalsToRemove({ family: { removeOriginals: true }, ...search, members: unread }).size).toBe(0);
+    expect(
+      findOriginalsToRemove({ family: { removeOriginals: true }, ...search, members: unread }).size,
+    ).toBe(0);
   });
 });

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { findRetired } from '../../../../src/features/families/plan/retention.ts';
 import { compareVersions, type VersionFacts } from '../../../../src/features/families/plan/versions.ts';
 import { familySchema } from '../../../../src/features/families/spec.ts';
-import { findRetired } from '../../../../src/features/families/plan/retention.ts';
 import { order, today, versions } from './arbitraries.ts';
 
 const day = 24 * 60 * 60 * 1000;
@@ -39,7 +39,9 @@ describe('retention', () => {
           const age = today - (one?.appearedAt.getTime() ?? today);
           if (kept.days !== undefined) expect(age).toBeGreaterThan(kept.days * day);
           const isRevoked = (one?.revokedFrom?.getTime() ?? Infinity) <= today;
-          const newer = known.filter((other) => other.hasOriginal && compareVersions(by, other.name, name) > 0);
+          const newer = known.filter(
+            (other) => other.hasOriginal && compareVersions(by, other.name, name) > 0,
+          );
           if (!isRevoked) expect(newer.length).toBeGreaterThanOrEqual(kept.versions ?? 0);
         }
         if (kept.versions === undefined && kept.days === undefined) expect(retired.size).toBe(0);

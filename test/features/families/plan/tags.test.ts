@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { computeDesiredTags, mergeTags, type TaggedGuest } from '../../../../src/features/families/plan/tags.ts';
+import {
+  computeDesiredTags,
+  mergeTags,
+  type TaggedGuest,
+} from '../../../../src/features/families/plan/tags.ts';
 import type { ReplicaTags } from '../../../../src/features/replication/policy/replica-tags.ts';
 
 const none = { own: [], wanted: [] };

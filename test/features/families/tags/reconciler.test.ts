@@ -94,7 +94,7 @@ async function startReconcile({ by = server, policy, scan = true }: ReconcileOpt
   const keeper = createTagReconciler({ ...by, replicator, random: () => 1, logger: silentLogger });
   if (scan) await by.replicator.scan();
   await reconcileFamilies(by);
-  keeper.nudge();
+  keeper.trigger();
   await keeper.settled();
 }
 

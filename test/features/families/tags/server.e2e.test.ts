@@ -1,13 +1,13 @@
 /** A hub over HTTP and a simulated cluster over HTTPS: somebody promotes a version, and tools find it by its tag. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { Secret } from '../../../../src/config/secret.ts';
-import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
 import { createTemplateHub, type TemplateHub } from '../../../../src/app/main.ts';
+import { Secret } from '../../../../src/config/secret.ts';
 import { startSimulator, type StartedSimulator } from '../../../../src/simulator/simulator.ts';
-import { createScaledClock } from '../../../support/scaled-clock.ts';
-import { buildWorld, password, user } from '../../replication/support/small-world.ts';
+import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
 import { createTempFolder } from '../../../cli/support.ts';
 import { createTestConfig } from '../../../support/config.ts';
+import { createScaledClock } from '../../../support/scaled-clock.ts';
+import { buildWorld, password, user } from '../../replication/support/small-world.ts';
 
 const clock = createScaledClock(40);
 const place = createTempFolder();

@@ -1,6 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { findReplicaCandidates, formatLegacyReplicaName, type LegacyTemplate } from '../../../../src/features/legacy-import/plan/replica-candidates.ts';
+import {
+  findReplicaCandidates,
+  formatLegacyReplicaName,
+  type LegacyTemplate,
+} from '../../../../src/features/legacy-import/plan/replica-candidates.ts';
 
 function template(vmid: number, name: string, more: Partial<LegacyTemplate> = {}): LegacyTemplate {
   return { vmid, name, clusterIp: '10.0.0.1', node: 'pve1', isReplica: false, sourceVmid: null, ...more };
@@ -55,7 +59,9 @@ describe('candidates', () => {
 
   it('are sought within one cluster', () => {
     const elsewhere = template(201, 'x-replica-pve2', { clusterIp: '10.0.0.2', node: 'pve2' });
-    expect(findReplicaCandidates([template(100, 'x'), elsewhere])).toMatchObject([{ originalVmid: undefined }]);
+    expect(findReplicaCandidates([template(100, 'x'), elsewhere])).toMatchObject([
+      { originalVmid: undefined },
+    ]);
   });
 
   it('are never originals, class templates, or replicas that name their original', () => {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { ObservedGuest, ObservedTemplate } from '../../../../src/inventory/observation.ts';
 import { planLink } from '../../../../src/features/links/plan/planner.ts';
 import type { LinkPlanInput } from '../../../../src/features/links/plan/types.ts';
+import type { ObservedGuest, ObservedTemplate } from '../../../../src/inventory/observation.ts';
 import {
   cluster,
   gibibyte,
@@ -84,8 +84,8 @@ describe('what goes over a link', () => {
               : [arrival(200 + index, one, { generation })];
           });
           const running = new Set(vmids.filter((_vmid, index) => states[index] === 'RUNNING'));
-          const { steps, held } = plan(originals, copies, { running });
-          expect(held).toBeUndefined();
+          const { steps, blocker } = plan(originals, copies, { running });
+          expect(blocker).toBeUndefined();
           const open = vmids.filter((_vmid, index) => states[index] === 'NONE' || states[index] === 'OLD');
           expect(new Set(steps.map(({ sourceVmid }) => sourceVmid))).toEqual(new Set(open));
           const taken = [...vmids, ...copies.map(({ vmid }) => vmid)];
@@ -124,7 +124,11 @@ describe('what goes over a link', () => {
 
 describe('why nothing goes over a link', () => {
   const unread = template({ vmid: 500, node: 'pve3', more: { seen: false, details: undefined } });
-  const noRights = { ...endpoints[0], entry: { host: 'a', port: 8006 }, permissions: { '/': {}, '/vms': {} } };
+  const noRights = {
+    ...endpoints[0],
+    entry: { host: 'a', port: 8006 },
+    permissions: { '/': {}, '/vms': {} },
+  };
   it.each([
     ['a copy may be on a node that is off', plan([original], [unread]), 'TARGET_NOT_LISTED'],
     ['nobody lets the token in', plan([original], [], { target: { entries: [] } }), 'NO_ENTRY'],

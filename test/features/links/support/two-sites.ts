@@ -1,5 +1,5 @@
-import { findWorld, readWorld, type WorldInput } from '../../../../src/simulator/world/schema.ts';
 import { linkRulesSchema, type Link } from '../../../../src/features/links/link.ts';
+import { findWorld, readWorld, type WorldInput } from '../../../../src/simulator/world/schema.ts';
 import {
   createLaboratory,
   type Laboratory,

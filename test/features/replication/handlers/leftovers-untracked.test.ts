@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
+import {
+  assignUntrackedClones,
+  type UntrackedClone,
+} from '../../../../src/features/replication/handlers/leftovers.ts';
 import type { PlannedStep } from '../../../../src/features/replication/plan/types.ts';
-import { assignUntrackedClones, type UntrackedClone } from '../../../../src/features/replication/handlers/leftovers.ts';
 import { buildPresentGuest } from '../support/inspections.ts';
 
 function planned(targetNode: string): PlannedStep {
@@ -36,7 +39,9 @@ test('a stray goes on as the step to the node it is on, or as one that is copied
   const onTarget = assignUntrackedClones(steps, [stray('pve3')]);
   expect(onTarget.adopted.map(({ step }) => step.targetNode)).toEqual(['pve3']);
   expect(onTarget.rest.map(({ targetNode }) => targetNode)).toEqual(['pve2']);
-  expect(assignUntrackedClones(steps, [stray('pve1')]).adopted.map(({ step }) => step.targetNode)).toEqual(['pve2']);
+  expect(assignUntrackedClones(steps, [stray('pve1')]).adopted.map(({ step }) => step.targetNode)).toEqual([
+    'pve2',
+  ]);
 });
 
 test('strays of another generation, on other nodes, or more than are wanted are surplus', () => {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { Plan, PlannedPlacementStatus } from '../../../../src/features/replication/plan/types.ts';
 import { reopenStep } from '../../../../src/features/replication/handlers/leftovers.ts';
+import type { Plan, PlannedPlacementStatus } from '../../../../src/features/replication/plan/types.ts';
 import { formatCloneState, readCloneState } from '../../../../src/guests/step-state.ts';
-import { buildStep } from '../support/rows.ts';
 import { buildPresentGuest } from '../support/inspections.ts';
+import { buildStep } from '../support/rows.ts';
 
 const failed = buildStep({ phase: 'FAILED', vmid: 100, runId: 1 });
 
@@ -22,7 +22,7 @@ function planWith(status: PlannedPlacementStatus): Plan {
 
 test('what is there and may not be read stays in the books, and nothing else is begun in its place', () => {
   expect(
-    reopenStep({ step: failed, sight: { state: 'hidden' } }, { runId: 2, plan: planWith('NOT_WANTED') }),
+    reopenStep({ step: failed, inspection: { state: 'hidden' } }, { runId: 2, plan: planWith('NOT_WANTED') }),
   ).toMatchObject({
     change: {},
     active: true,
@@ -31,7 +31,7 @@ test('what is there and may not be read stays in the books, and nothing else is 
 
 test('nothing is there, or somebody else: the step lets go of the id', () => {
   const plan = planWith('NOT_WANTED');
-  expect(reopenStep({ step: failed, sight: { state: 'absent' } }, { runId: 2, plan })).toMatchObject({
+  expect(reopenStep({ step: failed, inspection: { state: 'absent' } }, { runId: 2, plan })).toMatchObject({
     change: { vmid: null },
     active: false,
   });
@@ -45,8 +45,8 @@ test('a node that does not answer: nothing is changed, and nothing begun for the
 });
 
 test('it became a template all the same: the step is done', () => {
-  const sight = buildPresentGuest({ template: '1' });
-  expect(reopenStep({ step: failed, sight }, { runId: 2, plan: planWith('PRESENT') })).toMatchObject({
+  const inspection = buildPresentGuest({ template: '1' });
+  expect(reopenStep({ step: failed, inspection }, { runId: 2, plan: planWith('PRESENT') })).toMatchObject({
     change: { phase: 'DONE' },
     active: false,
   });
@@ -54,7 +54,7 @@ test('it became a template all the same: the step is done', () => {
 
 test('what is not wanted any more is taken back, in the new run', () => {
   const { change, active } = reopenStep(
-    { step: failed, sight: buildPresentGuest() },
+    { step: failed, inspection: buildPresentGuest() },
     { runId: 2, plan: planWith('PRESENT') },
   );
   expect(active).toBe(true);
@@ -63,7 +63,10 @@ test('what is not wanted any more is taken back, in the new run', () => {
 
 test('while the plan cannot tell, it stays as it is', () => {
   expect(
-    reopenStep({ step: failed, sight: buildPresentGuest() }, { runId: 2, plan: planWith('NOT_POSSIBLE') }),
+    reopenStep(
+      { step: failed, inspection: buildPresentGuest() },
+      { runId: 2, plan: planWith('NOT_POSSIBLE') },
+    ),
   ).toMatchObject({
     change: {},
     active: false,
@@ -74,7 +77,7 @@ test('what the administrator was told is not forgotten when the step begins agai
   const advice = 'run "pvesm free data:100/x" on pve1';
   const parameters = formatCloneState({ ...readCloneState(failed), verdict: 'FAIL', advice });
   const { change } = reopenStep(
-    { step: { ...failed, parameters }, sight: buildPresentGuest() },
+    { step: { ...failed, parameters }, inspection: buildPresentGuest() },
     { runId: 2, plan: planWith('PRESENT') },
   );
   const written = typeof change.parameters === 'string' ? change.parameters : '{}';
@@ -83,7 +86,7 @@ test('what the administrator was told is not forgotten when the step begins agai
 
 test('what may not be read does not stand in the way of another try that somebody asks for', () => {
   const order = { runId: 2, plan: planWith('WANTED'), request: { retry: true } };
-  expect(reopenStep({ step: failed, sight: { state: 'hidden' } }, order)).toMatchObject({
+  expect(reopenStep({ step: failed, inspection: { state: 'hidden' } }, order)).toMatchObject({
     change: {},
     active: false,
   });

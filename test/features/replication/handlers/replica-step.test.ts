@@ -1,18 +1,18 @@
 /** What the planner promises is what the step is given and what Proxmox is asked for, field by field. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { toRowKind } from '../../../../src/inventory/template-rows.ts';
-import type { PlannedStep } from '../../../../src/features/replication/plan/types.ts';
+import { toReplicaStepSpec } from '../../../../src/features/replication/handlers/replica-step.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
-import type { StepRow } from '../../../../src/jobs/rows.ts';
+import type { PlannedStep } from '../../../../src/features/replication/plan/types.ts';
 import { describeClone } from '../../../../src/guests/phases/clone.ts';
-import { describeMigration } from '../../../../src/guests/phases/migrate.ts';
 import { computeChange } from '../../../../src/guests/phases/configure.ts';
+import { describeMigration } from '../../../../src/guests/phases/migrate.ts';
+import { toNewStep } from '../../../../src/guests/step-spec.ts';
 import { readCloneState } from '../../../../src/guests/step-state.ts';
+import { toRowKind } from '../../../../src/inventory/template-rows.ts';
+import type { StepRow } from '../../../../src/jobs/rows.ts';
 import { planInput } from '../plan/support/plan-input.ts';
 import { buildStep } from '../support/rows.ts';
-import { toReplicaStepSpec } from '../../../../src/features/replication/handlers/replica-step.ts';
-import { toNewStep } from '../../../../src/guests/step-spec.ts';
 
 const vmid = 4711;
 

@@ -14,7 +14,9 @@ describe('several rows of one vmid', () => {
     const shuffled = fc.shuffledSubarray(rows, { minLength: 3 });
     fc.assert(
       fc.property(shuffled, (some) => {
-        const model = buildClusterModel(input(cluster(template({ vmid: 100, node: 'pve1' })), { rows: some }));
+        const model = buildClusterModel(
+          input(cluster(template({ vmid: 100, node: 'pve1' })), { rows: some }),
+        );
         expect(model.sources.map(({ vmid }) => vmid)).toEqual([100]);
         expect([...model.replicas]).toMatchObject([['100/pve1', [{ vmid: 201, name: 'known' }]]]);
       }),

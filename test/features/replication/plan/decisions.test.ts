@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
-import type { PlannedPlacement, Plan, PlannedStep } from '../../../../src/features/replication/plan/types.ts';
+import {
+  diffPlacementDecisions,
+  type PlacementDecision,
+} from '../../../../src/features/replication/plan/decisions.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
+import type { PlannedPlacement, Plan, PlannedStep } from '../../../../src/features/replication/plan/types.ts';
 import type { Reason, ReasonCode } from '../../../../src/guests/preconditions/reasons.ts';
-import { diffPlacementDecisions, type PlacementDecision } from '../../../../src/features/replication/plan/decisions.ts';
 import { cluster, input, template } from './support/observed.ts';
 
 const place = { sourceVmid: 100, node: 'pve2' };
@@ -54,7 +57,7 @@ test.each<[string, PlacementDecision | undefined, Plan, PlacementDecision | unde
   [
     'wanted while paused: not looked at closely',
     noRoom,
-    planWith({}, { held: because('PAUSED').reason }),
+    planWith({}, { blocker: because('PAUSED').reason }),
     noRoom,
   ],
   ['wanted, and somebody asks for others', noRoom, planWith(because('NOT_REQUESTED')), noRoom],
@@ -70,19 +73,19 @@ test.each<[string, PlacementDecision | undefined, Plan, PlacementDecision | unde
   [
     'not seen: nothing was reached',
     noRoom,
-    planWith({}, { placements: [], held: because('CLUSTER_UNREACHABLE').reason }),
+    planWith({}, { placements: [], blocker: because('CLUSTER_UNREACHABLE').reason }),
     noRoom,
   ],
   [
     'not seen: nothing may be seen',
     noRoom,
-    planWith({}, { placements: [], held: because('NO_GUESTS_VISIBLE').reason }),
+    planWith({}, { placements: [], blocker: because('NO_GUESTS_VISIBLE').reason }),
     noRoom,
   ],
   [
     'not certain without a quorum',
     noRoom,
-    planWith({ status: 'PRESENT' }, { held: because('NO_QUORUM').reason }),
+    planWith({ status: 'PRESENT' }, { blocker: because('NO_QUORUM').reason }),
     noRoom,
   ],
 ])('%s', (_name, before, plan, wanted) => {

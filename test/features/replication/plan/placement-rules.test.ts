@@ -1,10 +1,10 @@
 /** Why a template is not wanted on a node, or cannot be copied there now. */
 import { describe, expect, it } from 'vitest';
+import { isRequested } from '../../../../src/features/replication/plan/placement-rules.ts';
+import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
+import { findNodeBlocker } from '../../../../src/guests/preconditions/blockers.ts';
 import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
 import type { ObservedNode } from '../../../../src/inventory/observation.ts';
-import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
-import { isRequested } from '../../../../src/features/replication/plan/placement-rules.ts';
-import { findNodeBlocker } from '../../../../src/guests/preconditions/blockers.ts';
 import { input, node, observe, row, storage, template, type TemplateInput } from './support/observed.ts';
 
 const failure = { code: 'UNREACHABLE', message: 'no answer' } as const;
@@ -85,7 +85,8 @@ it('a template that was not seen is not copied, and its node is named where it i
 });
 
 it('of a cluster that is not reached it is said why, as far as anybody knows', () => {
-  const hold = (more: object) => planReplication(input(observe({ reachable: false, ...more }))).held?.message;
+  const hold = (more: object) =>
+    planReplication(input(observe({ reachable: false, ...more }))).blocker?.message;
   expect([hold({}), hold({ failure })]).toEqual(['Cluster lab cannot be reached', 'no answer']);
 });
 

@@ -1,14 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
-import type { PlanInput, PlannedStep } from '../../../../src/features/replication/plan/types.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
 import { formatBasis } from '../../../../src/features/replication/plan/rejections.ts';
+import type { PlanInput, PlannedStep } from '../../../../src/features/replication/plan/types.ts';
+import {
+  findNodeExclusion,
+  findTemplateExclusion,
+} from '../../../../src/features/replication/policy/selection.ts';
 import { isThinStorage } from '../../../../src/guests/preconditions/storage.ts';
-import { findNodeExclusion, findTemplateExclusion } from '../../../../src/features/replication/policy/selection.ts';
+import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
+import { propertyRuns } from '../../../support/property-runs.ts';
 import { applyPlan } from './support/apply-plan.ts';
 import { names, planInput } from './support/plan-input.ts';
-import { propertyRuns } from '../../../support/property-runs.ts';
 
 function check(test: (planned: PlanInput) => void): void {
   fc.assert(fc.property(planInput, test), { numRuns: propertyRuns(400) });
@@ -183,7 +186,7 @@ describe('every plan', () => {
   it('is not made again where it was refused, until something has changed or somebody asks', () => {
     check((planned) => {
       const { steps } = planReplication(planned);
-      const refusals = steps.map(({ sourceVmid, targetNode, basis }) => ({
+      const rejections = steps.map(({ sourceVmid, targetNode, basis }) => ({
         sourceVmid,
         targetNode,
         runId: 1,
@@ -193,11 +196,11 @@ describe('every plan', () => {
       }));
       // What is not copied leaves room to other nodes.
       const pairs = new Set(steps.map(toPair));
-      const again = planReplication({ ...planned, refusals }).steps;
+      const again = planReplication({ ...planned, rejections }).steps;
       expect(again.filter((step) => pairs.has(toPair(step)))).toEqual([]);
       const retry = { ...planned.request, retry: true };
       if (planned.request)
-        expect(planReplication({ ...planned, refusals, request: retry }).steps).toEqual(steps);
+        expect(planReplication({ ...planned, rejections, request: retry }).steps).toEqual(steps);
     });
   });
 

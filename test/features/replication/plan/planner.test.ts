@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { ObservedGuest } from '../../../../src/inventory/observation.ts';
-import type { PlannedPlacement, PlanInput } from '../../../../src/features/replication/plan/types.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
+import type { PlannedPlacement, PlanInput } from '../../../../src/features/replication/plan/types.ts';
+import type { ObservedGuest } from '../../../../src/inventory/observation.ts';
 import { cluster, gibibyte, input, node, row, template } from './support/observed.ts';
 
 const generationOf = (one: ReturnType<typeof template>) => one.details?.generation ?? '';
@@ -125,7 +125,7 @@ describe('planReplication', () => {
       input(observation, { policy: { paused: true } }),
       input({ ...observation, reachable: false, nodes: [], storages: [], templates: [] }),
     ].map((one) => planReplication(one));
-    expect(held.map((plan) => [plan.held?.code, plan.steps, plan.placements.length])).toEqual([
+    expect(held.map((plan) => [plan.blocker?.code, plan.steps, plan.placements.length])).toEqual([
       ['NO_QUORUM', [], 3],
       ['PAUSED', [], 3],
       ['CLUSTER_UNREACHABLE', [], 0],

@@ -1,9 +1,9 @@
 /** A copy that Proxmox refused is not tried again until something that matters has changed. */
 import { describe, expect, it } from 'vitest';
-import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
-import type { PastRejection, PlanInput } from '../../../../src/features/replication/plan/types.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
 import { formatBasis } from '../../../../src/features/replication/plan/rejections.ts';
+import type { PastRejection, PlanInput } from '../../../../src/features/replication/plan/types.ts';
+import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
 import { cluster, gibibyte, input, template } from './support/observed.ts';
 
 const disk = (size: string) => ({ scsi0: `thin:base-100-disk-0,size=${size}`, smbios1: 'uuid=100' });
@@ -37,12 +37,12 @@ function remember(planned: PlanInput, code = 'FORBIDDEN'): PastRejection {
 }
 
 function retries(now: PlanInput, past = remember(given())): boolean {
-  return planReplication({ ...now, refusals: [past] }).steps.length > 0;
+  return planReplication({ ...now, rejections: [past] }).steps.length > 0;
 }
 
 describe('what was refused', () => {
   it('is not copied again while nothing has changed, and the plan says why and what to do', () => {
-    const plan = planReplication({ ...given(), refusals: [remember(given())] });
+    const plan = planReplication({ ...given(), rejections: [remember(given())] });
     expect(plan.steps).toEqual([]);
     const [, placement] = plan.placements;
     expect(placement).toMatchObject({ status: 'FAILED', reason: { code: 'REFUSED_BEFORE' } });
@@ -101,7 +101,7 @@ describe('what was refused', () => {
 
   it('concerns its own node and template only', () => {
     const both = given({ policy: {} });
-    const { steps } = planReplication({ ...both, refusals: [remember(both)] });
+    const { steps } = planReplication({ ...both, rejections: [remember(both)] });
     expect(steps.map(({ targetNode }) => targetNode)).toEqual(['pve3']);
   });
 });

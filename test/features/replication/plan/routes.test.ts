@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { ObservedStorage, ObservedTemplate } from '../../../../src/inventory/observation.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
 import type { ReplicationPolicyInput } from '../../../../src/features/replication/policy/policy.ts';
+import type { ObservedStorage, ObservedTemplate } from '../../../../src/inventory/observation.ts';
 import { input, node, observe, storage, template } from './support/observed.ts';
 
 /** A template on pve1 and what is planned for pve2. */

@@ -1,8 +1,8 @@
 /** What a template has of its host, or wants of its target: refused, kept or emptied, and said. */
 import { describe, expect, it } from 'vitest';
+import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
 import { unknownFacts, type ClusterFacts } from '../../../../src/inventory/cluster-facts.ts';
 import type { ObservedStorage } from '../../../../src/inventory/observation.ts';
-import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
 import { input, node, observe, storage, template } from './support/observed.ts';
 
 const local = ['pve1', 'pve2'].map((place) => storage(`${place}/local`));

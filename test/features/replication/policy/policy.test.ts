@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { defaultPolicy, replicationPolicySchema } from '../../../../src/features/replication/policy/policy.ts';
+import {
+  defaultPolicy,
+  replicationPolicySchema,
+} from '../../../../src/features/replication/policy/policy.ts';
 
 describe('replicationPolicySchema', () => {
   it('is the original description where nothing is said', () => {

@@ -1,6 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { formatReplicaName, sanitizeGuestName } from '../../../../src/features/replication/policy/replica-name.ts';
+import {
+  formatReplicaName,
+  sanitizeGuestName,
+} from '../../../../src/features/replication/policy/replica-name.ts';
 
 const parts = { name: 'ubuntu-22.04-template', node: 'pve2', vmid: 111 };
 const pattern = '<name>-replica';

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { validatePolicy, InvalidPolicyError } from '../../../../src/features/replication/policy/validation.ts';
 import { computeReplicaTags } from '../../../../src/features/replication/policy/replica-tags.ts';
+import {
+  validatePolicy,
+  InvalidPolicyError,
+} from '../../../../src/features/replication/policy/validation.ts';
 
 function findFaults(tags: object): string[] {
   try {

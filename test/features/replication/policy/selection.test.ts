@@ -66,6 +66,9 @@ describe('a node is refused', () => {
 
 it('the storage of a node stands over that of all', () => {
   const { storage } = policy({ storage: { pve1: 'fast', '*': 'slow' } });
-  expect(['pve1', 'pve2'].map((node) => getTargetStorage(policy({ storage }), node))).toEqual(['fast', 'slow']);
+  expect(['pve1', 'pve2'].map((node) => getTargetStorage(policy({ storage }), node))).toEqual([
+    'fast',
+    'slow',
+  ]);
   expect(getTargetStorage(policy({ storage: { pve1: 'fast' } }), 'pve2')).toBeUndefined();
 });

@@ -23,6 +23,9 @@ it.each([
   [{ schedule: '0 3 * * *', timezone: 'UTC' }, now + day, true],
   [{ schedule: '0 3 * * *', timezone: 'UTC' }, now - 1, false],
 ])('nor passes of %j', (policy, lastStartedAt, expected) => {
-  const next = findNextRunTime({ timezone: 'UTC', ...policy }, { lastStartedAt, now, intervalMs: 30 * minute });
+  const next = findNextRunTime(
+    { timezone: 'UTC', ...policy },
+    { lastStartedAt, now, intervalMs: 30 * minute },
+  );
   expect(next !== undefined && next <= now).toBe(expected);
 });

@@ -1,10 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { findNextCronTime, findNextRunTime, findQuietEnd, findQuietStart, inQuietHours } from '../../../../src/features/replication/policy/timing.ts';
 import {
   replicationPolicySchema,
   type ReplicationPolicyInput,
 } from '../../../../src/features/replication/policy/policy.ts';
+import {
+  findNextCronTime,
+  findNextRunTime,
+  findQuietEnd,
+  findQuietStart,
+  inQuietHours,
+} from '../../../../src/features/replication/policy/timing.ts';
 
 const policy = (written: ReplicationPolicyInput) => replicationPolicySchema.parse(written);
 const at = (text: string) => Date.parse(text);

@@ -3,7 +3,10 @@ import {
   replicationPolicySchema,
   type ReplicationPolicyInput,
 } from '../../../../src/features/replication/policy/policy.ts';
-import { findUnknownPolicyNames, type ClusterResourceNames } from '../../../../src/features/replication/policy/validation.ts';
+import {
+  findUnknownPolicyNames,
+  type ClusterResourceNames,
+} from '../../../../src/features/replication/policy/validation.ts';
 
 const cluster: ClusterResourceNames = {
   nodes: ['pve1', 'pve2'],

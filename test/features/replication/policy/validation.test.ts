@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
-import { validatePolicy, InvalidPolicyError } from '../../../../src/features/replication/policy/validation.ts';
 import { defaultPolicy } from '../../../../src/features/replication/policy/policy.ts';
+import {
+  validatePolicy,
+  InvalidPolicyError,
+} from '../../../../src/features/replication/policy/validation.ts';
 
 it('fills in what a policy does not say', () => {
   expect(validatePolicy({ paused: true })).toEqual({ ...defaultPolicy, paused: true });

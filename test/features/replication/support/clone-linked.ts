@@ -1,5 +1,5 @@
-import { cloneGuest } from '../../../../src/proxmox/endpoints/guest-tasks.ts';
 import { findGuest } from '../../../../src/guests/inspection.ts';
+import { cloneGuest } from '../../../../src/proxmox/endpoints/guest-tasks.ts';
 import type { Laboratory, LabServer } from './laboratory.ts';
 import { clusterId } from './small-world.ts';
 

@@ -1,7 +1,7 @@
-import { formatMarker, parseMarker, type Marker } from '../../../../src/inventory/lineage/marker.ts';
-import { parseDisks } from '../../../../src/proxmox/guests/disks.ts';
-import type { GuestConfig } from '../../../../src/proxmox/endpoints/guest-config.ts';
 import type { PresentGuest } from '../../../../src/guests/inspection.ts';
+import { formatMarker, parseMarker, type Marker } from '../../../../src/inventory/lineage/marker.ts';
+import type { GuestConfig } from '../../../../src/proxmox/endpoints/guest-config.ts';
+import { parseDisks } from '../../../../src/proxmox/guests/disks.ts';
 
 /** A guest's configuration from its texts. */
 export function buildGuestConfig(options: Record<string, string> = {}): GuestConfig {
@@ -21,7 +21,10 @@ export function buildGuestConfig(options: Record<string, string> = {}): GuestCon
 }
 
 /** The replica 100 with this step's token, as a look would see it. */
-export function buildPresentGuest(options: Record<string, string> = {}, marker: Partial<Marker> = {}): PresentGuest {
+export function buildPresentGuest(
+  options: Record<string, string> = {},
+  marker: Partial<Marker> = {},
+): PresentGuest {
   const vmid = 100;
   const lineage = { vmid, source: 9000, generation: '0123456789abcdef', token: 'token-1' };
   const description = formatMarker({ kind: 'replica', ...lineage, ...marker });

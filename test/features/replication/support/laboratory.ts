@@ -1,25 +1,29 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { LinkService } from '../../../../src/features/links/service.ts';
+import { createJobServices } from '../../../../src/app/job-services.ts';
 import type { Link } from '../../../../src/features/links/link.ts';
-import { createProxmoxClient, type ProxmoxClient } from '../../../../src/proxmox/client.ts';
-import type { Transport } from '../../../../src/proxmox/http/transport.ts';
+import type { LinkService } from '../../../../src/features/links/service.ts';
+import type { ReplicationHooks, ReplicatorOptions } from '../../../../src/features/replication/runtime.ts';
 import type { Replicator } from '../../../../src/features/replication/types.ts';
-import { createSimulator, type Simulator, type SimulatorOptions } from '../../../../src/simulator/simulator.ts';
-import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
-import { openStore, type Store } from '../../../../src/store/store.ts';
+import type { JobLogger } from '../../../../src/jobs/runtime.ts';
 import type { Clock, Random } from '../../../../src/lib/clock.ts';
 import { ManualClock } from '../../../../src/lib/manual-clock.ts';
+import { createProxmoxClient, type ProxmoxClient } from '../../../../src/proxmox/client.ts';
+import type { Transport } from '../../../../src/proxmox/http/transport.ts';
+import {
+  createSimulator,
+  type Simulator,
+  type SimulatorOptions,
+} from '../../../../src/simulator/simulator.ts';
+import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
+import { openStore, type Store } from '../../../../src/store/store.ts';
 import { createSimulatorTransport } from '../../../proxmox/support/simulator-transport.ts';
 import { createTestDatabase, secretKeys } from '../../../support/database.ts';
 import { driveUntil } from './drive-until.ts';
 import { Life, type KillPoint, type Stall } from './life.ts';
 import { createRandom } from './random.ts';
 import { password, user } from './small-world.ts';
-import type { JobLogger } from '../../../../src/jobs/runtime.ts';
-import type { ReplicationHooks, ReplicatorOptions } from '../../../../src/features/replication/runtime.ts';
-import { createJobServices } from '../../../../src/app/job-services.ts';
 
 export interface LaboratoryOptions {
   world: WorldInput;

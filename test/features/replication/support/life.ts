@@ -1,6 +1,6 @@
+import type { Clock } from '../../../../src/lib/clock.ts';
 import type { Transport } from '../../../../src/proxmox/http/transport.ts';
 import type { Store } from '../../../../src/store/store.ts';
-import type { Clock } from '../../../../src/lib/clock.ts';
 import { watchStore } from './watched-store.ts';
 
 /** Thrown inside a transaction of a killed server, so that the database rolls it back. */

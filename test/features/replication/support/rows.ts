@@ -1,4 +1,8 @@
-import { cloneOptionsSchema, formatInitialState, type CloneOptionsInput } from '../../../../src/guests/step-state.ts';
+import {
+  cloneOptionsSchema,
+  formatInitialState,
+  type CloneOptionsInput,
+} from '../../../../src/guests/step-state.ts';
 import type { RunRow, StepRow } from '../../../../src/jobs/rows.ts';
 
 const at = new Date(Date.UTC(2026, 0, 1));

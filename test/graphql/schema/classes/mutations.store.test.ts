@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
-import { createLogger } from '../../../../src/telemetry/logger.ts';
 import { createHubServer, type HubServer } from '../../../../src/server/server.ts';
+import { createLogger } from '../../../../src/telemetry/logger.ts';
 import { clusterId, original, unmanagedVmid } from '../../../features/classes/support/class-world.ts';
 import { openClassroom, type Classroom } from '../../../features/classes/support/classroom.ts';
 import { sqlPlanner } from '../../../support/sql-planner.ts';
@@ -37,7 +37,10 @@ async function keepTimeGoing(): Promise<void> {
   }
 }
 
-const responseSchema = z.object({ data: z.record(z.string(), z.unknown()), errors: z.undefined().optional() });
+const responseSchema = z.object({
+  data: z.record(z.string(), z.unknown()),
+  errors: z.undefined().optional(),
+});
 
 async function query(document: string, variables: object = {}): Promise<Record<string, unknown>> {
   const response = await fetch(`${server.url}/graphql`, {

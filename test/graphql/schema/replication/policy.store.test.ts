@@ -1,15 +1,15 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { createLogger } from '../../../../src/telemetry/logger.ts';
-import { createProxmoxClient } from '../../../../src/proxmox/client.ts';
+import { createJobServices } from '../../../../src/app/job-services.ts';
 import type { Replicator } from '../../../../src/features/replication/types.ts';
+import { systemClock as clock } from '../../../../src/lib/clock.ts';
+import { createProxmoxClient } from '../../../../src/proxmox/client.ts';
 import { createSimulator } from '../../../../src/simulator/simulator.ts';
 import type { Store } from '../../../../src/store/store.ts';
-import { systemClock as clock } from '../../../../src/lib/clock.ts';
-import { createSimulatorTransport } from '../../../proxmox/support/simulator-transport.ts';
+import { createLogger } from '../../../../src/telemetry/logger.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import { buildWorld, clusterId, password, user } from '../../../features/replication/support/small-world.ts';
+import { createSimulatorTransport } from '../../../proxmox/support/simulator-transport.ts';
 import { startHub, type StartedHub } from '../../../server/start-hub.ts';
-import { createJobServices } from '../../../../src/app/job-services.ts';
 
 const configured = { nodes: { exclude: ['pve2'] }, limits: { perCluster: 2 } };
 

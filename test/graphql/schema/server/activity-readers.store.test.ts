@@ -5,8 +5,8 @@ import { createContext } from '../../../../src/graphql/context.ts';
 import { createExecutor } from '../../../../src/graphql/execution/executor.ts';
 import { createSchema } from '../../../../src/graphql/schema/index.ts';
 import { createServerState } from '../../../../src/graphql/server-state.ts';
-import { createLogger } from '../../../../src/telemetry/logger.ts';
 import { systemClock as clock } from '../../../../src/lib/clock.ts';
+import { createLogger } from '../../../../src/telemetry/logger.ts';
 import { startHub, type StartedHub } from '../../../server/start-hub.ts';
 import { watchStatements } from '../../../support/watch-statements.ts';
 

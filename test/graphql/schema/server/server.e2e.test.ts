@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
 import manifest from '../../../../package.json' with { type: 'json' };
-import { loadConfig } from '../../../../src/config/loader.ts';
-import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
 import { createTemplateHub, type TemplateHub } from '../../../../src/app/main.ts';
+import { loadConfig } from '../../../../src/config/loader.ts';
 import { replicationPolicySchema } from '../../../../src/features/replication/policy/policy.ts';
-import { findWorld, readWorld } from '../../../../src/simulator/world/schema.ts';
 import { startSimulator, type StartedSimulator } from '../../../../src/simulator/simulator.ts';
+import { findWorld, readWorld } from '../../../../src/simulator/world/schema.ts';
+import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
 
 const secret = 'a-token-of-the-environment-0123456789';
 const folder = mkdtempSync(join(tmpdir(), 'server-'));

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { z } from 'zod';
-import { createLogger } from '../../../../src/telemetry/logger.ts';
 import { systemClock } from '../../../../src/lib/clock.ts';
+import { createLogger } from '../../../../src/telemetry/logger.ts';
 import { enqueueDeliveries } from '../../../../src/webhooks/fan-out.ts';
 import { createWebhookSender } from '../../../../src/webhooks/sender.ts';
 import { createWebhookService } from '../../../../src/webhooks/service.ts';
@@ -89,7 +89,11 @@ test('a webhook is made, listed, found by its id, changed and deleted', async ()
   });
   expect(await list()).toEqual([webhook]);
   const id = webhook?.id;
-  const found = await sendQuery(`{ node(id: "${id}") { ... on Webhook { ${fields} } } }`, undefined, webhookSchema);
+  const found = await sendQuery(
+    `{ node(id: "${id}") { ... on Webhook { ${fields} } } }`,
+    undefined,
+    webhookSchema,
+  );
   expect(found).toEqual(webhook);
   const changed = await update({ id, kinds: [], clusterId: null, active: false });
   expect(changed.webhook).toEqual({ ...webhook, kinds: [], clusterId: null, active: false });

@@ -2,11 +2,11 @@ import { execute, parse, TypeInfo, validate, visit, visitWithTypeInfo, type Docu
 import { expect } from 'vitest';
 import { localAdmin } from '../../../../src/access/caller.ts';
 import { createContext } from '../../../../src/graphql/context.ts';
-import { createPlanner } from '../../../../src/graphql/sql/planner/planner.ts';
 import { createSchema } from '../../../../src/graphql/schema/index.ts';
 import { createServerState } from '../../../../src/graphql/server-state.ts';
-import type { Store } from '../../../../src/store/store.ts';
+import { createPlanner } from '../../../../src/graphql/sql/planner/planner.ts';
 import type { Clock } from '../../../../src/lib/clock.ts';
+import type { Store } from '../../../../src/store/store.ts';
 
 export const schema = createSchema();
 /** A moment when a run is under way. */
@@ -35,7 +35,11 @@ export interface Comparison {
   /** Answers by the resolvers alone. */
   resolve(document: DocumentNode, variables?: Record<string, unknown>, store?: Store): Promise<QueryResult>;
   /** Answers both ways, and expects the same text. */
-  compare(query: string | DocumentNode, variables?: Record<string, unknown>, store?: Store): Promise<ExecutionPath>;
+  compare(
+    query: string | DocumentNode,
+    variables?: Record<string, unknown>,
+    store?: Store,
+  ): Promise<ExecutionPath>;
 }
 
 type QueryResult = Awaited<ReturnType<typeof execute>>;
@@ -64,7 +68,7 @@ export function createComparison(whole: Store): Comparison {
       // Fields of several kinds of nodes may not be merged: such a document is refused before anybody executes it.
       if (validate(schema, document).length > 0) return 'refused';
       const request = { document, variables, store, unlimited: false, now: clock.now };
-      const planned = await planner.answer(request);
+      const planned = await planner.execute(request);
       const general = await resolve(document, variables, store);
       if (store !== whole) expect(JSON.stringify(general.data)).not.toMatch(/cluster1|10\.220\.15\.249/);
       if (general.errors) {
@@ -73,7 +77,7 @@ export function createComparison(whole: Store): Comparison {
       }
       if (planned === undefined) return isForResolvers(document) ? 'resolved' : 'left';
       expect(planned).toBe(JSON.stringify(general));
-      expect(await planner.answer(request)).toBe(planned);
+      expect(await planner.execute(request)).toBe(planned);
       return 'planned';
     },
   };

@@ -31,7 +31,11 @@ export interface GeneratedDocument {
 }
 
 /** Writes a query along a schema: any of its fields, with fragments, directives, variables and aliases anywhere. */
-export function generateDocument(schema: GraphQLSchema, supply: ArgumentSamples, dice: RandomSource): GeneratedDocument {
+export function generateDocument(
+  schema: GraphQLSchema,
+  supply: ArgumentSamples,
+  dice: RandomSource,
+): GeneratedDocument {
   const writer = new DocumentGenerator(schema, supply, dice);
   const query = schema.getQueryType();
   if (!query) throw new TypeError('the schema has no queries');

@@ -5,12 +5,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { fillVariables } from '../../../../bench/clients/fill-variables.ts';
 import { readDocuments } from '../../../../bench/clients/read-documents.ts';
 import { createScopedStore } from '../../../../src/store/scoped-store.ts';
+import { createChoice } from '../../../campaigns/fuzz/generate/choice.ts';
 import { startHub, type StartedHub } from '../../../server/start-hub.ts';
 import { startPostgres, type PostgresServer } from '../../../support/postgres.ts';
 import { createComparison, schema, type Comparison } from './comparison.ts';
-import { seedStore, edgeCaseStrings } from './seed.ts';
-import { createChoice } from '../../../campaigns/fuzz/generate/choice.ts';
 import { generateDocument, type ArgumentSamples } from './document-generator.ts';
+import { seedStore, edgeCaseStrings } from './seed.ts';
 
 /** What real clients send. */
 const clientDocuments = readDocuments(

@@ -1,7 +1,7 @@
 import { parse } from 'graphql';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createPlanCache, CachedOperation } from '../../../../src/graphql/sql/planner/planner.ts';
 import { createSchema } from '../../../../src/graphql/schema/index.ts';
+import { createPlanCache, CachedOperation } from '../../../../src/graphql/sql/planner/planner.ts';
 import { startHub, type StartedHub } from '../../../server/start-hub.ts';
 
 const schema = createSchema();

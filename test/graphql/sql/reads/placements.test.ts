@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { computePlacement, type PlacementRecords, type PlacementNode } from '../../../../src/graphql/sql/reads/placements.ts';
+import {
+  computePlacement,
+  type PlacementRecords,
+  type PlacementNode,
+} from '../../../../src/graphql/sql/reads/placements.ts';
 
 const online: PlacementNode = { name: 'b', state: 'ONLINE', lastErrorCode: null, lastErrorMessage: null };
 const offline: PlacementNode = { ...online, state: 'OFFLINE' };

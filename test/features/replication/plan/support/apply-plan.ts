@@ -1,9 +1,9 @@
+import type { Plan, PlannedStep } from '../../../../../src/features/replication/plan/types.ts';
 import type {
   ClusterObservation,
   ObservedStorage,
   ObservedTemplate,
 } from '../../../../../src/inventory/observation.ts';
-import type { Plan, PlannedStep } from '../../../../../src/features/replication/plan/types.ts';
 
 /**
  * The cluster as it is once every step and removal of a plan is done: what the next scan would see. What a removal

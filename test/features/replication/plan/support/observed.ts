@@ -1,3 +1,8 @@
+import type { PlanInput, PlanRow } from '../../../../../src/features/replication/plan/types.ts';
+import {
+  replicationPolicySchema,
+  type ReplicationPolicyInput,
+} from '../../../../../src/features/replication/policy/policy.ts';
 import type { Marker } from '../../../../../src/inventory/lineage/marker.ts';
 import type {
   ClusterObservation,
@@ -6,13 +11,8 @@ import type {
   ObservedTemplate,
   TemplateDetails,
 } from '../../../../../src/inventory/observation.ts';
-import { parseDisks } from '../../../../../src/proxmox/guests/disks.ts';
 import { toTemplateDetails } from '../../../../../src/inventory/scan/guests.ts';
-import type { PlanInput, PlanRow } from '../../../../../src/features/replication/plan/types.ts';
-import {
-  replicationPolicySchema,
-  type ReplicationPolicyInput,
-} from '../../../../../src/features/replication/policy/policy.ts';
+import { parseDisks } from '../../../../../src/proxmox/guests/disks.ts';
 
 export const gibibyte = 2 ** 30;
 

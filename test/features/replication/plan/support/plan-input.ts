@@ -1,8 +1,8 @@
 import fc from 'fast-check';
-import type { ClusterFacts } from '../../../../../src/inventory/cluster-facts.ts';
-import type { ClusterObservation, ObservedTemplate } from '../../../../../src/inventory/observation.ts';
 import type { PlanInput } from '../../../../../src/features/replication/plan/types.ts';
 import { replicationPolicySchema } from '../../../../../src/features/replication/policy/policy.ts';
+import type { ClusterFacts } from '../../../../../src/inventory/cluster-facts.ts';
+import type { ClusterObservation, ObservedTemplate } from '../../../../../src/inventory/observation.ts';
 import { gibibyte, node, observe, row, storage, template } from './observed.ts';
 
 /** Nodes of every made-up cluster. */
