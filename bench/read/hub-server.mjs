@@ -1,9 +1,9 @@
 // Template Hub as it is served, offline, on the store of a URL: as it is built, since a Node that reads TypeScript itself
 // takes some 40 MB for it. JavaScript for the same reason.
-import { createLogger } from '../../dist/src/log/logger.js';
+import { createLogger } from '../../dist/src/telemetry/logger.js';
 import { createHubServer } from '../../dist/src/server/server.js';
 import { openStore } from '../../dist/src/store/store.js';
-import { systemClock } from '../../dist/src/time/clock.js';
+import { systemClock } from '../../dist/src/lib/clock.js';
 import { announce } from './report-usage.mjs';
 
 const store = await openStore({ url: process.argv[2] ?? '' });
