@@ -1,5 +1,5 @@
 /** Derives matching GraphQL output and input types from the zod schema of a group of options. */
-import type { InputFieldBuilder, InputRef, ObjectFieldBuilder, OutputRef } from '@pothos/core';
+import type { FieldMap, InputFieldBuilder, InputRef, ObjectFieldBuilder, OutputRef } from '@pothos/core';
 import { z } from 'zod';
 import { builder } from './builder.ts';
 
@@ -66,7 +66,7 @@ export function deriveOutputFields<Parent>(
   t: ObjectFieldBuilder<Types, Parent>,
   group: OptionGroup,
   getValues: (parent: Parent) => Values,
-) {
+): FieldMap {
   return mapOptions(group, ({ name, type, isList, isOptional, description, outputNote }) =>
     t.field({
       type: isList ? [type.output] : type.output,
