@@ -1,5 +1,5 @@
-// The schema engine has no binary in the npm registry; `generate` needs none, but its CLI looks for one
-// and silently does nothing without it. Any executable satisfies the look-up.
+// The schema engine binary is not on npm. `prisma generate` does not use it, but silently does nothing if it
+// is missing. Any executable satisfies the check.
 process.env['PRISMA_SCHEMA_ENGINE_BINARY'] ??= process.execPath;
 
 import { defineConfig } from 'prisma/config';

@@ -1,7 +1,7 @@
 /**
- * What a server does while a run of 248 steps goes on: `npm run -s bench -- busy`. The server and the simulated cluster are
- * the product's own commands, each a process of its own. First nobody asks: the processor time of the server alone, as a
- * share of one processor. Then 50 lists are asked for, 100 requests a second: how many were answered from memory.
+ * `npm run -s bench -- busy`: measures a server during a replication run of 248 steps. The server and the
+ * simulator run as separate processes. The first phase measures CPU use without clients, as a fraction of one
+ * core. The second measures the response cache hit rate for 50 list queries at 100 requests per second.
  */
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -24,7 +24,7 @@ try {
   await waitFor(runIsBusy);
   const own = await measureOwnCpu(hub);
   const hitRate = await measureHitRate();
-  print(`a run of ${stepsOfRun} steps under the policy that the product has by itself, ${seconds} s each`);
+  print(`Replication run of ${stepsOfRun} steps with the default policy, ${seconds} s per phase`);
   print(`BUSY hit_rate=${hitRate.toFixed(3)} own_cpu=${own.toFixed(3)}`);
 } finally {
   for (const program of programs.toReversed()) await program.stop();
@@ -43,14 +43,14 @@ async function startHub(): Promise<Program> {
     DATABASE_URL: `file:${join(folder, 'hub.db')}`,
     CLUSTERS_FILE: clusters,
     LOG_LEVEL: 'info',
-    // One caller asks for what a whole building would.
+    // Disable the rate limit, because a single client generates all the load.
     REQUESTS_PER_MINUTE: '0',
   });
   programs.push(hub);
   return hub;
 }
 
-/** The run has all its steps, and the first copies are under way. */
+/** Returns true once all steps of the run exist and at least two are cloning. */
 async function runIsBusy(): Promise<true | undefined> {
   const query = '{ replicationRuns(first: 1) { nodes { status stepsTotal steps { phase } } } }';
   const run = z.object({
@@ -73,15 +73,15 @@ async function measureOwnCpu(hub: Program): Promise<number> {
 }
 
 async function measureHitRate(): Promise<number> {
-  // Twice: an answer is kept when it is asked for again.
+  // A response is cached only on its second request.
   for (const list of [...lists, ...lists]) await sendQuery(list);
   const before = await readLookups();
-  const asked: Promise<unknown>[] = [];
-  for (let turn = 0; turn < seconds * requestsPerSecond; turn += 1) {
-    asked.push(sendQuery(lists[turn % lists.length] ?? ''));
+  const requests: Promise<unknown>[] = [];
+  for (let iteration = 0; iteration < seconds * requestsPerSecond; iteration += 1) {
+    requests.push(sendQuery(lists[iteration % lists.length] ?? ''));
     await setTimeout(1000 / requestsPerSecond);
   }
-  await Promise.all(asked);
+  await Promise.all(requests);
   const after = await readLookups();
   const hits = after.hit - before.hit;
   return hits / (hits + after.miss - before.miss);
@@ -96,16 +96,16 @@ async function sendQuery(body: string): Promise<unknown> {
     },
     body,
   });
-  const answer = z.looseObject({ errors: z.never().optional() }).parse(await response.json());
-  return answer;
+  const result = z.looseObject({ errors: z.never().optional() }).parse(await response.json());
+  return result;
 }
 
-/** How often an answer was looked for in memory, and found. */
+/** Reads the response cache hit and miss counters. */
 async function readLookups(): Promise<{ hit: number; miss: number }> {
   const text = await (await fetch(`${url}/metrics`)).text();
   const read = (outcome: string) =>
     Number(
-      new RegExp(`template_hub_answer_lookups_total\\{outcome="${outcome}"\\} (\\d+)`).exec(text)?.[1] ?? 0,
+      new RegExp(`template_hub_response_cache_lookups_total\\{outcome="${outcome}"\\} (\\d+)`).exec(text)?.[1] ?? 0,
     );
   return { hit: read('hit'), miss: read('miss') };
 }

@@ -1,10 +1,10 @@
 /**
- * How long 30 linked clones take, as a multiple of what the storages' locks allow. Everything runs on a driven clock
- * against the simulator, so the figures are the same on every machine.
+ * Measures the time to create 30 linked clones, relative to the lower bound that storage locks impose. The
+ * simulator runs on a manual clock, so the results do not depend on the hardware.
  *
- * The bound is measured, too: the same 30 clones asked for by someone who knows at once when a clone has ended, four at
- * a time on each storage, and does nothing else. `serial_ms` is the time for which the lock is held at all: waiters of a
- * shared storage's lock look every 1.1 s whether it is free, so that nobody reaches it.
+ * The bound is measured with an ideal client that runs four clones per storage and sees each task finish
+ * immediately. `serial_ms` is the total time for which the lock is held. No client can achieve it, because
+ * Proxmox polls the lock of a shared storage every 1.1 s.
  */
 import { cloneGuest } from '../src/proxmox/endpoints/guest-tasks.ts';
 import { clusterId, original, type ClassWorld } from '../test/features/classes/support/class-world.ts';
@@ -13,13 +13,13 @@ import { openClassroom, type Classroom } from '../test/features/classes/support/
 const students = 30;
 const nodes = ['pve1', 'pve2', 'pve3'];
 const concurrency = 4;
-/** What the simulator's idle storage takes for a volume, milliseconds. */
+/** Time that an idle simulated storage takes to create a volume. */
 const idleMs = 30;
 
 interface Case {
   storage: NonNullable<ClassWorld['storage']>;
   shared: boolean;
-  /** How long a storage holds its lock for one volume, milliseconds. */
+  /** Time for which the storage is locked per volume. */
   lockMs: number;
 }
 
@@ -29,76 +29,76 @@ const cases = [500, 1000, 2000].flatMap((lockMs): Case[] => [
 ]);
 
 let worst = 0;
-for (const one of cases) {
-  const makespan = await withClass(one, measureRun);
-  const bound = await withClass(one, (room, classId) => measureBound(room, classId, one));
-  const serial = (one.shared ? students : students / nodes.length) * one.lockMs;
+for (const benchCase of cases) {
+  const makespan = await withClass(benchCase, measureRun);
+  const bound = await withClass(benchCase, (classroom, classId) => measureBound(classroom, classId, benchCase));
+  const serial = (benchCase.shared ? students : students / nodes.length) * benchCase.lockMs;
   worst = Math.max(worst, makespan / bound);
   const ratio = (makespan / bound).toFixed(3);
   const figures = `serial_ms=${serial} bound_ms=${bound} makespan_ms=${makespan} ratio=${ratio}`;
   process.stdout.write(
-    `${one.storage} lock_ms=${one.lockMs} clones=${students} nodes=${nodes.length} ${figures}\n`,
+    `${benchCase.storage} lock_ms=${benchCase.lockMs} clones=${students} nodes=${nodes.length} ${figures}\n`,
   );
 }
 process.stdout.write(`CLASSES makespan_over_bound=${worst.toFixed(3)}\n`);
 process.exitCode = worst <= 1.2 ? 0 : 1;
 
-/** Opens a class that has its bases and one student on each node, with storages that are slow from then on. */
+/** Deploys a class with one student per node, slows down the storages, and runs the measurement. */
 async function withClass(
   { storage, lockMs }: Case,
-  measure: (room: Classroom, classId: number) => Promise<number>,
+  measure: (classroom: Classroom, classId: number) => Promise<number>,
 ): Promise<number> {
-  const room = await openClassroom({ storage, nodes: nodes.length });
+  const classroom = await openClassroom({ storage, nodes: nodes.length });
   try {
     const size = students + nodes.length;
     const input = { name: 'Bench', clusterId, sourceVmid: original, students: size };
-    const { id: classId } = await room.drive(room.classes.createClass(input));
-    await room.finish(room.classes.deployClass({ classId, students: nodes.length, trigger: 'COMMAND' }));
-    await room.simulator.control({ do: 'fault-on', fault: { kind: 'slow-volumes', ms: lockMs - idleMs } });
-    const before = countLinked(room);
-    const took = await measure(room, classId);
-    const made = countLinked(room) - before;
-    if (made !== students) throw new Error(`${made} linked clones were made instead of ${students}`);
+    const { id: classId } = await classroom.drive(classroom.classes.createClass(input));
+    await classroom.finish(classroom.classes.deployClass({ classId, students: nodes.length, trigger: 'COMMAND' }));
+    await classroom.simulator.control({ do: 'fault-on', fault: { kind: 'slow-volumes', ms: lockMs - idleMs } });
+    const before = countLinked(classroom);
+    const took = await measure(classroom, classId);
+    const created = countLinked(classroom) - before;
+    if (created !== students) throw new Error(`Expected ${students} linked clones, but ${created} were created`);
     return took;
   } finally {
-    await room.close();
+    await classroom.close();
   }
 }
 
-/** The class gets 30 more students: the whole run, from the request to its end. */
-async function measureRun(room: Classroom, classId: number): Promise<number> {
-  const run = await room.finish(room.classes.addStudents({ classId, count: students, trigger: 'COMMAND' }));
-  if (run.outcome !== 'SUCCEEDED' || run.finishedAt === null) throw new Error(`the run ended ${run.outcome}`);
+/** Adds 30 students to the class and returns the duration of the run in milliseconds. */
+async function measureRun(classroom: Classroom, classId: number): Promise<number> {
+  const run = await classroom.finish(classroom.classes.addStudents({ classId, count: students, trigger: 'COMMAND' }));
+  if (run.outcome !== 'SUCCEEDED' || run.finishedAt === null) throw new Error(`The run finished with outcome ${run.outcome}`);
   return run.finishedAt.getTime() - run.createdAt.getTime();
 }
 
-/** The same clones, made by someone who is told everything at once. */
-async function measureBound(room: Classroom, classId: number, { shared }: Case): Promise<number> {
-  const bases = await room.store.prisma.template.findMany({ where: { classId } });
-  const places = Array.from({ length: students }, (_, index) => nodes[index % nodes.length] ?? '');
-  const queues = shared ? [places] : nodes.map((node) => places.filter((place) => place === node));
-  const started = room.clock.now();
+/** Creates the same clones with an ideal client and returns the duration in milliseconds. */
+async function measureBound(classroom: Classroom, classId: number, { shared }: Case): Promise<number> {
+  const bases = await classroom.store.prisma.template.findMany({ where: { classId } });
+  const targets = Array.from({ length: students }, (_, index) => nodes[index % nodes.length] ?? '');
+  const queues = shared ? [targets] : nodes.map((node) => targets.filter((target) => target === node));
+  const started = classroom.clock.now();
   let newid = 50_000;
   const work = async (queue: string[]): Promise<void> => {
     for (let target = queue.shift(); target !== undefined; target = queue.shift()) {
       const base = bases.find(({ node }) => shared || node === target);
       const guest = { kind: 'qemu', node: base?.node ?? '', vmid: base?.vmid ?? 0 } as const;
       newid += 1;
-      const upid = await cloneGuest(room.client, guest, {
+      const upid = await cloneGuest(classroom.client, guest, {
         newid,
         full: false,
         target: shared ? target : undefined,
       });
-      if (!(await isHealthy(room, upid))) queue.push(target);
+      if (!(await isHealthy(classroom, upid))) queue.push(target);
     }
   };
-  await room.drive(
+  await classroom.drive(
     Promise.all(queues.flatMap((queue) => Array.from({ length: concurrency }, () => work(queue)))),
   );
-  return room.clock.now() - started;
+  return classroom.clock.now() - started;
 }
 
-/** Waits for a task in the simulator's own books. */
+/** Waits for a task by reading the simulator's state directly. Returns whether the task succeeded. */
 async function isHealthy({ simulator, clock }: Classroom, upid: string): Promise<boolean> {
   for (;;) {
     const task = simulator.state().clusters[0]?.tasks.find((other) => other.upid === upid);

@@ -1,9 +1,10 @@
 /**
- * How fast the screens of real clients are: `npm run -s bench -- clients [documents.json]`. Each document is sent as its
- * client sent it, over 50,000 templates in a database as the product leaves it, with other variables each time (cold:
- * no answer is known) and again and again with the same (hot). Figures are the server's processor time a request, in
- * units of a bare node:http + better-sqlite3 server's cold list of 50 rows in the same run: of each screen the median
- * document's.
+ * `npm run -s bench -- clients [documents.json]`: replays requests recorded from real GraphQL clients against
+ * 50,000 templates. Each document runs cold (new variables per request, so no cache hits) and hot (identical
+ * requests).
+ *
+ * Results are the median server CPU time per request for each screen. One unit is the cost of an uncached
+ * 50-row list on a bare node:http + better-sqlite3 server in the same run.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -46,22 +47,22 @@ try {
   const hot: number[] = [];
   const filled: FilledDocument[] = [];
   for (const [screen, name] of Object.entries(screens)) {
-    const ofScreen = documents.filter((one) => one.screen === screen);
+    const ofScreen = documents.filter((item) => item.screen === screen);
     const cold: number[] = [];
     for (const document of ofScreen) {
-      const known = await collectCursors(document, hub.url);
-      filled.push({ document, known });
-      const [first, again] = await measureDocument({ document, known }, { hub, bare });
+      const factories = await collectCursors(document, hub.url);
+      filled.push({ document, factories });
+      const [first, again] = await measureDocument({ document, factories }, { hub, bare });
       cold.push(first);
       hot.push(again);
       print(`${document.name.padEnd(34)} cold ${first.toFixed(2).padStart(6)}  hot ${again.toFixed(2)}`);
     }
     figures.push(`${name}=${median(cold).toFixed(2)}`);
   }
-  const left = await listUnplanned(database, filled);
-  for (const name of left) print(`left alone: ${name}`);
+  const unplanned = await listUnplanned(database, filled);
+  for (const name of unplanned) print(`not handled by the SQL planner: ${name}`);
   figures.push(`rest=${(await measureRest(bare)).toFixed(2)}`);
-  figures.push(`planned=${(1 - left.length / documents.length).toFixed(2)}`);
+  figures.push(`planned=${(1 - unplanned.length / documents.length).toFixed(2)}`);
   figures.push(`hot=${median(hot).toFixed(2)}`);
   print(`CLIENTS ${figures.join(' ')}`);
 } finally {
@@ -75,9 +76,9 @@ async function start(script: string, database: string, flags?: readonly string[]
   return server;
 }
 
-/** The cost of a document in units, cold and hot. */
+/** Returns the cold and hot cost of a document in baseline units. */
 async function measureDocument(
-  { document, known }: FilledDocument,
+  { document, factories }: FilledDocument,
   { hub, bare }: { hub: PinnedServer; bare: PinnedServer },
 ): Promise<[number, number]> {
   const request = (body: PerRequest): BenchRequest => ({
@@ -86,20 +87,20 @@ async function measureDocument(
     headers: document.headers,
     body,
   });
-  const write = (turn: number): string => writeBody(document, known, turn);
+  const write = (iteration: number): string => writeBody(document, factories, iteration);
   return [await compare(hub, request(write), bare), await compare(hub, request(write(0)), bare)];
 }
 
 /**
- * The cost of requests in units. Both servers are measured in turns, for the machine does other things, too: the median
- * of the turns counts.
+ * Returns the median cost of a request in baseline units. Alternates between the servers to even out system
+ * noise.
  */
 async function compare(hub: PinnedServer, request: BenchRequest, bare: PinnedServer): Promise<number> {
-  if (!unitRequest) throw new TypeError('there is no cold list');
-  await measure(hub, request, { seconds: warmUp, warmUp: 0, firstTurn: 0 });
+  if (!unitRequest) throw new TypeError('The benchmark case cold_list is missing');
+  await measure(hub, request, { seconds: warmUp, warmUp: 0, firstIteration: 0 });
   const ratios: number[] = [];
   for (let round = 1; round <= rounds; round += 1) {
-    const options = { seconds: seconds / rounds, warmUp: 0, firstTurn: round * 1_000_000 };
+    const options = { seconds: seconds / rounds, warmUp: 0, firstIteration: round * 1_000_000 };
     const unit = await measure(bare, unitRequest, options);
     const { cpuMicroseconds } = await measure(hub, request, options);
     ratios.push(cpuMicroseconds / unit.cpuMicroseconds);
@@ -107,7 +108,7 @@ async function compare(hub: PinnedServer, request: BenchRequest, bare: PinnedSer
   return median(ratios);
 }
 
-/** The worst of the REST routes, over rows that were imported. */
+/** Returns the cost of the slowest REST route on imported rows. */
 async function measureRest(bare: PinnedServer): Promise<number> {
   const database = join(folder, 'imported.db');
   await importRows(folder, database);

@@ -1,7 +1,7 @@
 /**
- * How the dashboard does with 3 clusters of 16 nodes and 60 templates each, while 48 copies move: `npm run -s
- * bench -- dashboard`. The server and the simulated clusters are the product's own commands; time passes faster in the
- * clusters, so that half an hour of changes is there in three minutes. Wants Chromium (CHROMIUM, or on the PATH).
+ * `npm run -s bench -- dashboard`: measures the dashboard with 3 clusters of 16 nodes and 60 templates each,
+ * during 48 concurrent copies. The simulator runs at ten times real speed, so 30 minutes of changes take
+ * three minutes. Requires Chromium on the PATH or in CHROMIUM.
  */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -34,7 +34,7 @@ try {
   const update = updates.toSorted((a, b) => a - b)[Math.floor(updates.length * 0.95)] ?? NaN;
   const long = longTasks.filter((duration) => duration > 100).length;
   print(
-    `${updates.length} updates; the time is what 95 % of them took at most, long tasks are those over 100 ms`,
+    `${updates.length} updates; update_ms is the 95th percentile, long_tasks counts tasks over 100 ms`,
   );
   print(
     `DASHBOARD first_table_ms=${Math.round(firstTable)} update_ms=${Math.round(update)} long_tasks=${long} heap_mb=${Math.round(heap / 1e6)}`,
@@ -74,7 +74,7 @@ async function copiesAreMoving(): Promise<true | undefined> {
   const response = await fetch(`${url}/graphql?${new URLSearchParams({ query })}`);
   const counted = z.array(z.object({ status: z.string(), count: z.int() }));
   const { data } = z.object({ data: z.object({ placementCounts: counted }) }).parse(await response.json());
-  const moving = data.placementCounts.filter(({ status }) => status === 'BEING_MADE');
+  const moving = data.placementCounts.filter(({ status }) => status === 'IN_PROGRESS');
   return moving.reduce((sum, { count }) => sum + count, 0) >= 3 * concurrency || undefined;
 }
 

@@ -1,7 +1,6 @@
 /**
- * What a clone by name costs: `npm run -s bench -- families`. A store with 10,000 originals in 500 families is asked for
- * `resolveTemplate` and for one template by its id, hot (the same again and again) and cold (another one each time).
- * Figures are the server's processor time a request, the first over the second, in turns of one run.
+ * `npm run -s bench -- families`: compares the server CPU time of `resolveTemplate` with that of a lookup by
+ * ID, on 10,000 originals in 500 families. Reports the ratio for hot (identical) and cold (unique) requests.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -26,16 +25,16 @@ try {
   const database = join(folder, 'hub.db');
   const originals = await writeFamilies(database);
   server = await startPinned(hubServer, `file:${database}`, serverFlags);
-  // An answer that is known is given again for the same text: `turn` makes each text another one.
-  const named = (turn: number) =>
+  // The extra variable makes each request body unique, which bypasses the response cache.
+  const nameLookup = (iteration: number) =>
     post(byName, {
-      family: `family-${turn % families.count}`,
-      node: `pve${1 + (turn % families.nodes)}`,
-      turn,
+      family: `family-${iteration % families.count}`,
+      node: `pve${1 + (iteration % families.nodes)}`,
+      turn: iteration,
     });
-  const one = (turn: number) => post(byId, { id: 1 + (turn % originals), turn });
-  const hot = await compare(server, [() => named(0), () => one(0)]);
-  const cold = await compare(server, [named, one]);
+  const idLookup = (iteration: number) => post(byId, { id: 1 + (iteration % originals), turn: iteration });
+  const hot = await compare(server, [() => nameLookup(0), () => idLookup(0)]);
+  const cold = await compare(server, [nameLookup, idLookup]);
   process.stdout.write(`FAMILIES hot=${hot.toFixed(2)} cold=${cold.toFixed(2)}\n`);
 } finally {
   await server?.stop();
@@ -46,25 +45,25 @@ function post(query: string, variables: object): string {
   return JSON.stringify({ query, variables });
 }
 
-/** The median ratio of both requests' costs. */
+/** Returns the median cost of the first request relative to the second. */
 async function compare(
   hub: PinnedServer,
-  bodies: readonly [(turn: number) => string, (turn: number) => string],
+  bodies: readonly [(iteration: number) => string, (iteration: number) => string],
 ): Promise<number> {
   const [left, right] = bodies.map((body): BenchRequest => ({
     method: 'POST',
     path: () => '/graphql',
     body,
   }));
-  if (!left || !right) throw new TypeError('two requests are compared');
+  if (!left || !right) throw new TypeError('Expected two requests to compare');
   const ratios: number[] = [];
   for (let round = 0; round <= rounds; round += 1) {
-    const options = { seconds: seconds / rounds, warmUp: 0, firstTurn: round * 1_000_000 };
-    const named = await measure(hub, left, options);
-    const one = await measure(hub, right, options);
-    // In the first round the compiler gets to know both.
-    if (round > 0) ratios.push(named.cpuMicroseconds / one.cpuMicroseconds);
-    const [a, b] = [named, one].map(({ cpuMicroseconds }) => cpuMicroseconds.toFixed(0));
+    const options = { seconds: seconds / rounds, warmUp: 0, firstIteration: round * 1_000_000 };
+    const nameLookup = await measure(hub, left, options);
+    const idLookup = await measure(hub, right, options);
+    // The first round warms up the JIT compiler.
+    if (round > 0) ratios.push(nameLookup.cpuMicroseconds / idLookup.cpuMicroseconds);
+    const [a, b] = [nameLookup, idLookup].map(({ cpuMicroseconds }) => cpuMicroseconds.toFixed(0));
     process.stdout.write(`round ${round}: ${a} µs by name, ${b} µs by id\n`);
   }
   return ratios.toSorted((a, b) => a - b)[Math.floor(ratios.length / 2)] ?? Number.NaN;

@@ -1,7 +1,10 @@
-/** `npm run -s bench -- links`: how long it takes to bring templates to all nodes of another cluster, against the lower bound. */
+/**
+ * `npm run -s bench -- links`: measures the time to replicate templates to all nodes of another cluster,
+ * relative to the lower bound.
+ */
 import { computeBound, measure, nodeCount, templates } from './links/scenario.ts';
 
-/** As in `bench -- replication`. */
+/** The same limits as in the replication benchmark. */
 const limits = { perSource: 3, perTarget: 4, perStorage: 6, perCluster: 24 };
 
 const bound = computeBound();
@@ -12,7 +15,7 @@ print(
   `${templates.length} templates from one cluster to ${nodeCount} nodes of another; limits ${JSON.stringify(limits)}`,
 );
 print(
-  `lower bound ${format(bound)} (busiest disk or line), all sent after ${format(sent)}, everywhere after ${format(everywhere)}`,
+  `lower bound ${format(bound)} (busiest disk or network link), transferred after ${format(sent)}, fully replicated after ${format(everywhere)}`,
 );
 print(
   `LINKBENCH bytes_over_size=${bytesOverSize.toFixed(3)} makespan_over_bound=${(everywhere / bound).toFixed(3)}`,

@@ -1,7 +1,7 @@
 /**
- * How fast reads are: Template Hub against a bare node:http + better-sqlite3 server, and against mercurius with
- * graphql-jit for nested queries. One run, the same 50,000 rows, each server alone on processor 0 and the clients on
- * processor 1. Figures are requests a second of the server's processor time, as ratios.
+ * Compares read throughput with a bare node:http + better-sqlite3 server and, for nested queries, with
+ * mercurius and graphql-jit. All servers read the same 50,000 rows. Servers run on CPU 0 and clients on CPU
+ * 1. Results are ratios of requests per second of server CPU time.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
@@ -14,9 +14,9 @@ import { pin, startPinned, type PinnedServer } from './read/pinned-server.ts';
 import { hubServer, serverFlags } from './support/server-command.ts';
 
 const seconds = Number(process.env['BENCH_SECONDS'] ?? 4);
-/** Turns that a server's seconds are spread over. */
+/** Number of rounds that the measuring time is split into. */
 const rounds = 7;
-/** Before the first case, for the compiler to know the server. */
+/** JIT warm-up before the first case. */
 const warmUpSeconds = 8;
 const only = process.env['BENCH_ONLY'];
 const scripts = {
@@ -41,38 +41,38 @@ try {
 
 type Results = ReadonlyMap<string, Measured>;
 
-/** Case by case, the servers in turns: a busy time of the machine falls on all of them alike. */
+/** Measures each case, alternating between the servers so that system noise affects them equally. */
 async function measureAll(
   database: string,
   cases: readonly BenchCase[],
 ): Promise<Record<ServerName, Results>> {
   const results = { hub: new Map<string, Measured>(), bare: new Map(), mercurius: new Map() };
   const servers = await startServers(database);
-  for (const one of cases) {
-    const asked = serverNames.flatMap((name, place) => {
-      const [request, server] = [one[name], servers[place]];
+  for (const benchCase of cases) {
+    const targets = serverNames.flatMap((name, index) => {
+      const [request, server] = [benchCase[name], servers[index]];
       return request && server ? [{ name, request, server, turns: new Array<Measured>() }] : [];
     });
-    for (const { request, server } of asked) await measure(server, request, { seconds: 0.1 });
+    for (const { request, server } of targets) await measure(server, request, { seconds: 0.1 });
     for (let round = 1; round <= rounds; round += 1) {
-      const options = { seconds: seconds / rounds, warmUp: 0, firstTurn: round * 1_000_000 };
-      for (const { request, server, turns } of asked) turns.push(await measure(server, request, options));
+      const options = { seconds: seconds / rounds, warmUp: 0, firstIteration: round * 1_000_000 };
+      for (const { request, server, turns: samples } of targets) samples.push(await measure(server, request, options));
     }
-    for (const { name, turns } of asked) {
-      const measured = pickCalmest(turns);
-      results[name].set(one.name, measured);
-      print(name, one.name, measured);
+    for (const { name, turns: samples } of targets) {
+      const measured = pickFastest(samples);
+      results[name].set(benchCase.name, measured);
+      print(name, benchCase.name, measured);
     }
   }
   await Promise.all(servers.map((server) => server.stop()));
   return results;
 }
 
-/** What else the machine does, or its host, only ever adds: the turn that was disturbed least counts, of each server. */
-function pickCalmest(turns: readonly Measured[]): Measured {
-  const [calmest] = turns.toSorted((one, other) => one.cpuMicroseconds - other.cpuMicroseconds);
-  if (!calmest) throw new TypeError('nothing was measured');
-  return { ...calmest, rss: Math.max(...turns.map(({ rss }) => rss)) };
+/** Picks the round with the lowest CPU time, because system noise can only add time. */
+function pickFastest(samples: readonly Measured[]): Measured {
+  const [fastest] = samples.toSorted((benchCase, other) => benchCase.cpuMicroseconds - other.cpuMicroseconds);
+  if (!fastest) throw new TypeError('No rounds were measured');
+  return { ...fastest, rss: Math.max(...samples.map(({ rss }) => rss)) };
 }
 
 async function startServers(database: string): Promise<PinnedServer[]> {
@@ -81,13 +81,13 @@ async function startServers(database: string): Promise<PinnedServer[]> {
   return servers;
 }
 
-/** Its first questions are not measured: the compiler gets to know the server. */
+/** Starts a server and warms it up. */
 async function startServer(name: ServerName, database: string): Promise<PinnedServer> {
   const server =
     name === 'hub'
       ? await startPinned(scripts.hub, `file:${database}`, serverFlags)
       : await startPinned(scripts[name], database);
-  const [first] = benchCases.flatMap((one) => one[name] ?? []);
+  const [first] = benchCases.flatMap((benchCase) => benchCase[name] ?? []);
   if (first) await measure(server, first, { seconds: warmUpSeconds });
   return server;
 }
@@ -101,9 +101,9 @@ function print(server: ServerName, name: string, { cpuMicroseconds, p99, rss }: 
 }
 
 function report(results: Record<ServerName, Results>): void {
-  const ratio = (name: string, yardstick: ServerName = 'bare'): string => {
-    const ours = results.hub.get(name)?.perCpuSecond ?? Number.NaN;
-    return (ours / (results[yardstick].get(name)?.perCpuSecond ?? Number.NaN)).toFixed(2);
+  const ratio = (name: string, baseline: ServerName = 'bare'): string => {
+    const hubRate = results.hub.get(name)?.perCpuSecond ?? Number.NaN;
+    return (hubRate / (results[baseline].get(name)?.perCpuSecond ?? Number.NaN)).toFixed(2);
   };
   for (const { name, mercurius } of benchCases) {
     if (results.hub.has(name))
@@ -123,7 +123,7 @@ function report(results: Record<ServerName, Results>): void {
   process.stdout.write(`READ ${figures.join(' ')}\n`);
 }
 
-/** mercurius wants graphql 16, so it lies in a folder of its own with a lock of its own. */
+/** Installs mercurius, which has its own lockfile because it requires graphql 16. */
 function installMercurius(): void {
   const cwd = join(import.meta.dirname, 'mercurius');
   if (existsSync(join(cwd, 'node_modules', 'mercurius'))) return;

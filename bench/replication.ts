@@ -1,27 +1,30 @@
-/** `npm run -s bench -- replication`: how long replication takes, against the lower bound and the predecessor's way. */
+/**
+ * `npm run -s bench -- replication`: compares replication time with the lower bound and with the legacy
+ * application's sequential method.
+ */
 import { computeBound, measure, nodeCount, templates } from './replication/scenario.ts';
 
-/** Several copies at a time keep a disk busy while others of its copies are begun, converted or looked at. */
+/** Concurrent copies keep a disk busy while other copies are being started, converted or verified. */
 const limits = { perSource: 3, perTarget: 4, perStorage: 6, perCluster: 24 };
 const oneAtATime = { perSource: 1, perTarget: 1, perStorage: 1, perCluster: 1 };
 
-/** What the predecessor slept for each replica: 60 s for the clone, 3 s for the conversion. */
+/** The legacy application slept 60 s after each clone and 3 s after each conversion. */
 const sleptSeconds = 63;
 
 const bound = computeBound();
-const ours = await measure({ limits });
-const inTurn = await measure({ limits: oneAtATime });
-const sequential = inTurn.seconds + inTurn.replicas * sleptSeconds;
+const parallel = await measure({ limits });
+const serial = await measure({ limits: oneAtATime });
+const sequential = serial.seconds + serial.replicas * sleptSeconds;
 
 const format = (seconds: number) => `${Math.round(seconds)} s`;
 print(
-  `${nodeCount} nodes, ${templates.length} templates, ${ours.replicas} replicas; limits ${JSON.stringify(limits)}`,
+  `${nodeCount} nodes, ${templates.length} templates, ${parallel.replicas} replicas; limits ${JSON.stringify(limits)}`,
 );
-print(`lower bound ${format(bound)} (busiest disk or link), makespan ${format(ours.seconds)}`);
-print(`one after the other ${format(inTurn.seconds)}, as the predecessor did it ${format(sequential)}`);
+print(`lower bound ${format(bound)} (busiest disk or link), makespan ${format(parallel.seconds)}`);
+print(`sequential ${format(serial.seconds)}, with the legacy application's delays ${format(sequential)}`);
 print(
-  `REPLICATION makespan_over_bound=${(ours.seconds / bound).toFixed(3)} ` +
-    `sequential_over_makespan=${(sequential / ours.seconds).toFixed(2)}`,
+  `REPLICATION makespan_over_bound=${(parallel.seconds / bound).toFixed(3)} ` +
+    `sequential_over_makespan=${(sequential / parallel.seconds).toFixed(2)}`,
 );
 
 function print(line: string): void {

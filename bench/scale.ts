@@ -1,9 +1,11 @@
 /**
- * How large one service may be: `npm run -s bench -- scale [--clusters 100] [--nodes 16] [--templates 60] [--servers 1]
- * [--store postgresql] [--interval 60]`, with so many templates on each node. The clusters are simulated in this process; the
- * servers are the product's own command, a process each. They scan everything once, and then once more within the interval, in
- * seconds, with nothing changed; then they are started again on what they know. `npm run -s bench -- federation` is the same with
- * many small clusters.
+ * Measures scan cost, memory and startup time of a large deployment: `npm run -s bench -- scale [--clusters
+ * 100] [--nodes 16] [--templates 60] [--servers 1] [--store postgresql] [--interval 60]`. `--templates` is
+ * per node and `--interval` is in seconds.
+ *
+ * The simulator runs in this process and each server in its own. The servers scan all clusters, rescan them
+ * unchanged within the interval, and restart on the populated database. The `federation` benchmark does the
+ * same with many small clusters.
  */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -31,9 +33,9 @@ const { values } = parseArgs({
 const amount = z.coerce.number().int().positive();
 const [clusterCount, serverCount] = [amount.parse(values.clusters), amount.parse(values.servers)];
 const firstPort = 18_140;
-/** Each cluster is scanned so often, seconds. */
+/** Scan interval in seconds. */
 const interval = amount.parse(values.interval);
-/** The time to start is that of one server: several that start at once share the processors of this machine. */
+/** `readySeconds` applies only to a single server, because servers that start together compete for CPU. */
 const limits = { statements: 2, calls: 3, megabytes: 400, readySeconds: 3 };
 
 const folder = mkdtempSync(join(tmpdir(), 'template-hub-scale-'));
@@ -54,12 +56,12 @@ let servers: Program[] = [];
 const store = await openStore({ url: databaseUrl });
 try {
   writeClusters();
-  const began = performance.now();
+  const startedAt = performance.now();
   await startServers();
-  await scanAll(began);
-  const [rows, firstSeconds, firstCalls] = [await store.prisma.template.count(), secondsSince(began), calls];
+  await scanAll(startedAt);
+  const [rows, firstSeconds, firstCalls] = [await store.prisma.template.count(), secondsSince(startedAt), calls];
   print(
-    `first scan: ${firstSeconds.toFixed(0)} s, ${(firstCalls / clusterCount).toFixed(0)} calls a cluster`,
+    `first scan: ${firstSeconds.toFixed(0)} s, ${(firstCalls / clusterCount).toFixed(0)} calls per cluster`,
   );
   const before = { ...(await readSettledCounts()), calls, cpu: readCpu() };
   const again = performance.now();
@@ -74,7 +76,7 @@ try {
   const memory = Math.max(...servers.map((server) => server.readMemory())) / 1024 ** 2;
   const cpu = ((readCpu() - before.cpu) / scans) * 1000;
   print(
-    `scan without changes: ${scans} scans, ${cpu.toFixed(0)} ms of a processor each, all of them within ${round.toFixed(0)} s`,
+    `rescan without changes: ${scans} scans in ${round.toFixed(0)} s, ${cpu.toFixed(0)} ms of CPU time each`,
   );
   await stopServers();
   const ready = await startServers();
@@ -82,13 +84,13 @@ try {
     `SCALE rows=${rows} rescan_statements_per_cluster=${statements.toFixed(2)} calls_per_cluster=${called.toFixed(2)} ` +
       `rss_mb=${memory.toFixed(0)} ready_s=${ready.toFixed(2)}`,
   );
-  const isWell =
+  const passed =
     round <= interval * 1.1 &&
     statements <= limits.statements &&
     called <= limits.calls &&
     memory < limits.megabytes &&
     (serverCount > 1 || ready < limits.readySeconds);
-  process.exitCode = isWell ? 0 : 1;
+  process.exitCode = passed ? 0 : 1;
 } finally {
   await stopServers();
   await store.close();
@@ -104,14 +106,14 @@ function writeClusters(): void {
   writeFileSync(join(folder, 'clusters.json'), JSON.stringify(entries));
 }
 
-/** @returns seconds until all are ready. */
+/** Starts the servers and returns the seconds until all are ready. */
 async function startServers(): Promise<number> {
-  const began = performance.now();
+  const startedAt = performance.now();
   servers = Array.from({ length: serverCount }, (_, index) =>
     startProgram(folder, ['serve'], {
       PORT: String(firstPort + index),
       DATABASE_URL: databaseUrl,
-      SECRET_KEY: 'a key that only this bench has, of 32 characters',
+      SECRET_KEY: 'benchmark secret key of at least 32 characters',
       CLUSTERS_FILE: 'clusters.json',
       SCAN_INTERVAL: `${interval}s`,
       REPLICATION_INTERVAL: '0',
@@ -124,7 +126,7 @@ async function startServers(): Promise<number> {
   await Promise.all(
     servers.map((_, index) => waitUntilReady(`http://127.0.0.1:${firstPort + index}/readyz`)),
   );
-  return secondsSince(began);
+  return secondsSince(startedAt);
 }
 
 async function waitUntilReady(url: string): Promise<void> {
@@ -141,7 +143,7 @@ async function stopServers(): Promise<void> {
   await Promise.all(servers.splice(0).map((server) => server.stop()));
 }
 
-/** Until every cluster was scanned since a moment of `performance`. */
+/** Waits until every cluster has been scanned after `since`, a `performance.now()` timestamp. */
 async function scanAll(since: number): Promise<void> {
   const at = new Date(Date.now() - (performance.now() - since));
   const lastScanStartedAt = { gte: at };
@@ -157,8 +159,8 @@ function getCountsPath(index: number): string {
 }
 
 /**
- * The same between two scans: of one under way a part of its statements would count. Where there is always one, as with a
- * thousand clusters, that part is too small to matter.
+ * Reads the counters while no scan is running, to avoid counting part of one. With a thousand clusters a scan
+ * is always running, but the error is then negligible.
  */
 async function readSettledCounts(): Promise<{ statements: number; scans: number }> {
   let now = readCounts();
@@ -171,7 +173,7 @@ async function readSettledCounts(): Promise<{ statements: number; scans: number 
   return now;
 }
 
-/** What all servers have written, and how often they have scanned a cluster. */
+/** Sums the write statements and scans of all servers. */
 function readCounts(): { statements: number; scans: number } {
   const shape = z.object({ statements: z.int(), scans: z.int() });
   const sum = { statements: 0, scans: 0 };

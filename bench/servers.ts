@@ -1,8 +1,8 @@
 /**
- * What several servers on one PostgreSQL are worth: `npm run -s bench -- servers [--servers 4]`. The first one answers a list
- * from memory, then all of them, one after another: here they share a processor, and those of as many machines have caches of
- * their own. What the others need of it while they are not asked counts. The figure is how many requests as many processors
- * answer, in units of one server alone.
+ * `npm run -s bench -- servers [--servers 4]`: measures how cached reads scale across servers that share one
+ * PostgreSQL database. The servers share a CPU here, so they are loaded one at a time to imitate separate
+ * hosts with separate CPU caches. The CPU time of idle servers is included. The result is the projected
+ * throughput with one CPU per server, relative to a single server.
  */
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
@@ -18,11 +18,11 @@ import { hubServer, serverFlags } from './support/server-command.ts';
 const { values } = parseArgs({ options: { servers: { type: 'string', default: '4' } } });
 const count = z.coerce.number().int().positive().parse(values.servers);
 const [rounds, seconds, warmUpSeconds] = [5, 2, 8];
-/** Of what as many machines would do, so much is to be left. */
+/** Required fraction of linear scaling. */
 const minShare = 3.5 / 4;
 
 const request = benchCases.find(({ name }) => name === 'hot_list')?.hub;
-if (!request) throw new Error('the list is not among the cases');
+if (!request) throw new Error('The benchmark case hot_list is missing');
 const postgres = await startPostgres();
 const servers: PinnedServer[] = [];
 try {
@@ -45,18 +45,18 @@ try {
   await postgres.stop();
 }
 
-/** @returns what these servers answer in a second, each on a processor of its own. */
-async function queryAll(asked: readonly PinnedServer[], what: BenchRequest, time: number): Promise<number> {
-  const before = await readCpu(asked);
-  let answered = 0;
-  for (const server of asked)
-    answered += (await measure(server, what, { seconds: time, warmUp: 0 })).requests;
-  return (answered / ((await readCpu(asked)) - before)) * asked.length;
+/** Returns the combined requests per second that the servers would handle with one CPU each. */
+async function queryAll(targets: readonly PinnedServer[], benchRequest: BenchRequest, time: number): Promise<number> {
+  const before = await readCpu(targets);
+  let completed = 0;
+  for (const server of targets)
+    completed += (await measure(server, benchRequest, { seconds: time, warmUp: 0 })).requests;
+  return (completed / ((await readCpu(targets)) - before)) * targets.length;
 }
 
-/** Seconds of processor time since their starts. */
-async function readCpu(asked: readonly PinnedServer[]): Promise<number> {
-  const used = await Promise.all(asked.map((server) => server.readUsage()));
+/** Returns the total CPU time of the servers in seconds. */
+async function readCpu(targets: readonly PinnedServer[]): Promise<number> {
+  const used = await Promise.all(targets.map((server) => server.readUsage()));
   return used.reduce((sum, { cpuMicroseconds }) => sum + cpuMicroseconds, 0) / 1e6;
 }
 
@@ -67,6 +67,6 @@ async function writeTemplates(url: string): Promise<void> {
     vmid: 100 + index,
     node: `pve${index % 16}`,
   }));
-  for (const some of chunk(data)) await store.prisma.template.createMany({ data: some });
+  for (const batch of chunk(data)) await store.prisma.template.createMany({ data: batch });
   await store.close();
 }

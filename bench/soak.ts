@@ -1,7 +1,7 @@
 /**
- * Whether a server lasts: `npm run -s bench -- soak [--minutes 10]`. It gets half of the requests that it can answer, while
- * it replicates on two clusters, 500 subscribers come and go, and a third cluster does harm to whoever asks it. The server
- * and the clusters are processes of their own. Exit code 1 when anything failed, or memory grew by more than 5 %.
+ * `npm run -s bench -- soak [--minutes 10]`: loads a server to half its capacity while it replicates on two
+ * clusters, serves 500 reconnecting subscribers, and scans a third cluster that sends malicious responses.
+ * Exits with code 1 on any error, or if memory grows by more than 5%.
  */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -33,24 +33,24 @@ try {
   await waitFor(async () => ((await countCopies()) > 0 ? true : undefined));
   await fire(warmUpSeconds);
   const rate = (await fire(capacitySeconds)).requests.total / capacitySeconds;
-  if (rate === 0) throw new Error('the server answers nothing');
+  if (rate === 0) throw new Error('The server did not respond to any request');
   print(
-    `${Math.round(rate)} requests a second are all that it answers; half of them for ${values.minutes} min`,
+    `Capacity is ${Math.round(rate)} requests per second; running at half that rate for ${values.minutes} min`,
   );
   const audience = startSubscribers(url, subscribers);
-  const before = { copies: await countCopies(), tricks: hostile.countTricks() };
+  const before = { copies: await countCopies(), attacks: hostile.countAttacks() };
   const samples: number[] = [];
   const sampling = setInterval(() => samples.push(hub.readMemory()), 1000);
   const result = await fire(seconds, rate / 2);
   clearInterval(sampling);
   const copies = (await countCopies()) - before.copies;
-  const { came, faults } = await audience.stop();
-  for (const fault of faults.slice(0, 10)) print(fault);
-  print(`${copies} copies, ${came} subscribers, ${hostile.countTricks() - before.tricks} hostile answers`);
-  const errors = result.errors + result.non2xx + result.mismatches + faults.length;
+  const { connections, failures } = await audience.stop();
+  for (const failure of failures.slice(0, 10)) print(failure);
+  print(`${copies} copies, ${connections} subscribers, ${hostile.countAttacks() - before.attacks} hostile responses`);
+  const errors = result.errors + result.non2xx + result.mismatches + failures.length;
   const medians = listMedians(samples);
   print(
-    `memory by fifths of the time: ${medians.map((bytes) => Math.round(bytes / 1024 ** 2)).join(', ')} MiB`,
+    `median memory in each fifth of the run: ${medians.map((bytes) => Math.round(bytes / 1024 ** 2)).join(', ')} MiB`,
   );
   const growth = measureGrowth(medians);
   print(
@@ -76,16 +76,16 @@ async function startHub(): Promise<Program> {
     PORT: String(port),
     DATABASE_URL: 'file:./hub.db',
     CLUSTERS_FILE: 'clusters.json',
-    // Often, so that the hostile cluster is asked often.
+    // A short interval increases the exposure to the hostile cluster.
     SCAN_INTERVAL: '10s',
-    // One caller asks for what a whole building would.
+    // Disable the rate limit, because a single client generates all the load.
     REQUESTS_PER_MINUTE: '0',
   });
   programs.push(hub);
   return hub;
 }
 
-/** Steps of replication that are done. */
+/** Counts the completed replication steps. */
 async function countCopies(): Promise<number> {
   const query = '{ replicationRuns(first: 10) { nodes { stepsDone } } }';
   const headers = { 'content-type': 'application/json' };
@@ -100,9 +100,11 @@ async function countCopies(): Promise<number> {
   return nodes.reduce((sum, { stepsDone }) => sum + stepsDone, 0);
 }
 
-/** Asks for lists, as many as it answers unless told how many a second. */
+/**
+ * Sends list queries for `duration` seconds at `overallRate` per second, or as fast as possible by default.
+ */
 function fire(duration: number, overallRate?: number): Promise<autocannon.Result> {
-  let turn = 0;
+  let iteration = 0;
   const headers = { 'content-type': 'application/json', accept: 'application/json' };
   return autocannon({
     url,
@@ -115,8 +117,8 @@ function fire(duration: number, overallRate?: number): Promise<autocannon.Result
         method: 'POST',
         headers,
         setupRequest: (request) => {
-          turn += 1;
-          return { ...request, path: '/graphql', body: lists[turn % lists.length] };
+          iteration += 1;
+          return { ...request, path: '/graphql', body: lists[iteration % lists.length] };
         },
       },
     ],

@@ -1,6 +1,6 @@
 /**
- * Builds the dashboard into `dist/dashboard`, each file with its compressed forms beside it.
- * Skips a build that is up to date, unless `--force` is given.
+ * Builds the dashboard into `dist/dashboard`, with gzip and Brotli variants of each file. Skips a build that
+ * is up to date, unless `--force` is given.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * Builds `dist/`: JavaScript and declarations of `src/`, the Prisma clients, and the data files beside them.
- * Skips a build that is up to date, unless `--force` is given.
+ * Compiles `src/` and the Prisma clients into `dist/` and copies the data files. Skips a build that is up to
+ * date, unless `--force` is given.
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, rmSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { isStale } from './is-stale.ts';
 
 const root = join(import.meta.dirname, '..');
-/** Of these it is made; the dashboard's pages beside them have a build of their own. */
+/** Build inputs. The dashboard is built separately. */
 const sources = ['bin', 'src', 'prisma', 'package.json'];
 const assets = [
   'bin/check-node.js',

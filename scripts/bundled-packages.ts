@@ -1,4 +1,4 @@
-/** What an installed Template Hub consists of: the packages of package-lock.json that are no tools of development. */
+/** Finds the production dependencies in package-lock.json. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -19,25 +19,25 @@ const lockSchema = z.looseObject({ packages: z.record(z.string(), entrySchema) }
 
 type Entry = z.output<typeof entrySchema>;
 
-/** Entries of the lock by their folder (`node_modules/…`), sorted. */
+/** Lockfile entries, keyed and sorted by path (`node_modules/…`). */
 export type Packages = ReadonlyMap<string, Entry>;
 
-/** The packages that come with Template Hub, as package-lock.json has them. */
+/** Reads the packages to bundle from package-lock.json. */
 export function readBundledPackages(root: string): Packages {
   const { packages } = lockSchema.parse(JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')));
   return findBundledPackages(new Map(Object.entries(packages)));
 }
 
-/** All that the root needs, however far away; what is only wanted where it is there already does not count. Pure. */
+/** Returns the transitive dependencies of the root package, excluding optional peers. */
 export function findBundledPackages(all: Packages): Packages {
   const found = new Set<string>();
   const waiting = [''];
   for (let folder = waiting.pop(); folder !== undefined; folder = waiting.pop()) {
     for (const name of listDependencies(all.get(folder))) {
-      const place = resolvePackagePath(all, name, folder);
-      if (place === undefined || found.has(place)) continue;
-      found.add(place);
-      waiting.push(place);
+      const path = resolvePackagePath(all, name, folder);
+      if (path === undefined || found.has(path)) continue;
+      found.add(path);
+      waiting.push(path);
     }
   }
   return new Map([...all].filter(([folder]) => found.has(folder)).sort(([a], [b]) => (a < b ? -1 : 1)));
@@ -52,7 +52,7 @@ function listDependencies(entry: Entry | undefined): string[] {
   return [...Object.keys(dependencies), ...Object.keys(optionalDependencies), ...peers];
 }
 
-/** Where Node finds a package from a folder: in it, or in one above. */
+/** Resolves a package as Node does, searching the given directory and then its ancestors. */
 function resolvePackagePath(all: Packages, name: string, folder: string): string | undefined {
   const inside = `${folder && `${folder}/`}node_modules/${name}`;
   if (all.has(inside)) return inside;

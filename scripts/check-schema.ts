@@ -1,32 +1,43 @@
 /**
- * Compares schema.graphql with that of the last commit: `npm run -s schema:check [-- <revision>]`. Fails when operations
- * that clients have would break, unless what they use was deprecated before.
+ * Compares schema.graphql with a Git revision (default: HEAD): `npm run -s schema:check [-- <revision>]`.
+ * Fails on breaking changes, unless the element was already deprecated or the package version declares a breaking release.
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { listBreakingChanges } from './schema-changes.ts';
+import { z } from 'zod';
+import { isBreakingRelease, listBreakingChanges } from './schema-changes.ts';
 
 const root = join(import.meta.dirname, '..');
-const file = 'schema.graphql';
 const [revision = 'HEAD'] = process.argv.slice(2);
 
-const before = readCommitted();
-if (before === undefined) {
-  process.stdout.write(`There is no ${file} at ${revision} to compare with: nothing was checked.\n`);
+const baseSchema = readCommitted('schema.graphql');
+const baseManifest = readCommitted('package.json');
+if (baseSchema === undefined || baseManifest === undefined) {
+  process.stdout.write(`Skipped the check: cannot read schema.graphql and package.json at ${revision}.\n`);
 } else {
-  const breaks = listBreakingChanges(before, readFileSync(join(root, file), 'utf8'));
-  for (const one of breaks) process.stdout.write(`breaks clients: ${one}\n`);
-  if (breaks.length > 0) {
-    process.stdout.write(`Deprecate first (deprecationReason), commit, and remove later.\n`);
-    process.exitCode = 1;
+  const changes = listBreakingChanges(baseSchema, readFileSync(join(root, 'schema.graphql'), 'utf8'));
+  const baseVersion = parseVersion(baseManifest);
+  const version = parseVersion(readFileSync(join(root, 'package.json'), 'utf8'));
+  for (const change of changes) process.stdout.write(`Breaking change: ${change}\n`);
+  if (changes.length === 0) {
+    process.stdout.write(`No breaking schema changes since ${revision}.\n`);
+  } else if (isBreakingRelease(baseVersion, version)) {
+    process.stdout.write(`Accepted because the version changed from ${baseVersion} to ${version}.\n`);
   } else {
-    process.stdout.write(`Nothing in ${file} breaks clients of ${revision}.\n`);
+    process.stdout.write(
+      'Deprecate these elements in an earlier commit, or increase the major version (the minor version before 1.0).\n',
+    );
+    process.exitCode = 1;
   }
 }
 
-/** The schema of the revision; undefined outside of git, and where there was none. */
-function readCommitted(): string | undefined {
-  const shown = spawnSync('git', ['show', `${revision}:./${file}`], { cwd: root, encoding: 'utf8' });
-  return shown.status === 0 ? shown.stdout : undefined;
+/** Returns a file's content at the revision, or undefined if Git cannot provide it. */
+function readCommitted(file: string): string | undefined {
+  const result = spawnSync('git', ['show', `${revision}:./${file}`], { cwd: root, encoding: 'utf8' });
+  return result.status === 0 ? result.stdout : undefined;
+}
+
+function parseVersion(manifest: string): string {
+  return z.object({ version: z.string() }).parse(JSON.parse(manifest)).version;
 }

@@ -1,8 +1,9 @@
 /**
- * Writes the next migration of both providers: `npm run make-migration -- <name>`.
+ * `npm run make-migration -- <name>`: creates the next migration for SQLite and PostgreSQL.
  *
- * Compares prisma/models with prisma/migrated-models.txt, the models as of the last migration, and renews that file.
- * Read what it wrote before you commit it: some things are taken out by hand (see the comments in the SQL).
+ * Compares prisma/models with the snapshot in prisma/migrated-models.txt, then updates the snapshot. Review
+ * the SQL before you commit it: some statements must be removed by hand (see the comments in earlier
+ * migrations).
  */
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -24,7 +25,7 @@ const providers = {
 
 const name = process.argv[2];
 if (!name || !/^[a-z0-9_]+$/.test(name)) {
-  process.stderr.write('usage: npm run make-migration -- <name_in_small_letters>\n');
+  process.stderr.write('Usage: npm run make-migration -- <snake_case_name>\n');
   process.exit(2);
 }
 await startEngine();
@@ -34,7 +35,7 @@ const previous = existsSync(snapshotFile) ? readFileSync(snapshotFile, 'utf8') :
 for (const provider of ['sqlite', 'postgresql'] as const) await writeMigration(provider);
 writeFileSync(snapshotFile, models);
 
-/** Loads the engine's WebAssembly, as the package's own loader cannot without a bundler. */
+/** Instantiates the engine's WebAssembly module. The package's own loader requires a bundler. */
 async function startEngine(): Promise<void> {
   const file = createRequire(import.meta.url)
     .resolve('@prisma/schema-engine-wasm')
@@ -47,7 +48,7 @@ async function startEngine(): Promise<void> {
   if (typeof start === 'function') start();
 }
 
-/** A PostgreSQL that can only be asked what it is: comparing two models needs no more, and so no server. */
+/** Creates a stub PostgreSQL adapter that only reports a version, which is all that a schema diff needs. */
 function describePostgres(): SqlMigrationAwareDriverAdapterFactory {
   const nothing = async () => undefined;
   const connection: SqlDriverAdapter = {
@@ -62,7 +63,7 @@ function describePostgres(): SqlMigrationAwareDriverAdapterFactory {
       rows: [['PostgreSQL 16.0', 160000]],
     }),
     startTransaction: async () => {
-      throw new Error('a comparison of models starts no transaction');
+      throw new Error('The stub PostgreSQL adapter does not support transactions');
     },
   };
   const connect = async () => connection;
@@ -93,7 +94,8 @@ async function writeMigration(provider: keyof typeof providers): Promise<void> {
     filters: { externalTables: [], externalEnums: [] },
   });
   const sql = (result.stdout ?? '').replace(/-- CreateSchema\nCREATE SCHEMA IF NOT EXISTS "public";\n+/, '');
-  // Prisma has no word for it: texts compare by code point, as SQLite does it, whatever the locale of the database.
+  // Prisma cannot express collations. "C" compares strings by code point, like SQLite, regardless of the
+  // database locale.
   const written = provider === 'postgresql' ? sql.replaceAll(/ TEXT\b/g, ' TEXT COLLATE "C"') : sql;
   const folder = join(prismaFolder, provider, 'migrations', `${stamp}_${name}`);
   mkdirSync(folder, { recursive: true });

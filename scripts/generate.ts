@@ -3,8 +3,9 @@
  * Skips output that is up to date, unless `--force` is given.
  */
 import { spawnSync } from 'node:child_process';
-import { readdirSync, rmSync, statSync } from 'node:fs';
+import { readdirSync, rmSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { isStale } from './is-stale.ts';
 import { schemaFile, writeSchemaType } from './schema-type.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -30,13 +31,7 @@ for (const client of ['cli', 'dashboard']) {
   if (isAll || isStale(join(folder, 'introspection.ts'), [schemaFile])) await writeSchemaType(folder);
 }
 
-/** Whether a file is not there, or older than what it is made of. */
-function isStale(made: string, sources: readonly string[]): boolean {
-  const time = statSync(made, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  return sources.some((source) => statSync(source).mtimeMs > time);
-}
-
-/** Prisma's CLI can hang without its engine, hence the time limit. */
+/** Runs `prisma generate` with a timeout, because it can hang without its engine. */
 function generate(provider: string): void {
   const cli = join(root, 'node_modules', 'prisma', 'build', 'index.js');
   const result = spawnSync(process.execPath, [cli, 'generate'], {

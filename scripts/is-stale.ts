@@ -1,13 +1,16 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Whether a built file is not there, or older than any file of its sources: files, or folders with all that is in them. */
+/**
+ * Returns whether a build output is missing or older than any of its sources, which may be files or
+ * directories.
+ */
 export function isStale(built: string, sources: readonly string[]): boolean {
-  const made = statSync(built, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  return sources.flatMap(listFiles).some((file) => statSync(file).mtimeMs > made);
+  const builtAt = statSync(built, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  return sources.flatMap(listFiles).some((file) => statSync(file).mtimeMs > builtAt);
 }
 
-/** All files of a folder and its folders; a file is a list of its own. */
+/** Lists the files in a directory recursively, or the path itself if it is a file. */
 export function listFiles(path: string): string[] {
   if (!statSync(path).isDirectory()) return [path];
   const entries = readdirSync(path, { recursive: true, withFileTypes: true });

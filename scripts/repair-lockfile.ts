@@ -1,12 +1,13 @@
 /**
- * Mends package-lock.json: `npm run lock`, after each change of packages.
+ * `npm run lock`: repairs package-lock.json. Run it after every dependency change.
  *
- * Platform packages that npm left out come back. oxlint and oxfmt name one optional package a platform; where a registry
- * serves only this platform's, npm drops the others from the lock, and `npm ci` then refuses the lock as incomplete.
+ * Restores missing platform packages. oxlint and oxfmt have one optional package per platform. If the
+ * registry serves only the current platform, npm drops the others and `npm ci` then rejects the lockfile as
+ * incomplete.
  *
- * `npm ci` runs no package's install scripts: it looks for them only where the lock says that there are some. And it
- * would run node-gyp (which wants Python) for better-sqlite3, which comes compiled and says so by `gypfile: false`: npm
- * believes that in the lock, but does not write it there.
+ * Removes `hasInstallScript`, so that `npm ci` runs no install scripts of dependencies. Also sets `gypfile:
+ * false` for the prebuilt better-sqlite3, so that npm does not run node-gyp, which needs Python. npm honors
+ * that field in the lockfile but does not write it.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -39,7 +40,7 @@ lock.packages = Object.fromEntries(Object.entries(lock.packages).sort(([a], [b])
 writeFileSync(lockFile, `${JSON.stringify(lock, null, 2)}\n`);
 process.stdout.write(`added ${added} platform packages\n`);
 
-/** Whether npm would find the package from `path`: beside it, or in a folder above. */
+/** Returns whether the lockfile resolves the package from `path` or one of its ancestors. */
 function isLocked(path: string, name: string): boolean {
   const parents = path.split('/node_modules/');
   return parents.some((_, index) => {
@@ -49,8 +50,8 @@ function isLocked(path: string, name: string): boolean {
 }
 
 function describePlatformPackage(name: string, version: string): z.infer<typeof entry> {
-  const words = name.split(/[/-]/);
-  const os = systems.filter((system) => words.includes(system));
-  const cpu = processors.filter((processor) => words.includes(processor));
+  const parts = name.split(/[/-]/);
+  const os = systems.filter((system) => parts.includes(system));
+  const cpu = processors.filter((processor) => parts.includes(processor));
   return { version, optional: true, dev: true, ...(os.length > 0 && { os }), ...(cpu.length > 0 && { cpu }) };
 }

@@ -11,30 +11,27 @@ import {
   type DocumentNode,
 } from 'graphql';
 
-/**
- * What breaks existing operations between two schemas (SDL), a sentence each. Whatever was deprecated before may change
- * or go.
- */
+/** Describes each breaking change between two SDL schemas. Ignores elements that were already deprecated. */
 export function listBreakingChanges(before: string, after: string): string[] {
-  const promised = readStableSchema(parse(before, { noLocation: true }));
+  const stable = readStableSchema(parse(before, { noLocation: true }));
   const breaking: ReadonlySet<string> = new Set(Object.values(BreakingChangeType));
-  return findSchemaChanges(promised, buildSchema(after))
+  return findSchemaChanges(stable, buildSchema(after))
     .filter(({ type }) => breaking.has(type))
     .map(({ description }) => description);
 }
 
-/** A schema without what is deprecated, and without the types that only led there. */
+/** Builds a schema without deprecated elements or the types that are reachable only through them. */
 function readStableSchema(document: DocumentNode): GraphQLSchema {
   const removeDeprecated = (node: ASTNode) =>
     'directives' in node && node.directives?.some(({ name }) => name.value === 'deprecated')
       ? null
       : undefined;
-  const kept = visit(document, {
+  const retained = visit(document, {
     FieldDefinition: removeDeprecated,
     InputValueDefinition: removeDeprecated,
     EnumValueDefinition: removeDeprecated,
   });
-  const schema = buildASTSchema(kept, { assumeValid: true });
+  const schema = buildASTSchema(retained, { assumeValid: true });
   const interfaces = Object.values(schema.getTypeMap()).filter(isInterfaceType);
   return new GraphQLSchema({
     query: schema.getQueryType(),
@@ -44,4 +41,11 @@ function readStableSchema(document: DocumentNode): GraphQLSchema {
     types: interfaces.flatMap((type) => schema.getPossibleTypes(type)),
     assumeValid: true,
   });
+}
+
+/** Returns whether a version change permits breaking changes: a major increase, or a minor increase before 1.0. */
+export function isBreakingRelease(before: string, after: string): boolean {
+  const [oldMajor = 0, oldMinor = 0] = before.split('.').map(Number);
+  const [major = 0, minor = 0] = after.split('.').map(Number);
+  return major === 0 && oldMajor === 0 ? minor > oldMinor : major > oldMajor;
 }

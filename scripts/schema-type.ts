@@ -1,12 +1,11 @@
-/** Writes the schema as a type, from which gql.tada derives what each document asks for and is answered. */
+/** Generates the introspection type from which gql.tada infers the variables and results of documents. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const root = join(import.meta.dirname, '..');
-/** The schema as it is committed. */
 export const schemaFile = join(root, 'schema.graphql');
 
-/** Writes `introspection.ts` into a folder. Run it again after the schema changed. */
+/** Writes `introspection.ts` for the current schema.graphql into a directory. */
 export async function writeSchemaType(folder: string): Promise<void> {
   const { buildSchema, introspectionFromSchema } = await import('graphql');
   const schema = buildSchema(readFileSync(schemaFile, 'utf8'));

@@ -1,6 +1,6 @@
 /**
- * Takes the README's pictures of the dashboard, from a demo that is copying: `npm run -s pictures`. Wants Chromium
- * (CHROMIUM, or on the PATH).
+ * `npm run -s pictures`: takes the README's dashboard screenshots from the demo. Requires Chromium on the
+ * PATH or in CHROMIUM.
  */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -13,7 +13,7 @@ const root = join(import.meta.dirname, '..');
 const port = '18081';
 const url = `http://127.0.0.1:${port}`;
 const folder = mkdtempSync(join(tmpdir(), 'template-hub-pictures-'));
-const command = [join(root, 'src', 'cli', 'main.ts'), 'demo', '--port', port, '--folder', folder];
+const command = [join(root, 'src', 'cli', 'main.ts'), 'demo', '--port', port, '--data-dir', folder];
 const demo = spawn(process.execPath, command, { stdio: 'ignore' });
 const browser = await openBrowser();
 try {
@@ -26,8 +26,8 @@ try {
     });
     const page = await context.newPage();
     await page.goto(`${url}/templates`);
-    // Copies under way beside some that are there show what the page is for.
-    await page.locator('.place.look-PRESENT').nth(1).waitFor({ timeout: 60_000 });
+    // Wait until the page shows both finished and running copies.
+    await page.locator('.cell.state-PRESENT').nth(1).waitFor({ timeout: 60_000 });
     await sleep(1000);
     await page.screenshot({ path: join(root, 'docs', `dashboard-${colorScheme}.png`) });
     await context.close();
@@ -41,12 +41,12 @@ try {
 
 async function waitForServer(): Promise<void> {
   for (let tries = 0; tries < 100; tries += 1) {
-    const isThere = await fetch(`${url}/livez`).then(
+    const isLive = await fetch(`${url}/livez`).then(
       ({ ok }) => ok,
       () => false,
     );
-    if (isThere) return;
+    if (isLive) return;
     await sleep(200);
   }
-  throw new Error('the demo does not answer');
+  throw new Error('The demo did not start within 20 seconds');
 }

@@ -1,12 +1,9 @@
-/**
- * Template Hub as a library: open the store, ask it, or run the whole server inside another program.
- * docs/library.md has examples.
- */
+/** Library entry point for querying the database or embedding the server. See docs/reference/library.md. */
 import '../bin/check-node.js';
 
 export type { Template, Class, Cluster } from '../prisma/generated/sqlite/client.ts';
 export type { ClusterConfig, Config, TlsTrust } from './config/config.ts';
-export { ConfigError, type ConfigFault } from './config/errors.ts';
+export { ConfigError, type ConfigIssue } from './config/errors.ts';
 export { loadConfig, type LoadOptions } from './config/loader.ts';
 export { Secret } from './config/secret.ts';
 export { HubError } from './lib/hub-error.ts';

@@ -1,4 +1,3 @@
-/** Fifty lists as a front end's users open them: other clusters, nodes, names, orders and pages. */
 const fields = '__typename id name vmid node state isReplica lastVerifiedAt';
 const query = `query Templates($where: TemplateWhere, $orderBy: [TemplateOrder!], $first: Int) {
   templates(where: $where, orderBy: $orderBy, first: $first) {
@@ -22,10 +21,10 @@ const wheres = [
 ];
 const orders = ['NAME', 'VMID', 'NODE', 'NAME', 'VMID'];
 
-/** The bodies of their requests. */
+/** Request bodies of 50 typical list queries with different filters, sort orders and page sizes. */
 export const lists: readonly string[] = wheres.flatMap((where) =>
-  orders.map((field, place) => {
-    const orderBy = [{ field, direction: place < 3 ? 'ASC' : 'DESC' }];
-    return JSON.stringify({ query, variables: { where, orderBy, first: 10 + 10 * (place % 2) } });
+  orders.map((field, index) => {
+    const orderBy = [{ field, direction: index < 3 ? 'ASC' : 'DESC' }];
+    return JSON.stringify({ query, variables: { where, orderBy, first: 10 + 10 * (index % 2) } });
   }),
 );

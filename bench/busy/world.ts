@@ -10,15 +10,15 @@ const gibibyte = 1024 ** 3;
 const nodes = 32;
 const templates = 8;
 
-/** Steps that a run over the whole world has: each template is on one node and wanted on all others. */
+/** Number of steps needed to replicate every template to every other node. */
 export const stepsOfRun = templates * (nodes - 1);
 
-/** Thirty-two nodes with local storage only and eight templates; a copy takes about a minute. */
+/** Builds a world with 32 nodes and eight templates. */
 export function buildBusyWorld(): WorldInput {
   return { clusters: [buildLocalCluster(clusterId, { nodes, templates })] };
 }
 
-/** A cluster of nodes with local storage only, each template on one of them; a copy takes about a minute. */
+/** Builds a cluster with local storage only and no replicas. Each copy takes about a minute. */
 export function buildLocalCluster(
   id: string,
   sizes: { nodes: number; templates: number },

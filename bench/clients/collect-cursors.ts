@@ -16,12 +16,12 @@ const responseSchema = z.object({
   data: z.record(z.string(), z.object({ pageInfo: z.object({ endCursor: z.string() }) })),
 });
 
-/** Pages that cursors are taken from. */
+/** Maximum number of pages to collect cursors from. */
 const pages = 100;
 
 /**
- * Takes the cursors that stand for `$CURSOR` and `$RUNCURSOR` from the list that a document asks for, in its order: what
- * is selected of it is replaced by the cursor of its end.
+ * Collects values for the `$CURSOR` and `$RUNCURSOR` placeholders by paging through the list that the
+ * document queries.
  */
 export async function collectCursors(
   document: ClientDocument,
@@ -44,8 +44,8 @@ export async function collectCursors(
     if (!list) break;
     cursors.push(list.pageInfo.endCursor);
   }
-  if (cursors.length < 2) throw new Error(`${document.name}: there are no pages to take cursors from`);
-  return { ...values, [name]: (turn) => cursors[turn % (cursors.length - 1)] ?? '' };
+  if (cursors.length < 2) throw new Error(`${document.name}: cannot collect cursors because the list has fewer than two pages`);
+  return { ...values, [name]: (iteration) => cursors[iteration % (cursors.length - 1)] ?? '' };
 }
 
 /** Builds a query for the end cursor of the root field that is paginated by the given variable. */

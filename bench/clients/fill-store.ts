@@ -1,25 +1,25 @@
 import { openStore } from '../../src/store/store.ts';
 import { dataset } from '../read/dataset.ts';
 
-/** Runs that there are, and steps of each. */
+/** Number of runs, and steps per run. */
 const runs = { count: 40, steps: 25 } as const;
 
-/** Adds what screens show besides templates: the clusters' nodes, and runs with their steps. */
+/** Adds the nodes, runs and steps that client screens show in addition to templates. */
 export async function addNodesAndRuns(file: string): Promise<void> {
   const { prisma, close } = await openStore({ url: `file:${file}` });
-  const clusters = Array.from({ length: dataset.clusters }, (_, place) => `cluster${place + 1}`);
+  const clusters = Array.from({ length: dataset.clusters }, (_, index) => `cluster${index + 1}`);
   await prisma.cluster.updateMany({ data: { version: '9.2.11', quorate: true, lastScanAt: new Date() } });
   await prisma.node.createMany({
     data: clusters.flatMap((clusterId) =>
-      Array.from({ length: dataset.nodes }, (_, place) => ({
+      Array.from({ length: dataset.nodes }, (_, index) => ({
         clusterId,
-        name: `pve${place + 1}`,
+        name: `pve${index + 1}`,
         state: 'ONLINE' as const,
       })),
     ),
   });
-  for (let turn = 0; turn < runs.count; turn += 1) {
-    const clusterId = clusters[turn % clusters.length] ?? '';
+  for (let iteration = 0; iteration < runs.count; iteration += 1) {
+    const clusterId = clusters[iteration % clusters.length] ?? '';
     const bytes = { bytesTotal: 100_000_000_000n, bytesDone: 40_000_000_000n };
     const { id: runId } = await prisma.replicationRun.create({
       data: {
@@ -37,9 +37,9 @@ export async function addNodesAndRuns(file: string): Promise<void> {
         clusterId,
         sourceVmid: 101 + 5 * step,
         targetNode: `pve${1 + (step % dataset.nodes)}`,
-        way: 'LOCAL_MIGRATE',
+        method: 'LOCAL_MIGRATE',
         name: `template-${101 + 5 * step}-replica`,
-        token: `${turn}-${step}`,
+        token: `${iteration}-${step}`,
         phase: 'DONE' as const,
         ...bytes,
       })),

@@ -1,40 +1,40 @@
 import { dataset } from '../read/dataset.ts';
 import type { ClientDocument } from './read-documents.ts';
 
-/** Makes the values that stand in variables for names such as `$AFTER`, other ones each turn. */
-export type ValueFactory = (turn: number) => string | number;
+/** Returns the value of a placeholder such as `$AFTER` for an iteration. */
+export type ValueFactory = (iteration: number) => string | number;
 
-/** Somewhere in the table, another place each turn. */
-const location = (turn: number): number => (turn * 7919) % (dataset.rows - 200);
+/** Returns a pseudo-random row offset for an iteration. */
+const location = (iteration: number): number => (iteration * 7919) % (dataset.rows - 200);
 
-/** The values that depend on nothing but the turn. */
+/** Placeholder values that depend only on the iteration. */
 export const values: Readonly<Record<string, ValueFactory>> = {
-  $CLUSTER: (turn) => `cluster${1 + (turn % dataset.clusters)}`,
+  $CLUSTER: (iteration) => `cluster${1 + (iteration % dataset.clusters)}`,
   $AFTER: location,
-  $GID: (turn) => Buffer.from(`Template:${1 + location(turn)}`).toString('base64'),
-  $VMID: (turn) => 101 + 5 * Math.floor(location(turn) / 5),
+  $GID: (iteration) => Buffer.from(`Template:${1 + location(iteration)}`).toString('base64'),
+  $VMID: (iteration) => 101 + 5 * Math.floor(location(iteration) / 5),
 };
 
-/** Puts values in place of their names. */
+/** Replaces placeholders with their values, recursively. */
 export function fillVariables(
   variables: unknown,
-  known: Readonly<Record<string, ValueFactory>>,
-  turn: number,
+  factories: Readonly<Record<string, ValueFactory>>,
+  iteration: number,
 ): unknown {
-  if (typeof variables === 'string') return known[variables]?.(turn) ?? variables;
+  if (typeof variables === 'string') return factories[variables]?.(iteration) ?? variables;
   if (typeof variables !== 'object' || variables === null) return variables;
   return Object.fromEntries(
-    Object.entries(variables).map(([name, value]) => [name, fillVariables(value, known, turn)]),
+    Object.entries(variables).map(([name, value]) => [name, fillVariables(value, factories, iteration)]),
   );
 }
 
-/** The body of a request. Each turn has another one, so that no answer is known. */
+/** Builds a request body that is unique to the iteration, so that it misses the response cache. */
 export function writeBody(
   { query, variables, extra }: ClientDocument,
-  known: Readonly<Record<string, ValueFactory>>,
-  turn: number,
+  factories: Readonly<Record<string, ValueFactory>>,
+  iteration: number,
 ): string {
-  const filled = fillVariables(variables, known, turn);
-  const extensions = { ...Object(extra['extensions']), turn };
+  const filled = fillVariables(variables, factories, iteration);
+  const extensions = { ...Object(extra['extensions']), turn: iteration };
   return JSON.stringify({ ...extra, query, variables: filled, extensions });
 }

@@ -5,14 +5,13 @@ import { importLegacy } from '../../src/features/legacy-import/service.ts';
 import { systemClock } from '../../src/lib/clock.ts';
 import { openStore } from '../../src/store/store.ts';
 
-/** Rows of the predecessor's database that are imported. */
 const importedRows = 5000;
 
-/** A database as the predecessor leaves it behind. */
+/** Sample database of the legacy application. */
 const sample = join(import.meta.dirname, '..', '..', 'test', 'data', 'lab_portal.db');
 const family = 5;
 
-/** Makes a store by importing a database of the predecessor with 5,000 templates. */
+/** Creates a database by importing 5,000 templates from a legacy database. */
 export async function importRows(folder: string, file: string): Promise<void> {
   const legacy = join(folder, 'lab_portal.db');
   copyFileSync(sample, legacy);
@@ -37,26 +36,26 @@ export async function importRows(folder: string, file: string): Promise<void> {
 }
 
 function describeRow(id: number) {
-  const place = (id - 1) % family;
+  const index = (id - 1) % family;
   const vmid = 100 + id;
-  const replica = place > 0;
+  const replica = index > 0;
   return {
     id,
     vmid,
-    name: `template-${vmid - place}${replica ? `-replica-pve${place + 1}` : ''}`,
+    name: `template-${vmid - index}${replica ? `-replica-pve${index + 1}` : ''}`,
     ip: Math.floor((id - 1) / family) % 2 === 0 ? '10.220.15.249' : '10.220.12.6',
-    node: `pve${place + 1}`,
+    node: `pve${index + 1}`,
     replica: Number(replica),
-    source: replica ? vmid - place : null,
+    source: replica ? vmid - index : null,
     sourceNode: replica ? 'pve1' : null,
   };
 }
 
-const getVmid = (turn: number): number => 101 + family * ((turn * 791) % (importedRows / family));
+const getVmid = (iteration: number): number => 101 + family * ((iteration * 791) % (importedRows / family));
 
-/** Cold requests to the REST routes: each turn asks for something else. */
-export const restRequests: Readonly<Record<string, (turn: number) => string>> = {
-  'by-name': (turn) => `/api/templates/by-name/template-${getVmid(turn)}?turn=${turn}`,
-  nodes: (turn) => `/api/templates/nodes?vmid=${getVmid(turn)}&turn=${turn}`,
-  'list by vmid': (turn) => `/api/templates?vmid=${getVmid(turn)}&turn=${turn}`,
+/** REST request paths that differ in each iteration, so that they miss the cache. */
+export const restRequests: Readonly<Record<string, (iteration: number) => string>> = {
+  'by-name': (iteration) => `/api/templates/by-name/template-${getVmid(iteration)}?turn=${iteration}`,
+  nodes: (iteration) => `/api/templates/nodes?vmid=${getVmid(iteration)}&turn=${iteration}`,
+  'list by vmid': (iteration) => `/api/templates?vmid=${getVmid(iteration)}&turn=${iteration}`,
 };

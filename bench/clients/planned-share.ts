@@ -8,19 +8,19 @@ import type { ClientDocument } from './read-documents.ts';
 /** A document and the values of its variables. */
 export interface FilledDocument {
   readonly document: ClientDocument;
-  readonly known: Readonly<Record<string, ValueFactory>>;
+  readonly factories: Readonly<Record<string, ValueFactory>>;
 }
 
-/** The names of the documents that the planner leaves alone. */
+/** Returns the names of the documents that the SQL planner cannot handle. */
 export async function listUnplanned(file: string, documents: readonly FilledDocument[]): Promise<string[]> {
   const store = await openStore({ url: `file:${file}` });
   const planner = createPlanner(createSchema(), store);
-  const left: string[] = [];
-  for (const { document, known } of documents) {
-    const variables = Object(fillVariables(document.variables, known, 1));
+  const unplanned: string[] = [];
+  for (const { document, factories } of documents) {
+    const variables = Object(fillVariables(document.variables, factories, 1));
     const request = { document: parse(document.query), variables, store, unlimited: false, now: () => 0 };
-    if ((await planner.execute(request)) === undefined) left.push(document.name);
+    if ((await planner.execute(request)) === undefined) unplanned.push(document.name);
   }
   await store.close();
-  return left;
+  return unplanned;
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 
-/** The screens that documents are grouped by, as the recording names them, and as the bench tells them. */
+/** Maps the screen names in the recording to the names in the result line. */
 export const screens = {
   list_filter: 'list',
   list_page2: 'page',
@@ -15,14 +15,14 @@ const documentSchema = z.object({
   name: z.string(),
   screen: z.literal(['list_filter', 'list_page2', 'detail', 'distribution', 'overview', 'runs']),
   query: z.string(),
-  /** Parameters beside query and variables. */
+  /** Request parameters other than `query` and `variables`. */
   extra: z.record(z.string(), z.unknown()),
-  /** `$AFTER`, `$CURSOR` and the like stand for values. */
+  /** May contain placeholders such as `$AFTER` and `$CURSOR`. */
   variables: z.record(z.string(), z.unknown()),
   headers: z.record(z.string(), z.string()),
 });
 
-/** A request as a client sends it. */
+/** A recorded client request. */
 export type ClientDocument = z.output<typeof documentSchema>;
 
 /** Reads a file of recorded requests. */

@@ -1,4 +1,7 @@
-/** What is measured in the page itself. This function is sent to the browser: it uses nothing from around it. */
+/**
+ * Collects timings inside the page. This function is serialized to the browser and must not use its outer
+ * scope.
+ */
 export function watchPage(): void {
   const figures: PageFigures = { firstTable: undefined, updates: [], longTasks: [] };
   Reflect.set(window, 'figures', figures);
@@ -13,27 +16,27 @@ export function watchPage(): void {
   }).observe({ type: 'longtask', buffered: true });
   const { prototype } = MessagePort;
   const listen = prototype.addEventListener;
-  prototype.addEventListener = function (this: MessagePort, type: string, hear: unknown) {
+  prototype.addEventListener = function (this: MessagePort, type: string, listener: unknown) {
     listen.call(this, type, (event: Event) => {
-      const begun = performance.now();
-      if (typeof hear === 'function') hear(event);
-      // After the next frame: what was told is drawn.
+      const startedAt = performance.now();
+      if (typeof listener === 'function') listener(event);
+      // The update is painted after the next frame.
       requestAnimationFrame(() =>
         setTimeout(() => {
-          if (Object(Reflect.get(event, 'data')).kind === 'told')
-            figures.updates.push(performance.now() - begun);
+          if (Object(Reflect.get(event, 'data')).kind === 'activity')
+            figures.updates.push(performance.now() - startedAt);
         }),
       );
     });
   };
 }
 
-/** Milliseconds. */
+/** Page timings in milliseconds. */
 export interface PageFigures {
-  /** From the beginning of the navigation until the first table is drawn. */
+  /** Time from navigation start until the first table is painted. */
   firstTable: number | undefined;
-  /** From a message of the stream until it is drawn. */
+  /** Time from each subscription message until it is painted. */
   readonly updates: number[];
-  /** Tasks of more than 50 ms. */
+  /** Durations of tasks longer than 50 ms. */
   readonly longTasks: number[];
 }

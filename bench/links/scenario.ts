@@ -6,25 +6,28 @@ import { buildTemplate } from '../../test/features/replication/support/small-wor
 
 const gibibyte = 1024 ** 3;
 
-/** Bytes a second: an NVMe disk in each node, a gigabit between the sites, and 25 of them within the target. */
+/**
+ * Bandwidths in bytes per second: an NVMe disk per node, 1 Gbit/s between sites, and 25 Gbit/s within the
+ * target.
+ */
 const diskBandwidth = 2 * gibibyte;
 const lineBandwidth = 125_000_000;
 const networkBandwidth = 3_125_000_000;
 
-/** Nodes of the target. */
+/** Number of nodes in the target cluster. */
 export const nodeCount = 5;
 
-/** GiB of each of the twenty templates. */
+/** Template sizes in GiB. */
 export const templates = [32, 24, 20, 16, 16, 12, 12, 10, 10, 8, 8, 8, 6, 6, 4, 4, 4, 2, 2, 2] as const;
 
 const entryHosts = Array.from({ length: nodeCount }, (_, index) => `10.50.0.${11 + index}`);
 
-/** All templates on one node in the north, whose network is the line to the south; and five empty nodes there. */
+/** Builds a source cluster with all templates on one node, and a target cluster with five empty nodes. */
 async function buildLinkWorld(): Promise<WorldInput> {
   const [north, south] = (await readSites()).clusters;
   const [first] = north?.nodes ?? [];
   const [other] = south?.nodes ?? [];
-  if (!north || !south || !first || !other) throw new Error('the world of two sites has none');
+  if (!north || !south || !first || !other) throw new Error('The two-site world must have two clusters with at least one node each');
   const storage = {
     type: 'dir' as const,
     content: ['images'],
@@ -59,9 +62,10 @@ async function buildLinkWorld(): Promise<WorldInput> {
 }
 
 /**
- * Seconds in which nobody can be faster who sends each template once and copies it on within the target: what the busiest
- * of line and disks has to carry, at its full bandwidth. The source's disk carries each template twice (the clone, and
- * reading it). A target's disk takes each one once, and those that it passes on to the others twice for each of them.
+ * Computes the minimum duration in seconds if each template is transferred once and then replicated within
+ * the target. The bound is the load of the busiest disk or network link at full bandwidth. The source disk
+ * handles each template twice (clone and read). A target disk handles each template once, plus twice for each
+ * copy to another node.
  */
 export function computeBound(): number {
   const bytes = templates.reduce((total, gib) => total + gib, 0) * gibibyte;
@@ -70,21 +74,21 @@ export function computeBound(): number {
 }
 
 export interface Measurement {
-  /** Seconds of driven time from the first clone call to the last arrival. */
+  /** Simulated seconds from the first clone request to the end of the last transfer. */
   sent: number;
-  /** The same until every template is on every node of the target. */
+  /** Simulated seconds until every template is on every target node. */
   everywhere: number;
-  /** Bytes that crossed the line for each byte of the templates. */
+  /** Bytes transferred between the clusters, divided by the total template size. */
   bytesOverSize: number;
 }
 
-/** Brings the templates of one cluster to all nodes of another one, in the simulator. */
+/** Replicates the templates of one simulated cluster to all nodes of another. */
 export async function measure(policy: unknown): Promise<Measurement> {
-  const entries = entryHosts.map((host) => ({ host, port: 8006 }));
+  const endpoints = entryHosts.map((host) => ({ host, port: 8006 }));
   const laboratory = await createLaboratory({
     world: await buildLinkWorld(),
     policy,
-    links: [northToSouth({ entries })],
+    links: [northToSouth({ endpoints })],
     observe: ({ replicator }) => replicateAfterTransfers(replicator, silentLogger),
   });
   try {
@@ -94,14 +98,14 @@ export async function measure(policy: unknown): Promise<Measurement> {
     const steps = await laboratory.store.prisma.replicationStep.findMany();
     const failed = steps.find(({ phase }) => phase !== 'DONE');
     if (failed !== undefined)
-      throw new Error(`not every copy was made: ${failed.errorMessage ?? failed.phase}`);
+      throw new Error(`A step did not complete: ${failed.errorMessage ?? failed.phase}`);
     const transfers = steps.filter(({ kind }) => kind === 'TRANSFER');
     const target = laboratory.simulator.state().clusters[1];
-    const there = target?.guests.filter(({ template }) => template).length ?? 0;
-    if (there !== templates.length * nodeCount) throw new Error(`only ${there} copies are in the target`);
-    const begun = Math.min(...steps.map(({ startedAt }) => startedAt?.getTime() ?? Infinity));
+    const copyCount = target?.guests.filter(({ template }) => template).length ?? 0;
+    if (copyCount !== templates.length * nodeCount) throw new Error(`The target cluster has only ${copyCount} copies`);
+    const startedAt = Math.min(...steps.map(({ startedAt }) => startedAt?.getTime() ?? Infinity));
     const measureTo = (list: typeof steps) =>
-      (Math.max(...list.map(({ finishedAt }) => finishedAt?.getTime() ?? 0)) - begun) / 1000;
+      (Math.max(...list.map(({ finishedAt }) => finishedAt?.getTime() ?? 0)) - startedAt) / 1000;
     const size = templates.reduce((total, gib) => total + gib, 0) * gibibyte;
     return {
       sent: measureTo(transfers),

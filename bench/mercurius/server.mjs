@@ -1,4 +1,4 @@
-// mercurius with graphql-jit and loaders over the same database: the yardstick for nested queries.
+// Baseline for nested queries: mercurius with graphql-jit and loaders, on the same database.
 import Database from 'better-sqlite3';
 import fastify from 'fastify';
 import mercurius from 'mercurius';

@@ -1,4 +1,4 @@
-// The yardstick: node:http, prepared statements of better-sqlite3, JSON.stringify, and nothing else.
+// Baseline server that uses only node:http, better-sqlite3 prepared statements and JSON.stringify.
 import { createServer } from 'node:http';
 import Database from 'better-sqlite3';
 import { announce } from './report-usage.mjs';
@@ -32,13 +32,13 @@ const routes = {
 
 const server = createServer((request, response) => {
   const [path = '', search = ''] = (request.url ?? '').split('?');
-  if (request.method === 'GET') return answer(response, path, new URLSearchParams(search));
+  if (request.method === 'GET') return respond(response, path, new URLSearchParams(search));
   let sent = '';
   request.on('data', (chunk) => (sent += chunk.toString()));
-  request.on('end', () => answer(response, path, new URLSearchParams(JSON.parse(sent))));
+  request.on('end', () => respond(response, path, new URLSearchParams(JSON.parse(sent))));
 });
 
-function answer(response, path, query) {
+function respond(response, path, query) {
   const body = JSON.stringify(routes[path]?.(query) ?? null);
   response.writeHead(200, { 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) });
   response.end(body);

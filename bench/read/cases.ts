@@ -1,7 +1,7 @@
 import { dataset } from './dataset.ts';
 import type { BenchRequest, PerRequest } from './measure.ts';
 
-/** One question, as each server is asked it. */
+/** Equivalent requests for each server. */
 export interface BenchCase {
   readonly name: string;
   readonly hub: BenchRequest;
@@ -26,24 +26,24 @@ const distribution = `query Distribution($vmid: Int!) {
 const stats =
   '{ stats { totalTemplates originalTemplates replicaTemplates classTemplates templatesByNode { node count } } }';
 
-/** Somewhere in the table, another place each turn. */
-const location = (turn: number): number => (turn * 7919) % (dataset.rows - 200);
+/** Returns a pseudo-random row offset for an iteration. */
+const location = (iteration: number): number => (iteration * 7919) % (dataset.rows - 200);
 
-/** The same each time, or other ones each turn. */
-type Variables = object | ((turn: number) => object);
+/** Constant variables, or a function that returns them for each iteration. */
+type Variables = object | ((iteration: number) => object);
 
 function post(query: string, variables: Variables): BenchRequest {
   return {
     method: 'POST',
     path: '/graphql',
-    body: write(variables, (one) => JSON.stringify({ query, variables: one })),
+    body: write(variables, (values) => JSON.stringify({ query, variables: values })),
   };
 }
 
-/** Like the bare server's requests: a POST costs Node itself some microseconds more, on any server. */
+/** Builds a GET request, to match the bare server. Node spends several more microseconds on a POST. */
 function getGraphql(query: string, variables: Variables): BenchRequest {
   const path = `/graphql?query=${encodeURIComponent(query)}&variables=`;
-  return get(write(variables, (one) => path + encodeURIComponent(JSON.stringify(one))));
+  return get(write(variables, (values) => path + encodeURIComponent(JSON.stringify(values))));
 }
 
 function get(path: PerRequest): BenchRequest {
@@ -51,19 +51,19 @@ function get(path: PerRequest): BenchRequest {
 }
 
 function write(variables: Variables, text: (variables: object) => string): PerRequest {
-  return typeof variables === 'function' ? (turn) => text(variables(turn)) : text(variables);
+  return typeof variables === 'function' ? (iteration) => text(variables(iteration)) : text(variables);
 }
 
 const globalId = (id: number): string => Buffer.from(`Template:${id}`).toString('base64');
-const getVmid = (turn: number): number => 101 + 5 * Math.floor(location(turn) / 5);
+const getVmid = (iteration: number): number => 101 + 5 * Math.floor(location(iteration) / 5);
 
-/** Every case hot (the same request again and again) and cold (other variables each time), where both are asked for. */
+/** Hot cases repeat one request. Cold cases change the variables in each request. */
 export const benchCases: readonly BenchCase[] = [
   { name: 'hot_list', hub: post(list, { after: 1000 }), bare: get('/list?after=1000') },
   {
     name: 'cold_list',
-    hub: post(list, (turn) => ({ after: location(turn) })),
-    bare: get((turn) => `/list?after=${location(turn)}`),
+    hub: post(list, (iteration) => ({ after: location(iteration) })),
+    bare: get((iteration) => `/list?after=${location(iteration)}`),
   },
   {
     name: 'hot_one',
@@ -72,8 +72,8 @@ export const benchCases: readonly BenchCase[] = [
   },
   {
     name: 'cold_one',
-    hub: getGraphql(one, (turn) => ({ id: globalId(1 + location(turn)) })),
-    bare: get((turn) => `/one?id=${1 + location(turn)}`),
+    hub: getGraphql(one, (iteration) => ({ id: globalId(1 + location(iteration)) })),
+    bare: get((iteration) => `/one?id=${1 + location(iteration)}`),
   },
   {
     name: 'hot_one_post',
@@ -87,8 +87,8 @@ export const benchCases: readonly BenchCase[] = [
   },
   {
     name: 'cold_nested',
-    hub: post(nested, (turn) => ({ after: location(turn) })),
-    mercurius: post(nestedPlain, (turn) => ({ after: location(turn) })),
+    hub: post(nested, (iteration) => ({ after: location(iteration) })),
+    mercurius: post(nestedPlain, (iteration) => ({ after: location(iteration) })),
   },
   {
     name: 'hot_distribution',
@@ -97,8 +97,8 @@ export const benchCases: readonly BenchCase[] = [
   },
   {
     name: 'cold_distribution',
-    hub: post(distribution, (turn) => ({ vmid: getVmid(turn) })),
-    bare: get((turn) => `/distribution?vmid=${getVmid(turn)}`),
+    hub: post(distribution, (iteration) => ({ vmid: getVmid(iteration) })),
+    bare: get((iteration) => `/distribution?vmid=${getVmid(iteration)}`),
   },
   { name: 'hot_stats', hub: post(stats, {}), bare: get('/stats') },
   {

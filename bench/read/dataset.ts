@@ -1,13 +1,12 @@
 import Database from 'better-sqlite3';
 import { openStore } from '../../src/store/store.ts';
 
-/** How large the inventory of the benchmark is. */
 export const dataset = { rows: 50_000, clusters: 10, nodes: 20 } as const;
 
 /** An original and its four replicas. */
 const family = 5;
 
-/** Writes a store with 50,000 templates: each fifth is an original, the four after it are its replicas. */
+/** Creates a database with 50,000 templates, in which each original is followed by its four replicas. */
 export async function writeDataset(file: string): Promise<void> {
   const store = await openStore({ url: `file:${file}` });
   for (let cluster = 1; cluster <= dataset.clusters; cluster += 1) {
@@ -29,20 +28,20 @@ export async function writeDataset(file: string): Promise<void> {
 
 function describeRow(id: number) {
   const cluster = 1 + (Math.floor((id - 1) / family) % dataset.clusters);
-  const place = (id - 1) % family;
+  const index = (id - 1) % family;
   const vmid = 100 + id;
-  const replica = place > 0;
+  const replica = index > 0;
   const node = (offset: number) =>
     `pve${1 + ((Math.floor(id / family / dataset.clusters) + offset) % dataset.nodes)}`;
   return {
     id,
     vmid,
-    name: `template-${vmid - place}${replica ? '-replica' : ''}`,
+    name: `template-${vmid - index}${replica ? '-replica' : ''}`,
     ip: `10.0.0.${cluster}`,
     cluster: `cluster${cluster}`,
-    node: node(place),
+    node: node(index),
     replica: Number(replica),
-    source: replica ? vmid - place : null,
+    source: replica ? vmid - index : null,
     sourceNode: replica ? node(0) : null,
     bytes: 4_000_000_000,
     at: '2026-01-15T10:30:00.000+00:00',

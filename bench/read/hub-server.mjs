@@ -1,5 +1,5 @@
-// Template Hub as it is served, offline, on the store of a URL: as it is built, since a Node that reads TypeScript itself
-// takes some 40 MB for it. JavaScript for the same reason.
+// Runs the built server without clusters on the given database URL. This file is JavaScript because Node's
+// TypeScript support adds about 40 MB of memory.
 import { createLogger } from '../../dist/src/telemetry/logger.js';
 import { createHubServer } from '../../dist/src/server/server.js';
 import { openStore } from '../../dist/src/store/store.js';

@@ -1,49 +1,46 @@
 import autocannon from 'autocannon';
 import type { PinnedServer } from './pinned-server.ts';
 
-/** A text that is the same in all requests, or another one each turn. */
-export type PerRequest = string | ((turn: number) => string);
+/** A constant string, or a function that returns one for each iteration. */
+export type PerRequest = string | ((iteration: number) => string);
 
-/** Requests of a kind. */
 export interface BenchRequest {
   readonly method: 'GET' | 'POST';
   readonly path: PerRequest;
   readonly body?: PerRequest;
-  /** Besides what a body needs. */
+  /** Headers in addition to Content-Type. */
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** What a server did. */
 export interface Measured {
   readonly requests: number;
-  /** Requests a second of processor time. */
+  /** Requests per second of CPU time. */
   readonly perCpuSecond: number;
   readonly cpuMicroseconds: number;
-  /** Milliseconds. */
+  /** The 99th percentile of latency, in milliseconds. */
   readonly p99: number;
   readonly rss: number;
 }
 
-/** How long is measured, seconds. */
 interface MeasureOptions {
   readonly seconds: number;
-  /** Before it: the compiler gets to know the case. */
+  /** Seconds of JIT warm-up before the measurement. */
   readonly warmUp?: number;
-  /** Turns that earlier measurements have not had. */
-  readonly firstTurn?: number;
+  /** First iteration number. Use a fresh range to avoid responses cached by earlier measurements. */
+  readonly firstIteration?: number;
 }
 
 const connections = 64;
 
-/** Asks a server the same kind of request for some seconds, over 64 connections. */
+/** Sends requests over 64 connections for the given time and measures the server's resource use. */
 export async function measure(
   server: PinnedServer,
   request: BenchRequest,
-  { seconds, warmUp = 3, firstTurn = 1_000_000 }: MeasureOptions,
+  { seconds, warmUp = 3, firstIteration = 1_000_000 }: MeasureOptions,
 ): Promise<Measured> {
   if (warmUp > 0) await fire(server, request, warmUp, 0);
   const before = await server.readUsage();
-  const result = await fire(server, request, seconds, firstTurn);
+  const result = await fire(server, request, seconds, firstIteration);
   const after = await server.readUsage();
   const failed = result.non2xx + result.errors;
   if (failed > 0 || result.requests.total === 0) {
@@ -59,21 +56,21 @@ export async function measure(
   };
 }
 
-function fire({ url }: PinnedServer, request: BenchRequest, duration: number, firstTurn: number) {
+function fire({ url }: PinnedServer, request: BenchRequest, duration: number, firstIteration: number) {
   const { method, path, body } = request;
   const headers = { ...(body ? { 'content-type': 'application/json' } : {}), ...request.headers };
-  let turn = firstTurn;
-  const make = () => ({ path: fill(path, turn), ...(body ? { body: fill(body, turn) } : {}) });
+  let iteration = firstIteration;
+  const create = () => ({ path: fill(path, iteration), ...(body ? { body: fill(body, iteration) } : {}) });
   const setupRequest = (sent: object) => {
-    turn += 1;
-    return { ...sent, ...make() };
+    iteration += 1;
+    return { ...sent, ...create() };
   };
-  // Equal requests are made ready once: a client that is busy making them holds a fast server up.
+  // Build constant requests only once. Otherwise the client becomes the bottleneck.
   const isSame = typeof path === 'string' && typeof body !== 'function';
-  const requests = [{ method, headers, ...(isSame ? make() : { setupRequest }) }];
+  const requests = [{ method, headers, ...(isSame ? create() : { setupRequest }) }];
   return autocannon({ url, connections, duration, requests });
 }
 
-function fill(text: PerRequest, turn: number): string {
-  return typeof text === 'string' ? text : text(turn);
+function fill(text: PerRequest, iteration: number): string {
+  return typeof text === 'string' ? text : text(iteration);
 }

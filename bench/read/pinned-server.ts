@@ -2,10 +2,10 @@ import { fork, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { z } from 'zod';
 
-/** A server in a process of its own, on a processor of its own. */
+/** A server process that is pinned to one CPU. */
 export interface PinnedServer {
   readonly url: string;
-  /** Processor time since its start, and memory. */
+  /** Returns the total CPU time and the resident memory in bytes. */
   readUsage(): Promise<z.output<typeof usageSchema>>;
   stop(): Promise<void>;
 }
@@ -13,12 +13,12 @@ export interface PinnedServer {
 const started = z.object({ port: z.number() });
 const usageSchema = z.object({ cpuMicroseconds: z.number(), rss: z.number() });
 
-/** Puts a process on one processor, where the machine has the tool for it. */
+/** Pins a process to one CPU, if `taskset` is available. */
 export function pin(pid: number | undefined, processor: number): void {
   spawnSync('taskset', ['-cp', String(processor), String(pid)], { stdio: 'ignore' });
 }
 
-/** Starts a server on processor 0. */
+/** Starts a server on CPU 0. */
 export async function startPinned(
   script: string,
   database: string,
@@ -33,9 +33,9 @@ export async function startPinned(
   return {
     url: `http://127.0.0.1:${port}`,
     readUsage: async () => {
-      const answer = nextMessage(child);
+      const response = nextMessage(child);
       child.send('usage');
-      return usageSchema.parse(await answer);
+      return usageSchema.parse(await response);
     },
     stop: async () => {
       const exit = once(child, 'exit');

@@ -1,5 +1,6 @@
 /**
- * Tells the parent process the port, and processor time and memory whenever it asks.
+ * Sends the port to the parent process, then reports CPU time and memory on request.
+ *
  * @param {{ port: number }} address
  */
 export function announce({ port }) {

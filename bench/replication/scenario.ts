@@ -9,11 +9,11 @@ import {
 
 const gibibyte = 1024 ** 3;
 
-/** Bytes a second: an NVMe disk in each node, and 25-gigabit Ethernet between them. */
+/** Bandwidths in bytes per second: an NVMe disk per node and 25 Gbit/s Ethernet between nodes. */
 const diskBandwidth = 2 * gibibyte;
 const linkBandwidth = 3_125_000_000;
 
-/** Twelve templates of 2 to 64 GiB, and the node each of them lies on: the largest first, each on the emptiest node. */
+/** Template sizes and nodes. Templates are assigned to the emptiest node, largest first. */
 export const templates = [
   { gib: 64, node: 1 },
   { gib: 64, node: 2 },
@@ -31,7 +31,7 @@ export const templates = [
 
 export const nodeCount = 8;
 
-/** Eight nodes with local storage only. */
+/** Builds a cluster of eight nodes with local storage only. */
 function buildBenchWorld(): WorldInput {
   return {
     clusters: [
@@ -60,9 +60,9 @@ function buildBenchWorld(): WorldInput {
 }
 
 /**
- * Seconds in which nobody can be faster who copies each replica from its original: what the busiest disk or link has to
- * carry, at its full bandwidth. An original's disk carries each replica twice (the clone, and reading it for the
- * migration), a target's disk once; links carry each replica once, out and in.
+ * Computes the minimum duration in seconds if each replica is copied from its original. The bound is the load
+ * of the busiest disk or network link at full bandwidth. The source disk handles each replica twice (clone
+ * and migration). The target disk and both network links handle it once.
  */
 export function computeBound(): number {
   const nodes = Array.from({ length: nodeCount }, (_, index) => index + 1);
@@ -78,12 +78,12 @@ export function computeBound(): number {
 }
 
 export interface Measurement {
-  /** Seconds of driven time from the first clone call to the last replica. */
+  /** Simulated seconds from the first clone request to the last replica. */
   seconds: number;
   replicas: number;
 }
 
-/** Replicates the bench's world in the simulator under a policy. */
+/** Replicates all templates in the simulator with the given policy. */
 export async function measure(policy: unknown): Promise<Measurement> {
   const laboratory = await createLaboratory({ world: buildBenchWorld(), policy });
   try {
@@ -93,7 +93,7 @@ export async function measure(policy: unknown): Promise<Measurement> {
     const steps = await laboratory.store.prisma.replicationStep.findMany();
     const failed = steps.find(({ phase }) => phase !== 'DONE');
     if (failed !== undefined)
-      throw new Error(`not every replica was made: ${failed.errorMessage ?? failed.phase}`);
+      throw new Error(`A step did not complete: ${failed.errorMessage ?? failed.phase}`);
     const times = (pick: 'startedAt' | 'finishedAt') => steps.map((step) => step[pick]?.getTime() ?? 0);
     const seconds = (Math.max(...times('finishedAt')) - Math.min(...times('startedAt'))) / 1000;
     return { seconds, replicas: steps.length };

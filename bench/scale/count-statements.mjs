@@ -1,5 +1,5 @@
-// Loaded into a server before anything else (`node --import`): counts the statements that write, and keeps the counts in the
-// file that COUNTS_FILE names. Heart-beats do not count. JavaScript, since a Node that reads TypeScript takes some 40 MB for it.
+// Preloaded into a server with `node --import`. Counts SQL writes other than heartbeats and saves the counts
+// to COUNTS_FILE. This file is JavaScript because Node's TypeScript support adds about 40 MB of memory.
 import { renameSync, writeFileSync } from 'node:fs';
 
 const file = process.env['COUNTS_FILE'];
@@ -8,33 +8,33 @@ const counts = { statements: 0, scans: 0 };
 
 if (process.env['DATABASE_URL']?.startsWith('postgres')) {
   const { default: pg } = await import('pg');
-  precede(pg.Client.prototype, 'query', (_client, query) => note(query?.text ?? query));
+  intercept(pg.Client.prototype, 'query', (_client, query) => record(query?.text ?? query));
 } else {
   const { default: Database } = await import('better-sqlite3');
   const database = new Database(':memory:');
   const statement = Object.getPrototypeOf(database.prepare('SELECT 1'));
   database.close();
   for (const method of ['run', 'all', 'get', 'iterate'])
-    precede(statement, method, ({ source }) => note(source));
+    intercept(statement, method, ({ source }) => record(source));
 }
 if (file !== undefined) setInterval(() => writeCounts(file), 250).unref();
 
-function precede(prototype, method, before) {
+function intercept(prototype, method, before) {
   const original = prototype[method];
-  prototype[method] = function goOn(...given) {
-    before(this, given[0]);
-    return Reflect.apply(original, this, given);
+  prototype[method] = function intercepted(...args) {
+    before(this, args[0]);
+    return Reflect.apply(original, this, args);
   };
 }
 
-function note(text) {
+function record(text) {
   if (typeof text !== 'string' || !writes.test(text)) return;
   counts.statements += 1;
-  // Each scan begins with this one.
+  // Every scan starts with this statement.
   if (/^\s*UPDATE.*["`]clusters["`] SET.*last_scan_started_at/is.test(text)) counts.scans += 1;
 }
 
-/** Whoever reads the file finds it whole. */
+/** Replaces the file atomically. */
 function writeCounts(name) {
   writeFileSync(`${name}.new`, JSON.stringify(counts));
   renameSync(`${name}.new`, name);

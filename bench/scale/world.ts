@@ -7,15 +7,15 @@ const gibibyte = 1024 ** 3;
 export interface ScaleOptions {
   clusters: number;
   nodes: number;
-  /** On each node. */
+  /** Templates per node. */
   templates: number;
 }
 
-/** Clusters whose templates are on all nodes: an original on the first one, its replicas on the others. */
+/** Builds fully replicated clusters, with originals on the first node and replicas on the others. */
 export function buildScaleWorld({ clusters, nodes, templates }: ScaleOptions): WorldInput {
   const names = Array.from({ length: nodes }, (_, index) => `pve${index + 1}`);
-  const guests = names.flatMap((node, place) =>
-    Array.from({ length: templates }, (_, index) => buildCopy(10_000 + index, { place, node })),
+  const guests = names.flatMap((node, nodeIndex) =>
+    Array.from({ length: templates }, (_, index) => buildCopy(10_000 + index, { nodeIndex, node })),
   );
   return {
     clusters: Array.from({ length: clusters }, (_, index) => ({
@@ -30,10 +30,10 @@ export function buildScaleWorld({ clusters, nodes, templates }: ScaleOptions): W
   };
 }
 
-function buildCopy(source: number, { place, node }: { place: number; node: string }) {
-  const vmid = source + place * 1_000;
+function buildCopy(source: number, { nodeIndex, node }: { nodeIndex: number; node: string }) {
+  const vmid = source + nodeIndex * 1_000;
   const guest = buildTemplate(vmid, node, { storage: 'data', bytes: gibibyte });
-  if (place === 0) return guest;
+  if (nodeIndex === 0) return guest;
   const marker = { kind: 'replica', vmid, source, generation: unknownGeneration, token: 'scale' } as const;
   return { ...guest, config: { ...guest.config, description: formatMarker(marker) } };
 }

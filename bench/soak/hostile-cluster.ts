@@ -7,11 +7,11 @@ const mebibyte = 1024 ** 2;
 const bomb = gzipSync(Buffer.alloc(500 * mebibyte, 32), { level: 9 });
 const garbage = randomBytes(mebibyte);
 
-/** What it does instead of answering, one after the other. */
-const tricks: readonly ((response: ServerResponse) => void)[] = [
+/** Malicious responses, used in rotation. */
+const attacks: readonly ((response: ServerResponse) => void)[] = [
   sendForEver,
   (response) => response.writeHead(200, { 'content-encoding': 'gzip' }).end(bomb),
-  // Nothing is ever said.
+  // Never respond.
   () => undefined,
   (response) => response.end(garbage),
   (response) => response.socket?.destroy(),
@@ -24,21 +24,21 @@ const tricks: readonly ((response: ServerResponse) => void)[] = [
   (response) => response.writeHead(500, 'nonsense').end('word '.repeat(mebibyte)),
 ];
 
-/** A server that shows itself as a Proxmox and does harm to whoever asks it, each time in another way. */
+/** Starts a server that poses as Proxmox and sends malicious responses. */
 export async function startHostileCluster() {
-  let turn = 0;
-  const answer: Responder = ({ path }, response) => {
-    // Now and then its version is told, so that somebody goes on to its lists.
-    if (path.endsWith('/version') && turn % 2 === 1) {
+  let iteration = 0;
+  const respond: Responder = ({ path }, response) => {
+    // Sometimes return a valid version, so that the client proceeds to the other endpoints.
+    if (path.endsWith('/version') && iteration % 2 === 1) {
       sendData(response, { version: '9.2.11', release: '9.2', repoid: 'ab12' });
-    } else tricks[turn % tricks.length]?.(response);
-    turn += 1;
+    } else attacks[iteration % attacks.length]?.(response);
+    iteration += 1;
   };
-  const server = await startRawServer(answer);
+  const server = await startRawServer(respond);
   return {
-    /** How often somebody was harmed. */
-    countTricks: () => turn,
-    /** Its entry in a clusters file. */
+    /** Returns the number of requests handled. */
+    countAttacks: () => iteration,
+    /** Entry for the clusters file. */
     entry: {
       id: 'hostile',
       host: `127.0.0.1:${server.port}`,
@@ -49,7 +49,7 @@ export async function startHostileCluster() {
   };
 }
 
-/** Sends for as long as somebody reads. */
+/** Streams data until the client disconnects. */
 function sendForEver(response: ServerResponse): void {
   const piece = Buffer.alloc(mebibyte, 32);
   const more = (): void => {

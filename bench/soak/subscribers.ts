@@ -1,45 +1,44 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { describeError } from '../../src/lib/hub-error.ts';
 
-/** Subscribers of whom one comes for each that goes. */
+/** A pool of subscribers in which each one that disconnects is replaced. */
 export interface Subscribers {
-  /** Ends them all. Answers how many came, and in words what went wrong. */
-  stop(): Promise<{ came: number; faults: readonly string[] }>;
+  /** Disconnects all subscribers. Returns the number of connections made and the error messages. */
+  stop(): Promise<{ connections: number; failures: readonly string[] }>;
 }
 
-/** Seconds that one stays at most. */
-const longestStay = 120;
+const maxDurationSeconds = 120;
 const query = 'subscription { templateChanged { databaseId } }';
 
-/** Lets so many subscribe to the changes of templates at a time, each for up to two minutes. */
+/** Keeps `count` subscriptions to template changes open, each for up to two minutes. */
 export function startSubscribers(url: string, count: number): Subscribers {
-  const over = new AbortController();
-  const faults: string[] = [];
-  let came = 0;
-  const comeAndGo = async (): Promise<void> => {
-    // Not all at the same moment.
+  const shutdown = new AbortController();
+  const failures: string[] = [];
+  let connections = 0;
+  const reconnectLoop = async (): Promise<void> => {
+    // Stagger the connections.
     await delay(Math.random() * 10_000);
-    while (!over.signal.aborted) {
-      came += 1;
-      const fault = await subscribe(url, over.signal);
-      if (fault === undefined) continue;
-      faults.push(fault);
+    while (!shutdown.signal.aborted) {
+      connections += 1;
+      const failure = await subscribe(url, shutdown.signal);
+      if (failure === undefined) continue;
+      failures.push(failure);
       await delay(1000);
     }
   };
-  const all = Array.from({ length: count }, comeAndGo);
+  const all = Array.from({ length: count }, reconnectLoop);
   return {
     stop: async () => {
-      over.abort();
+      shutdown.abort();
       await Promise.all(all);
-      return { came, faults };
+      return { connections, failures };
     },
   };
 }
 
-/** Reads a stream for some seconds; answers what went wrong. */
-async function subscribe(url: string, over: AbortSignal): Promise<string | undefined> {
-  const signal = AbortSignal.any([over, AbortSignal.timeout(Math.ceil(Math.random() * longestStay * 1000))]);
+/** Reads a subscription for a random time. Returns an error message if it ends early. */
+async function subscribe(url: string, shutdown: AbortSignal): Promise<string | undefined> {
+  const signal = AbortSignal.any([shutdown, AbortSignal.timeout(Math.ceil(Math.random() * maxDurationSeconds * 1000))]);
   try {
     const response = await fetch(`${url}/graphql`, {
       method: 'POST',
@@ -48,7 +47,7 @@ async function subscribe(url: string, over: AbortSignal): Promise<string | undef
       signal,
     });
     const text = await response.text();
-    return `a stream was ended with ${response.status}: ${text.slice(-200)}`;
+    return `A stream ended early with HTTP ${response.status}: ${text.slice(-200)}`;
   } catch (error) {
     return signal.aborted ? undefined : describeError(error);
   }

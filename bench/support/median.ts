@@ -1,4 +1,4 @@
-/** The middle one of some numbers, the upper one of two; NaN of none. */
+/** Returns the upper median, or NaN for an empty list. */
 export function median(numbers: readonly number[]): number {
   const sorted = numbers.toSorted((left, right) => left - right);
   return sorted[Math.floor(sorted.length / 2)] ?? Number.NaN;

@@ -4,25 +4,25 @@ import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { cli, serverFlags } from './server-command.ts';
 
-/** Of /proc/<pid>/stat, on every Linux that Node runs on. */
+/** Unit of the CPU times in /proc/<pid>/stat on all Linux platforms that Node supports. */
 const ticksPerSecond = 100;
 
-/** A command of the product, running as users start it. */
+/** A running CLI process. */
 export interface Program {
-  /** Seconds of processor time since its start. */
+  /** Returns the total CPU time in seconds. */
   readCpu(): number;
-  /** Bytes of memory that it has now. */
+  /** Returns the resident memory in bytes. */
   readMemory(): number;
   stop(): Promise<void>;
 }
 
-/** Starts a command line in a folder, with these variables of the environment beside its own. */
+/** Starts the built CLI in a directory, with additional environment variables. */
 export function startProgram(
   folder: string,
-  words: readonly string[],
+  args: readonly string[],
   variables: Readonly<Record<string, string>> = {},
 ): Program {
-  const child = spawn(process.execPath, [...serverFlags, cli, ...words], {
+  const child = spawn(process.execPath, [...serverFlags, cli, ...args], {
     cwd: folder,
     env: { ...process.env, ...variables },
     stdio: ['ignore', 'ignore', 'inherit'],
@@ -51,16 +51,16 @@ async function stop(child: ChildProcess): Promise<void> {
   await exit;
 }
 
-/** Tries until there is an answer, for at most two minutes. */
-export async function waitFor<Answer>(ask: () => Promise<Answer | undefined>): Promise<Answer> {
+/** Polls for up to two minutes until the callback returns a value. */
+export async function waitFor<Result>(poll: () => Promise<Result | undefined>): Promise<Result> {
   let last: unknown;
   for (let second = 0; second < 120; second += 1) {
-    const answer = await ask().catch((error: unknown) => {
+    const result = await poll().catch((error: unknown) => {
       last = error;
       return undefined;
     });
-    if (answer !== undefined) return answer;
+    if (result !== undefined) return result;
     await setTimeout(1000);
   }
-  throw new Error('there was no answer within two minutes', { cause: last });
+  throw new Error('The condition was not met within two minutes', { cause: last });
 }

@@ -9,7 +9,7 @@ groups:
         annotations:
           summary: No Template Hub answers.
       - alert: TemplateHubStoreDown
-        expr: template_hub_store_up == 0
+        expr: template_hub_database_up == 0
         for: 2m
         labels: { severity: critical }
         annotations:
@@ -58,7 +58,7 @@ groups:
         annotations:
           summary: Cluster {{ $labels.cluster }} lacks {{ $value }} replicas that could not be made. hub replicate plan
       - alert: TemplateHubWebhooksWait
-        expr: template_hub_webhook_deliveries{state="waiting"} > 100
+        expr: template_hub_webhook_deliveries{state="pending"} > 100
         for: 30m
         labels: { severity: warning }
         annotations:

@@ -66,7 +66,7 @@ const replicateMutation = graphql(`
         lines {
           sourceName
           targetNode
-          way
+          method
         }
       }
       userErrors {

@@ -16,8 +16,8 @@ for await (const { name, vmid, node, replicas } of listOriginals(client)) {
 const { plans, userErrors } = await planReplication(client);
 for (const { code, message } of userErrors) say(`no plan: ${message} (${code})`);
 for (const { clusterId, lines } of plans ?? [])
-  for (const { sourceName, targetNode, way } of lines)
-    say(`${clusterId}: ${sourceName} would go to ${targetNode} by ${way ?? 'no way'}`);
+  for (const { sourceName, targetNode, method } of lines)
+    say(`${clusterId}: ${sourceName} would go to ${targetNode} by ${method ?? 'no way'}`);
 
 if (runId !== undefined) {
   for await (const { replicationRun: run } of watchRun(client, runId))

@@ -3,141 +3,138 @@ import type { Store } from '../store/store.ts';
 import type { Caller } from './caller.ts';
 import { redactInput } from './redaction.ts';
 
-/** Who asks, from which address; null for a command on the store. */
+/**
+ * The caller and its client address. The address is null for CLI commands that open the database directly.
+ */
 export interface AuditActor {
   readonly caller: Caller;
-  readonly origin: string | null;
+  readonly clientAddress: string | null;
 }
 
-/** How something ended. */
 export interface AuditResult {
-  readonly outcome: 'DONE' | 'REFUSED' | 'FAILED';
-  /** Why it was not done, as a word for programs. */
+  readonly outcome: 'DONE' | 'DENIED' | 'FAILED';
+  /** Error code, if the action was denied or failed. */
   readonly code?: string;
   readonly runId?: number;
 }
 
-/** Something that is refused before it begins. */
+/** An action that was denied before it started. */
 export interface AuditDenial {
-  /** Undefined where nobody knows who asks. */
+  /** Undefined for unauthenticated requests. */
   readonly caller?: Caller;
-  readonly origin: string | null;
-  readonly what: string;
+  readonly clientAddress: string | null;
+  readonly action: string;
   readonly code: string;
 }
 
-/** What the book tells; a pino logger fits. */
+/** The subset of a pino logger that the audit log uses. */
 export interface AuditLogger {
   info(fields: object, message: string): void;
   warn(fields: object, message: string): void;
 }
 
-/** What a book is made of. */
 export interface AuditLogOptions {
   readonly store: Pick<Store, 'prisma'>;
   readonly clock: Clock;
   readonly logger: AuditLogger;
 }
 
-/** Keeps the books of who did what. Each row is a line of the log, too. */
+/** Records audit events in the database and in the server log. */
 export interface AuditLog {
   /**
-   * Does the work with a row before it and its outcome written after. Where no row can be written nothing is done.
+   * Inserts an audit event, runs `work`, and records the outcome. If the insert fails, `work` does not run.
    */
   record<Result>(
-    asked: AuditActor & { readonly what: string; readonly input: unknown },
+    event: AuditActor & { readonly action: string; readonly input: unknown },
     work: () => Promise<Result>,
-    judge: (ended: { readonly result: Result } | { readonly error: unknown }) => AuditResult,
+    toResult: (settled: { readonly result: Result } | { readonly error: unknown }) => AuditResult,
   ): Promise<Result>;
-  /** Notes a refusal: the same of one address within a minute are one row with their number. */
-  recordDenial(refusal: AuditDenial): void;
-  /** Resolves when what was noted is written. */
+  /** Records a denial. Identical denials from one address within a minute share a row with a count. */
+  recordDenial(denial: AuditDenial): void;
+  /** Waits for pending writes. */
   flush(): Promise<void>;
 }
 
-/** Makes the book. */
 export function createAuditLog(options: AuditLogOptions): AuditLog {
   const { store, clock, logger } = options;
   const { auditEvent } = store.prisma;
-  const refusals = createDenialRecorder(options);
+  const denials = createDenialRecorder(options);
   return {
-    record: async ({ caller, origin, what, input }, work, judge) => {
-      const { name: who, role, tokenId } = caller;
-      const asked = { who, role, tokenId, origin, what, input: redactInput(input) };
-      const { id } = await auditEvent.create({ data: { ...asked, at: new Date(clock.now()) } });
+    record: async ({ caller, clientAddress, action, input }, work, toResult) => {
+      const { name: actor, role, tokenId } = caller;
+      const event = { actor, role, tokenId, clientAddress, action, input: redactInput(input) };
+      const { id } = await auditEvent.create({ data: { ...event, at: new Date(clock.now()) } });
       const end = async (data: AuditResult) => {
-        logger.info({ audit: id, ...asked, ...data }, 'Audit');
+        logger.info({ audit: id, ...event, ...data }, 'Audit');
         await auditEvent.update({ where: { id }, data: { ...data } }).catch((error: unknown) => {
-          logger.warn({ audit: id, err: error }, 'The outcome of an audit event cannot be written');
+          logger.warn({ audit: id, err: error }, 'Failed to record the outcome of an audit event');
         });
       };
       try {
         const result = await work();
-        await end(judge({ result }));
+        await end(toResult({ result }));
         return result;
       } catch (error) {
-        await end(judge({ error }));
+        await end(toResult({ error }));
         throw error;
       }
     },
-    recordDenial: refusals.note,
-    flush: refusals.settle,
+    recordDenial: denials.record,
+    flush: denials.flush,
   };
 }
 
-/** The same refusals of one address within so long are one row, milliseconds. */
+/** Identical denials within this window share one row. */
 const denialWindowMs = 60_000;
 /** Detailed rows per caller and window. Further denials share one row per code. Anonymous clients count as one caller. */
 const maxDetailedRows = 100;
 
-/** How often the number of a row is written, milliseconds. */
 const flushIntervalMs = 1000;
 
-/** A row that is counted up. */
 interface DenialCounter {
   count: number;
-  /** As the row says. */
+  /** The count last written to the database. */
   written: number;
-  /** The row's number, once it is written. */
+  /** Resolves to the row ID, or undefined if the insert failed. */
   readonly row: Promise<number | undefined>;
 }
 
-/** Makes the part of the book that notes refusals: whoever sends many of them must not fill the store. */
+/** Aggregates denials so that a flood of requests cannot fill the database. */
 function createDenialRecorder({ store, clock, logger }: AuditLogOptions): {
-  note: (refusal: AuditDenial) => void;
-  settle: () => Promise<void>;
+  record: (denial: AuditDenial) => void;
+  flush: () => Promise<void>;
 } {
-  let began = Number.NEGATIVE_INFINITY;
+  let windowStart = Number.NEGATIVE_INFINITY;
   const rowsByCaller = new Map<number | string | undefined, Map<string, DenialCounter>>();
   let writing: Promise<unknown> = Promise.resolve();
   const write = async <Result>(work: () => Promise<Result>): Promise<Result | undefined> => {
     try {
       return await work();
     } catch (error) {
-      logger.warn({ err: error }, 'A refusal cannot be written into the audit');
+      logger.warn({ err: error }, 'Failed to record a denial in the audit log');
       return undefined;
     }
   };
-  const create = async ({ caller, origin, what, code }: AuditDenial): Promise<number | undefined> => {
-    const who = caller?.name ?? 'unknown';
-    const data = { who, role: caller?.role, tokenId: caller?.tokenId, origin, what, code } as const;
-    logger.info({ ...data, outcome: 'REFUSED' }, 'Audit');
+  const create = async ({ caller, clientAddress, action, code }: AuditDenial): Promise<number | undefined> => {
+    const actor = caller?.name ?? 'unknown';
+    const data = { actor, role: caller?.role, tokenId: caller?.tokenId, clientAddress, action, code } as const;
+    logger.info({ ...data, outcome: 'DENIED' }, 'Audit');
     const at = new Date(clock.now());
     const row = await write(() =>
-      store.prisma.auditEvent.create({ data: { ...data, at, outcome: 'REFUSED' } }),
+      store.prisma.auditEvent.create({ data: { ...data, at, outcome: 'DENIED' } }),
     );
     return row?.id;
   };
-  const countUp = async (one: DenialCounter): Promise<void> => {
-    const { count } = one;
-    const id = await one.row;
-    if (id === undefined || count === one.written) return;
-    one.written = count;
+  const flushCount = async (counter: DenialCounter): Promise<void> => {
+    const { count } = counter;
+    const id = await counter.row;
+    if (id === undefined || count === counter.written) return;
+    counter.written = count;
     await write(() => store.prisma.auditEvent.update({ where: { id }, data: { count } }));
   };
-  const countUpLater = async (one: DenialCounter): Promise<void> => {
+  const scheduleFlush = async (counter: DenialCounter): Promise<void> => {
     await clock.sleep(flushIntervalMs);
-    await enqueue(() => countUp(one));
+    await enqueue(() => flushCount(counter));
   };
   const enqueue = <Result>(work: () => Promise<Result>): Promise<Result> => {
     const done = writing.then(work);
@@ -145,33 +142,33 @@ function createDenialRecorder({ store, clock, logger }: AuditLogOptions): {
     return done;
   };
   return {
-    note: (refusal) => {
-      if (Math.abs(clock.now() - began) >= denialWindowMs) {
-        began = clock.now();
+    record: (denial) => {
+      if (Math.abs(clock.now() - windowStart) >= denialWindowMs) {
+        windowStart = clock.now();
         rowsByCaller.clear();
       }
-      const callerKey = refusal.caller?.tokenId ?? refusal.caller?.name;
-      const counted = rowsByCaller.get(callerKey) ?? new Map<string, DenialCounter>();
-      rowsByCaller.set(callerKey, counted);
-      const isDetailed = counted.size < maxDetailedRows || counted.has(denialKey(refusal));
-      const named = isDetailed ? refusal : { ...refusal, origin: null, what: 'requests' };
-      const key = denialKey(named);
-      const known = counted.get(key);
-      if (!known) {
-        counted.set(key, { count: 1, written: 1, row: enqueue(() => create(named)) });
+      const callerKey = denial.caller?.tokenId ?? denial.caller?.name;
+      const counters = rowsByCaller.get(callerKey) ?? new Map<string, DenialCounter>();
+      rowsByCaller.set(callerKey, counters);
+      const isDetailed = counters.size < maxDetailedRows || counters.has(denialKey(denial));
+      const recorded = isDetailed ? denial : { ...denial, clientAddress: null, action: 'requests' };
+      const key = denialKey(recorded);
+      const existing = counters.get(key);
+      if (!existing) {
+        counters.set(key, { count: 1, written: 1, row: enqueue(() => create(recorded)) });
         return;
       }
-      if (known.count === known.written) void countUpLater(known);
-      known.count += 1;
+      if (existing.count === existing.written) void scheduleFlush(existing);
+      existing.count += 1;
     },
-    settle: async () => {
-      const rows = [...rowsByCaller.values()].flatMap((counted) => Array.from(counted.values()));
-      await Promise.all(rows.map((one) => enqueue(() => countUp(one))));
+    flush: async () => {
+      const rows = [...rowsByCaller.values()].flatMap((counters) => Array.from(counters.values()));
+      await Promise.all(rows.map((counter) => enqueue(() => flushCount(counter))));
       await writing;
     },
   };
 }
 
-function denialKey({ origin, what, code }: AuditDenial): string {
-  return JSON.stringify([origin, what, code]);
+function denialKey({ clientAddress, action, code }: AuditDenial): string {
+  return JSON.stringify([clientAddress, action, code]);
 }

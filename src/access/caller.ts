@@ -1,64 +1,63 @@
 import { AccessRole } from '../../prisma/generated/sqlite/enums.ts';
 import type { AccessScope } from '../store/sql/access-scope.ts';
 
-/** What a caller may do. Each role may do what the ones before it may. */
+/** Roles in ascending order. Each role includes the permissions of the preceding ones. */
 export const roles = [AccessRole.VIEWER, AccessRole.OPERATOR, AccessRole.ADMIN] as const;
 export type Role = (typeof roles)[number];
 
-/** Who asks, and what they may. Where it was learned from (a token, a session) is no part of it. */
+/** The identity and permissions of a client, independent of how it authenticated. */
 export interface Caller {
-  /** For logs: the name of a token, for example. */
+  /** Name shown in logs, such as the token name. */
   readonly name: string;
   readonly role: Role;
-  /** Ids of the only clusters that there are for this caller; null for all. */
+  /** IDs of the accessible clusters, or null for all clusters. */
   readonly clusters: readonly string[] | null;
-  /** The number of the token that let them in; null where it was none of the store's. */
+  /** ID of the stored API token, or null for other credentials. */
   readonly tokenId: number | null;
 }
 
-/** Who has the token of the environment. */
+/** The caller that presents `API_TOKEN`. */
 export const bootstrapAdmin: Caller = { name: 'API_TOKEN', role: 'ADMIN', clusters: null, tokenId: null };
 
-/** Whoever asks a server that has no token yet: it listens on loopback only. */
+/** The caller of a loopback-only server on which authentication is not configured. */
 export const localAdmin: Caller = { name: 'anyone', role: 'ADMIN', clusters: null, tokenId: null };
 
-/** A command that has the store itself, or this server on its own behalf. */
+/** The caller for CLI commands that open the database directly, and for the server's own actions. */
 export const systemCaller: Caller = { name: 'command line', role: 'ADMIN', clusters: null, tokenId: null };
 
-/** Who something is said to be done by; undefined where nobody knows. */
+/** Returns the name to attribute an action to, or undefined if authentication is not configured. */
 export function getActorName(caller: Caller): string | undefined {
   return caller === localAdmin ? undefined : caller.name;
 }
 
-/** Whether a caller may do what a role may. */
+/** Checks whether the caller has the required role or a higher one. */
 export function hasRole({ role }: Pick<Caller, 'role'>, needed: Role): boolean {
   return roles.indexOf(role) >= roles.indexOf(needed);
 }
 
-/** A caller's rights in words: `the role VIEWER`. */
+/** Describes a caller's permissions for error messages, for example `the role VIEWER`. */
 export function describeCaller({ role, clusters }: Pick<Caller, 'role' | 'clusters'>): string {
-  return clusters === null ? `the role ${role}` : `the role ${role} of some clusters`;
+  return clusters === null ? `the role ${role}` : `the role ${role} restricted to specific clusters`;
 }
 
-/** Whether a caller may do what concerns the whole hub, such as tokens: an administrator of all clusters. */
+/** Checks whether the caller administers all clusters, which global resources such as tokens require. */
 export function isHubAdmin(caller: Pick<Caller, 'role' | 'clusters'>): boolean {
   return caller.clusters === null && hasRole(caller, 'ADMIN');
 }
 
-/** The same text for all callers who are answered the same. */
+/** Returns a cache key shared by all callers with the same permissions. */
 export function accessScopeKey({ role, clusters }: Pick<Caller, 'role' | 'clusters'>): string {
   return clusters === null ? role : `${role} ${JSON.stringify(clusters.toSorted())}`;
 }
 
-/** Who is not known, and is told nothing but whether the server runs. */
+/** The caller on public routes. It has no access to any cluster. */
 export const anonymousCaller: Caller = { name: 'nobody', role: 'VIEWER', clusters: [], tokenId: null };
 
-/** Whether there is a cluster for a caller. */
 export function canAccessCluster({ clusters }: Pick<Caller, 'clusters'>, clusterId: string): boolean {
   return clusters === null || clusters.includes(clusterId);
 }
 
-/** What there is for a caller. */
+/** Returns the clusters and global resources that a caller may read. */
 export function getAccessScope(caller: Pick<Caller, 'role' | 'clusters'>): AccessScope {
   return { clusters: caller.clusters, hub: isHubAdmin(caller) };
 }

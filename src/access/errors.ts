@@ -1,12 +1,11 @@
 import { HubError } from '../lib/hub-error.ts';
 
-/** Why a request about tokens is refused. Nothing was changed. */
 export type AccessErrorCode = 'CLUSTER_NOT_FOUND' | 'INVALID_INPUT' | 'TOKEN_NOT_FOUND' | 'TOKEN_REVOKED';
 
-/** A request about tokens that cannot be served as it was asked. No message holds a secret. */
+/** A rejected token operation. Nothing was changed, and the message contains no secret. */
 export class AccessError extends HubError {
   declare readonly code: AccessErrorCode;
-  /** The part of the input it is about, for example `['name']`. */
+  /** Path of the invalid input field, for example `['name']`. */
   readonly field: readonly string[];
 
   constructor(code: AccessErrorCode, message: string, field: readonly string[] = []) {
@@ -15,11 +14,10 @@ export class AccessError extends HubError {
   }
 }
 
-/** The error about a token that is not there. */
 export function tokenNotFoundError(id: number): AccessError {
   return new AccessError(
     'TOKEN_NOT_FOUND',
-    `There is no token ${id}; the list of tokens shows which there are.`,
+    `Token ${id} does not exist. Run "hub token list" to see the token IDs.`,
     ['id'],
   );
 }

@@ -1,13 +1,12 @@
 import { z } from 'zod';
 
-/** Characters of one text, and of a whole input, that are kept. */
 const maxStringLength = 500;
 const maxInputLength = 4000;
 
 const secretKeyPattern = /secret|password|token|passphrase|authorization/i;
 const recordSchema = z.record(z.string(), z.unknown());
 
-/** Writes an input as JSON for the books: without secrets, and not longer than people read. */
+/** Serializes an input as JSON for the audit log, redacting secrets and truncating long values. */
 export function redactInput(input: unknown): string {
   const text = JSON.stringify(redact(input)) ?? 'null';
   return text.length <= maxInputLength ? text : JSON.stringify(`${text.slice(0, maxInputLength)}…`);
@@ -39,8 +38,8 @@ function truncate(text: string): string {
 }
 
 /**
- * Hides what may be the password of a URL: everything between the first colon and the last "@". What is refused is
- * written as well, so the URL may be misspelt, and its password may hold any character.
+ * Redacts a possible URL password: everything between the first colon and the last "@". Rejected input is
+ * logged too, so the URL may be malformed and the password may contain any character.
  */
 function hideCredentials(text: string): string {
   const colon = text.indexOf(':');

@@ -5,22 +5,21 @@ import type { Store } from '../store/store.ts';
 import type { Logger } from '../telemetry/logger.ts';
 import { parseTokenClusters, type StoredToken } from './token.ts';
 
-/** All tokens by their numbers, revoked ones among them. */
+/** All API tokens, including revoked ones. */
 export type TokensById = ReadonlyMap<number, StoredToken>;
 
-/** The tokens of the store, kept as long as nothing was written to their table. */
+/** Caches API tokens until their table changes. */
 export interface TokenCache {
-  /** What is known and still true; undefined when the store has to be read. */
+  /** Returns the cached tokens, or undefined if they must be reloaded. */
   getIfFresh(): TokensById | undefined;
-  /** Reads them from the store, once for all who wait: never older than the call. */
+  /** Reloads the tokens. Concurrent calls share a query, but never one that started before the call. */
   read(): Promise<TokensById>;
-  /** Notes that a token let somebody in: written at most once a minute for each. */
+  /** Updates the token's last-used time, at most once a minute. */
   recordUse(id: number): void;
-  /** Resolves when what was noted is written. */
+  /** Waits for pending writes. */
   flush(): Promise<void>;
 }
 
-/** What a book is made of. */
 export interface TokenCacheOptions {
   readonly store: Pick<Store, 'prisma' | 'tables'>;
   readonly revision: { current(): TableVersions };
@@ -28,48 +27,46 @@ export interface TokenCacheOptions {
   readonly logger: Pick<Logger, 'warn'>;
 }
 
-/** How exact the time of the last use is, milliseconds. */
 const lastUsedIntervalMs = 60_000;
 
-/** Makes the book. */
 export function createTokenCache({ store, revision, clock, logger }: TokenCacheOptions): TokenCache {
   const tables = resolveTableNames(store.tables, ['ApiToken']);
-  let kept: { tokens: TokensById; versions: TableVersions } | undefined;
+  let cached: { tokens: TokensById; versions: TableVersions } | undefined;
   let reading: Promise<TokensById> | undefined;
   let next: Promise<TokensById> | undefined;
-  const uses = createUsageRecorder({ store, clock, logger });
-  async function readAnew(): Promise<TokensById> {
-    // Before the rows: what is written meanwhile makes them old at once.
+  const usage = createUsageRecorder({ store, clock, logger });
+  async function reload(): Promise<TokensById> {
+    // Read the revision first, so that a concurrent write invalidates the result.
     const versions = revision.current();
     const rows = await store.prisma.apiToken.findMany();
     const tokens = new Map(
       rows.map(({ clusters, ...row }) => [row.id, { ...row, clusters: parseTokenClusters(clusters) }]),
     );
-    kept = { tokens, versions };
+    cached = { tokens, versions };
     return tokens;
   }
   function start(): Promise<TokensById> {
     next = undefined;
-    reading = readAnew().finally(() => {
+    reading = reload().finally(() => {
       reading = undefined;
     });
     return reading;
   }
   return {
     getIfFresh: () => {
-      if (!kept) return undefined;
+      if (!cached) return undefined;
       const now = revision.current();
-      if (!isUnchanged(tables, kept.versions, now)) return undefined;
-      kept.versions = now;
-      return kept.tokens;
+      if (!isUnchanged(tables, cached.versions, now)) return undefined;
+      cached.versions = now;
+      return cached.tokens;
     },
     read: () => {
       if (!reading) return start();
-      // One that is under way may have seen what was before the call.
+      // The query in progress may have missed a write that preceded this call.
       next ??= reading.then(start, start);
       return next;
     },
-    ...uses,
+    ...usage,
   };
 }
 
@@ -84,14 +81,14 @@ function createUsageRecorder({
     try {
       await store.prisma.apiToken.updateMany({ where: { id }, data: { lastUsedAt } });
     } catch (error) {
-      logger.warn({ err: error, token: id }, 'The last use of a token cannot be written');
+      logger.warn({ err: error, token: id }, 'Failed to update the last-used time of a token');
     }
   }
   return {
     recordUse: (id) => {
       const now = clock.now();
       const last = written.get(id);
-      // A clock that was set back must not silence it.
+      // Math.abs keeps updates working after the clock is set back.
       if (last !== undefined && Math.abs(now - last) < lastUsedIntervalMs) return;
       written.set(id, now);
       writing = writing.then(() => write(id, new Date(now)));

@@ -15,30 +15,28 @@ import {
   type SecretGenerator,
 } from './token.ts';
 
-/** A token with the text that its owner keeps; it is known at this moment only. */
+/** A token row and its plaintext, which cannot be retrieved later. */
 export interface IssuedToken {
   readonly row: ApiToken;
   readonly text: string;
 }
 
-/** What administrators do with tokens. Every refusal is an AccessError. */
+/** Manages API tokens. Methods throw `AccessError` for invalid requests. */
 export interface TokenService {
   create(input: CreateTokenInput): Promise<IssuedToken>;
-  /** Takes it away for good. Once more it is left as it is. */
+  /** Revokes a token permanently. Does nothing if it is already revoked. */
   revoke(id: number): Promise<ApiToken>;
-  /** Gives it another secret, and with `expiresAt` another expiry; the old secret is no longer good. */
+  /** Replaces the secret and optionally the expiry time. The old secret stops working. */
   rotate(id: number, changes?: { readonly expiresAt?: Date }): Promise<IssuedToken>;
 }
 
-/** What the service is made of. */
 export interface TokenServiceOptions {
   readonly store: Store;
   readonly clock: Clock;
-  /** By cryptographic randomness unless told. */
+  /** Defaults to a cryptographically secure generator. */
   readonly generateSecret?: SecretGenerator;
 }
 
-/** Makes the service. */
 export function createTokenService({
   store,
   clock,
@@ -89,17 +87,17 @@ async function requireToken(database: Database, id: number): Promise<ApiToken> {
 }
 
 function tokenRevokedError(id: number): AccessError {
-  return new AccessError('TOKEN_REVOKED', `The token ${id} was revoked for good: make a new one.`, ['id']);
+  return new AccessError('TOKEN_REVOKED', `Token ${id} has been revoked and cannot be rotated. Create a new token.`, ['id']);
 }
 
-/** A mistyped cluster would make a token that is good for nothing. */
+/** Rejects unknown cluster IDs, because a typo would produce an unusable token. */
 async function requireClusters(database: Database, clusterIds: readonly string[]): Promise<void> {
   const found = await database.cluster.findMany({
     where: { id: { in: [...clusterIds] } },
     select: { id: true },
   });
-  const known = new Set(found.map(({ id }) => id));
-  const unknown = clusterIds.find((id) => !known.has(id));
+  const existingIds = new Set(found.map(({ id }) => id));
+  const unknown = clusterIds.find((id) => !existingIds.has(id));
   if (unknown === undefined) return;
   const message = await explainUnknownCluster(database, unknown);
   throw new AccessError('CLUSTER_NOT_FOUND', message, ['clusterIds']);
@@ -108,27 +106,25 @@ async function requireClusters(database: Database, clusterIds: readonly string[]
 const tokenNameSchema = z
   .string()
   .trim()
-  .min(1, 'must say whose it is, or what it is for')
-  .max(100, 'must have 100 characters at most');
+  .min(1, 'must not be empty; name the owner or purpose of the token')
+  .max(100, 'must be at most 100 characters long');
 
-/** What a new token is to be like. */
 export const createTokenSchema = z.strictObject({
   name: tokenNameSchema,
   role: z.enum(roles),
-  /** The only clusters that it is good for; null for all. */
+  /** Clusters that the token may access, or null for all clusters. */
   clusterIds: z
     .array(z.string().min(1).max(200))
-    .min(1, 'must name a cluster: leave it out for all')
+    .min(1, 'must list at least one cluster; omit it to allow all clusters')
     .max(1000)
     .nullable()
     .default(null),
-  /** It is good until then. */
   expiresAt: z.date(),
 });
 
 export type CreateTokenInput = z.input<typeof createTokenSchema>;
 
-/** @throws AccessError INVALID_INPUT with the first fault and its field. */
+/** @throws {AccessError} `INVALID_INPUT` with the first validation issue. */
 function parseTokenInput(input: CreateTokenInput): z.output<typeof createTokenSchema> {
   return parseInput(
     createTokenSchema,
@@ -137,9 +133,9 @@ function parseTokenInput(input: CreateTokenInput): z.output<typeof createTokenSc
   );
 }
 
-/** @throws AccessError INVALID_INPUT when a moment is not to come. */
+/** @throws {AccessError} `INVALID_INPUT` if the expiry time is not in the future. */
 function validateExpiry(expiresAt: Date, now: number): void {
   if (expiresAt.getTime() > now) return;
-  const message = `expiresAt: ${expiresAt.toISOString()} is over; take a moment to come`;
+  const message = `expiresAt: must be in the future, but is ${expiresAt.toISOString()}`;
   throw new AccessError('INVALID_INPUT', message, ['expiresAt']);
 }

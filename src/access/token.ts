@@ -2,39 +2,37 @@ import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { z } from 'zod';
 import type { Caller, Role } from './caller.ts';
 
-/** A token as the store knows it. */
 export interface StoredToken {
   readonly id: number;
   readonly name: string;
   readonly role: Role;
   readonly clusters: readonly string[] | null;
-  /** SHA-256 of its secret, hexadecimal. */
+  /** Hex-encoded SHA-256 hash of the secret. */
   readonly hash: string;
   readonly expiresAt: Date;
   readonly revokedAt: Date | null;
 }
 
-/** Whether a token is good at a moment. */
 export type TokenState = 'ACTIVE' | 'EXPIRED' | 'REVOKED';
 
-/** Who is let in by a token, or why nobody is. */
+/** The authenticated caller, or the reason for rejecting the token. */
 export type TokenValidation =
   | { readonly caller: Caller }
-  | { readonly refused: 'UNKNOWN' | 'EXPIRED' | 'REVOKED' };
+  | { readonly denied: 'UNKNOWN' | 'EXPIRED' | 'REVOKED' };
 
 /**
- * Judges by what is known of a token, the hash of the secret that was given for it, and the time (epoch milliseconds).
- * Who has not the secret learns nothing, not even that there is such a token.
+ * Validates the hash of a presented secret at `now` (epoch milliseconds). A wrong secret yields `UNKNOWN`, so
+ * that the result does not reveal whether the token exists.
  */
 export function validateToken(token: StoredToken | undefined, hash: string, now: number): TokenValidation {
-  if (!token || !isSameHash(token.hash, hash)) return { refused: 'UNKNOWN' };
+  if (!token || !isSameHash(token.hash, hash)) return { denied: 'UNKNOWN' };
   const state = getTokenState(token, now);
-  if (state !== 'ACTIVE') return { refused: state };
+  if (state !== 'ACTIVE') return { denied: state };
   const { id: tokenId, name, role, clusters } = token;
   return { caller: { name, role, clusters, tokenId } };
 }
 
-/** A token is good before the moment of its expiry, and no longer at it. */
+/** Returns the token's state at `now` (epoch milliseconds). A token is expired from `expiresAt` onward. */
 export function getTokenState(
   { revokedAt, expiresAt }: Pick<StoredToken, 'revokedAt' | 'expiresAt'>,
   now: number,
@@ -43,49 +41,45 @@ export function getTokenState(
   return expiresAt.getTime() <= now ? 'EXPIRED' : 'ACTIVE';
 }
 
-/** Whether two hashes are the same. Both have one length: how long it takes tells nothing. */
-export function isSameHash(known: string, given: string): boolean {
-  const [left, right] = [Buffer.from(known), Buffer.from(given)];
+/** Compares two hashes in constant time. */
+export function isSameHash(expected: string, actual: string): boolean {
+  const [left, right] = [Buffer.from(expected), Buffer.from(actual)];
   return left.length === right.length && timingSafeEqual(left, right);
 }
 
-/** What a token's text says: which one it is, and its secret. */
 export interface TokenParts {
   readonly id: number;
-  /** 32 random bytes, hexadecimal. */
+  /** Hex encoding of 32 random bytes. */
   readonly secret: string;
 }
 
-/** Makes a secret. */
 export type SecretGenerator = () => string;
 
-/** By this machine's cryptographic randomness. */
 export const generateTokenSecret: SecretGenerator = () => randomBytes(32).toString('hex');
 
-/** Writes a token as its owner keeps it: `thub_<id>_<secret>`. */
+/** Formats a token as `thub_<id>_<secret>`. */
 export function formatToken({ id, secret }: TokenParts): string {
   return `thub_${id}_${secret}`;
 }
 
-/** Reads such a text; undefined when it is none. */
+/** Parses `thub_<id>_<secret>`. Returns undefined for any other string. */
 export function parseToken(text: string): TokenParts | undefined {
   const [, id, secret] = /^thub_([1-9]\d{0,8})_([\da-f]{64})$/.exec(text) ?? [];
   return id === undefined || secret === undefined ? undefined : { id: Number(id), secret };
 }
 
-/** What is kept of a secret. It is random and long: a slow hash would protect it no better. */
+/** Hashes a secret for storage. Secrets are long and random, so a slow hash would add no protection. */
 export function hashSecret(secret: string): string {
   return createHash('sha256').update(secret).digest('hex');
 }
 
 const clusterIdsSchema = z.array(z.string());
 
-/** Writes the clusters that a token is good for; null for all. */
+/** Serializes a token's cluster IDs for storage. Null means all clusters. */
 export function serializeTokenClusters(clusters: readonly string[] | null): string | null {
   return clusters === null ? null : JSON.stringify(clusters);
 }
 
-/** Reads what `serializeTokenClusters` wrote. */
 export function parseTokenClusters(text: string | null): string[] | null {
   return text === null ? null : clusterIdsSchema.parse(JSON.parse(text));
 }

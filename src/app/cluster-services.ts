@@ -9,7 +9,7 @@ import {
   type Link,
   type LinkService,
 } from '../features/links/index.ts';
-import type { Replicator } from '../features/replication/index.ts';
+import { replicationPolicySchema, type Replicator } from '../features/replication/index.ts';
 import { createDatabaseIdentityStore, DuplicateClusterGuard } from '../inventory/duplicate-clusters.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { createLimiter } from '../lib/concurrency.ts';
@@ -22,7 +22,7 @@ import { runConfigSync, listFamilyNames } from './config-sync.ts';
 import type { HealthLog } from './health-log.ts';
 import { createJobServices } from './job-services.ts';
 
-/** Requests to all clusters together. */
+/** Maximum number of concurrent requests across all clusters. */
 const maxInFlight = 20;
 
 export interface ClusterServicesOptions {
@@ -32,42 +32,39 @@ export interface ClusterServicesOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly tracing: Tracing;
-  /** Milliseconds of silence after which another server takes over; default: the replicator's. */
+  /** Lease duration in milliseconds. Another server takes over when the lease expires. */
   readonly leaseMs?: number;
-  /** Told of each request to Proxmox when it is over. */
+  /** Called after each Proxmox request. */
   observe(call: ObservedCall): void;
-  /** Tells what goes wrong with clusters. */
   readonly healthLog: HealthLog;
-  /** Called when a template's row has changed. */
+  /** Called when a template changes in the database. */
   onTemplate(): void;
 }
 
-/** What works with the configured clusters. Another configuration needs another one. */
+/** Services for the configured clusters. Recreated when the configuration changes. */
 export interface ClusterServices {
-  /** Absent when offline: then Proxmox is never contacted. */
+  /** Undefined in offline mode, like `doctor` and `links`. */
   readonly replicator: Replicator | undefined;
   readonly classes: ClassService;
-  /** Absent when offline. */
   readonly doctor: Doctor | undefined;
-  /** Somebody changed families: what follows from it is done, once this has been started. */
+  /** Reconciles versions and tags after a family changes. Does nothing before `start`. */
   reconcileFamilies(): void;
-  /** Absent when offline. */
   readonly links: LinkService | undefined;
   start(): Promise<void>;
-  /** Ends in order; what is half done in Proxmox is adopted by the next one. */
+  /** Shuts down gracefully. The next instance resumes unfinished Proxmox operations. */
   stop(): Promise<void>;
 }
 
-/** Connects the clusters with the store. Nothing is sent before the start. */
+/** Creates the clients and services for the configured clusters, without sending any request. */
 export function createClusterServices(options: ClusterServicesOptions): ClusterServices {
   const { config, store, logger, clock, random, tracing, healthLog, onTemplate } = options;
-  const { clients, twins } = connectClusters(options);
-  const tools = { store, clients, clock, random, tracing, logger };
+  const { clients, duplicates } = connectClusters(options);
+  const dependencies = { store, clients, clock, random, tracing, logger };
   const jobs = config.offline
     ? undefined
     : createJobServices({
-        ...tools,
-        policies: new Map(config.clusters.map((cluster) => [cluster.id, cluster.replication])),
+        ...dependencies,
+        policies: new Map(config.clusters.map(({ id, replication }) => [id, replicationPolicySchema.nullish().parse(replication)])),
         families: listFamilyNames(config),
         intervals: {
           runMs: config.replicationInterval,
@@ -81,56 +78,56 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   replicator?.events.on('template', onTemplate);
   if (replicator) healthLog.listen(replicator.events);
   if (replicator) replicateAfterTransfers(replicator, logger);
-  const families = createFamilyReconciler(tools);
-  const tags = replicator && createTagReconciler({ ...tools, replicator });
+  const families = createFamilyReconciler(dependencies);
+  const tags = replicator && createTagReconciler({ ...dependencies, replicator });
   let isStarted = false;
-  const follow = () => {
+  const reconcile = () => {
     families.trigger();
     if (tags) void families.settled().then(tags.trigger);
   };
-  // A command that only plans scans as well: it changes nothing in Proxmox.
-  replicator?.events.on('scan', () => (isStarted ? follow() : families.trigger()));
-  replicator?.events.on('taken', follow);
+  // Planning commands also scan but must not modify Proxmox, so tags are reconciled only after `start`.
+  replicator?.events.on('scan', () => (isStarted ? reconcile() : families.trigger()));
+  replicator?.events.on('assigned', reconcile);
   replicator?.events.on('run', ({ status }) => {
-    if (status === 'FINISHED') follow();
+    if (status === 'FINISHED') reconcile();
   });
   const stopping = new AbortController();
-  let keeping = Promise.resolve();
+  let configSync = Promise.resolve();
   return {
     replicator,
     reconcileFamilies: () => {
-      if (isStarted) follow();
+      if (isStarted) reconcile();
     },
     links: jobs?.links,
-    classes: createClassService({ ...tools, replicator }),
+    classes: createClassService({ ...dependencies, replicator }),
     doctor:
       jobs &&
       createDoctor({
-        ...tools,
+        ...dependencies,
         clusters: config.clusters,
-        guard: (client) => twins.guard(client),
+        guard: (client) => duplicates.guard(client),
         findPolicy: createPolicyLookup(jobs.replicator),
         diagnoseLinks: (clusterId) => diagnoseLinks(jobs.links, clusterId),
       }),
     start: async () => {
-      // Families may be others than at the last end.
+      // Families may have changed since the last shutdown.
       isStarted = true;
-      follow();
+      reconcile();
       await replicator?.start({ shares: true });
-      if (replicator) keeping = runConfigSync(tools, config, { signal: stopping.signal, onChange: follow });
+      if (replicator) configSync = runConfigSync(dependencies, config, { signal: stopping.signal, onChange: reconcile });
     },
     stop: async () => {
       stopping.abort();
-      await Promise.all([keeping, replicator?.stop()]);
+      await Promise.all([configSync, replicator?.stop()]);
       await families.settled();
       await tags?.stop();
-      twins.close();
+      duplicates.close();
       for (const client of clients.values()) client.close();
     },
   };
 }
 
-/** Checked when the configuration was read; a program that brings its own may leave it out. */
+/** Parses a link's rules again, because library callers can bypass configuration validation. */
 function toLink({ rules, ...access }: LinkConfig): Link {
   return { ...access, ...linkRulesSchema.parse(rules) };
 }
@@ -139,12 +136,12 @@ function createPolicyLookup(replicator: Replicator): DoctorOptions['findPolicy']
   return async (clusterId) => (await replicator.readPolicies([clusterId])).get(clusterId)?.policy;
 }
 
-/** Clients of all clusters, of none when offline. One that has two entries is worked with under the first. */
-function connectClusters({ config, store, clock, ...tools }: ClusterServicesOptions): {
+/** Creates a client per cluster, or none in offline mode. A cluster configured twice uses its first entry. */
+function connectClusters({ config, store, clock, ...dependencies }: ClusterServicesOptions): {
   clients: ReadonlyMap<string, ProxmoxClient>;
-  twins: DuplicateClusterGuard;
+  duplicates: DuplicateClusterGuard;
 } {
-  const { logger, random, tracing, observe } = tools;
+  const { logger, random, tracing, observe } = dependencies;
   const limiter = createLimiter(maxInFlight);
   const connect = (cluster: ClusterConfig) =>
     createProxmoxClient({
@@ -158,11 +155,11 @@ function connectClusters({ config, store, clock, ...tools }: ClusterServicesOpti
     });
   const entries = config.offline ? [] : config.clusters;
   const clients = new Map(entries.map((cluster) => [cluster.id, connect(cluster)]));
-  const twins = new DuplicateClusterGuard({
+  const duplicates = new DuplicateClusterGuard({
     entries,
     clients,
     identityStore: createDatabaseIdentityStore(store),
     clock,
   });
-  return { clients: new Map([...clients].map(([id, client]) => [id, twins.guard(client)])), twins };
+  return { clients: new Map([...clients].map(([id, client]) => [id, duplicates.guard(client)])), duplicates };
 }

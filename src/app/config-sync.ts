@@ -12,7 +12,7 @@ interface Dependencies {
 
 type Configured = Pick<Config, 'clusters' | 'families'>;
 
-/** Writes which clusters and families the clusters file names. What the files of other living servers name beside it stays. */
+/** Saves the configured clusters and families, preserving those configured by other running servers. */
 export async function recordConfigured(
   { store, clock }: Dependencies,
   { clusters, families = [] }: Configured,
@@ -22,59 +22,58 @@ export async function recordConfigured(
   await recordConfiguredFamilies({ store, clock }, { families, others: others.families });
 }
 
-/** The names of a file's families. */
 export function listFamilyNames({ families = [] }: Pick<Config, 'families'>): string[] {
   return families.map((family) => familySchema.parse(family).name);
 }
 
 /**
- * Milliseconds. What only one server named stays for at most so long after that server has ended or died: it may come back. It goes
- * sooner where another server reads its file. A cluster is told to be `degraded` later.
+ * How long a stopped server's clusters and families stay configured, in case that server returns. They are
+ * dropped earlier if another server loads its configuration. This period ends before a cluster is reported as
+ * `degraded`.
  */
 const serverRetentionMs = 600_000;
 
-/** Milliseconds between two looks. */
 const syncIntervalMs = 60_000;
 
 interface SyncOptions {
   readonly signal: AbortSignal;
-  /** It was written anew. */
+  /** Called after the configuration has been saved again. */
   onChange(): void;
 }
 
-/** Looks again and again, until `signal` is aborted, whether what the clusters files name is what is written. */
+/** Periodically syncs the database with the clusters file until `signal` aborts. */
 export async function runConfigSync(
-  tools: Dependencies & { readonly logger: { warn(fields: object, message: string): void } },
+  dependencies: Dependencies & { readonly logger: { warn(fields: object, message: string): void } },
   config: Configured,
   { signal, onChange }: SyncOptions,
 ): Promise<void> {
   while (!signal.aborted) {
     try {
-      if (await syncIfStale(tools, config)) onChange();
+      if (await syncIfStale(dependencies, config)) onChange();
     } catch (error) {
-      tools.logger.warn({ err: error }, 'Clusters and families were not compared with the clusters file yet');
+      dependencies.logger.warn({ err: error }, 'Failed to sync clusters and families with the clusters file; will retry');
     }
-    await tools.clock.sleep(syncIntervalMs, signal).catch(() => undefined);
+    await dependencies.clock.sleep(syncIntervalMs, signal).catch(() => undefined);
   }
 }
 
 /**
- * Writes the file anew where a server is gone for long, for what only that named is to go; or where another server has taken what
- * this one names, because it took this one for dead or had not heard of it yet.
+ * Saves the configuration again if a stopped server's retention period has expired, or if another server
+ * dropped this server's clusters or families because it did not know this server was running.
  *
- * @returns whether it did.
+ * @returns Whether the configuration was saved.
  */
-async function syncIfStale(tools: Dependencies, config: Configured): Promise<boolean> {
-  const { server, cluster, family } = tools.store.prisma;
-  const isGone = { expiresAt: { lt: new Date(tools.clock.now() - serverRetentionMs) } };
+async function syncIfStale(dependencies: Dependencies, config: Configured): Promise<boolean> {
+  const { server, cluster, family } = dependencies.store.prisma;
+  const expired = { expiresAt: { lt: new Date(dependencies.clock.now() - serverRetentionMs) } };
   const ids = config.clusters.map(({ id }) => id);
   const reasons = [
-    await server.count({ where: isGone }),
+    await server.count({ where: expired }),
     await cluster.count({ where: { id: { in: ids }, configured: false } }),
     await family.count({ where: { name: { in: listFamilyNames(config) }, dormant: true } }),
   ];
   if (reasons.every((count) => count === 0)) return false;
-  await recordConfigured(tools, config);
-  await server.deleteMany({ where: isGone });
+  await recordConfigured(dependencies, config);
+  await server.deleteMany({ where: expired });
   return true;
 }

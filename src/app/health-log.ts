@@ -1,21 +1,21 @@
 import type { ClusterScanned, JobEvents, RunRow } from '../jobs/index.ts';
 import type { Clock } from '../lib/clock.ts';
 
-/** A trouble that was told and is not over. */
+/** A logged failure that is not yet resolved. */
 interface ActiveFailure {
   readonly code: string;
   /** Epoch milliseconds. */
   readonly since: number;
 }
 
-/** What is told of a cluster, by the code of its last scan. */
+/** Log messages by scan error code. */
 const messagesByCode: Readonly<Record<string, string>> = {
-  TLS_UNTRUSTED: 'Cluster shows another certificate: nothing is sent to it',
-  UNAUTHENTICATED: 'Cluster refuses the login',
-  SAME_CLUSTER: 'Cluster is the same as that of another entry: nothing is done for this one',
+  TLS_UNTRUSTED: 'Cluster certificate is not trusted; no requests will be sent',
+  UNAUTHENTICATED: 'Cluster authentication failed',
+  SAME_CLUSTER: 'Cluster is configured twice; ignoring this entry',
 };
 
-/** Codes of a run that failed because of its cluster, which is told already. */
+/** Run error codes that are already logged as scan failures. */
 const clusterErrorCodes = new Set([
   'UNREACHABLE',
   'TLS_UNTRUSTED',
@@ -24,13 +24,13 @@ const clusterErrorCodes = new Set([
   'TIMEOUT',
 ]);
 
-/** Where troubles are told; a pino logger fits. */
+/** The subset of a pino logger that `HealthLog` uses. */
 export interface HealthLogger {
   info(fields: object, message: string): void;
   warn(fields: object, message: string): void;
 }
 
-/** Tells each trouble of a cluster once, however often it is met, and once that it is over. */
+/** Logs each cluster failure once, and again on recovery. */
 export class HealthLog {
   readonly #logger: HealthLogger;
   readonly #clock: Clock;
@@ -42,54 +42,54 @@ export class HealthLog {
     this.#clock = clock;
   }
 
-  /** Listens to what a replicator meets. */
+  /** Subscribes to scan and run events. */
   listen(events: JobEvents): void {
-    events.on('scan', (scan) => this.#takeScan(scan));
-    events.on('run', (run) => this.#takeRun(run));
+    events.on('scan', (scan) => this.#onScan(scan));
+    events.on('run', (run) => this.#onRun(run));
   }
 
-  #takeScan({ clusterId, reached, errorCode, errorMessage }: ClusterScanned): void {
+  #onScan({ clusterId, reached, errorCode, errorMessage }: ClusterScanned): void {
     const code = errorCode ?? (reached ? undefined : 'UNREACHABLE');
     const text = reached
-      ? 'Cluster answers in part only'
-      : 'Cluster cannot be scanned: its rows stay as they were';
-    this.#take(this.#scans, {
+      ? 'Cluster is degraded; the scan was incomplete'
+      : 'Cluster scan failed; keeping the last known state';
+    this.#logTransition(this.#scans, {
       clusterId,
       code,
       reason: errorMessage,
       text: messagesByCode[code ?? ''] ?? text,
-      over: 'Cluster is scanned again',
+      recoveryMessage: 'Cluster recovered',
     });
   }
 
-  #takeRun({ id, clusterId, status, outcome, errorCode }: RunRow): void {
+  #onRun({ id, clusterId, status, outcome, errorCode }: RunRow): void {
     if (status !== 'FINISHED' || outcome === 'CANCELLED') return;
     if (outcome === 'FAILED' && clusterErrorCodes.has(errorCode ?? '')) return;
     const code = outcome === 'SUCCEEDED' ? undefined : (errorCode ?? outcome ?? 'FAILED');
-    const text = `Run ${id} failed, or a part of it`;
-    this.#take(this.#runs, { clusterId, code, text, over: 'Runs of the cluster succeed again' });
+    const text = `Run ${id} failed or partially failed`;
+    this.#logTransition(this.#runs, { clusterId, code, text, recoveryMessage: 'Cluster runs are succeeding again' });
   }
 
-  #take(
-    troubles: Map<string, ActiveFailure>,
+  #logTransition(
+    failures: Map<string, ActiveFailure>,
     {
       clusterId,
       code,
       reason,
       text,
-      over,
-    }: { clusterId: string; code: string | undefined; reason?: string; text: string; over: string },
+      recoveryMessage,
+    }: { clusterId: string; code: string | undefined; reason?: string; text: string; recoveryMessage: string },
   ): void {
-    const known = troubles.get(clusterId);
-    if (known?.code === code) return;
+    const previous = failures.get(clusterId);
+    if (previous?.code === code) return;
     const now = this.#clock.now();
     if (code === undefined) {
-      troubles.delete(clusterId);
-      const seconds = known ? Math.round((now - known.since) / 1000) : 0;
-      this.#logger.info({ clusterId, code: known?.code, seconds }, over);
+      failures.delete(clusterId);
+      const seconds = previous ? Math.round((now - previous.since) / 1000) : 0;
+      this.#logger.info({ clusterId, code: previous?.code, seconds }, recoveryMessage);
       return;
     }
-    troubles.set(clusterId, { code, since: known?.since ?? now });
+    failures.set(clusterId, { code, since: previous?.since ?? now });
     this.#logger.warn({ clusterId, code, reason }, text);
   }
 }

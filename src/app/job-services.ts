@@ -66,7 +66,7 @@ export function createJobServices(options: JobServicesOptions): {
     ...families,
     listOriginalRemovals: (clusterId) => listOriginalRemovals(options, clusterId),
     scanListeners: [
-      (scan) => reconcileUntrackedGuests(scan, now()),
+      (scan) => reconcileUntrackedGuests(scan, now(), options.random),
       createRevokedCloneTracker({ clock }),
       (scan) => recordStaleLocks(scan, now()),
       ...scanListeners,
@@ -113,7 +113,7 @@ function createJobHandlers(runtime: ReplicationRuntime, links: LinkContext): Job
   };
 }
 
-/** Knocks at a link's target as its token. One try: whoever asks has more to do. */
+/** Returns a factory for clients that authenticate to a link's target cluster. Requests are not retried. */
 function createLinkClientFactory({
   clock,
   random,

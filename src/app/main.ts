@@ -27,55 +27,55 @@ import { HealthLog } from './health-log.ts';
 export interface TemplateHubOptions {
   readonly config: Config;
   readonly logger: Logger;
-  /** Folder that a relative database file counts from; default: the working directory. */
+  /** Base directory for a relative database path. Defaults to the working directory. */
   readonly folder?: string;
   readonly clock?: Clock;
   readonly random?: Random;
-  /** Milliseconds of silence after which another server takes over, less than five minutes. Default 25 s. */
+  /** Lease duration in milliseconds, under five minutes. Defaults to 25 seconds. */
   readonly leaseMs?: number;
-  /** Follows requests, runs and what is asked of Proxmox. Default: nothing. Who opened it closes it. */
+  /** Traces HTTP requests, runs and Proxmox calls. Disabled by default. The caller must close it. */
   readonly tracing?: Tracing;
-  /** Aborted: a database that does not answer yet is waited for no longer. */
+  /** Cancels the wait for an unresponsive database. */
   readonly signal?: AbortSignal;
 }
 
-/** A composed Template Hub: everything is open, nothing runs until it is started. */
+/** A Template Hub instance. The database is open, but nothing runs until `start` is called. */
 export interface TemplateHub {
   readonly store: Store;
-  /** Absent when offline: then Proxmox is never contacted. */
+  /** Undefined in offline mode. */
   readonly replicator: Replicator | undefined;
-  /** What the API's resolvers call; the command line calls it without a server. */
+  /** The service layer, shared by the GraphQL resolvers and the CLI. */
   readonly services: Services;
   readonly server: HubServer;
-  /** Listens, and starts replication in the background. */
+  /** Starts the HTTP server and background replication. */
   start(): Promise<{ readonly url: string }>;
-  /** Goes on with other clusters, credentials, certificates and policies, and tells what is another. Serves meanwhile. */
+  /** Applies new clusters, credentials, certificates and policies without downtime. Returns the changes. */
   reload(config: Config): Promise<readonly string[]>;
-  /** Ends in order; what is half done in Proxmox is adopted at the next start. */
+  /** Shuts down gracefully. Unfinished Proxmox operations resume on the next start. */
   stop(): Promise<void>;
 }
 
-/** Wires configuration, store, Proxmox clients, replication and the HTTP server together. */
+/** Opens the database and creates the Proxmox clients, services and HTTP server. */
 export async function createTemplateHub(options: TemplateHubOptions): Promise<TemplateHub> {
   const { config, logger, clock = systemClock, random = Math.random, tracing = noTracing } = options;
   const store = await openConfigured(options);
   await recordConfigured({ store, clock }, config);
-  const tools = { store, clock, random, logger, leaseMs: options.leaseMs };
+  const dependencies = { store, clock, random, logger, leaseMs: options.leaseMs };
   const registry = new Registry();
   const observe = createProxmoxMetrics(registry);
   const healthLog = new HealthLog(logger, clock);
   const send = createWebhookTransport(createAddressRule(config.webhookAllow));
-  const sender = createWebhookSender({ ...tools, send });
+  const sender = createWebhookSender({ ...dependencies, send });
   const pruner = createHistoryPruner({
-    ...tools,
+    ...dependencies,
     historyMs: config.historyRetention,
     auditMs: config.auditKeep,
   });
-  const clusters = createReloadableServices(config, (given) =>
+  const clusters = createReloadableServices(config, (nextConfig) =>
     createClusterServices({
-      ...tools,
+      ...dependencies,
       tracing,
-      config: given,
+      config: nextConfig,
       observe,
       healthLog,
       onTemplate: () => sender.wake(),
@@ -94,9 +94,9 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     get links() {
       return clusters.current().links;
     },
-    families: createFamilyService(tools, () => clusters.current().reconcileFamilies()),
-    webhooks: createWebhookService({ ...tools, send }),
-    tokens: createTokenService(tools),
+    families: createFamilyService(dependencies, () => clusters.current().reconcileFamilies()),
+    webhooks: createWebhookService({ ...dependencies, send }),
+    tokens: createTokenService(dependencies),
   };
   let { certificate } = config;
   const settings = readSettings(config);
@@ -117,13 +117,13 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
       await clusters.start();
       return { url };
     },
-    reload: async (given) => {
-      const isRenewed = certificate && given.certificate && given.certificate.cert !== certificate.cert;
-      if (isRenewed) server.useCertificate((certificate = given.certificate));
-      const changes = await clusters.replace(given, () => recordConfigured(tools, given));
+    reload: async (nextConfig) => {
+      const isRenewed = certificate && nextConfig.certificate && nextConfig.certificate.cert !== certificate.cert;
+      if (isRenewed) server.useCertificate((certificate = nextConfig.certificate));
+      const changes = await clusters.replace(nextConfig, () => recordConfigured(dependencies, nextConfig));
       server.clearResponseCache();
-      const waiting = describeRestartRequired(config, given);
-      return [...(isRenewed ? ['certificate of this server'] : []), ...changes, ...waiting];
+      const restartRequired = describeRestartRequired(config, nextConfig);
+      return [...(isRenewed ? ['server TLS certificate'] : []), ...changes, ...restartRequired];
     },
     stop: async () => {
       await Promise.all([server.close(), clusters.stop(), sender.stop(), pruner.stop()]);
@@ -132,7 +132,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
   };
 }
 
-/** Opens the store that the configuration names, with all that its secrets are to be sealed by. */
+/** Opens the configured database and encrypts any plaintext webhook secrets. */
 async function openConfigured({ config, logger, folder, signal }: TemplateHubOptions): Promise<Store> {
   const store = await openStore({
     url: config.databaseUrl,
@@ -142,7 +142,7 @@ async function openConfigured({ config, logger, folder, signal }: TemplateHubOpt
     warn: (message) => logger.warn(message),
     secretKeys: config.secretKeys?.map((key) => key.reveal()),
   });
-  logger.info({ database: redactUrl(config.databaseUrl), applied: store.appliedMigrations }, 'Store opened');
+  logger.info({ database: redactUrl(config.databaseUrl), applied: store.appliedMigrations }, 'Database opened');
   for (const warning of config.warnings) logger.warn(warning);
   await encryptWebhookSecretsAtStartup(store, logger);
   return store;
@@ -157,69 +157,69 @@ function describeStandby(
   return {
     standbyUrl,
     onStatusChange: (reason) => {
-      if (reason === undefined) logger.info({ standby }, 'Queries are read from the standby');
-      else logger.warn({ standby, reason }, 'Queries are read from DATABASE_URL: the standby cannot be used');
+      if (reason === undefined) logger.info({ standby }, 'Reading from the standby database');
+      else logger.warn({ standby, reason }, 'Standby is unavailable; reading from DATABASE_URL');
     },
   };
 }
 
-/** The workshop in use, and how another takes its place. */
+/** Holds the active cluster services and replaces them on reload. */
 interface ReloadableServices {
   current(): ClusterServices;
   start(): Promise<void>;
   /**
-   * Where something is another: ends the one in use, calls `record`, starts the next. Otherwise `record` is called all the same:
-   * another server may have written something else meanwhile. One after the other.
+   * Restarts the services if the configuration changed. Calls `record` either way, because another server may
+   * have overwritten the saved configuration. Concurrent calls are serialized.
    */
   replace(config: Config, record: () => Promise<void>): Promise<readonly string[]>;
   stop(): Promise<void>;
 }
 
 function createReloadableServices(
-  first: Config,
+  initialConfig: Config,
   open: (config: Config) => ClusterServices,
 ): ReloadableServices {
-  let config = first;
-  let workshop = open(first);
+  let config = initialConfig;
+  let services = open(initialConfig);
   let stopped = false;
-  let turn: Promise<unknown> = Promise.resolve();
-  const replaceNow = async (wanted: Config, record: () => Promise<void>) => {
-    const changes = describeConfigChanges(config, wanted);
+  let pendingReload: Promise<unknown> = Promise.resolve();
+  const replaceNow = async (nextConfig: Config, record: () => Promise<void>) => {
+    const changes = describeConfigChanges(config, nextConfig);
     if (stopped) return changes;
     if (changes.length === 0) {
       await record();
-      workshop.reconcileFamilies();
+      services.reconcileFamilies();
       return changes;
     }
-    await workshop.stop();
+    await services.stop();
     try {
       await record();
-      config = wanted;
+      config = nextConfig;
     } finally {
-      workshop = open(config);
-      await workshop.start();
+      services = open(config);
+      await services.start();
     }
     return changes;
   };
   return {
-    current: () => workshop,
-    start: () => workshop.start(),
-    replace: (wanted, record) => {
-      const replaced = turn.then(() => replaceNow(wanted, record));
-      // Whoever asked hears of a failure; the next one does not.
-      turn = replaced.catch(() => undefined);
+    current: () => services,
+    start: () => services.start(),
+    replace: (nextConfig, record) => {
+      const replaced = pendingReload.then(() => replaceNow(nextConfig, record));
+      // A failure is reported to its caller and must not affect later reloads.
+      pendingReload = replaced.catch(() => undefined);
       return replaced;
     },
     stop: async () => {
       stopped = true;
-      await turn;
-      await workshop.stop();
+      await pendingReload;
+      await services.stop();
     },
   };
 }
 
 const openWarning =
-  'There is no token: whoever is on this machine may do everything. Close it: hub token create <name> --role admin';
+  'Authentication is disabled, so every local user has full access. Enable it with: hub token create <name> --role admin';
 
 function readSettings(config: Config): ServerSettings {
   const { host, port, dashboard, graphiql, introspection, persistedOperations, scanInterval } = config;

@@ -4,19 +4,18 @@ import { CommandFailed, UsageError } from './errors.ts';
 import { writeLine } from './output/writer.ts';
 
 export interface Confirmation {
-  /** What the caller said on the command line. */
   readonly options: { readonly yes?: boolean; readonly json?: boolean };
-  /** What is about to be done, for instance `remove 4 guests of class Rust`. */
+  /** The action as a verb phrase, such as `remove 4 replicas from cluster lab`. */
   readonly action: string;
-  /** Any of these names will do; the first one is asked for. */
+  /** Names accepted as confirmation. The prompt shows the first. */
   readonly names: readonly string[];
 }
 
 /**
- * Lets a person confirm what cannot be undone, by its name. Where nobody can be asked, `--yes` has to say it.
+ * Prompts the user to confirm an irreversible action by typing a name, unless `--yes` is set.
  *
- * @throws {UsageError} without a terminal and without `--yes`
- * @throws {CommandFailed} NOT_CONFIRMED
+ * @throws {UsageError} If prompting is impossible and `--yes` is not set.
+ * @throws {CommandFailed} `NOT_CONFIRMED` if the name does not match.
  */
 export async function confirmByName(
   { options, action, names }: Confirmation,
@@ -25,13 +24,13 @@ export async function confirmByName(
   if (options.yes) return;
   const [name = ''] = names;
   if (options.json || !stdin?.isTTY || !stderr.isTTY)
-    throw new UsageError(`This would ${action}. Nobody can be asked here: add --yes if that is meant.`);
+    throw new UsageError(`This would ${action}. Cannot prompt in non-interactive mode. Pass --yes to confirm.`);
   const terminal = createInterface({ input: stdin, output: stderr });
   try {
-    writeLine(stderr, `This would ${action}.`);
-    const answer = await terminal.question(`Type its name (${name}) to go on: `, { signal });
-    if (names.includes(answer.trim())) return;
-    throw new CommandFailed('NOT_CONFIRMED', 'That is not its name; nothing was done.');
+    writeLine(stderr, `This will ${action}.`);
+    const input = await terminal.question(`Type "${name}" to confirm: `, { signal });
+    if (names.includes(input.trim())) return;
+    throw new CommandFailed('NOT_CONFIRMED', 'The name does not match. Nothing was changed.');
   } finally {
     terminal.close();
   }

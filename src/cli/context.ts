@@ -5,36 +5,36 @@ import { systemClock, type Clock, type Random } from '../lib/clock.ts';
 import type { CommandHintOptions } from '../telemetry/command-hints.ts';
 import { InterruptedError } from './errors.ts';
 
-/** A text stream that may be a terminal. */
+/** An output stream that may be a terminal. */
 export interface TextOutput extends NodeJS.WritableStream, CommandHintOptions {
   readonly isTTY?: boolean;
   readonly columns?: number;
   readonly rows?: number;
 }
 
-/** A text stream that a person may be typing into. */
+/** An input stream that may be a terminal. */
 export interface TextInput extends NodeJS.ReadableStream {
   readonly isTTY?: boolean;
 }
 
-/** What a command has from outside. */
+/** The process resources that commands use, injectable for tests. */
 export interface CliContext {
   readonly environment: Environment;
-  /** Folder that relative paths count from. */
+  /** Base directory for relative paths. */
   readonly folder: string;
-  /** Without one nobody can be asked. */
+  /** If omitted, commands cannot prompt the user. */
   readonly stdin?: TextInput;
   readonly stdout: TextOutput;
   readonly stderr: TextOutput;
   readonly clock: Clock;
   readonly random: Random;
-  /** Aborted when the process is asked to end, with an `InterruptedError` as its reason. */
+  /** Aborts with an `InterruptedError` when the process receives a shutdown signal. */
   readonly signal: AbortSignal;
-  /** Says what SIGHUP means from now on; until then it ends the process. */
+  /** Sets the SIGHUP handler. Without a handler, SIGHUP shuts the process down. */
   onHangUp?(listener: () => void): void;
 }
 
-/** Those of this process. */
+/** Creates the context for the current process and installs signal handlers. */
 export function createProcessContext(): CliContext {
   const ownCommand = detectCommandName(process.argv[1] ?? '');
   return {
@@ -55,29 +55,26 @@ export function detectCommandName(script: string): string {
   return name === 'hub' || name === 'template-hub' ? name : 'npm run -s hub --';
 }
 
-/** Resolves when the process is asked to end. */
 export function waitForAbort(signal: AbortSignal): Promise<void> {
   if (signal.aborted) return Promise.resolve();
   return new Promise((resolve) => signal.addEventListener('abort', () => resolve(), { once: true }));
 }
 
-/** What asks a process to end. A closed terminal does as well, unless somebody listens for it. */
 const shutdownSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
-/** An orderly end takes no longer, milliseconds; what is left in Proxmox is adopted at the next start. */
+/** Time limit for a graceful shutdown. Unfinished Proxmox operations resume on the next start. */
 const shutdownTimeoutMs = 9_500;
 
-/** How other processes speak to this one. */
 export interface ProcessSignals {
-  /** Aborted when the process is asked to end, with an `InterruptedError` as its reason. */
+  /** Aborts with an `InterruptedError` when the process receives a shutdown signal. */
   readonly signal: AbortSignal;
-  /** From now on SIGHUP means this, and not the end. */
+  /** Handles SIGHUP with `listener` instead of shutting down. */
   onHangUp(listener: () => void): void;
 }
 
 /**
- * The first signal asks for an orderly end, any further one ends at once. SIGUSR1 does nothing: Node would open its
- * inspector, through which everyone on this machine could read what the process knows.
+ * Starts a graceful shutdown on the first signal and exits immediately on the second. SIGUSR1 is ignored
+ * because it would open Node's inspector, exposing secrets to every local user.
  */
 function listenToSignals(): ProcessSignals {
   const controller = new AbortController();
@@ -101,7 +98,7 @@ function listenToSignals(): ProcessSignals {
 
 function forceExit(code: number): never {
   process.stderr.write(
-    `Not everything ended within ${shutdownTimeoutMs / 1000} s; the process ends now. The next start goes on from here.\n`,
+    `Shutdown timed out after ${shutdownTimeoutMs / 1000} s; exiting now. Unfinished work resumes on the next start.\n`,
   );
   process.exit(code);
 }

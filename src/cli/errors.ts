@@ -1,36 +1,35 @@
 import { constants } from 'node:os';
 import { HubError } from '../lib/hub-error.ts';
 
-/** Exit codes: everything done; something failed; the command line itself was wrong. */
 export const exitCodes = { done: 0, failed: 1, usage: 2 } as const;
 
-/** The process was asked to end by a signal, and the command had not done its work by then. */
+/** A signal interrupted the command before it finished. */
 export class InterruptedError extends HubError {
   readonly signal: 'SIGINT' | 'SIGTERM' | 'SIGHUP';
 
   constructor(signal: 'SIGINT' | 'SIGTERM' | 'SIGHUP') {
-    super('INTERRUPTED', `The command was ended by ${signal === 'SIGINT' ? 'Ctrl-C' : signal}.`);
+    super('INTERRUPTED', `Interrupted by ${signal === 'SIGINT' ? 'Ctrl-C' : signal}.`);
     this.signal = signal;
   }
 }
 
-/** The exit code of a command that a signal ended, as shells have it: 130 after Ctrl-C. */
+/** Returns the conventional shell exit code for a signal, such as 130 for SIGINT. */
 export function signalExitCode({ signal }: InterruptedError): number {
   return 128 + constants.signals[signal];
 }
 
-/** A command ended without success; its message has all there is to say. */
+/** An expected command failure, printed without a stack trace. */
 export class CommandFailed extends HubError {}
 
-/** The command line does not make sense. */
+/** Invalid command-line arguments. */
 export class UsageError extends HubError {
   constructor(message: string) {
     super('USAGE', message);
   }
 }
 
-/** There is nothing to work on: mostly a command in the wrong folder. */
+/** Creates the error for an empty configuration, which usually means a wrong working directory. */
 export function noClustersError(otherwise = ''): CommandFailed {
-  const message = `no cluster is configured: write clusters.json, or set PVE_HOST${otherwise}`;
+  const message = `No clusters are configured. Create clusters.json or set PVE_HOST${otherwise}`;
   return new CommandFailed('NO_CLUSTERS', message);
 }

@@ -29,52 +29,52 @@ import type { CliContext } from './context.ts';
 import { CommandFailed, signalExitCode, exitCodes, InterruptedError, UsageError } from './errors.ts';
 import { flush, writeJson, writeLine, writeText } from './output/writer.ts';
 
-/** Runs one command line and gives its exit code. Faults are told on the error output, as JSON where `--json` is given. */
-export async function runCli(words: readonly string[], surroundings: CliContext): Promise<number> {
-  const program = createProgram(surroundings);
+/** Runs a command and returns its exit code. Errors are printed to stderr, as JSON if `--json` is set. */
+export async function runCli(args: readonly string[], context: CliContext): Promise<number> {
+  const program = createProgram(context);
   try {
-    await program.parseAsync(words, { from: 'user' });
+    await program.parseAsync(args, { from: 'user' });
     return exitCodes.done;
   } catch (error) {
     if (error instanceof CommanderError) {
-      if (error.code === 'commander.unknownCommand') suggestGroup(program, words, surroundings);
+      if (error.code === 'commander.unknownCommand') suggestGroup(program, args, context);
       return error.exitCode === 0 ? exitCodes.done : exitCodes.usage;
     }
-    const told = toHubError(error, surroundings);
-    printError(told, words.includes('--json'), surroundings);
-    const { reason }: { reason: unknown } = surroundings.signal;
-    if (told.code === 'INTERRUPTED' && reason instanceof InterruptedError) return signalExitCode(reason);
-    return told instanceof UsageError ? exitCodes.usage : exitCodes.failed;
+    const hubError = toHubError(error, context);
+    printError(hubError, args.includes('--json'), context);
+    const { reason }: { reason: unknown } = context.signal;
+    if (hubError.code === 'INTERRUPTED' && reason instanceof InterruptedError) return signalExitCode(reason);
+    return hubError instanceof UsageError ? exitCodes.usage : exitCodes.failed;
   } finally {
-    await flush(surroundings.stdout);
-    await flush(surroundings.stderr);
+    await flush(context.stdout);
+    await flush(context.stderr);
   }
 }
 
-/** Of a command that is there, but within a group: how it is called. */
-function suggestGroup(program: Command, words: readonly string[], { stderr }: CliContext): void {
+/** Suggests the full command if a subcommand was typed without its parent. */
+function suggestGroup(program: Command, args: readonly string[], { stderr }: CliContext): void {
   const found = program.commands.flatMap((group) =>
     group.commands
-      .filter((command) => words.includes(command.name()))
+      .filter((command) => args.includes(command.name()))
       .map((command) => `${program.name()} ${group.name()} ${command.name()}`),
   );
-  if (found.length > 0) writeLine(stderr, `There is: ${found.join(', ')}`);
+  if (found.length > 0) writeLine(stderr, `Try: ${found.join(', ')}`);
 }
 
-/** Every error as one that says what to do. What was not foreseen is a fault of the program. */
+/** Converts a thrown value to an actionable error. Unexpected errors are reported as bugs. */
 function toHubError(error: unknown, { environment, signal }: CliContext): HubError {
   if (error instanceof HubError) return error;
   const { reason }: { reason: unknown } = signal;
   if (reason instanceof InterruptedError) return reason;
-  const refusal = explainSystemError(error);
-  if (refusal) return refusal;
-  const where = environment['LOG_LEVEL'] === 'debug' && error instanceof Error ? error.stack : undefined;
-  const advice = where ?? 'Please report it, with what LOG_LEVEL=debug in the environment adds here.';
-  const message = `A fault of Template Hub itself: ${describeError(error)}\n${advice}`;
+  const systemError = explainSystemError(error);
+  if (systemError) return systemError;
+  const stack = environment['LOG_LEVEL'] === 'debug' && error instanceof Error ? error.stack : undefined;
+  const advice = stack ?? 'Please report this bug. Set LOG_LEVEL=debug to include a stack trace.';
+  const message = `Internal error: ${describeError(error)}\n${advice}`;
   return new CommandFailed('UNEXPECTED', message, { cause: error });
 }
 
-/** What the system refuses for reasons that the caller can mend. */
+/** Adds advice to operating system errors that the user can fix. */
 function explainSystemError(error: unknown): CommandFailed | undefined {
   if (!(error instanceof Error) || !('code' in error) || typeof error.code !== 'string') return undefined;
   const { code, message } = error;
@@ -84,23 +84,21 @@ function explainSystemError(error: unknown): CommandFailed | undefined {
   return new CommandFailed(code, `${message}\n${advice}`, { cause: error });
 }
 
-/** Why a server cannot listen. */
 const listenErrorHints = new Map([
-  ['EADDRINUSE', 'Another program has the port: end it, or choose another port with --port.'],
-  ['EACCES', 'This user has no right to the port: choose one from 1024 on with --port.'],
-  ['EADDRNOTAVAIL', 'This machine does not have the address: choose another with --host.'],
+  ['EADDRINUSE', 'The port is in use. Stop the other process or choose another port with --port.'],
+  ['EACCES', 'Permission denied for this port. Choose 1024 or higher with --port.'],
+  ['EADDRNOTAVAIL', 'The address is not available on this host. Choose another with --host.'],
 ]);
 
-/** Faults of files that commands read and write. */
 const fileErrorHints = new Map([
-  ['ENOENT', 'There is no such file: check the path.'],
-  ['EACCES', 'This user has no right to it: choose another path, or have the right given.'],
-  ['EPERM', 'This user has no right to it: choose another path, or have the right given.'],
-  ['EROFS', 'The file system can only be read: choose another path.'],
-  ['EISDIR', 'It is a folder where a file is needed: check the path.'],
-  ['ENOTDIR', 'A part of the path is no folder: check the path.'],
-  ['EEXIST', 'There is a file where a folder is needed: check the path.'],
-  ['ENOSPC', 'No space is left: make room, or choose another path.'],
+  ['ENOENT', 'File not found. Check the path.'],
+  ['EACCES', 'Permission denied. Check the file permissions or choose another path.'],
+  ['EPERM', 'Permission denied. Check the file permissions or choose another path.'],
+  ['EROFS', 'The file system is read-only. Choose another path.'],
+  ['EISDIR', 'Expected a file but found a directory. Check the path.'],
+  ['ENOTDIR', 'Part of the path is not a directory. Check the path.'],
+  ['EEXIST', 'Expected a directory but found a file. Check the path.'],
+  ['ENOSPC', 'The disk is full. Free some space or choose another path.'],
 ]);
 
 function printError({ code, message }: HubError, asJson: boolean, { stderr }: CliContext): void {
@@ -108,7 +106,7 @@ function printError({ code, message }: HubError, asJson: boolean, { stderr }: Cl
   else writeText(stderr, message);
 }
 
-/** In the order of the help. */
+/** Commands, in the order shown by `--help`. */
 const commands = [
   registerServe,
   registerDemo,
@@ -136,20 +134,20 @@ const commands = [
   registerCompletion,
 ];
 
-/** The whole command line. */
-export function createProgram(surroundings: CliContext): Command {
-  const program = new Command(surroundings.stdout.ownCommand ?? 'hub')
-    .description('Knows where every Proxmox VE template is, and keeps each one where it should be.')
+/** Creates the Commander program with all commands registered. */
+export function createProgram(context: CliContext): Command {
+  const program = new Command(context.stdout.ownCommand ?? 'hub')
+    .description('Track Proxmox VE templates and replicate them across nodes and clusters.')
     .version(manifest.version)
     .configureOutput({
-      writeOut: (text) => surroundings.stdout.write(rewriteCommandHints(text, surroundings.stdout)),
-      writeErr: (text) => surroundings.stderr.write(rewriteCommandHints(text, surroundings.stderr)),
-      getOutHelpWidth: () => Math.min(80, surroundings.stdout.columns ?? 80),
-      getErrHelpWidth: () => Math.min(80, surroundings.stderr.columns ?? 80),
+      writeOut: (text) => context.stdout.write(rewriteCommandHints(text, context.stdout)),
+      writeErr: (text) => context.stderr.write(rewriteCommandHints(text, context.stderr)),
+      getOutHelpWidth: () => Math.min(80, context.stdout.columns ?? 80),
+      getErrHelpWidth: () => Math.min(80, context.stderr.columns ?? 80),
     })
     .configureHelp({ minWidthToWrap: 30 })
-    .showHelpAfterError('(add --help for help)')
+    .showHelpAfterError('(run with --help for usage)')
     .exitOverride();
-  for (const register of commands) register(program, surroundings);
+  for (const register of commands) register(program, context);
   return program;
 }

@@ -12,7 +12,7 @@ import { parseDatabaseUrl, type DatabaseLocation } from '../store/database-url.t
 import type { CliContext } from './context.ts';
 import { CommandFailed, noClustersError, UsageError } from './errors.ts';
 
-/** Options that many commands have in common, by the variable of the environment they stand over. */
+/** Maps common options to the environment variables that they override. */
 const overrides = {
   database: 'DATABASE_URL',
   clusters: 'CLUSTERS_FILE',
@@ -21,72 +21,70 @@ const overrides = {
   logLevel: 'LOG_LEVEL',
 } as const;
 
-/** The variables that an option was given for, and how it is written. */
+/** Lists the overrides present on the command line. */
 function listOverrides(options: SettingOptions): { variable: string; option: string; value: string }[] {
-  const given = new Map<string, unknown>(Object.entries(options));
+  const values = new Map<string, unknown>(Object.entries(options));
   return Object.entries(overrides).flatMap(([name, variable]) => {
-    const value = given.get(name);
+    const value = values.get(name);
     const option = `--${name.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`)}`;
     return typeof value === 'string' ? [{ variable, option, value }] : [];
   });
 }
 
-/** Values given on the command line. */
 export type SettingOptions = { readonly [Name in keyof typeof overrides]?: string } & {
   readonly offline?: boolean;
 };
 
-const passwordInUrlMessage = `--database must hold no password: the list of processes shows it to everybody.
-Set DATABASE_URL instead, or DATABASE_URL_FILE to a file with the address.`;
+const passwordInUrlMessage = `--database must not contain a password, because it is visible in the process list.\nSet DATABASE_URL or DATABASE_URL_FILE instead.`;
 
 /** Adds `--database`. */
 export function addDatabaseOption(command: Command): Command {
-  return command.option('--database <url>', 'the store, instead of DATABASE_URL');
+  return command.option('--database <url>', 'database URL (overrides DATABASE_URL)');
 }
 
 /** Adds `--database` and `--clusters`. */
 export function addStoreOptions(command: Command): Command {
   return addDatabaseOption(command).option(
     '--clusters <file>',
-    'the clusters file, instead of CLUSTERS_FILE',
+    'clusters file (overrides CLUSTERS_FILE)',
   );
 }
 
 /**
- * The environment, with what the command line says standing over it.
+ * Returns the environment with command-line overrides applied.
  *
- * @throws {UsageError} when a secret stands on the command line, where every user of the machine can read it.
+ * @throws {UsageError} If `--database` contains a secret, which the process list would expose.
  */
 export function overrideEnvironment(environment: Environment, options: SettingOptions): Environment {
   if (options.database !== undefined && urlContainsSecret(options.database))
     throw new UsageError(passwordInUrlMessage);
-  // The file that the variable could come from no longer counts.
-  const given = listOverrides(options).flatMap(({ variable, value }) => [
+  // An option also overrides the variable's `_FILE` variant.
+  const values = listOverrides(options).flatMap(({ variable, value }) => [
     [variable, value],
     [`${variable}_FILE`, undefined],
   ]);
   return {
     ...environment,
-    ...Object.fromEntries(given),
+    ...Object.fromEntries(values),
     ...(options.database !== undefined && withoutStandby),
     ...(options.offline && { OFFLINE: 'true' }),
   };
 }
 
-/** A standby follows the database of the environment, and no other. */
+/** The configured standby replicates DATABASE_URL, so it does not apply to `--database`. */
 const withoutStandby = { DATABASE_READ_URL: undefined, DATABASE_READ_URL_FILE: undefined };
 
 /**
- * The configuration from environment, clusters file and command line.
+ * Loads the configuration from the environment, clusters file and command line.
  *
- * @throws {ConfigError} with all faults.
+ * @throws {ConfigError} Listing every validation issue.
  */
-export function loadSettings(surroundings: CliContext, options: SettingOptions = {}): Config {
-  const environment = overrideEnvironment(surroundings.environment, options);
+export function loadSettings(context: CliContext, options: SettingOptions = {}): Config {
+  const environment = overrideEnvironment(context.environment, options);
   try {
     return loadConfig({
       environment,
-      folder: surroundings.folder,
+      folder: context.folder,
       replication: replicationPolicySchema,
       family: familySchema,
       linkRules: linkRulesSchema,
@@ -96,33 +94,29 @@ export function loadSettings(surroundings: CliContext, options: SettingOptions =
   }
 }
 
-/** The same faults, with the name of an option where it was given instead of the variable. */
-function withOptionNames({ faults, warnings }: ConfigError, options: SettingOptions): ConfigError {
+/** Rewrites validation issues to name the option instead of the variable that it overrides. */
+function withOptionNames({ issues, warnings }: ConfigError, options: SettingOptions): ConfigError {
   const rename = (text: string) =>
     listOverrides(options).reduce(
-      (so, { variable, option }) => so.replace(new RegExp(`\\b${variable}\\b`), option),
+      (result, { variable, option }) => result.replace(new RegExp(`\\b${variable}\\b`), option),
       text,
     );
   return new ConfigError(
-    faults.map(({ where, message }) => ({ where: rename(where), message: rename(message) })),
+    issues.map(({ where, message }) => ({ where: rename(where), message: rename(message) })),
     warnings,
   );
 }
 
-/**
- * Where the store is, whatever else the configuration says.
- *
- * @throws {ConfigError}
- */
+/** Resolves the database location without validating other settings. @throws {ConfigError} */
 export function findDatabase(
   { environment, folder }: Pick<CliContext, 'environment' | 'folder'>,
   options: SettingOptions,
 ): DatabaseLocation {
-  const given = { environment: overrideEnvironment(environment, options), folder };
-  return parseDatabaseUrl(loadDatabaseUrl(given), folder);
+  const values = { environment: overrideEnvironment(environment, options), folder };
+  return parseDatabaseUrl(loadDatabaseUrl(values), folder);
 }
 
-/** The configured clusters, or the one with this id. */
+/** Returns the cluster with the given ID, or all clusters if `id` is undefined. */
 export function selectConfiguredClusters(
   { clusters }: Config,
   id: string | undefined,

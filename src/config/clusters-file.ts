@@ -3,122 +3,122 @@ import { LineCounter, parseDocument, YAMLError, type Document, type ErrorCode } 
 import { z } from 'zod';
 import { describeError } from '../lib/hub-error.ts';
 import { clusterEntryKeys } from './cluster-entry.ts';
-import type { ConfigFault } from './errors.ts';
+import type { ConfigIssue } from './errors.ts';
 import { readTextFile } from './text-file.ts';
 
-/** What a clusters file holds, not yet checked entry by entry; undefined when it is absent or unreadable. */
+/** Unvalidated cluster entries, or undefined if the file is missing or unreadable. */
 export type RawEntries = readonly unknown[] | undefined;
 
 /**
- * Reads a clusters file: an array of entries, or `{ clusters: [...] }`, as JSON or (`.yaml`, `.yml`) YAML. A missing
- * file is a fault only where it is `required`.
+ * Reads a JSON or YAML clusters file that contains an array of entries or `{ clusters: [...] }`. A missing
+ * file is an error only if `required` is set.
  */
 export function readClustersFile(
   options: { file: string; required: boolean },
-  faults: ConfigFault[],
+  issues: ConfigIssue[],
 ): RawEntries {
-  const content = readFileContent(options, faults);
-  return content === undefined ? undefined : pickEntries(content, options.file, faults);
+  const content = readFileContent(options, issues);
+  return content === undefined ? undefined : pickEntries(content, options.file, issues);
 }
 
-/** The content of a clusters file; undefined when it is absent or unreadable. */
+/** Parses a clusters file. Returns undefined if it is missing or unreadable. */
 export function readFileContent(
   options: { file: string; required: boolean },
-  faults: ConfigFault[],
+  issues: ConfigIssue[],
 ): unknown {
-  const text = readText(options, faults);
+  const text = readText(options, issues);
   if (text === undefined) return undefined;
   const isYaml = /^\.ya?ml$/i.test(extname(options.file));
   const parsed = isYaml ? parseYamlText(text) : parseJsonText(text);
-  if ('fault' in parsed) {
-    faults.push({ where: options.file, message: parsed.fault });
+  if ('error' in parsed) {
+    issues.push({ where: options.file, message: parsed.error });
     return undefined;
   }
-  faults.push(...describeDuplicateKeys(text, options.file));
+  issues.push(...describeDuplicateKeys(text, options.file));
   return parsed.content ?? null;
 }
 
-function describeDuplicateKeys(text: string, file: string): ConfigFault[] {
+function describeDuplicateKeys(text: string, file: string): ConfigIssue[] {
   return findDuplicateKeys(text).map(({ line, offset }) => {
     const key = /^["']?([\w-]+)/.exec(text.slice(offset))?.[1] ?? '';
     const name = isKnownKey(key) ? `the key "${key}"` : 'a key';
-    return { where: file, message: `line ${line}: ${name} stands there twice` };
+    return { where: file, message: `line ${line}: ${name} is duplicated` };
   });
 }
 
-/** What is no key of ours may be a password that slipped out of its place. */
+/** Checks whether a key is safe to print. An unknown key could be a misplaced password. */
 function isKnownKey(key: string): boolean {
   return clusterEntryKeys.includes(key);
 }
 
-function readText(options: { file: string; required: boolean }, faults: ConfigFault[]): string | undefined {
+function readText(options: { file: string; required: boolean }, issues: ConfigIssue[]): string | undefined {
   try {
     return readTextFile(options.file);
   } catch (error) {
     const isMissing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
     if (isMissing && !options.required) return undefined;
-    const message = isMissing ? 'does not exist; write it, or correct CLUSTERS_FILE' : describeError(error);
-    faults.push({ where: options.file, message });
+    const message = isMissing ? 'does not exist; create it or correct CLUSTERS_FILE' : describeError(error);
+    issues.push({ where: options.file, message });
     return undefined;
   }
 }
 
-function pickEntries(content: unknown, file: string, faults: ConfigFault[]): RawEntries {
+function pickEntries(content: unknown, file: string, issues: ConfigIssue[]): RawEntries {
   const list = z
     .union([z.array(z.unknown()), z.object({ clusters: z.array(z.unknown()) })])
     .safeParse(content);
   if (list.success) {
     const entries = Array.isArray(list.data) ? list.data : list.data.clusters;
-    const place = (index: number) => `${basename(file)}: [${index}].hosts`;
-    return entries.map((entry, index) => renameHosts(entry, place(index), faults));
+    const locate = (index: number) => `${basename(file)}: [${index}].hosts`;
+    return entries.map((entry, index) => renameHosts(entry, locate(index), issues));
   }
-  faults.push({ where: file, message: 'must be a list of clusters: [{"id": …, "name": …, "host": …}, …]' });
+  issues.push({ where: file, message: 'must be a list of clusters: [{"id": …, "name": …, "host": …}, …]' });
   return undefined;
 }
 
-/** `hosts` is another name of `host`, for those who write a list. Both together are a fault. */
-function renameHosts(entry: unknown, where: string, faults: ConfigFault[]): unknown {
+/** Normalizes the `hosts` alias to `host`. Specifying both is an error. */
+function renameHosts(entry: unknown, where: string, issues: ConfigIssue[]): unknown {
   if (typeof entry !== 'object' || entry === null || !('hosts' in entry)) return entry;
   const { hosts, ...rest } = entry;
   if (!('host' in rest)) return { ...rest, host: hosts };
-  faults.push({
+  issues.push({
     where,
-    message: 'is another name of "host", which is there too: write all addresses in one of them',
+    message: 'is an alias of "host", which is also set; use only one of them',
   });
   return rest;
 }
 
-/** What a text holds, or why it holds nothing: no piece of the text, as it may be a password. */
-export type ParseResult = { readonly content: unknown } | { readonly fault: string };
+/** Parsed content or an error message. Messages never quote the input, which may contain passwords. */
+export type ParseResult = { readonly content: unknown } | { readonly error: string };
 
-/** Where a key stands twice in one place: its line, from 1, and its place in the text. */
+/** The 1-based line and character offset of a duplicate key. */
 export interface DuplicateKey {
   readonly line: number;
   readonly offset: number;
 }
 
 const yamlErrorMessages: Partial<Record<ErrorCode, string>> = {
-  BAD_ALIAS: 'an alias ("*") is written wrongly',
-  BAD_DQ_ESCAPE: 'a "\\" in double quotes is followed by what means nothing; single quotes take it as it is',
-  BAD_INDENT: 'this line is indented more or less than its neighbours',
-  BAD_SCALAR_START: 'a text begins with "@", "`" or "%"; put it in quotes',
-  BLOCK_AS_IMPLICIT_KEY: 'a text holds ": "; put it in quotes',
-  MISSING_CHAR: 'a quote, a bracket, a comma or a blank is missing',
-  MULTILINE_IMPLICIT_KEY: 'a key has no ": " (colon and blank) behind it',
-  MULTIPLE_DOCS: 'a second document begins here ("---"); one is read',
-  TAB_AS_INDENT: 'tabs may not indent; use blanks',
-  UNEXPECTED_TOKEN: 'a sign stands where none may stand; put texts with special signs in quotes',
+  BAD_ALIAS: 'invalid alias ("*")',
+  BAD_DQ_ESCAPE: 'invalid escape sequence in double quotes; use single quotes for a literal backslash',
+  BAD_INDENT: 'inconsistent indentation',
+  BAD_SCALAR_START: 'a value starts with "@", "`" or "%"; put it in quotes',
+  BLOCK_AS_IMPLICIT_KEY: 'a value contains ": "; put it in quotes',
+  MISSING_CHAR: 'missing quote, bracket, comma or space',
+  MULTILINE_IMPLICIT_KEY: 'a key is not followed by ": " (colon and space)',
+  MULTIPLE_DOCS: 'multiple documents ("---") are not supported',
+  TAB_AS_INDENT: 'tabs are not allowed for indentation; use spaces',
+  UNEXPECTED_TOKEN: 'unexpected character; quote values that contain special characters',
 };
 
-/** Parses YAML. Of keys that stand twice the last one counts: `findDuplicateKeys` finds them. */
+/** Parses YAML, allowing duplicate keys. `findDuplicateKeys` reports them separately. */
 function parseYamlText(text: string): ParseResult {
   const { document, errors, lineOf } = readYaml(text, { uniqueKeys: false });
   const [error] = errors;
   if (!error) return readContent(document);
-  return { fault: `is not YAML: line ${lineOf(error.pos[0])}: ${describeCode(error.code)}` };
+  return { error: `is not valid YAML: line ${lineOf(error.pos[0])}: ${describeCode(error.code)}` };
 }
 
-/** Reads YAML without a word about what it holds. */
+/** Parses YAML with logging and source excerpts disabled, so that secrets cannot leak. */
 function readYaml(text: string, options: { uniqueKeys?: boolean } = {}) {
   const lines = new LineCounter();
   const document = parseDocument(text, {
@@ -130,18 +130,17 @@ function readYaml(text: string, options: { uniqueKeys?: boolean } = {}) {
   return { document, errors: document.errors, lineOf: (offset: number) => lines.linePos(offset).line };
 }
 
-/** Parses JSON. */
 function parseJsonText(text: string): ParseResult {
   try {
     return { content: JSON.parse(text) };
   } catch (error) {
     const line = /\(line (\d+) column \d+\)/.exec(describeError(error))?.[1] ?? findLine(text);
-    const reason = 'a quote, a comma or a bracket is missing or too many, or a text has no quotes';
-    return { fault: `is not JSON: ${line === undefined ? '' : `line ${line}: `}${reason}` };
+    const reason = 'check for missing or extra quotes, commas and brackets';
+    return { error: `is not valid JSON: ${line === undefined ? '' : `line ${line}: `}${reason}` };
   }
 }
 
-/** Keys that stand twice in one place: both parsers would take the last one and say nothing. JSON is YAML, too. */
+/** Finds duplicate keys in YAML or JSON. Both parsers would otherwise silently keep the last value. */
 function findDuplicateKeys(text: string): DuplicateKey[] {
   const { errors, lineOf } = readYaml(text);
   return errors
@@ -149,24 +148,24 @@ function findDuplicateKeys(text: string): DuplicateKey[] {
     .map(({ pos: [offset] }) => ({ line: lineOf(offset), offset }));
 }
 
-/** Aliases are resolved only here, and may be missing or too many. */
+/** Converts a document to plain values. Unresolved or excessive aliases are detected only at this stage. */
 function readContent(document: Document): ParseResult {
   try {
     return { content: document.toJS() };
   } catch (error) {
     if (error instanceof ReferenceError || error instanceof YAMLError)
-      return { fault: 'is not YAML: an alias ("*") is not known or used too often; put texts in quotes' };
+      return { error: 'is not valid YAML: an alias ("*") is undefined or used too often; quote values that start with "*"' };
     throw error;
   }
 }
 
 function describeCode(code: ErrorCode): string {
   return (
-    yamlErrorMessages[code] ?? `it cannot be understood (${code}); put texts with special signs in quotes`
+    yamlErrorMessages[code] ?? `syntax error (${code}); quote values that contain special characters`
   );
 }
 
-/** The line of the first fault, where it is one in YAML as well. */
+/** Locates a JSON syntax error with the YAML parser, if the input is also invalid YAML. */
 function findLine(text: string): string | undefined {
   const { errors, lineOf } = readYaml(text);
   const offset = errors[0]?.pos[0];

@@ -13,48 +13,49 @@ import {
 } from './cluster-entry.ts';
 import type { ClusterConfig, TlsTrust } from './config.ts';
 import type { Environment } from './environment.ts';
-import { toConfigIssues, type ConfigFault } from './errors.ts';
+import { toConfigIssues, type ConfigIssue } from './errors.ts';
+import { describeRenamedKey } from './renamed.ts';
 import { Secret } from './secret.ts';
 import { readTextFile } from './text-file.ts';
 
-/** Bytes of a file of certificates. */
 const maxCertificateBytes = 1_000_000;
 
-/** Letters in which a key may differ from one of ours and still be shown. */
+/** Maximum edit distance at which an unknown key counts as a typo and is safe to print. */
 const maxTypoDistance = 2;
 
-/** What reading an entry needs beside it and reports to. */
-export interface ClusterEntryContext<Policy> {
-  /** Folder that a relative `ca_file` counts from. */
+export interface ClusterEntryContext {
+  /** Base directory for a relative `ca_file`. */
   readonly folder: string;
-  /** Checks `replication`; without it the value is passed on as it is. */
-  readonly replication?: z.ZodType<Policy>;
-  /** Names a key of this entry in messages. */
+  /** Schema for the `replication` key. If omitted, the policy is passed through unvalidated. */
+  readonly replication?: z.ZodType;
+  /** Formats a key's location for error messages. */
   readonly where: (key: string) => string;
-  readonly faults: ConfigFault[];
+  readonly issues: ConfigIssue[];
   readonly warnings: string[];
-  /** Nobody will connect, so nobody needs an account. */
+  /** Makes credentials optional. */
   readonly offline?: boolean;
 }
 
-/** Checks one entry of a clusters file; faults and warnings go to the reading, undefined comes back for a bad one. */
-export function readCluster<Policy>(
+/**
+ * Validates a cluster entry, adding issues and warnings to the context. Returns undefined if it is invalid.
+ */
+export function readCluster(
   raw: unknown,
-  reading: ClusterEntryContext<Policy>,
-): ClusterConfig<Policy> | undefined {
-  const before = reading.faults.length;
-  const entry = readEntry(raw, reading);
-  const policy = readPolicy(raw, reading);
-  const tls = chooseTrust(entry, reading);
-  if (reading.faults.length > before || !isComplete(entry)) return undefined;
-  const [place, ...alternatives] = listNodeEndpoints(entry);
+  context: ClusterEntryContext,
+): ClusterConfig | undefined {
+  const before = context.issues.length;
+  const entry = readEntry(raw, context);
+  const policy = readPolicy(raw, context);
+  const tls = chooseTrust(entry, context);
+  if (context.issues.length > before || !isComplete(entry)) return undefined;
+  const [location, ...alternatives] = listNodeEndpoints(entry);
   const { id, user } = entry;
   return {
     id,
     name: entry.name ?? id,
-    ...place,
+    ...location,
     ...(alternatives.length > 0 && { alternatives }),
-    ...(entry.separate && { separate: true }),
+    ...(entry.skip_duplicate_check && { skipDuplicateCheck: true }),
     user,
     password: toSecret(entry.password),
     token: toSecret(entry.token),
@@ -63,21 +64,21 @@ export function readCluster<Policy>(
   };
 }
 
-/** The keys of an entry that are well; what is wrong with the others, or between them, goes to the reading. */
-function readEntry<Policy>(raw: unknown, reading: ClusterEntryContext<Policy>): Partial<ClusterEntry> {
+/** Returns the valid fields of an entry and records issues for the rest. */
+function readEntry(raw: unknown, context: ClusterEntryContext): Partial<ClusterEntry> {
   const result = clusterEntrySchema.safeParse(raw);
-  const where = reading.where;
+  const where = context.where;
   if (!result.success)
-    reading.faults.push(...toConfigIssues(result.error, { schema: clusterEntrySchema, where }));
-  const written = z.record(z.string(), z.unknown()).safeParse(raw).data;
-  if (!written) return {};
-  warnOfUnknownKeys(written, reading);
-  checkCredentials(written, reading);
-  const bad = new Set(result.error?.issues.map((issue) => issue.path[0]));
-  const good = Object.entries(written).filter(([key]) => !bad.has(key));
-  const entry = clusterEntrySchema.partial().parse(Object.fromEntries(good));
-  const contradiction = entry.host && findPortConflict({ host: entry.host, port: entry.port });
-  if (contradiction) reading.faults.push({ where: where('port'), message: contradiction });
+    context.issues.push(...toConfigIssues(result.error, { schema: clusterEntrySchema, where }));
+  const input = z.record(z.string(), z.unknown()).safeParse(raw).data;
+  if (!input) return {};
+  reportUnknownKeys(input, context);
+  checkCredentials(input, context);
+  const invalidKeys = new Set(result.error?.issues.map((issue) => issue.path[0]));
+  const validFields = Object.entries(input).filter(([key]) => !invalidKeys.has(key));
+  const entry = clusterEntrySchema.partial().parse(Object.fromEntries(validFields));
+  const conflict = entry.host && findPortConflict({ host: entry.host, port: entry.port });
+  if (conflict) context.issues.push({ where: where('port'), message: conflict });
   return entry;
 }
 
@@ -85,77 +86,84 @@ function isComplete(entry: Partial<ClusterEntry>): entry is ClusterEntry {
   return entry.id !== undefined && entry.host !== undefined;
 }
 
-function readPolicy<Policy>(raw: unknown, reading: ClusterEntryContext<Policy>): Policy | undefined {
-  const written =
+function readPolicy(raw: unknown, context: ClusterEntryContext): unknown {
+  const input =
     typeof raw === 'object' && raw !== null && 'replication' in raw ? raw.replication : undefined;
-  const schema = reading.replication;
-  if (written === undefined || written === null || !schema) return undefined;
-  const result = schema.safeParse(written);
+  const schema = context.replication ?? z.unknown();
+  if (input === undefined || input === null) return undefined;
+  const result = schema.safeParse(input);
   if (result.success) return result.data;
-  const where = (key: string) => reading.where(key ? `replication.${key}` : 'replication');
-  reading.faults.push(...toConfigIssues(result.error, { schema, where }));
+  const where = (key: string) => context.where(key ? `replication.${key}` : 'replication');
+  context.issues.push(...toConfigIssues(result.error, { schema, where }));
   return undefined;
 }
 
 type RawEntry = Readonly<Record<string, unknown>>;
 
-function checkCredentials<Policy>(
-  written: RawEntry,
-  { offline, faults, where }: ClusterEntryContext<Policy>,
+function checkCredentials(
+  input: RawEntry,
+  { offline, issues, where }: ClusterEntryContext,
 ): void {
-  const { token, user, password } = written;
+  const { token, user, password } = input;
   if (offline || token || (user && password)) return;
-  const message = 'is missing: give "token", or "user" and "password"';
-  faults.push({ where: where(user ? 'password' : 'user'), message });
+  const message = 'is missing; set "token", or both "user" and "password"';
+  issues.push({ where: where(user ? 'password' : 'user'), message });
 }
 
-/** A key that resembles none of ours is not repeated: it may be a password that slipped out of its place. */
-function warnOfUnknownKeys<Policy>(
-  written: RawEntry,
-  { where, warnings }: ClusterEntryContext<Policy>,
+/**
+ * Warns about unknown keys. Only likely typos are printed, because other keys could be misplaced passwords.
+ */
+function reportUnknownKeys(
+  input: RawEntry,
+  { where, warnings, issues }: ClusterEntryContext,
 ): void {
-  for (const [index, key] of Object.keys(written).entries()) {
+  for (const [index, key] of Object.keys(input).entries()) {
     if (clusterEntryKeys.includes(key)) continue;
-    const isTypingError = findSimilar(key, clusterEntryKeys, maxTypoDistance) !== undefined;
-    const place = isTypingError ? where(key) : `${where('')}: key number ${index + 1}`;
-    const meant = isTypingError ? didYouMean(key, clusterEntryKeys) : '';
-    warnings.push(`${place} is not known and was ignored${meant}`);
+    const message = describeRenamedKey(key, clusterEntryKeys);
+    if (message) {
+      issues.push({ where: where(key), message });
+      continue;
+    }
+    const isTypo = findSimilar(key, clusterEntryKeys, maxTypoDistance) !== undefined;
+    const location = isTypo ? where(key) : `${where('')}: key number ${index + 1}`;
+    const suggestion = isTypo ? didYouMean(key, clusterEntryKeys) : '';
+    warnings.push(`${location} is not recognized and was ignored${suggestion}`);
   }
 }
 
-/** A pinned certificate goes before an authority's file, and both before what `verify_ssl` says. */
-function chooseTrust<Policy>(entry: Partial<ClusterEntry>, reading: ClusterEntryContext<Policy>): TlsTrust {
+/** Selects the TLS mode. The precedence is `fingerprint`, then `ca_file`, then `verify_ssl`. */
+function chooseTrust(entry: Partial<ClusterEntry>, context: ClusterEntryContext): TlsTrust {
   if (entry.fingerprint) return { mode: 'fingerprint', sha256: entry.fingerprint };
-  if (entry.ca_file) return { mode: 'ca', ca: readCaFile(entry.ca_file, reading) };
+  if (entry.ca_file) return { mode: 'ca', ca: readCaFile(entry.ca_file, context) };
   if (entry.verify_ssl) return { mode: 'system' };
   const { id = '<id>' } = entry;
-  reading.warnings.push(
-    `cluster ${id}: verify_ssl is false, so its certificate is NOT checked and its password can be read on the way; pin it: hub cluster pin ${id}`,
+  context.warnings.push(
+    `cluster ${id}: verify_ssl is false, so the certificate is NOT checked and credentials can be intercepted. Run: hub cluster pin ${id}`,
   );
   return { mode: 'insecure' };
 }
 
-function readCaFile<Policy>(file: string, reading: ClusterEntryContext<Policy>): string {
+function readCaFile(file: string, context: ClusterEntryContext): string {
   try {
-    const pem = readTextFile(resolve(reading.folder, file), maxCertificateBytes);
+    const pem = readTextFile(resolve(context.folder, file), maxCertificateBytes);
     if (containsCertificates(pem)) return pem;
-    reading.faults.push({ where: reading.where('ca_file'), message: `${file} holds no certificate (PEM)` });
+    context.issues.push({ where: context.where('ca_file'), message: `${file} does not contain a valid PEM certificate` });
   } catch (error) {
-    reading.faults.push({ where: reading.where('ca_file'), message: describeFileError(error) });
+    context.issues.push({ where: context.where('ca_file'), message: describeFileError(error) });
   }
   return '';
 }
 
-/** Of a file that is not there the path is not repeated: it may be a password that slipped in there. */
+/** Describes a file system error without the path, which could be a misplaced password. */
 function describeFileError(error: unknown): string {
   if (error instanceof HubError || !(error instanceof Error && 'code' in error)) return describeError(error);
   const code = String(error.code);
   if (code === 'ENOENT')
-    return `${code}: there is no such file (a relative one counts from this file's folder)`;
+    return `${code}: no such file (relative paths are resolved from the clusters file's directory)`;
   return `${code}: the file cannot be read`;
 }
 
-/** Whether there is a certificate in a PEM text, and nothing between such marks that is none. */
+/** Checks that PEM data contains at least one certificate and that all of them parse. */
 function containsCertificates(pem: string): boolean {
   const parts = pem.match(/-----BEGIN CERTIFICATE-----[^]*?-----END CERTIFICATE-----/g) ?? [];
   return parts.length > 0 && parts.every(isCertificate);
@@ -177,16 +185,16 @@ function toSecret(value: string | undefined): Secret | undefined {
 const { id: idSchema, host: hostSchema, port: portSchema } = clusterEntrySchema.shape;
 
 /**
- * Entries that name the same cluster, by id or by a place that both ask; whatever else is wrong with them. One host
- * may serve several clusters, on different ports.
+ * Finds entries that share an ID or an endpoint, even if they are otherwise invalid. One host may serve
+ * several clusters on different ports.
  */
 export function findDuplicateClusters(
   entries: readonly unknown[],
   nameEntry: (index: number) => string,
-): ConfigFault[] {
+): ConfigIssue[] {
   const seen = new Map<string, number>();
   return entries.flatMap((entry, index) =>
-    [...new Set(listIdentifiers(entry))].flatMap((name): ConfigFault[] => {
+    [...new Set(listIdentifiers(entry))].flatMap((name): ConfigIssue[] => {
       const first = seen.get(name);
       if (first === undefined) seen.set(name, index);
       if (first === undefined || first === index) return [];
@@ -195,20 +203,20 @@ export function findDuplicateClusters(
   );
 }
 
-/** What stands for an entry's cluster alone: its id, and each place that it is asked at. */
+/** Lists the values that must be unique to an entry: its ID and endpoints. */
 function listIdentifiers(entry: unknown): string[] {
   if (typeof entry !== 'object' || entry === null) return [];
   const id = idSchema.safeParse('id' in entry ? entry.id : undefined);
   const host = hostSchema.safeParse('host' in entry ? entry.host : undefined);
   const port = portSchema.safeParse('port' in entry ? entry.port : undefined);
-  const places = host.success ? listNodeEndpoints({ host: host.data, port: port.data }) : [];
+  const endpoints = host.success ? listNodeEndpoints({ host: host.data, port: port.data }) : [];
   return [
     ...(id.success ? [`id "${id.data}"`] : []),
-    ...places.map((place) => `host ${formatEndpoint(place).toLowerCase()}`),
+    ...endpoints.map((location) => `host ${formatEndpoint(location).toLowerCase()}`),
   ];
 }
 
-/** The variables of the one cluster that needs no file, and the keys of the clusters file they stand for. */
+/** Maps the single-cluster environment variables to clusters file keys. */
 const entryKeysByVariable = {
   PVE_CLUSTER_ID: 'id',
   PVE_CLUSTER_NAME: 'name',
@@ -224,7 +232,7 @@ const entryKeysByVariable = {
 
 export const singleClusterVariables: readonly string[] = Object.keys(entryKeysByVariable);
 
-/** The entry that `PVE_HOST` and its companions describe, in the clusters file's form; undefined without PVE_HOST. */
+/** Builds a cluster entry from the `PVE_*` variables. Returns undefined if `PVE_HOST` is not set. */
 export function readSingleCluster(environment: Environment): Record<string, string> | undefined {
   if (!environment['PVE_HOST']?.trim()) return undefined;
   const entry: Record<string, string> = { id: 'cluster1' };
@@ -235,7 +243,7 @@ export function readSingleCluster(environment: Environment): Record<string, stri
   return entry;
 }
 
-/** The variable that a key of the entry came from, for messages. */
+/** Returns the environment variable for an entry key, for use in error messages. */
 export function variableForEntryKey(key: string): string {
   return Object.entries(entryKeysByVariable).find(([, name]) => name === key)?.[0] ?? key;
 }

@@ -5,90 +5,90 @@ import type { Secret } from './secret.ts';
 export const logLevels = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'] as const;
 export type LogLevel = (typeof logLevels)[number];
 
-/** Pretty on a terminal and JSON elsewhere, or always one of them. */
+/** `auto` selects `pretty` on a terminal and `json` otherwise. */
 export const logFormats = ['auto', 'json', 'pretty'] as const;
 export type LogFormat = (typeof logFormats)[number];
 
-/** How a cluster's certificate is judged before anything is sent to it. */
+/** The method used to verify a cluster's TLS certificate. */
 export type TlsTrust =
-  /** Signed by this authority (PEM), and names the host. */
+  /** The certificate must be signed by this CA (PEM) and match the host name. */
   | { readonly mode: 'ca'; readonly ca: string }
-  /** Has this SHA-256 fingerprint (or one of these, one a node), as `parseFingerprint` writes it. */
+  /** The certificate must match one of these SHA-256 fingerprints, normalized by `parseFingerprint`. */
   | { readonly mode: 'fingerprint'; readonly sha256: string | readonly string[] }
-  /** Signed by an authority that Node trusts, and names the host. */
+  /** The certificate must be signed by a CA that Node trusts and match the host name. */
   | { readonly mode: 'system' }
-  /** Anything goes: who sits on the way can read the password. */
+  /** No verification. Credentials can be intercepted. */
   | { readonly mode: 'insecure' };
 
-/** A cluster to connect to. `Policy` is what the schema given to `loadConfig` makes of its `replication`. */
-export interface ClusterConfig<Policy = unknown> {
-  /** Stable name of the cluster in Template Hub: letters, digits, `.`, `_` and `-`. */
+/** A cluster's settings. `replication` is validated only if its schema is passed to `loadConfig`. */
+export interface ClusterConfig {
+  /** Stable identifier consisting of letters, digits, `.`, `_` and `-`. */
   readonly id: string;
-  /** For people. */
+  /** Display name. */
   readonly name: string;
-  /** Address of any of its nodes; the REST routes call it `cluster_ip`. */
+  /** Address of any cluster node. Exposed as `cluster_ip` in the REST API. */
   readonly host: string;
   readonly port: number;
-  /** Further nodes of it, asked in turn while the first does not answer. */
+  /** Fallback nodes, tried in order if `host` is unreachable. */
   readonly alternatives?: readonly NodeEndpoint[];
-  /** Never taken for the same cluster as another entry. */
-  readonly separate?: boolean;
+  /** Excludes this entry from duplicate cluster detection. */
+  readonly skipDuplicateCheck?: boolean;
   /** `name@realm`, for instance `root@pam`. */
   readonly user?: string;
   readonly password?: Secret;
-  /** `user@realm!tokenid=secret`; goes before user and password. */
+  /** `user@realm!tokenid=secret`. Takes precedence over `user` and `password`. */
   readonly token?: Secret;
   readonly tls: TlsTrust;
-  readonly replication?: Policy;
+  readonly replication?: unknown;
 }
 
-/** Documents that clients may name instead of sending them. */
+/** GraphQL documents that clients can execute by ID. */
 export interface PersistedOperations {
-  /** By the name that clients send: any text, usually the SHA-256 of the document. */
+  /** Documents by ID. An ID can be any string and is usually the document's SHA-256 hash. */
   readonly documents: ReadonlyMap<string, string>;
-  /** Nothing else is executed. */
+  /** Whether to reject all other operations. */
   readonly only: boolean;
 }
 
-/** How much of itself a server gives at once, unless told. */
+/** Default concurrency and rate limits. */
 export const defaultLimits = {
   streams: { each: 1000, all: 2000 },
   connections: 10_000,
-  /** A dashboard with 20 tabs and a fleet of build machines stay below. */
+  /** High enough for 20 dashboard tabs and a fleet of build agents. */
   perMinute: { requests: 6000, mutations: 120 },
 } as const;
 
-/** The certificate that this server shows, with its key. */
+/** The server's TLS certificate and private key. */
 export interface ServerTlsConfig {
-  /** PEM, the server's own first. */
+  /** PEM certificate chain, leaf first. */
   readonly cert: string;
   readonly key: Secret;
-  /** Where both were read; absolute. */
+  /** Absolute paths of the certificate and key files. */
   readonly files: readonly string[];
 }
 
-/** Everything Template Hub is told from outside, checked. Intervals are milliseconds, 0 = never. */
-export interface Config<Policy = unknown> {
+/** The validated configuration. Intervals are in milliseconds; 0 disables the task. */
+export interface Config {
   readonly host: string;
   readonly port: number;
-  /** An administrator's token, beside those of the store. */
+  /** A static admin token, accepted in addition to the tokens in the database. */
   readonly apiToken?: Secret;
   readonly signOn?: OidcConfig;
-  /** May hold a password: show it through `hideUrlPassword`. */
+  /** May contain a password. Use `redactUrl` before displaying it. */
   readonly databaseUrl: string;
-  /** Of a standby that answers queries; the same goes for it. */
+  /** URL of a standby database for read queries. May contain a password. */
   readonly databaseReadUrl?: string;
-  /** What the secrets in the store are sealed with, the current one first. */
+  /** Encryption keys for stored secrets, current key first. */
   readonly secretKeys?: readonly Secret[];
-  readonly clusters: readonly ClusterConfig<Policy>[];
-  /** Lines of templates, in the order in which they claim originals. */
+  readonly clusters: readonly ClusterConfig[];
+  /** Family definitions. An original belongs to the first family that matches it. */
   readonly families?: readonly unknown[];
-  /** From which cluster to which templates are brought. */
+  /** Cross-cluster replication links. */
   readonly links?: readonly LinkConfig[];
-  /** Serve the store and never contact Proxmox. */
+  /** Whether to serve stored data without contacting Proxmox. */
   readonly offline: boolean;
   readonly replicateAtStart: boolean;
-  /** How long it is kept who did what; 0 = for ever. */
+  /** Audit log retention in milliseconds. 0 keeps events forever. */
   readonly auditKeep: number;
   /** Retention of finished runs, their steps and template changes, in milliseconds. 0 keeps them forever. */
   readonly historyRetention: number;
@@ -97,46 +97,46 @@ export interface Config<Policy = unknown> {
   readonly log: { readonly level: LogLevel; readonly format: LogFormat };
   /** Whether the dashboard is served. */
   readonly dashboard: boolean;
-  /** GraphiQL and introspection are served. */
+  /** Whether GraphiQL is served. */
   readonly graphiql: boolean;
   readonly introspection: boolean;
   /** Whether eligible queries are compiled to SQL. If false, resolvers execute every query. Default true. */
   readonly sqlPlanner?: boolean;
   readonly persistedOperations?: PersistedOperations;
-  /** Set where the server speaks HTTPS itself. */
+  /** Enables HTTPS if set. */
   readonly certificate?: ServerTlsConfig;
-  /** Streams at once: of one caller, and of all. */
+  /** Maximum concurrent streams, per client and in total. */
   readonly streams: { readonly each: number; readonly all: number };
-  /** Connections at once; further ones are closed. */
+  /** Maximum concurrent connections. Excess connections are closed. */
   readonly connections: number;
-  /** Requests and mutations of one caller in a minute, 0 = any number; absent for the usual ones. */
+  /** Per-client rate limits; 0 means unlimited. Defaults to `defaultLimits.perMinute`. */
   readonly perMinute?: { readonly requests: number; readonly mutations: number };
-  /** Addresses and networks of proxies: what they say of their clients is believed. */
+  /** Proxy addresses and networks whose forwarding headers are trusted. */
   readonly trustProxy: readonly string[];
-  /** Addresses, networks and host names that webhooks may be sent to though they are private. */
+  /** Private addresses, networks and host names that are allowed as webhook targets. */
   readonly webhookAllow: readonly string[];
-  /** Files with secrets that every user of the machine can read. */
+  /** World-readable files that contain secrets. */
   readonly openFiles?: readonly string[];
-  /** What is allowed but worth saying aloud at start. */
+  /** Non-fatal problems to log at startup. */
   readonly warnings: readonly string[];
 }
 
-/** How templates of one cluster are brought to another. */
+/** A replication link from one cluster to another. */
 export interface LinkConfig {
-  /** Ids of the two clusters. */
+  /** Source cluster ID. */
   readonly from: string;
   readonly to: string;
-  /** An API token of the target: `user@realm!tokenid=secret`. */
+  /** API token for the target cluster: `user@realm!tokenid=secret`. */
   readonly token: Secret;
-  /** SHA-256 of the certificate that the source's nodes see; without it they must trust its authority. */
+  /** SHA-256 fingerprint of the target's certificate. If omitted, the source nodes must trust its CA. */
   readonly fingerprint?: string;
-  /** Where the source's nodes reach nodes of the target. */
-  readonly entries: readonly NodeEndpoint[];
-  /** Which templates, when and how: what the schema given to `loadConfig` makes of the entry's other keys. */
+  /** Target node addresses that are reachable from the source nodes. */
+  readonly endpoints: readonly NodeEndpoint[];
+  /** Template selection, schedule and limits, parsed by the `linkRules` schema passed to `loadConfig`. */
   readonly rules: unknown;
 }
 
-/** How to connect to a cluster, secrets in clear: for the Proxmox client only. */
+/** Connection settings with plaintext secrets. For use by the Proxmox client only. */
 export interface RevealedConnection {
   readonly clusterId: string;
   readonly host: string;

@@ -4,36 +4,36 @@ import type { ClusterConfig, Config } from './config.ts';
 import type { Settings } from './environment.ts';
 import type { Secret } from './secret.ts';
 
-/** A setting as it may be shown. */
+/** A setting that is safe to display. */
 export interface DescribedSetting {
-  /** Name of its variable in the environment. */
+  /** Environment variable name. */
   readonly name: string;
-  /** Of a secret only `set`; `not set` where there is none. */
+  /** The formatted value. Secrets appear only as `set` or `not set`. */
   readonly value: string;
 }
 
-/** What a setting is shown by: whether there is a secret, or the value itself. */
+/** A displayable value, or a secret wrapped so that only its presence is shown. */
 type SettingValue = { readonly secret: unknown } | string | number | boolean | readonly string[] | undefined;
 
-/** The settings of a server, by name, without secrets. Pure. */
+/** Lists the server's settings, sorted by name and with secrets redacted. */
 export function describeSettings(config: Config): DescribedSetting[] {
   return Object.entries(settingReaders)
     .map(([name, read]) => ({ name, value: formatValue(read(config)) }))
     .toSorted((a, b) => a.name.localeCompare(b.name));
 }
 
-/** Of each setting what of it is in force; the clusters are told by the API itself. */
+/** Getters for each setting's effective value. The API exposes clusters separately. */
 const settingReaders: { readonly [Name in keyof Settings]: (config: Config) => SettingValue } = {
   HOST: ({ host }) => host,
   PORT: ({ port }) => port,
   API_TOKEN: ({ apiToken }) => ({ secret: apiToken }),
   SECRET_KEY: ({ secretKeys }) => ({ secret: secretKeys?.[0] }),
-  SECRET_KEY_FORMER: ({ secretKeys }) => ({ secret: secretKeys?.[1] }),
+  SECRET_KEY_PREVIOUS: ({ secretKeys }) => ({ secret: secretKeys?.[1] }),
   DATABASE_URL: ({ databaseUrl }) => redactUrl(databaseUrl),
   DATABASE_READ_URL: ({ databaseReadUrl }) => databaseReadUrl && redactUrl(databaseReadUrl),
   OFFLINE: ({ offline }) => offline,
   REPLICATE_AT_START: ({ replicateAtStart }) => replicateAtStart,
-  AUDIT_KEEP: ({ auditKeep }) => formatDuration(auditKeep),
+  AUDIT_RETENTION: ({ auditKeep }) => formatDuration(auditKeep),
   HISTORY_RETENTION: ({ historyRetention }) => formatDuration(historyRetention),
   SCAN_INTERVAL: ({ scanInterval }) => formatDuration(scanInterval),
   REPLICATION_INTERVAL: ({ replicationInterval }) => formatDuration(replicationInterval),
@@ -48,13 +48,13 @@ const settingReaders: { readonly [Name in keyof Settings]: (config: Config) => S
   PERSISTED_ONLY: ({ persistedOperations }) => persistedOperations?.only ?? false,
   TLS_CERT_FILE: ({ certificate }) => certificate?.files[0],
   TLS_KEY_FILE: ({ certificate }) => certificate?.files[1],
-  STREAMS_OF_ONE: ({ streams }) => streams.each,
-  STREAMS_OF_ALL: ({ streams }) => streams.all,
-  CONNECTIONS: ({ connections }) => connections,
+  MAX_STREAMS_PER_CLIENT: ({ streams }) => streams.each,
+  MAX_STREAMS: ({ streams }) => streams.all,
+  MAX_CONNECTIONS: ({ connections }) => connections,
   REQUESTS_PER_MINUTE: ({ perMinute }) => perMinute?.requests,
   MUTATIONS_PER_MINUTE: ({ perMinute }) => perMinute?.mutations,
   TRUST_PROXY: ({ trustProxy }) => trustProxy,
-  WEBHOOK_ALLOW: ({ webhookAllow }) => webhookAllow,
+  WEBHOOK_ALLOWED_HOSTS: ({ webhookAllow }) => webhookAllow,
   OIDC_ISSUER: ({ signOn }) => signOn?.issuer,
   OIDC_AUDIENCE: ({ signOn }) => signOn?.audience,
   OIDC_CLIENT_ID: ({ signOn }) => signOn?.client?.id,
@@ -82,7 +82,7 @@ const units = [
   ['ms', 1],
 ] as const;
 
-/** As settings have it: `1h30m`; `0` for never. */
+/** Formats a duration in configuration syntax, such as `1h30m` or `0`. */
 function formatDuration(milliseconds: number): string {
   let rest = milliseconds;
   const parts = units.map(([unit, size]) => {
@@ -93,31 +93,31 @@ function formatDuration(milliseconds: number): string {
   return parts.join('') || '0';
 }
 
-/** What is another in a configuration than it was, as far as it can be read again: a sentence each, without secrets. Pure. */
+/** Describes the changes that a reload can apply, without revealing secrets. */
 export function describeConfigChanges(before: Config, after: Config): string[] {
-  const known = new Map(before.clusters.map((cluster) => [cluster.id, cluster]));
+  const previous = new Map(before.clusters.map((cluster) => [cluster.id, cluster]));
   const ids = new Set(after.clusters.map(({ id }) => id));
   return [
-    ...after.clusters.flatMap((cluster) => describeCluster(known.get(cluster.id), cluster)),
+    ...after.clusters.flatMap((cluster) => describeCluster(previous.get(cluster.id), cluster)),
     ...before.clusters
       .filter(({ id }) => !ids.has(id))
-      .map(({ id }) => `cluster ${id} is no longer named: it is left alone, its rows stay`),
-    ...(isDeepStrictEqual(before.families ?? [], after.families ?? []) ? [] : ['other families']),
-    ...(isDeepStrictEqual(revealLinks(before), revealLinks(after)) ? [] : ['other links']),
+      .map(({ id }) => `cluster ${id} was removed from the configuration; its data is kept`),
+    ...(isDeepStrictEqual(before.families ?? [], after.families ?? []) ? [] : ['families changed']),
+    ...(isDeepStrictEqual(revealLinks(before), revealLinks(after)) ? [] : ['links changed']),
   ];
 }
 
-/** Settings that are another, and count only once the server is started anew: a sentence each, without secrets. Pure. */
+/** Describes the changes that require a restart, without revealing secrets. */
 export function describeRestartRequired(before: Config, after: Config): string[] {
   return startupSettings
     .filter(([, read]) => !isDeepStrictEqual(read(before), read(after)))
-    .map(([name]) => `${name}: another from the next start on`);
+    .map(([name]) => `${name}: restart required to apply the change`);
 }
 
-/** What a server is made with, by the names of the settings. */
+/** Settings that are read only at startup. */
 const startupSettings: readonly (readonly [string, (config: Config) => unknown])[] = [
   ['HOST, PORT', ({ host, port }) => [host, port]],
-  ['HTTPS by TLS_CERT_FILE', ({ certificate }) => certificate !== undefined],
+  ['HTTPS (TLS_CERT_FILE)', ({ certificate }) => certificate !== undefined],
   ['API_TOKEN', ({ apiToken }) => reveal(apiToken)],
   ['SECRET_KEY', ({ secretKeys }) => secretKeys?.map(reveal)],
   ['DATABASE_URL', ({ databaseUrl }) => databaseUrl],
@@ -126,23 +126,23 @@ const startupSettings: readonly (readonly [string, (config: Config) => unknown])
 ];
 
 function describeCluster(before: ClusterConfig | undefined, after: ClusterConfig): string[] {
-  if (before === undefined) return [`cluster ${after.id} is new`];
+  if (before === undefined) return [`cluster ${after.id} was added`];
   const changed = clusterSettings
     .filter(([, read]) => !isDeepStrictEqual(read(before), read(after)))
     .map(([name]) => name);
-  return changed.length === 0 ? [] : [`cluster ${after.id}: another ${changed.join(', ')}`];
+  return changed.length === 0 ? [] : [`cluster ${after.id}: changed ${changed.join(', ')}`];
 }
 
-/** What a cluster's entry says, and what it is called. */
+/** Labels and getters for the cluster settings that are compared on reload. */
 const clusterSettings: readonly (readonly [string, (cluster: ClusterConfig) => unknown])[] = [
   ['name', ({ name }) => name],
-  ['address', ({ host, port, alternatives, separate }) => [host, port, alternatives, separate]],
+  ['address', ({ host, port, alternatives, skipDuplicateCheck }) => [host, port, alternatives, skipDuplicateCheck]],
   ['credential', ({ user, password, token }) => [user, reveal(password), reveal(token)]],
   ['certificate', ({ tls }) => tls],
   ['replication policy', ({ replication }) => replication],
 ];
 
-/** Secrets show nothing of themselves, not even whether they are the same. */
+/** Unwraps link tokens, because deep equality cannot compare `Secret` values. */
 function revealLinks({ links = [] }: Config): unknown[] {
   return links.map((link) => ({ ...link, token: reveal(link.token) }));
 }

@@ -1,30 +1,31 @@
 import { z } from 'zod';
 import { HubError } from '../lib/hub-error.ts';
 import { didYouMean } from '../lib/suggestions.ts';
+import { describeRenamedKey } from './renamed.ts';
 
-/** One thing that is wrong with the configuration. */
-export interface ConfigFault {
-  /** Where: a variable's name, or a place in a file such as `clusters.json: [1].host`. */
+/** A configuration validation issue. */
+export interface ConfigIssue {
+  /** A variable name or a file location such as `clusters.json: [1].host`. */
   readonly where: string;
-  /** What is wrong and what to do. */
+  /** The problem and how to fix it. */
   readonly message: string;
 }
 
-/** The configuration does not hold; carries everything that was found, not the first fault only. */
+/** An invalid configuration. Lists every issue found, not only the first. */
 export class ConfigError extends HubError {
-  readonly faults: readonly ConfigFault[];
-  /** What is allowed, but may be a mistake all the same: a key that is not known, for instance. */
+  readonly issues: readonly ConfigIssue[];
+  /** Non-fatal problems, such as unknown keys. */
   readonly warnings: readonly string[];
 
-  constructor(faults: readonly ConfigFault[], warnings: readonly string[] = []) {
+  constructor(issues: readonly ConfigIssue[], warnings: readonly string[] = []) {
     const lines = [
-      `The configuration has ${count(faults, 'fault')}:`,
-      ...faults.map((fault) => `  ${fault.where}: ${fault.message}`),
+      `The configuration has ${count(issues, 'error')}:`,
+      ...issues.map((issue) => `  ${issue.where}: ${issue.message}`),
       ...(warnings.length > 0 ? [`and ${count(warnings, 'warning')}:`] : []),
       ...warnings.map((warning) => `  ${warning}`),
     ];
     super('CONFIG_INVALID', lines.join('\n'));
-    this.faults = faults;
+    this.issues = issues;
     this.warnings = warnings;
   }
 }
@@ -33,34 +34,33 @@ function count(list: readonly unknown[], word: string): string {
   return list.length === 1 ? `1 ${word}` : `${list.length} ${word}s`;
 }
 
-/** Where an issue's faults are told, and the schema that knows which keys there could be. */
 export interface IssueContext {
   readonly schema: z.ZodType;
-  /** Names a place, keys joined by dots, in messages. */
+  /** Formats a dotted key path as a location for error messages. */
   readonly where: (path: string) => string;
 }
 
-/** What a schema found, as faults: each unknown key is one of its own, with the key that was probably meant. */
-export function toConfigIssues(error: z.ZodError, { schema, where }: IssueContext): ConfigFault[] {
+/** Converts a zod error to configuration issues, with a spelling suggestion for each unknown key. */
+export function toConfigIssues(error: z.ZodError, { schema, where }: IssueContext): ConfigIssue[] {
   return error.issues.flatMap((issue) => {
     const path = issue.path.map(String);
     if (issue.code !== 'unrecognized_keys')
       return [{ where: where(path.join('.')), message: describeIssue(issue.message) }];
-    const known = listKeys(schema, path);
+    const validKeys = listKeys(schema, path);
     return issue.keys.map((key) => ({
       where: where([...path, redactKey(key)].join('.')),
-      message: `is not known${didYouMean(key, known)}`,
+      message: describeRenamedKey(key, validKeys) ?? `is not recognized${didYouMean(key, validKeys)}`,
     }));
   });
 }
 
-/** A key as it is written when it is a word: anything else may be a secret that slipped out of its place. */
+/** Hides a key that does not look like an identifier, because it could be a misplaced secret. */
 function redactKey(key: string): string {
   return /^[A-Za-z_]{1,24}$/.test(key) ? key : '<a key>';
 }
 
 function describeIssue(message: string): string {
-  return message.startsWith('Invalid input') ? `must be there and fit: ${message}` : message;
+  return message.startsWith('Invalid input') ? `is missing or invalid: ${message}` : message;
 }
 
 const nodeSchema = z.looseObject({
@@ -69,7 +69,7 @@ const nodeSchema = z.looseObject({
   items: z.unknown().optional(),
 });
 
-/** The keys that a schema has at a path. */
+/** Lists the keys that a schema accepts at a path. */
 function listKeys(schema: z.ZodType, path: readonly string[]): string[] {
   let node: unknown = z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' });
   for (const key of path) {

@@ -5,7 +5,7 @@ import { clusterEntrySchema, listNodeEndpoints, type NodeEndpoint } from './clus
 import { readFileContent } from './clusters-file.ts';
 import type { ClusterConfig, LinkConfig } from './config.ts';
 import type { Environment } from './environment.ts';
-import { toConfigIssues, type ConfigFault } from './errors.ts';
+import { toConfigIssues, type ConfigIssue } from './errors.ts';
 import { linkSecretVariable } from './secret-sources.ts';
 import { Secret } from './secret.ts';
 
@@ -13,10 +13,10 @@ const { id, host, token, fingerprint } = clusterEntrySchema.shape;
 
 const noPassword = z.undefined({
   error:
-    'is never used by a link: the source cluster would be told it. Make an API token at the target (docs/links.md) and give it as "token"',
+    'is not supported, because link credentials are sent to the source cluster. Create an API token on the target and set "token" (see docs/guides/cross-cluster-replication.md)',
 });
 
-/** One entry of the clusters file's `links`, without what says which templates go over it and how. */
+/** The connection fields of a `links` entry. Replication rules have a separate schema. */
 export const linkEntrySchema = z.strictObject({
   from: id,
   to: id,
@@ -25,54 +25,53 @@ export const linkEntrySchema = z.strictObject({
   password: noPassword.optional(),
   fingerprint: fingerprint
     .unwrap()
-    .refine((one) => typeof one === 'string', 'must be one: that of the node that is entered')
+    .refine((value) => typeof value === 'string', 'must be a single fingerprint, that of the target node')
     .transform(String)
     .optional(),
-  entry: host.optional(),
+  endpoints: host.optional(),
 });
 
 export type LinkEntry = z.output<typeof linkEntrySchema>;
 
-/** What links are read from, and where faults go. */
 interface LinksContext {
   readonly file: string;
   readonly environment: Environment;
   readonly clusters: readonly ClusterConfig[];
-  /** Clusters may be missing there because something is wrong with their entries. */
+  /** If true, `clusters` may be incomplete because invalid entries were dropped. */
   readonly hasEarlierIssues: boolean;
-  /** Checks what each link says of templates, times and limits, and fills in what is left out. */
+  /** Schema for each link's template selection, schedule and limits. */
   readonly rules: z.ZodObject | undefined;
-  readonly faults: ConfigFault[];
+  readonly issues: ConfigIssue[];
 }
 
 const withLinks = z.object({ links: z.unknown() });
 const withClusterIds = z.looseObject({ from: z.string(), to: z.string() });
 
-/** Reads what a clusters file of the form `{ clusters: […], links: […] }` says of links. */
-export function readLinks(reading: LinksContext): readonly LinkConfig[] {
-  const { file, faults } = reading;
-  // What is wrong with the file itself was told when its clusters were read.
+/** Reads and validates the `links` section of the clusters file. */
+export function readLinks(context: LinksContext): readonly LinkConfig[] {
+  const { file, issues } = context;
+  // File-level issues were already reported while reading the clusters.
   const { links } = withLinks.safeParse(readFileContent({ file, required: false }, [])).data ?? {};
   if (links === undefined || links === null) return [];
   const where = `${basename(file)}: links`;
   const list = z.array(z.unknown()).safeParse(links);
   if (!list.success) {
-    faults.push({ where, message: 'must be a list: [{"from": …, "to": …, "token": …}, …]' });
+    issues.push({ where, message: 'must be a list: [{"from": …, "to": …, "token": …}, …]' });
     return [];
   }
-  const known = new Set<string>();
+  const seen = new Set<string>();
   return list.data.flatMap((raw, index) => {
-    const place = (key: string) => `${where}[${index}]${key ? `.${key}` : ''}`;
-    const link = readLink(addToken(raw, reading.environment), { ...reading, place });
+    const locate = (key: string) => `${where}[${index}]${key ? `.${key}` : ''}`;
+    const link = readLink(addToken(raw, context.environment), { ...context, locate });
     if (link === undefined) return [];
     const pair = `${link.from} → ${link.to}`;
-    if (known.has(pair)) faults.push({ where: place(''), message: `another link leads ${pair}` });
-    known.add(pair);
+    if (seen.has(pair)) issues.push({ where: locate(''), message: `duplicate link ${pair}` });
+    seen.add(pair);
     return [link];
   });
 }
 
-/** A link with its token from the environment, where it holds none. */
+/** Adds the token from the environment if the link has none. */
 function addToken(raw: unknown, environment: Environment): unknown {
   const { data } = withClusterIds.safeParse(raw);
   if (!data || 'token' in data) return raw;
@@ -80,36 +79,35 @@ function addToken(raw: unknown, environment: Environment): unknown {
   return token ? { ...data, token } : raw;
 }
 
-type LinkEntryContext = LinksContext & { readonly place: (key: string) => string };
+type LinkEntryContext = LinksContext & { readonly locate: (key: string) => string };
 
-function readLink(raw: unknown, reading: LinkEntryContext): LinkConfig | undefined {
-  const { faults, place, rules } = reading;
+function readLink(raw: unknown, context: LinkEntryContext): LinkConfig | undefined {
+  const { issues, locate, rules } = context;
   const schema = rules ? linkEntrySchema.extend(rules.shape) : linkEntrySchema.loose();
   const result = schema.safeParse(raw);
   if (!result.success) {
-    faults.push(...toConfigIssues(result.error, { schema, where: place }));
+    issues.push(...toConfigIssues(result.error, { schema, where: locate }));
     return undefined;
   }
-  const before = faults.length;
+  const before = issues.length;
   const link = linkEntrySchema.strip().parse(raw);
-  const [, target] = [findCluster('from', link, reading), findCluster('to', link, reading)];
+  const [, target] = [findCluster('from', link, context), findCluster('to', link, context)];
   if (link.from === link.to)
-    faults.push({ where: place('to'), message: 'is the cluster that the link comes from: policies do that' });
-  if (target === undefined || faults.length > before) return undefined;
-  const fingerprint = chooseFingerprint(link, target, reading);
-  if (faults.length > before) return undefined;
-  const { from, to, token, entry } = link;
+    issues.push({ where: locate('to'), message: 'must differ from the source cluster; use a policy to replicate within a cluster' });
+  if (target === undefined || issues.length > before) return undefined;
+  const fingerprint = chooseFingerprint(link, target, context);
+  if (issues.length > before) return undefined;
+  const { from, to, token, endpoints } = link;
   const access = {
     from,
     to,
     token: new Secret(token),
     fingerprint,
-    entries: listLinkEndpoints(entry, target),
+    endpoints: listLinkEndpoints(endpoints, target),
   };
   return { ...access, rules: omitConnectionKeys(result.data) };
 }
 
-/** An entry's keys that say nothing of the way. */
 function omitConnectionKeys(entry: object): unknown {
   return Object.fromEntries(Object.entries(entry).filter(([key]) => !(key in linkEntrySchema.shape)));
 }
@@ -117,34 +115,34 @@ function omitConnectionKeys(entry: object): unknown {
 function findCluster(
   end: 'from' | 'to',
   link: LinkEntry,
-  reading: LinkEntryContext,
+  context: LinkEntryContext,
 ): ClusterConfig | undefined {
-  const { clusters, faults, place } = reading;
+  const { clusters, issues, locate } = context;
   const cluster = clusters.find(({ id }) => id === link[end]);
   const ids = clusters.map(({ id }) => id);
-  // One whose own entry is wrong is told there.
-  if (!cluster && !reading.hasEarlierIssues)
-    faults.push({ where: place(end), message: `names no cluster of this file${didYouMean(link[end], ids)}` });
+  // An invalid cluster entry has already been reported.
+  if (!cluster && !context.hasEarlierIssues)
+    issues.push({ where: locate(end), message: `is not a configured cluster${didYouMean(link[end], ids)}` });
   return cluster;
 }
 
-/** The source's nodes know no fingerprints of ours: they are told the one of the certificate that they will see. */
+/** Selects the fingerprint that source nodes use to verify the target. They do not share our TLS settings. */
 function chooseFingerprint(
   { fingerprint }: LinkEntry,
   { tls, id }: ClusterConfig,
-  { faults, place }: LinkEntryContext,
+  { issues, locate }: LinkEntryContext,
 ): string | undefined {
   if (fingerprint !== undefined) return fingerprint;
   if (tls.mode === 'fingerprint' && typeof tls.sha256 === 'string') return tls.sha256;
   if (tls.mode === 'system') return undefined;
-  const why =
-    tls.mode === 'fingerprint' ? `cluster ${id} has several` : `the entry of cluster ${id} names none`;
-  const message = `is needed: ${why}. It is the SHA-256 fingerprint of the target node's certificate: pvenode cert info`;
-  faults.push({ where: place('fingerprint'), message });
+  const reason =
+    tls.mode === 'fingerprint' ? `cluster ${id} has several fingerprints` : `cluster ${id} has no pinned fingerprint`;
+  const message = `is required because ${reason}. Get the target node's SHA-256 fingerprint with: pvenode cert info`;
+  issues.push({ where: locate('fingerprint'), message });
   return undefined;
 }
 
-function listLinkEndpoints(entry: LinkEntry['entry'], target: ClusterConfig): readonly NodeEndpoint[] {
-  if (entry !== undefined) return listNodeEndpoints({ host: entry, port: undefined });
+function listLinkEndpoints(endpoints: LinkEntry['endpoints'], target: ClusterConfig): readonly NodeEndpoint[] {
+  if (endpoints !== undefined) return listNodeEndpoints({ host: endpoints, port: undefined });
   return [{ host: target.host, port: target.port }, ...(target.alternatives ?? [])];
 }

@@ -20,7 +20,7 @@ import {
   type Environment,
   type Settings,
 } from './environment.ts';
-import { ConfigError, toConfigIssues, type ConfigFault } from './errors.ts';
+import { ConfigError, toConfigIssues, type ConfigIssue } from './errors.ts';
 import { readFamilies } from './families.ts';
 import { readLinks } from './links.ts';
 import { buildOidcConfig } from './oidc.ts';
@@ -29,55 +29,55 @@ import type { Secret } from './secret.ts';
 import { readServerTls } from './server-tls.ts';
 import { readTextFile } from './text-file.ts';
 
-export interface LoadOptions<Policy = unknown> {
+export interface LoadOptions {
   readonly environment: Environment;
-  /** Folder that relative files count from; default: the working directory. */
+  /** Base directory for relative paths. Defaults to the working directory. */
   readonly folder?: string;
-  /** Checks each cluster's `replication`. */
-  readonly replication?: z.ZodType<Policy>;
-  /** Checks each of the clusters file's `families`. */
+  /** Schema for each cluster's `replication` policy. */
+  readonly replication?: z.ZodType;
+  /** Schema for each entry in `families`. */
   readonly family?: z.ZodType;
-  /** Checks which templates each of its `links` brings along, when and how. */
+  /** Schema for the replication rules of each entry in `links`. */
   readonly linkRules?: z.ZodObject;
 }
 
-interface LoadContext<Policy> extends LoadOptions<Policy> {
+interface LoadContext extends LoadOptions {
   readonly folder: string;
-  readonly faults: ConfigFault[];
+  readonly issues: ConfigIssue[];
   readonly warnings: string[];
   readonly openFiles: string[];
   readonly offline?: boolean;
 }
 
 /**
- * Reads the environment and the clusters file into one checked configuration.
+ * Loads and validates the configuration from the environment and the clusters file.
  *
- * @throws {ConfigError} with every fault at once.
+ * @throws {ConfigError} Listing every validation issue.
  */
-export function loadConfig<Policy = unknown>(options: LoadOptions<Policy>): Config<Policy> {
+export function loadConfig(options: LoadOptions): Config {
   const { folder = process.cwd() } = options;
-  const faults: ConfigFault[] = [];
+  const issues: ConfigIssue[] = [];
   const openFiles: string[] = [];
-  const environment = withSecrets({ environment: options.environment, folder, faults, openFiles });
+  const environment = withSecrets({ environment: options.environment, folder, issues, openFiles });
   const others = [...singleClusterVariables, ...listSecretSettings(options.environment)];
   const warnings = findUnknownSettings(options.environment, others);
-  const reading: LoadContext<Policy> = { ...options, environment, folder, faults, openFiles, warnings };
-  const settings = readSettings(environment, faults);
-  const clusters = readClusters({ ...reading, offline: settings?.OFFLINE ?? false });
+  const context: LoadContext = { ...options, environment, folder, issues, openFiles, warnings };
+  const settings = readSettings(environment, issues);
+  const clusters = readClusters({ ...context, offline: settings?.OFFLINE ?? false });
   const file = resolve(folder, chooseClustersFile(environment).file);
-  const families = readFamilies({ file, schema: options.family, faults });
-  const hasEarlierIssues = faults.length > 0;
+  const families = readFamilies({ file, schema: options.family, issues });
+  const hasEarlierIssues = issues.length > 0;
   const links = readLinks({
     file,
     environment,
     clusters,
     hasEarlierIssues,
     rules: options.linkRules,
-    faults,
+    issues,
   });
-  const persistedOperations = settings && readPersistedOperations(settings, reading);
-  const certificate = settings && readServerTls(settings, reading);
-  if (!settings || faults.length > 0) throw new ConfigError(faults, warnings);
+  const persistedOperations = settings && readPersistedOperations(settings, context);
+  const certificate = settings && readServerTls(settings, context);
+  if (!settings || issues.length > 0) throw new ConfigError(issues, warnings);
   warnings.push(...openFiles.map(describeWorldReadable));
   return {
     ...buildConfig(settings, clusters, warnings),
@@ -89,11 +89,11 @@ export function loadConfig<Policy = unknown>(options: LoadOptions<Policy>): Conf
   };
 }
 
-function buildConfig<Policy>(
+function buildConfig(
   settings: Settings,
-  clusters: ClusterConfig<Policy>[],
+  clusters: ClusterConfig[],
   warnings: string[],
-): Config<Policy> {
+): Config {
   return {
     host: settings.HOST,
     port: settings.PORT,
@@ -105,7 +105,7 @@ function buildConfig<Policy>(
     clusters,
     offline: settings.OFFLINE,
     replicateAtStart: settings.REPLICATE_AT_START,
-    auditKeep: settings.AUDIT_KEEP,
+    auditKeep: settings.AUDIT_RETENTION,
     historyRetention: settings.HISTORY_RETENTION,
     scanInterval: settings.SCAN_INTERVAL,
     replicationInterval: settings.REPLICATION_INTERVAL,
@@ -114,79 +114,79 @@ function buildConfig<Policy>(
     graphiql: settings.GRAPHIQL,
     introspection: settings.INTROSPECTION,
     sqlPlanner: settings.SQL_PLANNER,
-    webhookAllow: settings.WEBHOOK_ALLOW,
+    webhookAllow: settings.WEBHOOK_ALLOWED_HOSTS,
     trustProxy: settings.TRUST_PROXY,
-    streams: { each: settings.STREAMS_OF_ONE, all: settings.STREAMS_OF_ALL },
-    connections: settings.CONNECTIONS,
+    streams: { each: settings.MAX_STREAMS_PER_CLIENT, all: settings.MAX_STREAMS },
+    connections: settings.MAX_CONNECTIONS,
     perMinute: { requests: settings.REQUESTS_PER_MINUTE, mutations: settings.MUTATIONS_PER_MINUTE },
     warnings,
   };
 }
 
-/** The clusters file replaces the single cluster of the environment, as it did in the Python system. */
-function readClusters<Policy>(reading: LoadContext<Policy>): ClusterConfig<Policy>[] {
-  const single = readSingleCluster(reading.environment);
-  const chosen = chooseClustersFile(reading.environment);
-  const file = resolve(reading.folder, chosen.file);
-  const entries = readClustersFile({ file, required: chosen.required }, reading.faults);
+/** Reads the clusters. As in the legacy application, the clusters file takes precedence over `PVE_HOST`. */
+function readClusters(context: LoadContext): ClusterConfig[] {
+  const single = readSingleCluster(context.environment);
+  const chosen = chooseClustersFile(context.environment);
+  const file = resolve(context.folder, chosen.file);
+  const entries = readClustersFile({ file, required: chosen.required }, context.issues);
   if (entries && single)
-    reading.warnings.push(`PVE_HOST is ignored because ${basename(file)} names the clusters`);
+    context.warnings.push(`PVE_HOST is ignored because ${basename(file)} defines the clusters`);
   if (!entries && single) {
-    const cluster = readCluster(single, { ...reading, where: variableForEntryKey });
+    const cluster = readCluster(single, { ...context, where: variableForEntryKey });
     return cluster ? [cluster] : [];
   }
-  if (isWorldReadable(file)) reading.openFiles.push(file);
+  if (isWorldReadable(file)) context.openFiles.push(file);
   const nameEntry = (index: number) => `${basename(file)}: [${index}]`;
   const clusters = (entries ?? []).map((entry, index) =>
-    readCluster(addClusterSecrets(entry, reading.environment), {
-      ...reading,
+    readCluster(addClusterSecrets(entry, context.environment), {
+      ...context,
       folder: dirname(file),
       where: (key) => (key ? `${nameEntry(index)}.${key}` : nameEntry(index)),
     }),
   );
-  reading.warnings.push(...findUnusedSecrets(entries ?? [], reading.environment));
-  reading.faults.push(...findDuplicateClusters(entries ?? [], nameEntry));
+  context.warnings.push(...findUnusedSecrets(entries ?? [], context.environment));
+  context.issues.push(...findDuplicateClusters(entries ?? [], nameEntry));
   return clusters.filter((cluster) => cluster !== undefined);
 }
 
 const persistedOperationsSchema = z.record(z.string().min(1), z.string().min(1));
 
-/** Reads the file of persisted operations, a JSON object of documents by name, where one is set. */
+/** Reads the persisted operations file, if one is configured. */
 function readPersistedOperations(
   settings: Settings,
-  reading: { readonly folder: string; readonly faults: ConfigFault[] },
+  context: { readonly folder: string; readonly issues: ConfigIssue[] },
 ): PersistedOperations | undefined {
   const { PERSISTED_OPERATIONS: file, PERSISTED_ONLY: only } = settings;
   if (file === undefined) return undefined;
   try {
     const documents = persistedOperationsSchema.parse(
-      JSON.parse(readTextFile(resolve(reading.folder, file))),
+      JSON.parse(readTextFile(resolve(context.folder, file))),
     );
     return { documents: new Map(Object.entries(documents)), only };
   } catch (error) {
-    const why =
-      error instanceof z.ZodError ? 'it must be a JSON object of documents by name' : describeError(error);
-    reading.faults.push({ where: 'PERSISTED_OPERATIONS', message: `${file} cannot be used: ${why}` });
+    const reason =
+      error instanceof z.ZodError ? 'expected a JSON object that maps IDs to documents' : describeError(error);
+    context.issues.push({ where: 'PERSISTED_OPERATIONS', message: `cannot load ${file}: ${reason}` });
     return undefined;
   }
 }
 
-/** What is needed of a cluster where nobody connects to it. */
+/** A cluster's identity and addresses, without credentials. */
 export interface NamedCluster {
   readonly id: string;
   readonly name: string;
   readonly host: string;
   readonly port: number;
-  /** Its other hosts. */
+  /** Fallback nodes. */
   readonly alternatives: readonly NodeEndpoint[];
 }
 
 const namedClusterSchema = clusterEntrySchema.pick({ id: true, name: true, host: true, port: true });
 
 /**
- * The store's URL, what webhooks may reach, and the clusters' names and hosts, without asking for anybody's credentials.
+ * Loads the settings for database-only commands, without requiring cluster credentials.
  *
- * @throws {ConfigError} with all faults.
+ * @throws {ConfigError} Listing every validation issue.
  */
 export function loadStoreConfig(options: { environment: Environment; folder: string }): {
   readonly databaseUrl: string;
@@ -194,59 +194,55 @@ export function loadStoreConfig(options: { environment: Environment; folder: str
   readonly secretKeys: readonly Secret[];
   readonly clusters: readonly NamedCluster[];
 } {
-  const faults: ConfigFault[] = [];
-  const environment = withSecrets({ ...options, faults, openFiles: [] });
-  const given = {
+  const issues: ConfigIssue[] = [];
+  const environment = withSecrets({ ...options, issues, openFiles: [] });
+  const variables = {
     DATABASE_URL: environment['DATABASE_URL'],
-    WEBHOOK_ALLOW: environment['WEBHOOK_ALLOW'],
+    WEBHOOK_ALLOWED_HOSTS: environment['WEBHOOK_ALLOWED_HOSTS'],
     SECRET_KEY: environment['SECRET_KEY'],
-    SECRET_KEY_FORMER: environment['SECRET_KEY_FORMER'],
+    SECRET_KEY_PREVIOUS: environment['SECRET_KEY_PREVIOUS'],
   };
-  const settings = readSettings(given, faults);
-  const clusters = readNamedClusters(options, faults);
-  if (!settings || faults.length > 0) throw new ConfigError(faults);
-  const { DATABASE_URL: databaseUrl, WEBHOOK_ALLOW: webhookAllow } = settings;
+  const settings = readSettings(variables, issues);
+  const clusters = readNamedClusters(options, issues);
+  if (!settings || issues.length > 0) throw new ConfigError(issues);
+  const { DATABASE_URL: databaseUrl, WEBHOOK_ALLOWED_HOSTS: webhookAllow } = settings;
   return { databaseUrl, webhookAllow, secretKeys: listSecretKeys(settings), clusters };
 }
 
-/**
- * The store's URL alone, whatever else is set.
- *
- * @throws {ConfigError}
- */
+/** Loads the database URL without validating other settings. @throws {ConfigError} */
 export function loadDatabaseUrl(options: { environment: Environment; folder: string }): string {
-  const faults: ConfigFault[] = [];
-  const environment = withSecrets({ ...options, faults, openFiles: [] });
-  const settings = readSettings({ DATABASE_URL: environment['DATABASE_URL'] }, faults);
-  if (!settings || faults.length > 0) throw new ConfigError(faults);
+  const issues: ConfigIssue[] = [];
+  const environment = withSecrets({ ...options, issues, openFiles: [] });
+  const settings = readSettings({ DATABASE_URL: environment['DATABASE_URL'] }, issues);
+  if (!settings || issues.length > 0) throw new ConfigError(issues);
   return settings.DATABASE_URL;
 }
 
 function readNamedClusters(
   options: { environment: Environment; folder: string },
-  faults: ConfigFault[],
+  issues: ConfigIssue[],
 ): readonly NamedCluster[] {
   const chosen = chooseClustersFile(options.environment);
   const file = resolve(options.folder, chosen.file);
   const single = readSingleCluster(options.environment);
-  const entries = readClustersFile({ file, required: chosen.required }, faults);
-  if (!entries) return single ? readNamedCluster(single, variableForEntryKey, faults) : [];
+  const entries = readClustersFile({ file, required: chosen.required }, issues);
+  if (!entries) return single ? readNamedCluster(single, variableForEntryKey, issues) : [];
   return entries.flatMap((entry, index) =>
-    readNamedCluster(entry, (key) => `${basename(file)}: [${index}].${key}`, faults),
+    readNamedCluster(entry, (key) => `${basename(file)}: [${index}].${key}`, issues),
   );
 }
 
 function readNamedCluster(
   entry: unknown,
   where: (key: string) => string,
-  faults: ConfigFault[],
+  issues: ConfigIssue[],
 ): NamedCluster[] {
   const result = namedClusterSchema.safeParse(entry);
   if (!result.success) {
-    faults.push(...toConfigIssues(result.error, { schema: namedClusterSchema, where }));
+    issues.push(...toConfigIssues(result.error, { schema: namedClusterSchema, where }));
     return [];
   }
   const { id, name = id } = result.data;
-  const [place, ...alternatives] = listNodeEndpoints(result.data);
-  return [{ id, name, ...place, alternatives }];
+  const [endpoint, ...alternatives] = listNodeEndpoints(result.data);
+  return [{ id, name, ...endpoint, alternatives }];
 }

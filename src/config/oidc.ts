@@ -1,29 +1,28 @@
 import type { z } from 'zod';
 import { isLoopbackAddress } from '../lib/address-rule.ts';
-import type { ConfigFault } from './errors.ts';
+import type { ConfigIssue } from './errors.ts';
 import { optionalString } from './fields.ts';
 import { Secret } from './secret.ts';
 
-/** Single sign-on: whose word is taken for who somebody is, and what follows from it here. */
+/** OpenID Connect settings: the trusted issuer and the mapping from claims to permissions. */
 export interface OidcConfig {
-  /** Where the issuer describes itself; `https:`, or `http:` on loopback. */
+  /** Issuer URL for discovery. Must use HTTPS, except on loopback. */
   readonly issuer: string;
-  /** What bearer tokens must be made for, one of these; empty = none are taken. */
+  /** Accepted bearer token audiences. If empty, OIDC bearer tokens are rejected. */
   readonly audience: readonly string[];
-  /** How browsers are signed in; absent = they are not. */
+  /** OAuth client for browser sign-in, which is disabled if this is omitted. */
   readonly client?: { readonly id: string; readonly secret?: Secret; readonly scope: string };
-  /** The claim that roles follow from: its name, or its path with dots. */
+  /** Name or dotted path of the claim that determines the user's role. */
   readonly roleClaim: string;
-  /** Values of that claim, by the role that each of them gives. */
+  /** The claim values that grant each role. */
   readonly roles: Readonly<Record<'VIEWER' | 'OPERATOR' | 'ADMIN', readonly string[]>>;
-  /** The claim that names clusters; absent = there are all of them for everybody. */
+  /** The claim that lists a user's clusters. If omitted, users can access all clusters. */
   readonly clustersClaim?: string;
 }
 
-/** The settings of single sign-on. */
 export const oidcFields = {
   OIDC_ISSUER: optionalString().refine((url) => url === undefined || isSafeIssuer(url), {
-    error: 'must be the address of the issuer: https://… (http:// on this machine only)',
+    error: "must be the issuer's https:// URL (http:// is allowed only on loopback)",
   }),
   OIDC_AUDIENCE: commaListField(),
   OIDC_CLIENT_ID: optionalString(),
@@ -32,7 +31,7 @@ export const oidcFields = {
   ),
   OIDC_SCOPE: optionalString()
     .transform((text) => text ?? 'openid profile email')
-    .refine((text) => text.split(/\s+/).includes('openid'), 'must have "openid" among its words'),
+    .refine((text) => text.split(/\s+/).includes('openid'), 'must include "openid"'),
   OIDC_ROLE_CLAIM: optionalString().transform((text) => text ?? 'roles'),
   OIDC_ADMINS: commaListField(),
   OIDC_OPERATORS: commaListField(),
@@ -42,31 +41,31 @@ export const oidcFields = {
 
 type OidcSettings = z.output<z.ZodObject<typeof oidcFields>>;
 
-/** Adds what does not fit together to `faults`, unless the issuer's address is one already. */
-export function validateOidcSettings(settings: OidcSettings, faults: ConfigFault[]): void {
-  if (faults.some(({ where }) => where === 'OIDC_ISSUER')) return;
+/** Records issues for inconsistent OIDC settings. Skipped if the issuer URL is already invalid. */
+export function validateOidcSettings(settings: OidcSettings, issues: ConfigIssue[]): void {
+  if (issues.some(({ where }) => where === 'OIDC_ISSUER')) return;
   const { OIDC_ISSUER: issuer, OIDC_AUDIENCE: audience, OIDC_CLIENT_ID: client } = settings;
   const { OIDC_ADMINS: admins, OIDC_OPERATORS: operators, OIDC_VIEWERS: viewers } = settings;
-  const isMeant = client !== undefined || audience.length > 0;
+  const hasClientOrAudience = client !== undefined || audience.length > 0;
   const hasRoles = admins.length + operators.length + viewers.length > 0;
   if (issuer === undefined) {
-    if (isMeant || hasRoles)
-      faults.push({ where: 'OIDC_ISSUER', message: 'is needed as well for single sign-on: https://…' });
+    if (hasClientOrAudience || hasRoles)
+      issues.push({ where: 'OIDC_ISSUER', message: "is required for single sign-on; set it to the issuer's https:// URL" });
     return;
   }
-  if (!isMeant)
-    faults.push({
+  if (!hasClientOrAudience)
+    issues.push({
       where: 'OIDC_CLIENT_ID',
-      message: 'is needed for browsers to sign in, or OIDC_AUDIENCE for bearer tokens',
+      message: 'is required for browser sign-in; for bearer tokens, set OIDC_AUDIENCE',
     });
   if (!hasRoles)
-    faults.push({
+    issues.push({
       where: 'OIDC_ADMINS',
-      message: `names nobody, nor do OIDC_OPERATORS and OIDC_VIEWERS: name values of the claim "${settings.OIDC_ROLE_CLAIM}"`,
+      message: `no roles are mapped; set OIDC_ADMINS, OIDC_OPERATORS or OIDC_VIEWERS to values of the claim "${settings.OIDC_ROLE_CLAIM}"`,
     });
 }
 
-/** The settings as one thing; undefined where nobody wants it. */
+/** Builds the OIDC configuration, or returns undefined if no issuer is set. */
 export function buildOidcConfig(settings: OidcSettings): OidcConfig | undefined {
   const { OIDC_ISSUER: issuer, OIDC_CLIENT_ID: id, OIDC_CLIENT_SECRET: secret } = settings;
   if (issuer === undefined) return undefined;
@@ -84,7 +83,7 @@ export function buildOidcConfig(settings: OidcSettings): OidcConfig | undefined 
   };
 }
 
-/** Names of groups may have blanks: commas alone part them. */
+/** Splits on commas only, because group names may contain spaces. */
 function commaListField(): z.ZodType<readonly string[]> {
   return optionalString().transform((text = '') =>
     text
@@ -94,7 +93,7 @@ function commaListField(): z.ZodType<readonly string[]> {
   );
 }
 
-/** Whoever sits on the way could let everybody in. */
+/** Requires HTTPS for remote issuers. Over HTTP, an attacker on the network could forge identities. */
 function isSafeIssuer(text: string): boolean {
   const url = URL.parse(text);
   if (!url || url.search !== '' || url.hash !== '' || url.username !== '') return false;

@@ -2,7 +2,7 @@ import { inspect } from 'node:util';
 
 const redacted = '***';
 
-/** A password or token that shows itself to nobody by accident: texts, JSON and logs of it read `***`. */
+/** Wraps a password or token so that it appears as `***` in strings, JSON and logs. */
 export class Secret {
   readonly #value: string;
 
@@ -10,7 +10,7 @@ export class Secret {
     this.#value = value;
   }
 
-  /** The value itself: only for the place that must send or compare it. */
+  /** Returns the plaintext. Call this only to send or compare the secret. */
   reveal(): string {
     return this.#value;
   }

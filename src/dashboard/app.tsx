@@ -39,7 +39,7 @@ const pages: ReadonlyMap<string, ComponentType> = new Map([
   ['/settings', SettingsPage],
 ]);
 
-/** Every page in its frame. `reopen` opens the stream again after signing in. */
+/** Renders the application. `reopen` reconnects the activity stream after sign-in. */
 export function App({ reopen }: { reopen: () => void }) {
   return (
     <LocationProvider scope={scope}>
@@ -64,7 +64,6 @@ function Routes() {
   );
 }
 
-/** A page that is not there; old links get here. */
 function NotFoundPage() {
   usePageTitle(texts.title);
   return (

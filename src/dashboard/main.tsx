@@ -1,4 +1,4 @@
-/** The dashboard: a page of the server that asks its GraphQL API, like any other client. */
+/** Entry point of the dashboard, a single-page client of the public GraphQL API. */
 import { render } from 'preact';
 import { App } from './app.tsx';
 import { applyColorScheme } from './layout/color-scheme.ts';

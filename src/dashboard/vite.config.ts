@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { defineConfig } from 'vite';
 
-/** Builds the dashboard into `dist/dashboard`, whose files the server sends as they are. */
+/** Builds the dashboard into `dist/dashboard`, which the server serves as static files. */
 export default defineConfig({
   root: import.meta.dirname,
   base: '/',
@@ -11,9 +11,9 @@ export default defineConfig({
     outDir: join(import.meta.dirname, '..', '..', 'dist', 'dashboard'),
     emptyOutDir: true,
     target: 'es2024',
-    // One script: nothing to load before it.
+    // The bundle is a single script, so there is nothing to preload.
     modulePreload: false,
-    // What is part of a style or script is a file of its own: the page's policy allows no data.
+    // Never inline assets, because the Content Security Policy blocks data: URLs.
     assetsInlineLimit: 0,
   },
 });

@@ -9,58 +9,54 @@ import { createLoaders, type Loaders } from './loaders.ts';
 import type { ServerState } from './server-state.ts';
 import { guardServices, type Services } from './services.ts';
 
-/** What a context is made of. */
 export interface ContextOptions {
-  /** What there is of the store for the caller. */
+  /** The database, restricted to the caller's access scope. */
   readonly store: Store;
   readonly services: Services;
   readonly clock: Clock;
   readonly server: ServerState;
-  /** Who asks. */
   readonly caller: Caller;
-  /** Address that they ask from; null for a command on the store. */
-  readonly origin: string | null;
-  /** Where it is written down who did what; absent where nobody keeps books. */
+  /** Client address, or null for a CLI command that opens the database directly. */
+  readonly clientAddress: string | null;
+  /** Omit to disable audit logging. */
   readonly audit?: AuditLog;
-  /** For documents of this program itself, such as those of the REST routes: no page limit and no cost limit. */
+  /** Disables page size and cost limits. For trusted internal documents, such as those of the REST routes. */
   readonly unlimited: boolean;
-  /** What runs are said to be started by: a client of the API, or a command of this process. */
+  /** The trigger recorded on runs that this request starts. */
   readonly trigger: ManualTrigger;
-  /** Names the request in logs and masked errors. */
+  /** Identifies the request in logs and masked errors. */
   readonly requestId: string;
-  /** Aborted when the client goes. */
+  /** Aborted when the client disconnects. */
   readonly signal?: AbortSignal;
 }
 
-/** What every resolver gets. One per request. */
+/** The per-request context passed to every resolver. */
 export interface GraphqlContext extends ContextOptions {
   readonly prisma: PrismaClient;
-  /** Batches what fields of many rows ask for into one statement each. */
   readonly loaders: Loaders;
-  /** Whether the answer is for this request alone, and not for all who see the same until something is written. */
-  readonly response: { isOwn: boolean };
+  /** Resolvers set `uncacheable` if the response depends on the time or on the identity of the caller. */
+  readonly response: { uncacheable: boolean };
 }
 
-/** The time that an answer is made to depend on, epoch milliseconds: it is not kept for others who ask the same. */
+/** Returns the current time in epoch milliseconds and marks the response as uncacheable. */
 export function readTimeUncached({ clock, response }: GraphqlContext): number {
-  response.isOwn = true;
+  response.uncacheable = true;
   return clock.now();
 }
 
-/** Who asks, for an answer that tells more of them than what they may see: others are not given it. */
+/** Returns the caller's identity and marks the response as uncacheable. */
 export function readCallerUncached({ caller, response }: GraphqlContext): Caller {
-  response.isOwn = true;
+  response.uncacheable = true;
   return caller;
 }
 
-/** Makes the context of one request. */
 export function createContext(options: ContextOptions): GraphqlContext {
   const { prisma } = options.store;
   const guarded = { ...options, services: guardServices(options.services, options) };
-  return { ...guarded, prisma, loaders: createLoaders(guarded), response: { isOwn: false } };
+  return { ...guarded, prisma, loaders: createLoaders(guarded), response: { uncacheable: false } };
 }
 
-/** The context for a query: what it reads may come from a standby. */
+/** Returns a context that reads from a standby database if one is available. */
 export function toQueryContext(context: GraphqlContext): GraphqlContext {
   const store = preferStandby(context.store);
   if (store === context.store) return context;

@@ -1,6 +1,9 @@
 import { GraphQLError } from 'graphql';
 
-/** Codes in `extensions.code` of top-level errors. What a caller of a mutation can mend comes as userErrors instead. */
+/**
+ * Values of `extensions.code` in top-level errors. Mutations return correctable errors in `userErrors`
+ * instead.
+ */
 export type RequestErrorCode =
   | 'BAD_USER_INPUT'
   | 'CLUSTER_NOT_FOUND'
@@ -12,7 +15,7 @@ export type RequestErrorCode =
   | 'OPERATION_TOO_COMPLEX'
   | 'REQUEST_TIMEOUT';
 
-/** A request that can not be answered as it is: the message says why, and goes to the caller. */
+/** An expected request failure. Its message is sent to the client unmasked. */
 export class RequestError extends GraphQLError {
   constructor(code: RequestErrorCode, message: string) {
     super(message, { extensions: { code } });

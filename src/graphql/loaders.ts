@@ -19,46 +19,39 @@ import type { LinkRead, SubqueryRead } from './sql/descriptors.ts';
 import { placements, type Placement } from './sql/reads/placements.ts';
 import { loadKeyed, writeOrder } from './sql/rows.ts';
 
-/** A row by its number, with the columns that are wanted of it, or of what it leads to. */
+/** A row ID and the Prisma selection to load. */
 interface LoaderKey<Query = TemplateQuery> {
   readonly id: number;
   readonly query: Query;
 }
 
-/** The columns and relations of a step that are wanted. */
 interface StepQuery {
   select?: Prisma.ReplicationStepSelect;
 }
 
-/** What fields of many rows ask for, each loaded together for all rows of a level. */
+/** Per-request loaders that batch lookups by ID to avoid N+1 queries. */
 export interface Loaders {
-  /** The sources of a replica: one, or none where it is not known here. */
+  /** The original of a replica. Empty if the original is unknown. */
   readonly sources: DataLoader<LoaderKey, Template[]>;
   readonly replicas: DataLoader<LoaderKey, Template[]>;
-  /** A template by its number; null when it is not there. */
   readonly templates: DataLoader<LoaderKey, Template | null>;
-  /** A step by its number; null when it is not there. */
   readonly steps: DataLoader<LoaderKey<StepQuery>, ReplicationStep | null>;
-  /** What is the case for the original with a number on every node of its cluster. */
+  /** The placements of an original, by template ID. */
   readonly placements: DataLoader<number, Placement[]>;
-  /** A change by its number; null when it is not there. */
   readonly change: DataLoader<number, TemplateChange | null>;
-  /** An event by its number; null when it is not there. */
   readonly event: DataLoader<number, HubEvent | null>;
-  /** The replication policy of a cluster; null for those that are not configured, and offline. */
+  /** The replication policy of a cluster. Null if the cluster is not configured or the server is offline. */
   readonly policy: DataLoader<string, EffectivePolicy | null>;
-  /** What holds a run, by its number; null when nothing does. */
-  readonly hold: DataLoader<number, RunWait | null>;
+  /** The reason a run is waiting, by run ID. Null if it is not waiting. */
+  readonly runWait: DataLoader<number, RunWait | null>;
 }
 
-/** What loaders read from. */
 interface LoaderOptions {
   readonly store: Store;
   readonly services: Services;
   readonly clock: Clock;
 }
 
-/** Makes the loaders of one request. */
 export function createLoaders({ store, services, clock }: LoaderOptions): Loaders {
   return {
     sources: createLinkLoader(store, sourceLink),
@@ -72,13 +65,13 @@ export function createLoaders({ store, services, clock }: LoaderOptions): Loader
     placements: createLoader<number, Placement[]>((ids) => loadSubquery(store, placements, ids), []),
     change: createLoader<number, TemplateChange | null>((ids) => findChanges(store.prisma, ids), null),
     event: createLoader<number, HubEvent | null>((ids) => findEvents(store.prisma, ids), null),
-    // A stream outlasts a change of the configuration, which brings another replicator.
+    // Look up the replicator on each call: a configuration reload can replace it during a subscription.
     policy: createLoader<string, EffectivePolicy | null>(
       async (ids) =>
         services.replicator?.readPolicies([...new Set(ids)]) ?? new Map<string, EffectivePolicy>(),
       null,
     ),
-    hold: createLoader<number, RunWait | null>(
+    runWait: createLoader<number, RunWait | null>(
       async (ids) => services.replicator?.findRunWaits(ids) ?? readRunWaits({ store, clock }, ids),
       null,
     ),
@@ -118,7 +111,7 @@ function createLinkLoader(store: Store, link: LinkRead): DataLoader<LoaderKey, T
   );
 }
 
-/** Loads rows by their numbers, with what is wanted of them. */
+/** Creates a loader that fetches rows by ID with a Prisma selection. */
 function createRowLoader<Query extends object, Row extends { id: number }>(
   load: (query: Query, where: { id: { in: number[] } }) => Promise<Row[]>,
 ): DataLoader<LoaderKey<Query>, Row | null> {
@@ -132,24 +125,24 @@ function createRowLoader<Query extends object, Row extends { id: number }>(
   );
 }
 
-/** One load for each choice of columns: usually one, as all rows of a level are asked the same. */
+/** Creates a loader that runs one query per distinct selection. Sibling rows usually share a selection. */
 function createQueryLoader<Query extends object, Value>(
   loadMany: (ids: readonly number[], query: Query) => Promise<ReadonlyMap<number, Value>>,
   missing: Value,
 ): DataLoader<LoaderKey<Query>, Value> {
-  return createLoader<LoaderKey<Query>, Value>(async (asked) => {
-    const answers = new Map<LoaderKey<Query>, Value>();
-    for (const group of Map.groupBy(asked, ({ query }) => JSON.stringify(query)).values()) {
+  return createLoader<LoaderKey<Query>, Value>(async (keys) => {
+    const results = new Map<LoaderKey<Query>, Value>();
+    for (const group of Map.groupBy(keys, ({ query }) => JSON.stringify(query)).values()) {
       const [first] = group;
       if (!first) continue;
       const found = await loadMany([...new Set(group.map(({ id }) => id))], first.query);
-      for (const one of group) answers.set(one, found.get(one.id) ?? missing);
+      for (const key of group) results.set(key, found.get(key.id) ?? missing);
     }
-    return answers;
+    return results;
   }, missing);
 }
 
-/** The original that a replica was made from. Of several rows the lowest id is taken, as REST does. */
+/** Joins a replica to its original. If several rows match, the lowest ID wins, as in the REST API. */
 export const sourceLink: LinkRead = {
   kind: 'link',
   model: 'Template',
@@ -157,7 +150,7 @@ export const sourceLink: LinkRead = {
   where: isSourceOf,
 };
 
-/** The copies of a template, class templates among them, by id. */
+/** Joins a template to its copies, including class templates, sorted by ID. */
 export const replicaLink: LinkRead = {
   kind: 'link',
   model: 'Template',
@@ -165,14 +158,14 @@ export const replicaLink: LinkRead = {
   where: isReplicaOf,
 };
 
-/** The columns and relations that a field of GraphQL wants, as Pothos works them out. */
+/** The Prisma selection that Pothos derives from a GraphQL field. */
 export interface TemplateQuery {
   select?: Prisma.TemplateSelect;
 }
 
 const pairList = z.array(z.object({ origin: z.number(), id: z.number() }));
 
-/** Finds the templates that belong to rows, by one statement, and loads what is wanted of them by Prisma. */
+/** Finds the IDs of related templates in one statement, then loads the selected fields with Prisma. */
 async function findLinked(
   store: Store,
   link: LinkRead,
@@ -187,8 +180,8 @@ async function findLinked(
     ),
   );
   const select = query.select ? { ...query.select, id: true } : undefined;
-  const rows = await loadKeyed(pairs, (wanted) =>
-    store.prisma.template.findMany({ ...(select ? { select } : {}), ...wanted }),
+  const rows = await loadKeyed(pairs, (args) =>
+    store.prisma.template.findMany({ ...(select ? { select } : {}), ...args }),
   );
   const byOrigin = Map.groupBy(pairs, (pair) => pair.origin);
   return new Map(
@@ -198,7 +191,7 @@ async function findLinked(
 
 const subqueryResultSchema = z.array(z.object({ id: z.number(), gathered: z.string() }));
 
-/** Gathers what follows from rows of other tables, for many templates by one statement. */
+/** Evaluates a subquery field for many templates in one statement. */
 async function loadSubquery<Value>(
   store: Store,
   read: SubqueryRead<Value>,

@@ -8,34 +8,31 @@ import {
   type RunStates,
 } from './subscriptions/shared-reads.ts';
 
-/** A setting as administrators are shown it: its value holds no secret. */
+/** A setting as displayed to administrators, with secrets redacted. */
 export interface SettingView {
   readonly name: string;
   readonly value: string;
 }
 
-/** What is the same for all requests of a server as long as it runs. */
+/** State shared by all requests for the lifetime of the server. */
 export interface ServerState {
   readonly startedAt: Date;
-  /** Absent where nobody told the configuration. */
+  /** Undefined if no settings were provided. */
   readonly settings: readonly SettingView[] | undefined;
-  /** Whether GraphiQL is served beside the API. */
+  /** Whether GraphiQL is enabled. */
   readonly graphiql: boolean;
   readonly runStates: RunStates;
   readonly committedChanges: CommittedChanges;
   readonly activity: ActivityFeed;
 }
 
-/** What a server's state is made of. */
 interface StateOptions {
   readonly store: Store;
   readonly clock: Clock;
   readonly settings?: readonly SettingView[];
-  /** Default: no. */
   readonly graphiql?: boolean;
 }
 
-/** Makes the state of a server that begins now. */
 export function createServerState({ store, clock, settings, graphiql = false }: StateOptions): ServerState {
   return {
     startedAt: new Date(clock.now()),

@@ -31,7 +31,7 @@ export type ReplicationService = Pick<
   | 'setPolicy'
 >;
 
-/** Everything that a resolver may do beyond reading the store. What is absent is not available (offline). */
+/** The services available to resolvers. Those that need Proxmox are absent in offline mode. */
 export interface Services {
   readonly replicator?: ReplicationService;
   readonly classes?: ClassService;
@@ -43,12 +43,12 @@ export interface Services {
 }
 
 /**
- * The services for a caller: each request goes through the door first. One that has no such check would not fit the
- * types. Some are others once the configuration was read again: they are looked up when they are used.
+ * Wraps the services in access checks for a caller. Each method is listed explicitly, so a new unguarded
+ * method fails to compile. Getters pick up services that a configuration reload has replaced.
  */
-export function guardServices(services: Services, given: { caller: Caller; store: Store }): Services {
-  if (isHubAdmin(given.caller)) return services;
-  const guard = createAccessGuard(given);
+export function guardServices(services: Services, access: { caller: Caller; store: Store }): Services {
+  if (isHubAdmin(access.caller)) return services;
+  const guard = createAccessGuard(access);
   const { families, webhooks, tokens } = services;
   return {
     get replicator() {
@@ -61,14 +61,14 @@ export function guardServices(services: Services, given: { caller: Caller; store
     },
     get links() {
       const { links } = services;
-      return links && guardLinks(links, given.caller, guard);
+      return links && guardLinks(links, access.caller, guard);
     },
     get doctor() {
       const { doctor } = services;
-      const sees = (clusterId: string) => canAccessCluster(given.caller, clusterId);
+      const canAccess = (clusterId: string) => canAccessCluster(access.caller, clusterId);
       return (
         doctor && {
-          diagnose: async (clusterId: string) => doctor.diagnose(guard.requireCluster(clusterId), sees),
+          diagnose: async (clusterId: string) => doctor.diagnose(guard.requireCluster(clusterId), canAccess),
         }
       );
     },
@@ -80,7 +80,7 @@ export function guardServices(services: Services, given: { caller: Caller; store
 
 function guardReplicator(inner: ReplicationService, guard: AccessGuard): ReplicationService {
   return {
-    // These are asked by what was found in the caller's own store.
+    // These two need no guard: they are used only for rows already read within the caller's access scope.
     events: inner.events,
     findRunWaits: (runIds) => inner.findRunWaits(runIds),
     progress: async (runId) => inner.progress(await guard.requireRun(runId)),
@@ -102,23 +102,23 @@ function guardReplicator(inner: ReplicationService, guard: AccessGuard): Replica
   };
 }
 
-/** A link is for who has both of its clusters. */
+/** Restricts links to callers that can access both clusters. */
 function guardLinks(inner: LinkService, { clusters }: Caller, guard: AccessGuard): LinkService {
-  const isThere = ({ from, to }: Pick<Link, 'from' | 'to'>) =>
+  const isVisible = ({ from, to }: Pick<Link, 'from' | 'to'>) =>
     clusters === null || (clusters.includes(from) && clusters.includes(to));
-  const toEnd = (id: string | undefined) => (id === undefined ? undefined : guard.requireCluster(id));
-  const toName = ({ from, to }: LinkKey) => ({
+  const requireOptionalCluster = (id: string | undefined) => (id === undefined ? undefined : guard.requireCluster(id));
+  const requireLink = ({ from, to }: LinkKey) => ({
     from: guard.requireCluster(from),
     to: guard.requireCluster(to),
   });
   return {
-    list: async () => (await inner.list()).filter(isThere),
-    set: async (name, rules) => inner.set(toName(name), rules),
-    preview: async (name, rules) => inner.preview(toName(name), rules),
-    reset: async (name) => inner.reset(toName(name)),
+    list: async () => (await inner.list()).filter(isVisible),
+    set: async (name, rules) => inner.set(requireLink(name), rules),
+    preview: async (name, rules) => inner.preview(requireLink(name), rules),
+    reset: async (name) => inner.reset(requireLink(name)),
     plan: async ({ from, to }) => {
-      const plans = await inner.plan({ from: toEnd(from), to: toEnd(to) });
-      return plans.filter(({ plan }) => isThere(plan));
+      const plans = await inner.plan({ from: requireOptionalCluster(from), to: requireOptionalCluster(to) });
+      return plans.filter(({ plan }) => isVisible(plan));
     },
   };
 }
@@ -146,23 +146,26 @@ function guardClasses(inner: ClassService, guard: AccessGuard): ClassService {
   };
 }
 
-/** Lets a caller through to what there is for them; of anything else is said what is said of what does not exist. */
+/**
+ * Checks a caller's access to resources. Inaccessible resources are reported as not found, to hide their
+ * existence.
+ */
 export interface AccessGuard {
-  /** The cluster that is meant. @throws ReplicationError CLUSTER_NOT_FOUND */
+  /** @throws {JobError} `CLUSTER_NOT_FOUND` */
   readonly requireCluster: (clusterId: string) => string;
-  /** The same where none may be named, which means all of them. @throws ReplicationError CLUSTER_NOT_FOUND */
+  /** Like `requireCluster`, but an omitted ID means all clusters, or a restricted caller's only cluster. */
   readonly resolveCluster: (clusterId: string | undefined) => string | undefined;
-  /** @throws ReplicationError RUN_NOT_FOUND */
+  /** @throws {JobError} `RUN_NOT_FOUND` */
   readonly requireRun: (runId: number) => Promise<number>;
-  /** The same of a run that is to be repeated: one that removes guests is for who may remove them. */
+  /** Like `requireRun`, but also requires the ADMIN role if the run removes guests. */
   readonly requireRetryableRun: (runId: number) => Promise<number>;
-  /** @throws ClassError CLASS_NOT_FOUND */
+  /** @throws {ClassError} `CLASS_NOT_FOUND` */
   readonly requireClass: (classId: number) => Promise<number>;
 }
 
 const destructiveRunKinds = new Set(['REMOVAL', 'CLASS_DELETE']);
 
-/** Makes the door; the store is the caller's. */
+/** Creates the guard. `store` must already be restricted to the caller's access scope. */
 function createAccessGuard({ caller, store }: { caller: Caller; store: Store }): AccessGuard {
   const { clusters } = caller;
   const requireCluster = (clusterId: string) => {
@@ -176,13 +179,13 @@ function createAccessGuard({ caller, store }: { caller: Caller; store: Store }):
       if (clusters === null) return undefined;
       const [only, ...others] = clusters;
       if (only !== undefined && others.length === 0) return only;
-      throw clusterNotFound(`Say which cluster is meant: ${clusters.join(', ')}.`);
+      throw clusterNotFound(`Specify one of these clusters: ${clusters.join(', ')}.`);
     },
     requireRun: async (runId) => (await getRun({ store }, runId)).id,
     requireRetryableRun: async (runId) => {
       const { id, kind } = await getRun({ store }, runId);
       if (!destructiveRunKinds.has(kind) || hasRole(caller, 'ADMIN')) return id;
-      throw new RequestError('FORBIDDEN', 'a run that removes guests is repeated by an administrator');
+      throw new RequestError('FORBIDDEN', 'Only an administrator can retry a run that removes guests.');
     },
     requireClass: async (classId) => (await findClass(store.prisma, classId)).id,
   };

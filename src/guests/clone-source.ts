@@ -8,15 +8,18 @@ import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { findGuest } from './inspection.ts';
 import { requireVmid } from './step-state.ts';
 
-/** The guest whose bytes are copied, as it is now. */
+/** The current state of the guest to clone. */
 export interface CopySource {
   address: GuestAddress;
   config: GuestConfig;
-  /** The lineage source's generation that the copy will have. */
+  /** The source generation to record in the copy's lineage marker. */
   generation: string;
 }
 
-/** Reads the guest to be cloned, wherever it is now. @throws StepFailure SOURCE_GONE, SOURCE_CHANGED */
+/**
+ * Locates the guest to clone and reads its configuration. @throws {StepFailure} `SOURCE_GONE`,
+ * `SOURCE_CHANGED`
+ */
 export async function readSource(context: StepContext, step: StepRow): Promise<CopySource> {
   const { client, signal } = context;
   const address = await locate(context, step);
@@ -24,7 +27,7 @@ export async function readSource(context: StepContext, step: StepRow): Promise<C
   return { address, config, generation: findGeneration(step, address, config) };
 }
 
-/** The same, or undefined when it is gone or has become something else. */
+/** Like `readSource`, but returns undefined if the source was deleted or has changed. */
 export async function readSourceIfSame(context: StepContext, step: StepRow): Promise<CopySource | undefined> {
   try {
     return await readSource(context, step);
@@ -34,13 +37,16 @@ export async function readSourceIfSame(context: StepContext, step: StepRow): Pro
   }
 }
 
-/** The description of the new guest: the source's own text, a note, and the marker with this step's token. */
+/** Builds the new guest's description from the note, the source's description and the lineage marker. */
 export function describeCopy(step: StepRow, { config, generation }: CopySource, note?: string): string {
   const text = note === undefined ? config.description : `${note}\n\n${config.description ?? ''}`;
   return markDescription(text, describeLineage(step, generation));
 }
 
-/** The marker of the step's guest; of one that leaves its cluster that of what it will be there. */
+/**
+ * Builds the new guest's lineage marker. For a transfer, the marker describes the guest in the target
+ * cluster.
+ */
 export function describeLineage(step: StepRow, generation: string): Marker {
   const { remoteVmid, remoteClusterId: to, clusterId: from, sourceVmid: source, token, startedAt } = step;
   if (remoteVmid !== null && to !== null) {
@@ -53,14 +59,14 @@ export function describeLineage(step: StepRow, generation: string): Marker {
 }
 
 async function locate(context: StepContext, step: StepRow): Promise<GuestAddress> {
-  const vmid = step.copyVmid ?? step.sourceVmid;
+  const vmid = step.cloneSourceVmid ?? step.sourceVmid;
   const found = await findGuest(context.client, vmid, context.signal);
   if (found !== undefined && found.kind === fromRowKind(step.guestKind)) return found;
-  const message = `Guest ${vmid}, which was to be copied, is no longer there.`;
+  const message = `Cannot clone guest ${vmid}: it no longer exists.`;
   throw new StepFailure('give-up', { code: 'SOURCE_GONE', message });
 }
 
-/** A copy of the source itself is of the generation it has now; a copy of a replica of the one in its marker. */
+/** Returns the source's current generation or, when cloning a replica, the generation in its marker. */
 function findGeneration(step: StepRow, address: GuestAddress, config: GuestConfig): string {
   if (address.vmid === step.sourceVmid) return fingerprintGeneration(address.kind, config);
   const marker = parseMarker(config.description, address.vmid);

@@ -14,7 +14,10 @@ export const cloneStepTraits: Omit<StepHandler, 'phases'> = {
   },
 };
 
-/** Another id is to be taken; what is in the way under this one is told once the step is done. */
+/**
+ * Releases the step's VMID and excludes it from allocation. A conflicting volume is reported when the step
+ * finishes.
+ */
 function avoidId(step: StepRow, { code, message }: StepFailure): { vmid: null; parameters: string } {
   const state = readCloneState(step);
   const avoid = step.vmid === null ? state.avoid : [...state.avoid, step.vmid];
@@ -22,10 +25,10 @@ function avoidId(step: StepRow, { code, message }: StepFailure): { vmid: null; p
   return { vmid: null, parameters: formatCloneState({ ...state, avoid, advice }) };
 }
 
-/** Phases in which a whole copy was there: whoever begins again from here copies everything once more. */
+/** Phases after the clone has completed. Restarting from these phases repeats the whole copy. */
 const copied: readonly StepPhase[] = ['PREPARING', 'MIGRATING', 'CONVERTING', 'STARTING'];
 
-/** How often a whole copy was lost, this time included, and the state that remembers it. */
+/** Counts the restart against the limit if it discards a completed copy. */
 function nextRound(step: StepRow): { rounds: number; change: { parameters?: string } } {
   if (!copied.includes(step.phase)) return { rounds: 0, change: {} };
   const state = readCloneState(step);

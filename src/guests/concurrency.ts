@@ -4,13 +4,13 @@ import { compareStrings } from '../lib/compare.ts';
 import type { GuestKind } from '../proxmox/guests/address.ts';
 import { readCloneState } from './step-state.ts';
 
-/** A copy as far as its place in the queue goes. A PlannedStep fits. */
+/** The properties of a copy that affect scheduling. */
 export interface Schedulable {
   guestKind: GuestKind;
   sourceVmid: number;
-  /** The guest and the node that the bytes are read from. */
-  copyVmid: number;
-  copyNode: string;
+  /** The guest and node that the data is read from. */
+  cloneSourceVmid: number;
+  cloneSourceNode: string;
   targetNode: string;
   bytes: number;
   /** Keys of the storages that are read or written. */
@@ -19,17 +19,14 @@ export interface Schedulable {
 }
 
 export interface ScheduleInput<Step extends Schedulable> {
-  /** Steps that could begin now. */
   ready: readonly Step[];
-  /** Copies under way. */
   running: readonly Schedulable[];
   limits: ConcurrencyLimits;
 }
 
 /**
- * Which of the ready steps to begin now, in this order. Work is given out as for machines that each do so many things at
- * a time: first what waits for the busiest disk or link, and of that the longest copy, so that nobody is left with a
- * long one at the end.
+ * Selects the full clones to start now, in order. Copies that use the busiest node or storage go first,
+ * largest first, so that a long copy does not delay the end of the run.
  */
 export function selectFullClones<Step extends Schedulable>({
   ready,
@@ -48,12 +45,11 @@ export function selectFullClones<Step extends Schedulable>({
   });
 }
 
-/** What a step keeps busy. */
-function listResources({ copyNode, targetNode, storages }: Schedulable): string[] {
-  return [`from ${copyNode}`, `to ${targetNode}`, ...storages.map((key) => `on ${key}`)];
+function listResources({ cloneSourceNode, targetNode, storages }: Schedulable): string[] {
+  return [`from ${cloneSourceNode}`, `to ${targetNode}`, ...storages.map((key) => `on ${key}`)];
 }
 
-/** Bytes that wait for each resource. */
+/** Sums the pending bytes for each node and storage. */
 function measureLoad(steps: readonly Schedulable[]): Map<string, number> {
   const load = new Map<string, number>();
   for (const step of steps) {
@@ -74,29 +70,31 @@ function isWithinLimits(
   const count = (test: (other: Schedulable) => boolean) => active.filter(test).length;
   return (
     active.length < limits.perCluster &&
-    count(({ copyNode }) => copyNode === step.copyNode) < limits.perSource &&
+    count(({ cloneSourceNode }) => cloneSourceNode === step.cloneSourceNode) < limits.perSource &&
     count(({ targetNode }) => targetNode === step.targetNode) < limits.perTarget &&
     step.storages.every((key) => count(({ storages }) => storages.includes(key)) < limits.perStorage) &&
     !active.some((other) => excludes(other, step))
   );
 }
 
-/** A container is locked while it is copied, and the replicas of one source are replaced one at a time. */
+/**
+ * Detects conflicting steps: cloning locks a source container, and a source's replicas are replaced one at a
+ * time.
+ */
 function excludes(other: Schedulable, step: Schedulable): boolean {
-  if (step.guestKind === 'lxc' && other.copyVmid === step.copyVmid) return true;
+  if (step.guestKind === 'lxc' && other.cloneSourceVmid === step.cloneSourceVmid) return true;
   const replacing = step.replacesVmid !== undefined && other.replacesVmid !== undefined;
   return replacing && other.sourceVmid === step.sourceVmid;
 }
 
-/** Of equals the input's order decides. */
 function comparePlacements(a: Schedulable, b: Schedulable): number {
   return a.sourceVmid - b.sourceVmid || compareStrings(a.targetNode, b.targetNode);
 }
 
-/** They wait for the storage's lock, for 10 s at most; more at once than this and some would wait in vain. */
+/** Linked clones wait at most 10 s for the storage lock, so higher concurrency would cause timeouts. */
 const maxLinkedClonesPerStorage = 4;
 
-/** Which linked clones to begin now: they copy nothing, so only the storage's lock limits them. Pure. */
+/** Selects the linked clones to start now. They copy no data, so only locks limit their concurrency. */
 export function selectLinkedClones<Step extends Schedulable>({
   ready,
   running,
@@ -108,7 +106,7 @@ export function selectLinkedClones<Step extends Schedulable>({
   return ready.filter((step) => {
     const same = (key: string) => active.filter(({ storages }) => storages.includes(key)).length;
     // The source container is locked while it is cloned.
-    const locked = step.guestKind === 'lxc' && active.some(({ copyVmid }) => copyVmid === step.copyVmid);
+    const locked = step.guestKind === 'lxc' && active.some(({ cloneSourceVmid }) => cloneSourceVmid === step.cloneSourceVmid);
     if (locked || step.storages.some((key) => same(key) >= maxLinkedClonesPerStorage)) return false;
     active.push(step);
     return true;
@@ -131,15 +129,14 @@ interface ScheduledStep extends Schedulable {
   row: StepRow;
 }
 
-/** A step as the pure scheduler wants it. */
 export function toSchedulable(row: StepRow): ScheduledStep {
   const { sourceVmid, targetNode } = row;
   return {
     row,
     guestKind: fromRowKind(row.guestKind),
     sourceVmid,
-    copyVmid: row.copyVmid ?? sourceVmid,
-    copyNode: row.copyNode ?? row.sourceNode ?? targetNode,
+    cloneSourceVmid: row.cloneSourceVmid ?? sourceVmid,
+    cloneSourceNode: row.cloneSourceNode ?? row.sourceNode ?? targetNode,
     targetNode,
     bytes: Number(row.bytesTotal),
     storages: readCloneState(row).recipe.storages,

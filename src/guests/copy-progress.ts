@@ -2,22 +2,24 @@ import type { StepRow } from '../jobs/index.ts';
 import type { TaskProgress } from '../proxmox/tasks/polling.ts';
 import { readCloneState } from './step-state.ts';
 
-/** What of a step tells how many of its bytes are done. */
 export type CopiedStep = Pick<
   StepRow,
-  'phase' | 'bytesTotal' | 'parameters' | 'copyNode' | 'sourceNode' | 'targetNode'
+  'phase' | 'bytesTotal' | 'parameters' | 'cloneSourceNode' | 'sourceNode' | 'targetNode'
 >;
 
-/** Whether the guest is cloned where it is to be; else it is cloned on one node and migrated to another: copied twice. */
-export function isCopiedOnce({ copyNode, sourceNode, targetNode, parameters }: CopiedStep): boolean {
+/**
+ * Returns true if the guest is cloned directly onto its target node. Otherwise a migration copies the data a
+ * second time.
+ */
+export function isCopiedOnce({ cloneSourceNode, sourceNode, targetNode, parameters }: CopiedStep): boolean {
   const { cloneTarget, crossing } = readCloneState({ parameters }).recipe;
   if (crossing !== undefined) return false;
-  return cloneTarget || (copyNode ?? sourceNode ?? targetNode) === targetNode;
+  return cloneTarget || (cloneSourceNode ?? sourceNode ?? targetNode) === targetNode;
 }
 
 /**
- * Bytes of the guest that are done when `copied` bytes of the step's present copy are: of two copies each counts for
- * half. Never more than the guest has. Pure.
+ * Converts the bytes copied by the current task to the step's progress, capped at `bytesTotal`. If the guest
+ * is also migrated, the clone and the migration each count for half.
  */
 export function countDone(step: CopiedStep, copied: number): bigint {
   const copies = isCopiedOnce(step) ? 1n : 2n;
@@ -27,55 +29,55 @@ export function countDone(step: CopiedStep, copied: number): bigint {
   return done > step.bytesTotal ? step.bytesTotal : done;
 }
 
-/** Bytes of the guest that are done when its clone is whole. */
+/** Returns the step's progress in bytes once the clone has completed. */
 export function countCloned(step: CopiedStep): bigint {
   return countDone({ ...step, phase: 'CLONING' }, Number(step.bytesTotal));
 }
 
 type DiskProgress = Pick<TaskProgress, 'transferred' | 'total'>;
 
-/** Adds up disks that are copied one after the other. */
+/** Accumulates the progress of disks that are copied sequentially. */
 export interface CopySum {
-  /** Bytes of the whole copy, with what the log just said about one disk. */
-  add(seen: DiskProgress): number;
+  /** Adds a progress report for the current disk and returns the total bytes copied. */
+  add(disk: DiskProgress): number;
 }
 
-/** A sum for one task's log, from its first line on: less than before means that another disk began. */
+/**
+ * Creates an accumulator for one task log, read from its first line. A drop in progress marks the next disk.
+ */
 export function createCopySum(): CopySum {
   let before = 0;
   let last: DiskProgress = { transferred: 0 };
   return {
-    add: (seen) => {
-      if (isNextDisk(seen, last)) before += last.total ?? last.transferred;
-      last = seen;
-      return before + seen.transferred;
+    add: (disk) => {
+      if (isNextDisk(disk, last)) before += last.total ?? last.transferred;
+      last = disk;
+      return before + disk.transferred;
     },
   };
 }
 
-function isNextDisk(seen: DiskProgress, last: DiskProgress): boolean {
-  const otherSize = seen.total !== undefined && last.total !== undefined && seen.total !== last.total;
-  return otherSize || seen.transferred < last.transferred;
+function isNextDisk(disk: DiskProgress, last: DiskProgress): boolean {
+  const otherSize = disk.total !== undefined && last.total !== undefined && disk.total !== last.total;
+  return otherSize || disk.transferred < last.transferred;
 }
 
-/** The pace of a copy from what was seen of it lately. */
+/** Measures the transfer rate of one copy over a sliding window. */
 export interface RateMeter {
-  /** Bytes a second as of this look; undefined until there are two of them. */
+  /** Adds a sample and returns bytes per second, or undefined for the first sample. */
   sample(bytes: bigint, now: number): number | undefined;
 }
 
-/** How far back looks count, milliseconds. */
 const rateWindowMs = 20_000;
 
-/** A pace for one copy. */
 export function createRateMeter(): RateMeter {
-  let looks: { bytes: bigint; at: number }[] = [];
+  let samples: { bytes: bigint; at: number }[] = [];
   return {
     sample: (bytes, now) => {
-      // One older than the memory is kept: without it a copy that is rarely looked at would have no pace.
-      const recent = looks.findLastIndex(({ at }) => at <= now - rateWindowMs);
-      looks = [...looks.slice(Math.max(0, recent)), { bytes, at: now }];
-      const [first] = looks;
+      // Keep one sample from before the window, so that infrequent samples still yield a rate.
+      const recent = samples.findLastIndex(({ at }) => at <= now - rateWindowMs);
+      samples = [...samples.slice(Math.max(0, recent)), { bytes, at: now }];
+      const [first] = samples;
       if (first === undefined || first.at >= now) return undefined;
       return Math.max(0, (Number(bytes - first.bytes) * 1000) / (now - first.at));
     },

@@ -6,44 +6,46 @@ import { getGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-con
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 
-/** A guest as it is at this moment. */
 export interface PresentGuest {
   state: 'present';
   address: GuestAddress;
   config: GuestConfig;
-  /** Ours, and about this very guest. */
+  /** The guest's own lineage marker. Markers inherited through cloning are ignored. */
   marker?: Marker;
-  /** What a clone begins with: no name, no disk, no marker yet. */
+  /**
+   * Whether this is the placeholder that Proxmox creates when a clone starts, without name, disks or marker.
+   */
   stub: boolean;
 }
 
-/** What is under a vmid: nothing, something we may not see, or a guest. */
+/** The state of a VMID: unused, used by a guest that the account cannot read, or used by a readable guest. */
 export type GuestInspection = { state: 'absent' } | { state: 'hidden' } | PresentGuest;
 
 const stubText = 'qmclone temporary file';
 const maxAttempts = 4;
 
 /**
- * Looks what is under a vmid, wherever in the cluster. "Absent" is said only when Proxmox itself calls the id free.
- * @throws ProxmoxError when it cannot be told, for instance NODE_UNREACHABLE.
+ * Inspects a VMID across the whole cluster. Returns `absent` only if Proxmox confirms that the VMID is free.
+ *
+ * @throws {ProxmoxError} If the state cannot be determined, for example `NODE_UNREACHABLE`.
  */
 export async function inspectVmid(
   client: ProxmoxClient,
   vmid: number,
   signal?: AbortSignal,
 ): Promise<GuestInspection> {
-  for (let left = maxAttempts; left > 0; left -= 1) {
+  for (let attemptsLeft = maxAttempts; attemptsLeft > 0; attemptsLeft -= 1) {
     const address = await findGuest(client, vmid, signal);
     if (address === undefined && (await isVmidFree(client, vmid, signal))) return { state: 'absent' };
     const guest = address && (await readGuest(client, address, signal));
     if (guest !== undefined) return guest;
-    // It is between two nodes, or it appeared or vanished just now.
-    if (left > 1) await client.clock.sleep(500, signal);
+    // The guest may be migrating, or was just created or deleted.
+    if (attemptsLeft > 1) await client.clock.sleep(500, signal);
   }
   return { state: 'hidden' };
 }
 
-/** The node that owns a guest now; undefined when the list does not show it. */
+/** Returns the guest's current address, or undefined if the cluster's resource list does not include it. */
 export async function findGuest(
   client: ProxmoxClient,
   vmid: number,
@@ -87,9 +89,9 @@ export async function isVmidFree(
   }
 }
 
-/** Why a guest that is there and cannot be read is neither finished nor removed, nor forgotten. */
+/** Builds the failure reason for a guest that exists but cannot be read. */
 export function describeHidden(vmid: number): { code: 'FORBIDDEN'; message: string } {
-  const message = `Guest ${vmid} is there and cannot be read: the account lacks VM.Audit on /vms/${vmid}.`;
+  const message = `Guest ${vmid} exists but cannot be read: the account lacks VM.Audit on /vms/${vmid}.`;
   return { code: 'FORBIDDEN', message };
 }
 

@@ -13,8 +13,9 @@ import { earliestTask, findRunningTasks, readTaskHistory, type TaskHistory } fro
 import { findUnreferencedVolumes, type UnreferencedVolume } from './volumes.ts';
 
 /**
- * The guest this step made, unlocked. Undefined when it is locked by a task that still runs: look again.
- * @throws StepFailure GUEST_VANISHED, NOT_OURS, MARKER_LOST, STALE_LOCK, FORBIDDEN
+ * Returns the guest that this step created, or undefined if it is locked and the caller must poll again.
+ *
+ * @throws {StepFailure} `GUEST_VANISHED`, `NOT_MANAGED`, `MARKER_LOST`, `STALE_LOCK`, `FORBIDDEN`
  */
 export async function findOwnGuest(
   context: StepContext,
@@ -22,48 +23,46 @@ export async function findOwnGuest(
   taskTypes: readonly string[],
 ): Promise<PresentGuest | undefined> {
   const vmid = requireVmid(step);
-  const sight = await inspectVmid(context.client, vmid, context.signal);
-  if (sight.state === 'hidden') throw new StepFailure('retry', describeHidden(vmid));
-  const judgement = classifyOwnership(sight, step);
-  if (judgement === 'OURS' && sight.state === 'present') {
-    const user = await detectManualStart(context, step, sight);
-    if (user !== undefined) throw new StepFailure('new-vmid', user);
-    return ensureMarked(context, step, sight);
+  const inspection = await inspectVmid(context.client, vmid, context.signal);
+  if (inspection.state === 'hidden') throw new StepFailure('retry', describeHidden(vmid));
+  const ownership = classifyOwnership(inspection, step);
+  if (ownership === 'OURS' && inspection.state === 'present') {
+    const manualStart = await detectManualStart(context, step, inspection);
+    if (manualStart !== undefined) throw new StepFailure('new-vmid', manualStart);
+    return ensureMarked(context, step, inspection);
   }
-  if (judgement === 'LOCKED' && sight.state === 'present') {
-    const nodes = [...new Set([sight.address.node, step.targetNode, step.copyNode ?? step.targetNode])];
+  if (ownership === 'LOCKED' && inspection.state === 'present') {
+    const nodes = [...new Set([inspection.address.node, step.targetNode, step.cloneSourceNode ?? step.targetNode])];
     await awaitUnlock(context, step, { types: taskTypes, nodes, vmid });
     return undefined;
   }
-  if (judgement === 'ABSENT') {
-    const message = `Guest ${vmid} was removed by somebody else while it was being made.`;
-    throw new StepFailure('begin-again', { code: 'GUEST_VANISHED', message });
+  if (ownership === 'ABSENT') {
+    const message = `Guest ${vmid} was deleted outside Template Hub while it was being created.`;
+    throw new StepFailure('restart', { code: 'GUEST_VANISHED', message });
   }
-  const message = `Guest ${vmid} is no longer the one that this step made; it is left alone.`;
-  throw new StepFailure('new-vmid', { code: 'NOT_OURS', message });
+  const message = `Guest ${vmid} is no longer the guest that this step created, so it was left untouched.`;
+  throw new StepFailure('new-vmid', { code: 'NOT_MANAGED', message });
 }
 
-/** What the guest under a step's vmid is to the step. */
 export type Ownership = 'ABSENT' | 'HIDDEN' | 'FOREIGN' | 'STUB' | 'LOCKED' | 'OURS';
 
 /**
- * - HIDDEN: something is there that we may not see: whose it is, is not known.
- * - STUB: a clone has begun, and does not say yet whose it is.
- * - LOCKED and OURS: it carries the marker with this step's own token, or it is the very guest that the step's task
- *   made, and has no marker any more.
- * - FOREIGN: anything else, other steps' guests included; it is not touched. So is what we made and a person has taken.
+ * Determines whether the guest at a step's VMID belongs to the step.
+ * - HIDDEN: the account cannot read the guest, so its owner is unknown.
+ * - STUB: a clone has started but has no marker yet.
+ * - OURS, LOCKED: the marker has the step's token, or an unmarked guest matches the step's fingerprint.
+ * - FOREIGN: any other guest, including one that a user has repurposed. It must not be modified.
  */
-export function classifyOwnership(sight: GuestInspection, step: OwningStep): Ownership {
-  if (sight.state === 'absent') return 'ABSENT';
-  if (sight.state === 'hidden') return 'HIDDEN';
-  if (isOwn(sight, step)) {
-    if (sight.config.lock !== undefined) return 'LOCKED';
-    return isRepurposed(sight, step) ? 'FOREIGN' : 'OURS';
+export function classifyOwnership(inspection: GuestInspection, step: OwningStep): Ownership {
+  if (inspection.state === 'absent') return 'ABSENT';
+  if (inspection.state === 'hidden') return 'HIDDEN';
+  if (isOwn(inspection, step)) {
+    if (inspection.config.lock !== undefined) return 'LOCKED';
+    return isRepurposed(inspection, step) ? 'FOREIGN' : 'OURS';
   }
-  return isCloneStub(sight) ? 'STUB' : 'FOREIGN';
+  return isCloneStub(inspection) ? 'STUB' : 'FOREIGN';
 }
 
-/** What is known of the step's own guest. */
 export type OwningStep = Pick<StepRow, 'kind' | 'token' | 'parameters'>;
 
 function isOwn({ marker, address, config }: PresentGuest, step: OwningStep): boolean {
@@ -72,29 +71,34 @@ function isOwn({ marker, address, config }: PresentGuest, step: OwningStep): boo
 }
 
 /**
- * What is to be a template, and is none, is a person's with a snapshot, and with base volumes of its own: Proxmox makes a VM a
- * template before it makes the first, so it was one, and a database that knows it as half made is an old one. (A
- * container may have them from a conversion that broke off.)
+ * Detects an apparently unfinished template that a user has taken over: it has a snapshot or its own base
+ * volumes. Proxmox sets a VM's template flag before creating base volumes, so such a VM was once finished and
+ * the database is out of date. Containers can also get base volumes from an interrupted conversion.
  */
 function isRepurposed({ address: { kind, vmid }, config }: PresentGuest, step: OwningStep): boolean {
   if (config.template || step.kind === 'REMOVE' || !readCloneState(step).recipe.convert) return false;
   return config.parent !== undefined || (kind === 'qemu' && hasOwnBase(config.disks, vmid));
 }
 
-/** Tells a guest from whatever else may come under its id: what it is made of, and its name. */
+/** Identifies a guest by generation and name, to distinguish it from a later guest with the same VMID. */
 export function fingerprintGuest({ address, config }: Pick<PresentGuest, 'address' | 'config'>): string {
   return `${fingerprintGeneration(address.kind, config)} ${config.name ?? ''}`;
 }
 
-/** Containers' stubs have no text of their own, only the lock. */
+/**
+ * Container stubs have no placeholder description, so they are recognized by their lock and missing disks.
+ */
 function isCloneStub({ stub, config, marker }: PresentGuest): boolean {
   const beingCloned = config.lock === 'clone' || config.lock === 'create' || config.lock === 'disk';
   return beingCloned && marker === undefined && (stub || config.disks.length === 0);
 }
 
-/** Whether a copy that nobody saw to its end has every drive of its source: drives are entered as they are copied. */
+/**
+ * Returns whether a clone has every disk of its source. Proxmox adds each disk to the configuration once it
+ * is copied.
+ */
 export function isComplete(copy: GuestConfig, source: GuestConfig): boolean {
-  // A drive that still names its source's volume was not copied yet.
+  // A drive that still refers to the source's volume has not been copied yet.
   const originals = new Set(source.disks.map(({ volume }) => volume));
   const copied = copy.disks.filter((disk) => isCopiedDisk(disk) && !originals.has(disk.volume));
   const sizes = new Map(copied.map((disk) => [disk.drive, disk.size]));
@@ -104,15 +108,16 @@ export function isComplete(copy: GuestConfig, source: GuestConfig): boolean {
 }
 
 /**
- * Why what a step still makes is left to somebody: only a person starts what is to be a template. There may be work of
- * theirs in it from then on, so it is neither finished nor removed, whether it runs or not.
- * @throws ProxmoxError when its node does not answer.
+ * Returns a failure reason if a user has started a guest that was to become a template. The guest may now
+ * contain their work, so it must be neither converted nor removed, even if it has stopped again.
+ *
+ * @throws {ProxmoxError} If the node is unreachable.
  */
 export async function detectManualStart(
   { client, signal }: StepContext,
   step: StepRow,
   { address, config }: PresentGuest,
-): Promise<{ code: 'NOT_OURS'; message: string } | undefined> {
+): Promise<{ code: 'NOT_MANAGED'; message: string } | undefined> {
   if (config.template || !readCloneState(step).recipe.convert) return undefined;
   const [{ status }, { starts }] = await Promise.all([
     getGuestStatus(client, address, { signal }),
@@ -120,51 +125,56 @@ export async function detectManualStart(
   ]);
   if (status !== 'running' && starts.length === 0) return undefined;
   const { vmid, node } = address;
-  const message = `Guest ${vmid} on ${node} was started while it was being made: it is somebody's machine and is left alone.`;
-  return { code: 'NOT_OURS', message };
+  const message = `Guest ${vmid} on ${node} was started manually while it was being created. It may contain user data and was left untouched.`;
+  return { code: 'NOT_MANAGED', message };
 }
 
-/** Made to stay machines; everything else of ours is a template as soon as it is finished. */
-const machineKinds: ReadonlySet<string> = new Set(['teacher', 'student']);
+/** Marker kinds of regular guests. All other managed guests become templates. */
+const regularGuestKinds: ReadonlySet<string> = new Set(['teacher', 'student']);
 
 export interface RepurposeCheck {
   client: ProxmoxClient;
-  /** It was never finished: what is to be a template is none yet. */
+  /** Whether the guest is incomplete and therefore not expected to be a template yet. */
   halfMade?: boolean;
   signal?: AbortSignal;
 }
 
 /**
- * Why something of ours is somebody's by now, whatever its marker says, and is not removed: a person made a machine of a
- * template or a template of a machine, and may have worked in it since. A template that was started in between is theirs, too.
- * @throws ProxmoxError when its node does not answer.
+ * Returns a reason to keep a managed guest that may contain a user's work: it was converted to or from a
+ * template, or it is a template that has been started since its creation.
+ *
+ * @throws {ProxmoxError} If the node is unreachable.
  */
 export async function checkRepurposed(
   { client, halfMade = false, signal }: RepurposeCheck,
   { address, config, marker }: Pick<PresentGuest, 'address' | 'config' | 'marker'>,
-): Promise<{ code: 'NOT_OURS'; message: string } | undefined> {
+): Promise<{ code: 'NOT_MANAGED'; message: string } | undefined> {
   if (marker === undefined) return undefined;
-  const refuse = (why: string) => ({
-    code: 'NOT_OURS' as const,
-    message: `Guest ${address.vmid} stays: ${why}, so it is somebody's.`,
+  const notManaged = (reason: string) => ({
+    code: 'NOT_MANAGED' as const,
+    message: `Cannot remove guest ${address.vmid}: ${reason}, so it may contain user data.`,
   });
-  if (machineKinds.has(marker.kind))
-    return config.template ? refuse('it was made as a machine and is a template by now') : undefined;
-  if (!config.template && !halfMade) return refuse('it was made as a template and is a machine by now');
-  const done = await readTaskHistory(client, address, { signal });
-  const wasStarted = config.template ? wasStartedBetween(done) : done.starts.length > 0;
-  return wasStarted ? refuse('it was made as a template and was started as a machine since') : undefined;
+  if (regularGuestKinds.has(marker.kind))
+    return config.template ? notManaged('it was created as a regular guest but is now a template') : undefined;
+  if (!config.template && !halfMade) return notManaged('it was created as a template but is now a regular guest');
+  const history = await readTaskHistory(client, address, { signal });
+  const wasStarted = config.template ? wasStartedBetween(history) : history.starts.length > 0;
+  return wasStarted ? notManaged('it was created as a template but has since been started') : undefined;
 }
 
-/** Only a start after a conversion: one before it may be of a guest that had the id and left the node. */
+/**
+ * Ignores starts before the first conversion, which may belong to an earlier guest with this VMID that left
+ * the node.
+ */
 function wasStartedBetween({ starts, conversions }: TaskHistory): boolean {
   return starts.some((start) => conversions.some((conversion) => conversion < start));
 }
 
 /**
- * A guest that is the step's own, with its marker: written again where it is gone. Without it the next scan would take a
- * finished replica for an original, so a server that keeps no notes gets none.
- * @throws StepFailure MARKER_LOST
+ * Restores the lineage marker of the step's guest if it is missing. Without the marker, the next scan would
+ * mistake a replica for an original.
+ *
+ * @throws {StepFailure} `MARKER_LOST` if Proxmox does not save the marker.
  */
 export async function ensureMarked(
   context: StepContext,
@@ -177,44 +187,45 @@ export async function ensureMarked(
   const marker = describeLineage(step, step.sourceGeneration ?? unknownGeneration);
   const description = markDescription(config.description, marker);
   await updateGuestConfig(client, address, { set: { description }, digest: config.digest, signal });
-  const sight = await inspectVmid(client, address.vmid, signal);
-  if (sight.state === 'present' && sight.marker?.token === step.token) {
+  const inspection = await inspectVmid(client, address.vmid, signal);
+  if (inspection.state === 'present' && inspection.marker?.token === step.token) {
     logger.warn(
       { stepId: step.id, vmid: address.vmid },
-      'the guest had lost its marker, which was written again',
+      'Restored the missing lineage marker of a guest',
     );
-    return sight;
+    return inspection;
   }
-  const message = `Guest ${address.vmid} on ${address.node} does not keep the line in its notes that marks it as ours, so it cannot be used.`;
+  const message = `Cannot use guest ${address.vmid} on ${address.node}: Proxmox did not save the lineage marker in its notes.`;
   throw new StepFailure('give-up', { code: 'MARKER_LOST', message });
 }
 
 export interface LockedGuest {
   /** Types of the tasks that may hold the lock. */
   types: readonly string[];
-  /** Nodes they may run on. */
+  /** Nodes on which those tasks may run. */
   nodes: readonly string[];
-  /** The guest in the tasks' ids. */
+  /** The VMID in the UPIDs of those tasks. */
   vmid: number;
 }
 
 /**
- * A guest of ours is locked and we wait on no task. While a task that may hold the lock runs, it pauses and returns, for
- * another look. When none runs, nobody will ever take the lock off: that is a failure an administrator has to deal with.
+ * Waits one poll interval for a locked guest, after which the caller must inspect the guest again.
+ *
+ * @throws {StepFailure} `STALE_LOCK` if no running task can release the lock.
  */
-export async function awaitUnlock(context: StepContext, step: StepRow, by: LockedGuest): Promise<void> {
-  const running = await countRunning(context, by);
-  await context.clock.sleep(context.settings.lookMs, context.signal);
-  if (running > 0 || (await countRunning(context, by)) > 0) return;
-  // The task may have ended, and taken the lock off, between the look and the search.
-  const sight = await inspectVmid(context.client, requireVmid(step), context.signal);
-  if (sight.state !== 'present' || sight.config.lock === undefined) return;
-  if (await isBusy(context, sight)) return;
-  const volumes = sight.stub ? await findUnreferencedVolumes(context, step) : [];
-  throw staleLock(sight, volumes);
+export async function awaitUnlock(context: StepContext, step: StepRow, locked: LockedGuest): Promise<void> {
+  const running = await countRunning(context, locked);
+  await context.clock.sleep(context.settings.guestPollMs, context.signal);
+  if (running > 0 || (await countRunning(context, locked)) > 0) return;
+  // The task may have finished and released the lock since the guest was inspected.
+  const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
+  if (inspection.state !== 'present' || inspection.config.lock === undefined) return;
+  if (await isBusy(context, inspection)) return;
+  const volumes = inspection.stub ? await findUnreferencedVolumes(context, step) : [];
+  throw staleLock(inspection, volumes);
 }
 
-/** Whether any task works on the guest itself: a migration, say, that a server began whose database was lost. */
+/** Checks for any task on the guest, such as a migration started before the database was lost. */
 async function isBusy({ client, signal }: StepContext, { address }: PresentGuest): Promise<boolean> {
   const { node, vmid } = address;
   const tasks = await listNodeTasks(client, node, { source: 'active', vmid, signal });
@@ -222,8 +233,8 @@ async function isBusy({ client, signal }: StepContext, { address }: PresentGuest
 }
 
 /**
- * What the administrator has to know. A stub is not marked as ours, so we would not remove it even when it is unlocked,
- * and it does not name the volume that was being written.
+ * Builds a failure with recovery commands. A stub must also be destroyed manually, because it has no marker
+ * and does not reference its partially written volumes.
  */
 function staleLock(
   { address, config, stub }: PresentGuest,
@@ -234,8 +245,8 @@ function staleLock(
   const removal = [`${tool} destroy ${vmid}`, ...volumes.map(({ volume }) => `pvesm free ${volume}`)];
   const command = [`${tool} unlock ${vmid}`, ...(stub ? removal : [])].join(' && ');
   const message =
-    `Guest ${vmid} on ${node} kept the lock "${config.lock ?? ''}" of a task that no longer runs. ` +
-    `Only root can take it off: run "${command}" on ${node}; the next pass goes on by itself.`;
+    `Guest ${vmid} on ${node} has a stale "${config.lock ?? ''}" lock from a task that is no longer running. ` +
+    `Run "${command}" as root on ${node}; the next run will then continue automatically.`;
   return new StepFailure('leave', { code: 'STALE_LOCK', message });
 }
 

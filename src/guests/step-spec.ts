@@ -9,46 +9,49 @@ import {
   type RemoveOptionsInput,
 } from './step-state.ts';
 
-/** One guest to be made by cloning. */
+/** Specifies a step that creates a guest by cloning. */
 export interface CloneStepSpec {
   kind: Extract<StepKind, 'REPLICA' | 'TRANSFER' | 'CLASS_BASE' | 'CLASS_TEACHER' | 'CLASS_STUDENT'>;
-  /** Unique, made by `createToken`; it is in the guest's marker and in the `after` of other steps. */
+  /**
+   * A unique value from `createToken`. Identifies the step in the lineage marker and in other steps' `after`
+   * lists.
+   */
   token: string;
   guestKind?: GuestKind;
-  /** The lineage source: an original, a class base; 0 when `recipe.sourceStep` will tell. */
+  /** VMID of the original or class base, or 0 if `recipe.sourceStep` creates the source. */
   sourceVmid: number;
   sourceNode?: string;
   sourceGeneration?: string;
-  /** The guest the bytes come from, when it is not the source itself. */
-  copyVmid?: number;
-  copyNode?: string;
+  /** The guest to clone, if different from the source. */
+  cloneSourceVmid?: number;
+  cloneSourceNode?: string;
   targetNode: string;
   targetStorage?: string;
-  /** A word for people and queries: SHARED_TARGET, LOCAL_MIGRATE, LINKED_CLONE… */
-  way: string;
+  /** The copy method, for display and filtering, such as SHARED_TARGET or LINKED_CLONE. */
+  method: string;
   name: string;
-  /** Fixed id; otherwise one is picked from the recipe's range. */
+  /** A fixed VMID. By default, one is allocated from `recipe.vmids`. */
   vmid?: number;
   classId?: number;
-  /** Of a TRANSFER: the cluster that the guest goes to, its node and its id there. */
+  /** The destination of a TRANSFER. */
   remote?: { readonly clusterId: string; readonly node: string; readonly vmid: number };
-  /** What the new guest replaces: removed once the new one is in place. */
+  /** The guest to remove once the new guest is ready. */
   replacesVmid?: number;
-  /** Bytes to be copied, for progress and order. */
+  /** Bytes to copy, used for progress and scheduling. */
   bytes?: bigint;
-  /** What it was planned from, as `formatBasis` writes it: a refusal is remembered with it. */
+  /** The planning inputs, serialized by `formatBasis`. A rejected copy is not repeated until they change. */
   basis?: string;
   recipe: CloneOptionsInput;
 }
 
-/** One guest that we made, to be removed. */
+/** Specifies a step that removes a guest. */
 export interface RemoveStepSpec {
   kind: 'REMOVE';
   token: string;
   guestKind?: GuestKind;
   vmid: number;
   node: string;
-  /** The source its marker must name; 0 when that does not matter. */
+  /** The source that the lineage marker must refer to, or 0 for any source. */
   sourceVmid: number;
   name: string;
   classId?: number;
@@ -65,7 +68,7 @@ export interface RemovalTarget
   guestKind: GuestAddress['kind'];
 }
 
-/** The removal of a replica, or of an original that its family gives up, as an order to the step machine. */
+/** Builds the spec of a step that removes a replica or a retired original. */
 export function toRemoveStepSpec(
   { guestKind, made, original, ...guest }: RemovalTarget,
   token: string,
@@ -84,13 +87,13 @@ export function toRemoveStepSpec(
   };
 }
 
-/** The row of a new step. @throws ZodError when the recipe is not valid. */
-export function toNewStep(order: StepSpec): NewStep {
-  return order.kind === 'REMOVE' ? toRemoveStep(order) : toCloneStep(order);
+/** Converts a step spec to database columns. @throws {ZodError} If its options are invalid. */
+export function toNewStep(spec: StepSpec): NewStep {
+  return spec.kind === 'REMOVE' ? toRemoveStep(spec) : toCloneStep(spec);
 }
 
-function toRemoveStep(order: Extract<StepSpec, { kind: 'REMOVE' }>): NewStep {
-  const { kind, token, guestKind, vmid, node, sourceVmid, name, classId, recipe } = order;
+function toRemoveStep(spec: Extract<StepSpec, { kind: 'REMOVE' }>): NewStep {
+  const { kind, token, guestKind, vmid, node, sourceVmid, name, classId, recipe } = spec;
   const parameters = formatInitialState(removeOptionsSchema.parse(recipe));
   return {
     kind,
@@ -101,18 +104,18 @@ function toRemoveStep(order: Extract<StepSpec, { kind: 'REMOVE' }>): NewStep {
     name,
     classId,
     targetNode: node,
-    way: 'REMOVE',
+    method: 'REMOVE',
     parameters,
   };
 }
 
-function toCloneStep(order: CloneStepSpec): NewStep {
-  const { recipe, bytes = 0n, remote, ...columns } = order;
+function toCloneStep(spec: CloneStepSpec): NewStep {
+  const { recipe, bytes = 0n, remote, ...columns } = spec;
   const parsed = cloneOptionsSchema.parse(recipe);
-  const there = remote && {
+  const remoteColumns = remote && {
     remoteClusterId: remote.clusterId,
     remoteNode: remote.node,
     remoteVmid: remote.vmid,
   };
-  return { ...columns, ...there, parameters: formatInitialState(parsed), bytesTotal: bytes };
+  return { ...columns, ...remoteColumns, parameters: formatInitialState(parsed), bytesTotal: bytes };
 }

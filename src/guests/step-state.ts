@@ -4,67 +4,69 @@ import { rollbackStateSchema, StepFailure, type StepPhase, type StepRow } from '
 const vmidSchema = z.int().min(100).max(999_999_999);
 
 /**
- * How a guest is made, whatever it is for: clone, prepare, migrate, convert, start, each but the first optional. It is
- * stored as JSON in the step's `parameters`, so that any process can go on with it.
+ * Options for cloning a guest and then optionally configuring, migrating, converting and starting it. Stored
+ * under `recipe` in the step's `parameters` JSON, so that any server can resume the step.
  */
 export const cloneOptionsSchema = z.object({
-  /** Full copy; false is a linked clone. */
+  /** True for a full clone, false for a linked clone. */
   full: z.boolean().default(true),
-  /** The clone call names the target node itself (shared storage); otherwise the guest is migrated there. */
+  /** Whether to clone directly to the target node (shared storage) instead of migrating. */
   cloneTarget: z.boolean().default(false),
-  /** Storage of the copy, for full clones. */
+  /** Target storage of a full clone. */
   cloneStorage: z.string().optional(),
   cloneFormat: z.enum(['raw', 'qcow2', 'vmdk']).optional(),
   pool: z.string().optional(),
-  /** Storage, or map `a:b,c:d`, on the target node. */
+  /** Storage on the target node, or a mapping such as `a:b,c:d`. */
   migrateStorage: z.string().optional(),
   /** KiB/s, for the clone and for the migration. */
   bandwidthLimit: z.int().positive().optional(),
-  /** CD drives of the copy to be emptied before it moves. */
+  /** CD drives to eject before the migration. */
   detach: z.array(z.string()).default([]),
-  /** Keys of the copy's config to set and to take out before it moves. Its protection is always taken off. */
+  /** Configuration options to set and remove before the migration. Protection is always removed. */
   set: z.record(z.string(), z.string()).default({}),
   remove: z.array(z.string()).default([]),
   /** Text above the marker in the description. */
   note: z.string().optional(),
-  /** Convert to a template in the end. */
+  /** Whether to convert the guest to a template. */
   convert: z.boolean().default(true),
-  /** Snapshot to make once it is in place, for example to reset to. */
+  /** Name of a snapshot to take once the guest is on its target node. */
   snapshot: z.string().optional(),
-  /** Start it in the end. */
+  /** Whether to start the finished guest. */
   start: z.boolean().default(false),
-  /** The range new ids are taken from; without it `nextid` decides. */
+  /** VMID range to allocate from. By default, allocation starts at Proxmox's `nextid`. */
   vmids: z.object({ first: vmidSchema, last: vmidSchema }).optional(),
-  /** Storages the copy reads and writes, for the limits: `node/name`, or `name` where shared. */
+  /** Keys of the storages that the copy reads and writes (see `getStorageKey`), for concurrency limits. */
   storages: z.array(z.string()).default([]),
   /** Tokens of steps of the same run that must be DONE before this one begins. */
   after: z.array(z.string()).default([]),
-  /** Where the copy leaves its cluster: what its storages and bridges are called there (`a:b,c:d`). */
+  /** Options of a cross-cluster transfer. Storage and bridge mappings have the form `a:b,c:d`. */
   crossing: z
     .object({
       storage: z.string(),
       bridge: z.string().optional(),
-      /** What it was planned from, as a fingerprint: refused once, it is not sent again until this is another. */
+      /** Fingerprint of the planning inputs. A rejected transfer is not repeated until it changes. */
       basis: z.string(),
-      /** So many copies go there at a time. */
-      atOnce: z.int().positive().default(2),
+      /** Maximum number of concurrent transfers to the target cluster. */
+      concurrency: z.int().positive().default(2),
     })
     .optional(),
-  /** Token of the step whose guest is the source: its vmid and node are filled in when it is DONE. */
+  /** Token of the step that creates the source guest. */
   sourceStep: z.string().optional(),
 });
 
-/** How a guest is removed. Only guests with our own marker are, and originals that their family gives up. */
+/** Options for removing a managed guest or a retired original. */
 export const removeOptionsSchema = z.object({
-  /** Stop it first when it runs; otherwise a running guest is a failure. */
+  /** Whether to stop a running guest instead of failing. */
   stop: z.boolean().default(false),
-  /** The marker must name this class. */
+  /** The class that the lineage marker must refer to. */
   classId: z.int().optional(),
-  /** The marker must have this token: it is the very copy that was meant. */
+  /** The token that the lineage marker must contain. Guards against VMID reuse. */
   made: z.string().optional(),
-  /** It was never finished: a protection that it has is its source's, and is taken off. */
+  /**
+   * Whether the guest is incomplete. Its protection flag is then inherited from the source and is cleared.
+   */
   halfMade: z.boolean().default(false),
-  /** It is an original: it must still be the very one that was given up. */
+  /** The identity that an original must still have. */
   original: z
     .object({ name: z.string(), generation: z.string(), family: z.string(), version: z.string() })
     .optional(),
@@ -76,10 +78,10 @@ export type CloneOptionsInput = z.input<typeof cloneOptionsSchema>;
 export type RemoveOptions = z.output<typeof removeOptionsSchema>;
 export type RemoveOptionsInput = z.input<typeof removeOptionsSchema>;
 
-/** An original as it was when it was settled that it goes. */
+/** The identity of an original at the time its removal was scheduled. */
 export interface RetiredOriginal {
   readonly name: string;
-  /** As `fingerprintGeneration` tells it: uuid, time of creation and disks. */
+  /** The result of `fingerprintGeneration`, derived from the UUID, creation time and disks. */
   readonly generation: string;
   readonly family: string;
   readonly version: string;
@@ -88,36 +90,38 @@ export interface RetiredOriginal {
 const cloneStateSchema = z.object({
   ...rollbackStateSchema.shape,
   recipe: cloneOptionsSchema,
-  /** The copy's configuration was made its own: what it inherited and was not to is taken off. */
+  /** Whether PREPARING has removed the inherited options. */
   prepared: z.boolean().default(false),
-  /** Fingerprint of the guest that the step's own task made under its id: by it a guest that lost its marker is known. */
+  /** Fingerprint of the guest that this step created. Identifies the guest if its marker is lost. */
   made: z.string().optional(),
-  /** Ids that turned out not to be usable. */
+  /** VMIDs that proved unusable. */
   avoid: z.array(z.int()).default([]),
-  /** What an administrator has to know although the step went on. */
+  /** Warnings to report when the step finishes. */
   advice: z.string().optional(),
 });
 
 const removeStateSchema = z.object({
   recipe: removeOptionsSchema,
-  /** What an administrator has to know of what stays. */
+  /** Warnings about volumes left behind. */
   advice: z.string().optional(),
 });
 
 export type CloneState = z.output<typeof cloneStateSchema>;
 export type RemoveState = z.output<typeof removeStateSchema>;
 
-/** What a step that makes a guest keeps as JSON. @throws ZodError when the stored text is damaged. */
+/** Parses a clone step's `parameters`. @throws {ZodError} If the stored state is invalid. */
 export function readCloneState(step: Pick<StepRow, 'parameters'>): CloneState {
   return cloneStateSchema.parse(JSON.parse(step.parameters));
 }
 
-/** Code of what made a copy fail, also where what was made of it could then not be removed: that is the step's own. */
+/**
+ * Returns the code of the error that made a copy fail, even if its rollback then failed with another code.
+ */
 export function readFailureCode(step: Pick<StepRow, 'parameters' | 'errorCode'>): string | null {
   return readCloneState(step).because?.errorCode ?? step.errorCode;
 }
 
-/** What a step that removes a guest keeps as JSON. @throws ZodError when the stored text is damaged. */
+/** Parses a removal step's `parameters`. @throws {ZodError} If the stored state is invalid. */
 export function readRemoveState(step: Pick<StepRow, 'parameters'>): RemoveState {
   return removeStateSchema.parse(JSON.parse(step.parameters));
 }
@@ -134,12 +138,12 @@ export function formatRemoveState(state: RemoveState): string {
   return JSON.stringify(state);
 }
 
-/** The text stored for a new step. */
+/** Serializes the `parameters` of a new step. */
 export function formatInitialState(recipe: CloneOptions | RemoveOptions): string {
   return JSON.stringify({ recipe });
 }
 
-/** The phase after one in which a guest was brought to its node, or made a template: only what there is to do. Pure. */
+/** Returns the next phase, skipping those that the options do not require. */
 export function nextPhase(
   after: 'MIGRATING' | 'CONVERTING',
   { convert, snapshot, start }: Pick<CloneOptions, 'convert' | 'snapshot' | 'start'>,
@@ -148,11 +152,11 @@ export function nextPhase(
   return snapshot !== undefined || start ? 'STARTING' : 'REGISTERING';
 }
 
-/** The id the step has claimed; a step without one never gets this far. */
+/** Returns the step's VMID. @throws {StepFailure} `INTERNAL` if the step has not claimed one. */
 export function requireVmid({ id, vmid }: Pick<StepRow, 'id' | 'vmid'>): number {
   if (vmid !== null) return vmid;
   throw new StepFailure('leave', {
     code: 'INTERNAL',
-    message: `Step ${id} has no vmid in a phase that needs one.`,
+    message: `Step ${id} has no VMID in a phase that requires one.`,
   });
 }

@@ -16,12 +16,12 @@ import { waitForTask, type TaskProgress, type TaskResult } from '../proxmox/task
 import { parseUpid } from '../proxmox/tasks/upid.ts';
 import { countDone, createCopySum, createRateMeter } from './copy-progress.ts';
 
-/** Waits for the step's task to its end, keeping the row's progress up to date. The result may be `unknown`. */
+/** Waits for a Proxmox task to finish and records its progress on the step. The outcome may be `unknown`. */
 export async function awaitTask(context: StepContext, step: StepRow, upid: string): Promise<TaskResult> {
   const { client, progress, signal } = context;
   const onProgress = createListener(context, step);
   const onUnreachable = (reason: string) =>
-    context.logger.warn({ stepId: step.id, upid }, `the node of the task does not answer: ${reason}`);
+    context.logger.warn({ stepId: step.id, upid }, `Cannot poll the task because its node is unreachable: ${reason}`);
   try {
     return await context.tracing.withSpan({ name: 'task', about: { upid, vmid: step.vmid } }, () =>
       waitForTask(client, { upid, signal, onProgress, onUnreachable }),
@@ -31,20 +31,20 @@ export async function awaitTask(context: StepContext, step: StepRow, upid: strin
   }
 }
 
-/** Turns what the log says about one disk into what is done of the guest, and how fast. */
-function createListener({ progress, clock }: StepContext, step: StepRow): (seen: TaskProgress) => void {
+/** Converts per-disk progress from the task log to the step's total progress and transfer rate. */
+function createListener({ progress, clock }: StepContext, step: StepRow): (disk: TaskProgress) => void {
   const sum = createCopySum();
-  const pace = createRateMeter();
-  return (seen) => {
+  const rateMeter = createRateMeter();
+  return (disk) => {
     if (step.bytesTotal === 0n) return;
     const now = clock.now();
-    const bytesDone = countDone(step, sum.add(seen));
-    const bytesPerSecond = pace.sample(bytesDone, now) ?? null;
+    const bytesDone = countDone(step, sum.add(disk));
+    const bytesPerSecond = rateMeter.sample(bytesDone, now) ?? null;
     progress.record(step, { bytesDone, bytesPerSecond, progressAt: new Date(now) });
   };
 }
 
-/** What people call the work of a task, by the end of its type: `qmclone` and `vzclone` are clones. */
+/** Display names by task type suffix. For example, `clone` matches `qmclone` and `vzclone`. */
 const taskNames: readonly (readonly [string, string])[] = [
   ['clone', 'clone'],
   ['migrate', 'migration'],
@@ -55,14 +55,14 @@ const taskNames: readonly (readonly [string, string])[] = [
   ['stop', 'stop'],
 ];
 
-/** Longer reasons are cut in the sentence; the detail has them whole. */
+/** Longer reasons are truncated in the message. The detail keeps the full text. */
 const maxReasonLength = 300;
 
-/** The failure of a task that has ended, or whose end is not known: the line that tells it, and all that it said. */
+/** Describes a task that failed or has an unknown outcome, with the end of its log as the detail. */
 export function describeTaskFailure(result: TaskResult): FailureReason<ProxmoxErrorCode> {
   const { upid, outcome, exitStatus, logTail, failure } = result;
   const reason = truncate(findFailureReason(exitStatus, logTail));
-  const how = outcome === 'unknown' ? 'ended nobody knows how' : 'failed';
+  const how = outcome === 'unknown' ? 'ended with an unknown outcome' : 'failed';
   return {
     code: failure?.code ?? 'TASK_UNEXPECTED',
     message: `The ${nameTask(upid)} ${how}: ${reason}`,
@@ -71,35 +71,39 @@ export function describeTaskFailure(result: TaskResult): FailureReason<ProxmoxEr
 }
 
 /**
- * A task has ended and what it was to bring about is not there. One that failed says why; one that ended well and had no
- * effect is a failure all the same: it counts, and the pauses grow.
- * @throws StepFailure always; `otherwise` where a pause does not heal it.
+ * Fails the phase after a task finished without the expected effect. A successful task also counts as a
+ * failed attempt, so that the backoff grows.
+ *
+ * @throws {StepFailure} Always. The action is `retry`, or `otherwise` if the error is permanent.
  */
 export function failWithoutEffect(
   result: TaskResult,
   { missing, otherwise = 'give-up' }: { missing: string; otherwise?: FailureAction },
 ): never {
   if (isSuccess(result)) {
-    const message = `The ${nameTask(result.upid)} ended well, but had no effect: ${missing}`;
+    const message = `The ${nameTask(result.upid)} reported success but had no effect: ${missing}`;
     throw new StepFailure('retry', { code: 'NO_EFFECT', message, detail: describeEnd(result) });
   }
   const reason = describeTaskFailure(result);
   throw new StepFailure(isRetryableTask(result) ? 'retry' : otherwise, reason);
 }
 
-/** Whether the same task may end well after a pause. */
+/** Returns whether repeating the task later may succeed. */
 export function isRetryableTask({ failure }: TaskResult): boolean {
   return failure === undefined || isTransient(failure);
 }
 
-/** `clone on pve1`. */
+/** Returns a label such as `clone on pve1`. */
 function nameTask(upid: string): string {
   const { type, node } = parseUpid(upid);
   const name = taskNames.find(([end]) => type.endsWith(end))?.[1] ?? `task ${type}`;
   return `${name} on ${node}`;
 }
 
-/** Control characters of a cluster's texts reach no terminal. */
+/**
+ * Formats the exit status and log. Strips control characters, because the text is untrusted and may reach a
+ * terminal.
+ */
 function describeEnd({ upid, exitStatus, logTail }: TaskResult): string {
   const lines = [`${upid} ended with: ${exitStatus}`, ...logTail];
   return lines.map((line) => line.replaceAll(/\p{Cc}+/gu, ' ').trimEnd()).join('\n');
@@ -109,21 +113,21 @@ function truncate(reason: string): string {
   return reason.length > maxReasonLength ? `${reason.slice(0, maxReasonLength)}…` : reason;
 }
 
-/** Whether the task did what it was asked to, as far as its end tells. */
+/** Returns whether the task reported success, with or without warnings. */
 export function isSuccess({ outcome }: Pick<TaskResult, 'outcome'>): boolean {
   return outcome === 'ok' || outcome === 'warnings';
 }
 
 export interface TaskSearch {
   node: string;
-  /** Proxmox's word, for instance `qmclone`. */
+  /** The Proxmox task type, such as `qmclone`. */
   type: string;
-  /** The guest in the task's id: of a clone its source. */
+  /** The VMID in the task's UPID. For a clone, this is the source. */
   vmid: number;
   signal?: AbortSignal;
 }
 
-/** Tasks of this type and guest that run on the node now. */
+/** Lists a node's running tasks for one task type and VMID. */
 export async function findRunningTasks(client: ProxmoxClient, search: TaskSearch): Promise<TaskRow[]> {
   const { node, type, vmid, signal } = search;
   const tasks = await listNodeTasks(client, node, { source: 'active', typefilter: type, vmid, signal });
@@ -132,19 +136,17 @@ export async function findRunningTasks(client: ProxmoxClient, search: TaskSearch
 
 const destroyTypes: ReadonlySet<string> = new Set(['qmdestroy', 'vzdestroy']);
 
-/** What was done with a guest on its node and ended well, as far as the node remembers. */
+/** The times of a guest's successful starts and template conversions, in epoch seconds and unsorted. */
 export interface TaskHistory {
-  /** Seconds since the epoch, in any order. */
   starts: readonly number[];
-  /** The same of conversions to a template. */
   conversions: readonly number[];
 }
 
 /**
- * Tasks of guests that had the id before do not count.
+ * Reads a guest's task history from its node, ignoring deleted guests that had the same VMID.
  *
- * @param search.since seconds since the epoch; default: as far back as the node remembers.
- * @throws ProxmoxError when the node does not answer.
+ * @param search.since - Epoch seconds. Defaults to all history that the node retains.
+ * @throws {ProxmoxError} If the node is unreachable.
  */
 export async function readTaskHistory(
   client: ProxmoxClient,
@@ -168,20 +170,22 @@ function hasSucceeded({ exitStatus }: TaskRow): boolean {
 
 export const cloneTypes: readonly string[] = ['qmclone', 'vzclone'];
 
-/** How far the nodes' clocks may be from ours. */
+/** Tolerated clock difference between this server and the nodes. */
 const clockSkewSeconds = 300;
 
-/** The guest whose bytes the step copies; clone tasks bear its id. */
-export function cloneSourceVmid(step: Pick<StepRow, 'copyVmid' | 'sourceVmid'>): number {
-  return step.copyVmid ?? step.sourceVmid;
+/** Returns the VMID of the guest that the step clones, which also appears in the clone task's UPID. */
+export function cloneSourceVmid(step: Pick<StepRow, 'cloneSourceVmid' | 'sourceVmid'>): number {
+  return step.cloneSourceVmid ?? step.sourceVmid;
 }
 
-/** Nodes on which the step's clone task may run. */
-export function cloneSourceNodes(step: Pick<StepRow, 'copyNode' | 'sourceNode'>): string[] {
-  return [...new Set([step.copyNode, step.sourceNode].filter((node) => node !== null))];
+/** Lists the nodes on which the step's clone task may run. */
+export function cloneSourceNodes(step: Pick<StepRow, 'cloneSourceNode' | 'sourceNode'>): string[] {
+  return [...new Set([step.cloneSourceNode, step.sourceNode].filter((node) => node !== null))];
 }
 
-/** Whether a clone of the step's source runs, which may be the one to its id. */
+/**
+ * Returns whether any task is cloning the step's source. The task list does not show a clone's target VMID.
+ */
 export async function isCloning({ client, signal }: StepContext, step: StepRow): Promise<boolean> {
   const vmid = cloneSourceVmid(step);
   const searches = cloneSourceNodes(step).flatMap((node) =>
@@ -191,12 +195,15 @@ export async function isCloning({ client, signal }: StepContext, step: StepRow):
   return found.flat().length > 0;
 }
 
-/** From when on tasks may concern what the step makes: seconds since the epoch. */
+/** Returns the earliest possible start time of the step's tasks, in epoch seconds. */
 export function earliestTask({ startedAt }: Pick<StepRow, 'startedAt'>): number {
   return Math.max(0, Math.floor((startedAt?.getTime() ?? 0) / 1000) - clockSkewSeconds);
 }
 
-/** Whether any clone of the step's source was begun since the step was: then a stub under its id may be ours. */
+/**
+ * Returns whether a clone of the source has started since the step did. If so, a stub at its VMID may belong
+ * to the step.
+ */
 export async function hasCloned({ client, signal }: StepContext, step: StepRow): Promise<boolean> {
   const since = earliestTask(step);
   const vmid = cloneSourceVmid(step);

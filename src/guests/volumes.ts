@@ -4,16 +4,16 @@ import { isProxmoxError } from '../proxmox/errors.ts';
 import { inspectVmid, type PresentGuest, type GuestInspection } from './inspection.ts';
 import { readCloneState, requireVmid } from './step-state.ts';
 
-/** A volume with the step's vmid that no line of a configuration names. */
+/** A volume that is named after a VMID but not referenced by a guest configuration. */
 export interface UnreferencedVolume {
   node: string;
   volume: string;
 }
 
 /**
- * Volumes that a killed worker or a broken migration left behind. Proxmox has forgotten them and an API user may not
- * tell whose they are on storage that clusters share, so they are reported and never removed. Where rights to
- * list them are missing, none are reported.
+ * Finds volumes left by a killed Proxmox worker or a failed migration. They are only reported, never deleted,
+ * because on shared storage they may belong to another cluster. Returns an empty list if the account cannot
+ * list volumes.
  */
 export async function findUnreferencedVolumes(
   context: StepContext,
@@ -22,8 +22,8 @@ export async function findUnreferencedVolumes(
   const vmid = requireVmid(step);
   return emptyIfForbidden(async () => {
     const volumes = await listVolumes(context, step, vmid);
-    const sight = await inspectVmid(context.client, vmid, context.signal);
-    return volumes.filter((volume) => !isUsed(volume, sight));
+    const inspection = await inspectVmid(context.client, vmid, context.signal);
+    return volumes.filter((volume) => !isUsed(volume, inspection));
   });
 }
 
@@ -37,8 +37,8 @@ async function emptyIfForbidden(find: () => Promise<UnreferencedVolume[]>): Prom
 }
 
 /**
- * Volumes under an id that no guest has: a clone to it could be refused because their names are taken. Where they cannot
- * be listed now, that will show.
+ * Finds volumes named after a free VMID, which could make a clone to that VMID fail. Ignores listing errors,
+ * because the clone itself reports any conflict.
  */
 export async function findConflictingVolumes(
   context: StepContext,
@@ -54,36 +54,36 @@ export async function findConflictingVolumes(
 }
 
 /**
- * Volumes that stay when a half-made guest is removed: a clone that broke off names its disks in its configuration only at
- * its end. They are looked for on the storages that it does name.
+ * Finds the volumes that deleting an incomplete guest would leave behind, because an interrupted clone has
+ * not added them to its configuration. Searches only the storages that the configuration references.
  */
 export async function findLeftoverVolumes(
   { client, signal }: Pick<StepContext, 'client' | 'signal'>,
   { address: { node, vmid }, config: { disks } }: PresentGuest,
 ): Promise<UnreferencedVolume[]> {
   const storages = new Set(disks.flatMap(({ storage }) => storage ?? []));
-  const named = new Set(disks.map(({ volume }) => volume));
+  const referenced = new Set(disks.map(({ volume }) => volume));
   return emptyIfForbidden(async () => {
     const lists = await Promise.all(
       [...storages].map((storage) => listStorageContent(client, { node, storage }, { vmid, signal })),
     );
-    const left = lists.flat().filter((one) => one.vmid === vmid && !named.has(one.volume));
-    return left.map(({ volume }) => ({ node, volume }));
+    const leftovers = lists.flat().filter((entry) => entry.vmid === vmid && !referenced.has(entry.volume));
+    return leftovers.map(({ volume }) => ({ node, volume }));
   });
 }
 
-/** The step's state with a sentence for the administrator, besides what it had to say before. */
+/** Returns the state with cleanup instructions for the volumes appended to `advice`. */
 export function addVolumeAdvice<State extends { advice?: string }>(
   state: State,
-  loose: readonly UnreferencedVolume[],
+  volumes: readonly UnreferencedVolume[],
 ): State {
-  if (loose.length === 0) return state;
-  const commands = loose.map(({ node, volume }) => `run "pvesm free ${volume}" on ${node}`);
-  const text = `Proxmox left volumes behind that belong to no guest of this cluster: ${commands.join(', ')}.`;
+  if (volumes.length === 0) return state;
+  const commands = volumes.map(({ node, volume }) => `run "pvesm free ${volume}" on ${node}`);
+  const text = `Proxmox left behind volumes that no guest in this cluster uses. To delete them, ${commands.join(', ')}.`;
   return { ...state, advice: addAdvice(state.advice, text) };
 }
 
-/** What an administrator is told once a step is over, with a text more; none twice. */
+/** Appends text to a step's advice unless it is already included. */
 export function addAdvice(advice: string | undefined, text: string): string {
   if (advice === undefined) return text;
   return advice.includes(text) ? advice : `${advice} ${text}`;
@@ -95,35 +95,35 @@ interface StorageLocation {
   shared: boolean;
 }
 
-/** Volumes of an id on the storages that the step reads and writes. */
+/** Lists a VMID's volumes on the storages that the step reads and writes. */
 async function listVolumes(
   { client, signal }: StepContext,
   step: StepRow,
   vmid: number,
 ): Promise<(UnreferencedVolume & { shared: boolean })[]> {
   const content = step.guestKind === 'LXC' ? 'rootdir' : 'images';
-  const places = readCloneState(step).recipe.storages.map((key) => parseStorageKey(key, step));
+  const locations = readCloneState(step).recipe.storages.map((key) => parseStorageKey(key, step));
   const lists = await Promise.all(
-    places.map(async ({ node, storage, shared }) => {
+    locations.map(async ({ node, storage, shared }) => {
       const volumes = await listStorageContent(client, { node, storage }, { content, vmid, signal });
-      return volumes.filter((one) => one.vmid === vmid).map(({ volume }) => ({ node, volume, shared }));
+      return volumes.filter((entry) => entry.vmid === vmid).map(({ volume }) => ({ node, volume, shared }));
     }),
   );
   return lists.flat();
 }
 
-/** `node/name`, or `name` alone where the storage is shared. */
-function parseStorageKey(key: string, { copyNode, sourceNode, targetNode }: StepRow): StorageLocation {
+/** Parses a key created by `getStorageKey`. */
+function parseStorageKey(key: string, { cloneSourceNode, sourceNode, targetNode }: StepRow): StorageLocation {
   const [first = key, second] = key.split('/');
   if (second !== undefined) return { node: first, storage: second, shared: false };
-  return { node: copyNode ?? sourceNode ?? targetNode, storage: first, shared: true };
+  return { node: cloneSourceNode ?? sourceNode ?? targetNode, storage: first, shared: true };
 }
 
-/** A migrated volume may keep its name: on another node the same words mean another volume. */
+/** Also compares nodes, because a migrated volume may have the same ID as its leftover on the source node. */
 function isUsed(
   { node, volume, shared }: UnreferencedVolume & { shared: boolean },
-  sight: GuestInspection,
+  inspection: GuestInspection,
 ): boolean {
-  if (sight.state !== 'present' || (!shared && sight.address.node !== node)) return false;
-  return Object.values(sight.config.options).some((value) => value.includes(volume));
+  if (inspection.state !== 'present' || (!shared && inspection.address.node !== node)) return false;
+  return Object.values(inspection.config.options).some((value) => value.includes(volume));
 }

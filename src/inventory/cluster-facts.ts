@@ -9,35 +9,34 @@ import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
 import type { ObservedStorage } from './observation.ts';
 
 /**
- * What a cluster says of itself beyond its lists. Whatever is missing here was not asked for or not answered: it is not
- * known, and nothing follows from it.
+ * Cluster data that the resource lists do not include. A missing entry was not requested or could not be
+ * read, so it must be treated as unknown.
  */
 export interface ClusterFacts {
-  /** Bridges and networks by node. */
+  /** Bridge and SDN network names by node. */
   bridges: ReadonlyMap<string, ReadonlySet<string>>;
-  /** Volume ids of files by `node/storage`. */
+  /** Volume IDs of snippet files by `node/storage`. */
   files: ReadonlyMap<string, ReadonlySet<string>>;
-  /** Storages that do not exist, for certain. */
+  /** Storages that are confirmed not to exist. */
   missingStorages: ReadonlySet<string>;
-  /** Nodes that have something under a mapped name such as `pci/gpu`. */
+  /** Nodes that provide each resource mapping, such as `pci/gpu`. */
   mappings: ReadonlyMap<string, ReadonlySet<string>>;
-  /** Our privileges by path. */
+  /** The account's privileges by ACL path. */
   privileges: ReadonlyMap<string, ReadonlySet<string>>;
-  /** All that we may do; undefined when it could not be read. */
+  /** All permissions of the account; undefined if they could not be read. */
   permissions?: Permissions;
-  /** We log in as root@pam itself. */
+  /** True if the client logs in as root@pam with a password. */
   isRoot: boolean;
-  /** Nodes in maintenance. */
+  /** Nodes in HA maintenance mode. */
   maintenance: ReadonlySet<string>;
 }
 
-/** What a guest's configuration says of the node that it is to run on. */
+/** The host resources and disks that a guest's configuration references. */
 export interface GuestRequirements {
   needs: HostRequirements;
   disks: readonly Pick<Disk, 'drive' | 'storage' | 'volume' | 'cdrom' | 'hostDrive'>[];
 }
 
-/** Nothing is known. */
 export const unknownFacts: ClusterFacts = {
   bridges: new Map(),
   files: new Map(),
@@ -50,28 +49,30 @@ export const unknownFacts: ClusterFacts = {
 
 export interface FactsRequest {
   client: ProxmoxClient;
-  /** Guests that something is to be made of. */
+  /** The guests to clone. */
   guests: readonly GuestRequirements[];
-  /** Nodes that it is to be made on, or to come from. */
+  /** Source and target nodes. */
   nodes: readonly string[];
   storages: readonly ObservedStorage[];
   signal?: AbortSignal;
 }
 
-/** Asks for what these guests need to know of these nodes, and no more. What is not answered stays unknown. */
+/**
+ * Fetches only the facts needed to place the guests on the nodes. A failed request leaves its fact unknown.
+ */
 export async function readClusterFacts(request: FactsRequest): Promise<ClusterFacts> {
   const { client } = request;
-  const ask = createOptionalRequest(request);
-  const questions = listFactQueries(request);
+  const tryRequest = createOptionalRequest(request);
+  const queries = listFactQueries(request);
   const [bridges, files, missingStorages, mappings, privileges, permissions, maintenance] = await Promise.all(
     [
-      collect(questions.bridges, (node) => ask((options) => listBridges(client, node, options))),
-      collect(questions.files, (key) => ask((options) => listFiles(client, key, options))),
-      findMissingStorages(request, questions),
-      readMappings(request, questions),
-      collect(questions.paths, (path) => ask((options) => readPrivileges(client, path, options))),
-      ask((options) => getPermissions(client, options)),
-      ask((options) => listNodesInMaintenance(client, options)),
+      collect(queries.bridges, (node) => tryRequest((options) => listBridges(client, node, options))),
+      collect(queries.files, (key) => tryRequest((options) => listFiles(client, key, options))),
+      findMissingStorages(request, queries),
+      readMappings(request, queries),
+      collect(queries.paths, (path) => tryRequest((options) => readPrivileges(client, path, options))),
+      tryRequest((options) => getPermissions(client, options)),
+      tryRequest((options) => listNodesInMaintenance(client, options)),
     ],
   );
   return {
@@ -87,11 +88,11 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
 }
 
 type RequestOptions = { signal?: AbortSignal };
-type OptionalRequest = <Answer>(
-  call: (options: RequestOptions) => Promise<Answer>,
-) => Promise<Answer | undefined>;
+type OptionalRequest = <Value>(
+  call: (options: RequestOptions) => Promise<Value>,
+) => Promise<Value | undefined>;
 
-/** A question that is refused, or not answered, stays open. */
+/** Returns a request wrapper that resolves to undefined on a Proxmox error. */
 function createOptionalRequest({ signal }: Pick<FactsRequest, 'signal'>): OptionalRequest {
   return async (call) => {
     try {
@@ -106,16 +107,16 @@ function createOptionalRequest({ signal }: Pick<FactsRequest, 'signal'>): Option
 
 async function collect(
   keys: readonly string[],
-  ask: (key: string) => Promise<readonly string[] | undefined>,
+  tryRequest: (key: string) => Promise<readonly string[] | undefined>,
 ): Promise<Map<string, ReadonlySet<string>>> {
-  const answers = await Promise.all(keys.map(async (key) => [key, await ask(key)] as const));
-  return new Map(answers.flatMap(([key, names]) => (names ? [[key, new Set(names)] as const] : [])));
+  const results = await Promise.all(keys.map(async (key) => [key, await tryRequest(key)] as const));
+  return new Map(results.flatMap(([key, names]) => (names ? [[key, new Set(names)] as const] : [])));
 }
 
 async function listFiles(client: ProxmoxClient, key: string, options: RequestOptions): Promise<string[]> {
   const slash = key.indexOf('/');
-  const place = { node: key.slice(0, slash), storage: key.slice(slash + 1) };
-  const volumes = await listStorageContent(client, place, { content: 'snippets', ...options });
+  const location = { node: key.slice(0, slash), storage: key.slice(slash + 1) };
+  const volumes = await listStorageContent(client, location, { content: 'snippets', ...options });
   return volumes.map(({ volume }) => volume);
 }
 
@@ -124,63 +125,63 @@ async function readPrivileges(
   path: string,
   options: RequestOptions,
 ): Promise<string[]> {
-  const held = await getPermissions(client, { path, ...options });
-  return Object.keys(held[path] ?? {});
+  const permissions = await getPermissions(client, { path, ...options });
+  return Object.keys(permissions[path] ?? {});
 }
 
-/** A storage is gone when it is in no list, although we may see it. */
+/** Finds storages that are not listed even though the account is allowed to audit them. */
 async function findMissingStorages(
   request: FactsRequest,
   { storages }: FactQueries,
 ): Promise<ReadonlySet<string>> {
   if (storages.length === 0) return new Set();
   const { client } = request;
-  const ask = createOptionalRequest(request);
-  const defined = await ask((options) => listStorageDefinitions(client, options));
-  const known = new Set(defined?.map(({ storage }) => storage));
-  const suspects = defined === undefined ? [] : storages.filter((name) => !known.has(name));
-  const privileges = await collect(suspects, (name) =>
-    ask((options) => readPrivileges(client, `/storage/${name}`, options)),
+  const tryRequest = createOptionalRequest(request);
+  const defined = await tryRequest((options) => listStorageDefinitions(client, options));
+  const definedNames = new Set(defined?.map(({ storage }) => storage));
+  const candidates = defined === undefined ? [] : storages.filter((name) => !definedNames.has(name));
+  const privileges = await collect(candidates, (name) =>
+    tryRequest((options) => readPrivileges(client, `/storage/${name}`, options)),
   );
-  return new Set(suspects.filter((name) => privileges.get(name)?.has('Datastore.Audit')));
+  return new Set(candidates.filter((name) => privileges.get(name)?.has('Datastore.Audit')));
 }
 
 async function readMappings(
   request: FactsRequest,
   { mappings }: FactQueries,
 ): Promise<Map<string, ReadonlySet<string>>> {
-  const ask = createOptionalRequest(request);
+  const tryRequest = createOptionalRequest(request);
   const types = [...new Set(mappings.map((name) => name.slice(0, name.indexOf('/'))))];
   const lists = await Promise.all(
     types.map(async (type) => {
-      const found = await ask((options) => listMappings(request.client, type, options));
+      const found = await tryRequest((options) => listMappings(request.client, type, options));
       return found?.map(({ id, nodes }) => [`${type}/${id}`, new Set(nodes)] as const) ?? [];
     }),
   );
   return new Map(lists.flat());
 }
 
-/** What is to be asked of a cluster, each thing once, sorted. */
+/** The facts to fetch. Each list is sorted and free of duplicates. */
 export interface FactQueries {
-  /** Nodes whose bridges matter. */
+  /** Nodes whose bridges are needed. */
   bridges: string[];
-  /** `node/storage` whose files matter. */
+  /** `node/storage` keys whose files are needed. */
   files: string[];
-  /** Storages that no node has, as far as was seen. */
+  /** Referenced storages that the scan found on no node. */
   storages: string[];
-  /** `pci/gpu`. */
+  /** Resource mappings, such as `pci/gpu`. */
   mappings: string[];
-  /** Paths of rights. */
+  /** ACL paths. */
   paths: string[];
 }
 
-/** What these guests need to know of these nodes. Pure. */
+/** Determines which facts are needed to place the guests on the nodes. */
 export function listFactQueries({ guests, nodes, storages }: Omit<FactsRequest, 'client'>): FactQueries {
   const needs = guests.map((guest) => guest.needs);
   const mappings = needs.flatMap(({ devices }) => devices.flatMap(({ mapping }) => mapping ?? []));
-  const files = needs.flatMap((one) => one.files.map(({ storage }) => storage));
+  const files = needs.flatMap((requirements) => requirements.files.map(({ storage }) => storage));
   const seen = new Set(storages.map(({ name }) => name));
-  const named = guests.flatMap(({ disks }) =>
+  const isoStorages = guests.flatMap(({ disks }) =>
     disks.flatMap(({ cdrom, storage }) => (cdrom && storage !== undefined ? [storage] : [])),
   );
   return {
@@ -190,7 +191,7 @@ export function listFactQueries({ guests, nodes, storages }: Omit<FactsRequest, 
         .filter(({ node, name, active }) => active && files.includes(name) && nodes.includes(node))
         .map(({ node, name }) => `${node}/${name}`),
     ),
-    storages: unique([...files, ...named].filter((name) => !seen.has(name))),
+    storages: unique([...files, ...isoStorages].filter((name) => !seen.has(name))),
     mappings: unique(mappings),
     paths: unique(guests.flatMap(listClonePrivileges).map(({ path }) => path)),
   };
@@ -200,16 +201,18 @@ function unique(values: readonly string[]): string[] {
   return [...new Set(values)].sort();
 }
 
-/** A privilege that a clone needs because of one line of the configuration. */
+/** A privilege required for cloning because of one configuration option. */
 export interface ClonePrivilege {
   key: string;
   path: string;
   privilege: string;
-  /** What the line says of the guest. */
+  /** The resource that requires the privilege, for use in messages. */
   description: string;
 }
 
-/** Rights that cloning this guest needs beyond those that every clone needs; root's own login needs none. */
+/**
+ * Lists the extra privileges required to clone this guest. They do not apply to a root@pam password login.
+ */
 export function listClonePrivileges({ needs, disks }: GuestRequirements): ClonePrivilege[] {
   const devices = needs.devices.flatMap(({ key, mapping }) =>
     mapping === undefined

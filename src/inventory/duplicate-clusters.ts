@@ -14,46 +14,46 @@ interface ClusterEndpoint {
   readonly port: number;
 }
 
-/** An entry of the clusters file, and where its cluster answers. */
+/** A configured cluster and its endpoints. */
 export interface GuardedCluster extends ClusterEndpoint {
   readonly id: string;
   readonly alternatives?: readonly ClusterEndpoint[];
-  /** Never taken for the same cluster as another entry. */
-  readonly separate?: boolean;
+  /** Exempts the cluster from duplicate detection. */
+  readonly skipDuplicateCheck?: boolean;
 }
 
 export interface DuplicateClusterGuardOptions {
-  /** In the order of the clusters file: of several that lead to one cluster the first one is worked with. */
+  /** In configuration order. If several entries point to the same cluster, the first is used. */
   readonly entries: readonly GuardedCluster[];
-  /** By cluster id; they are asked who they are. */
+  /** Clients for identity lookups, by cluster ID. */
   readonly clients: ReadonlyMap<string, ProxmoxClient>;
   readonly identityStore: ClusterIdentityStore;
   readonly clock: Clock;
 }
 
-/** A cluster is asked again who it is after so long, milliseconds: an address may lead elsewhere by then. */
+/** Identities expire because an address may later point to a different cluster. */
 const identityMaxAgeMs = 3_600_000;
-/** It is compared again with the others after so long, milliseconds: one of them may have been away. */
+/** Comparisons expire because another cluster may have been unreachable at the time. */
 const comparisonMaxAgeMs = 60_000;
-/** Nobody waits longer for others to tell who they are, milliseconds. */
+/** Maximum wait for another cluster's identity. */
 const identifyTimeoutMs = 15_000;
 
-/** Failures that every other call would meet as well. */
+/** Errors that would also fail every other request. */
 const connectionErrorCodes = ['UNREACHABLE', 'TLS_UNTRUSTED', 'UNAUTHENTICATED'] as const;
 
-/** Keeps one cluster under two entries of the clusters file from being worked on twice. */
+/** Prevents a cluster that is configured twice from being managed twice. */
 export class DuplicateClusterGuard {
   readonly #options: DuplicateClusterGuardOptions;
   readonly #closing = new AbortController();
   readonly #identities: ResultCache<string | undefined>;
   readonly #duplicates: ResultCache<GuardedCluster | undefined>;
-  /** What was waited for once, or is: clusters that nobody knew when this process began. */
+  /** One-time lookups of clusters that had no stored identity at startup. */
   readonly #initialLookups: ResultCache<void>;
   readonly #unidentified: ResultCache<ReadonlySet<string>>;
 
   constructor(options: DuplicateClusterGuardOptions) {
     const { clock } = options;
-    this.#options = { ...options, entries: options.entries.filter(({ separate }) => !separate) };
+    this.#options = { ...options, entries: options.entries.filter(({ skipDuplicateCheck }) => !skipDuplicateCheck) };
     this.#identities = createResultCache(clock, identityMaxAgeMs, (identity) => identity !== undefined);
     this.#duplicates = createResultCache(clock, comparisonMaxAgeMs);
     this.#initialLookups = createResultCache(clock, Infinity);
@@ -61,13 +61,12 @@ export class DuplicateClusterGuard {
   }
 
   /**
-   * A client that refuses every call with SAME_CLUSTER while an entry further up leads to the same cluster. Who cannot be
-   * compared, because it does not tell who it is, is let through.
+   * Wraps a client so that every call fails with `SAME_CLUSTER` while an earlier entry points to the same
+   * cluster. Calls are allowed if the cluster's identity is unknown.
    */
   guard(client: ProxmoxClient): ProxmoxClient {
     const { clusterId, isRoot, clock, random } = client;
     const { entries } = this.#options;
-    // An only one has no twin.
     if (entries.length < 2 || !entries.some(({ id }) => id === clusterId)) return client;
     return {
       clusterId,
@@ -75,11 +74,11 @@ export class DuplicateClusterGuard {
       clock,
       random,
       call: async (call) => {
-        const twin = await abortable(
+        const duplicate = await abortable(
           this.#duplicates(clusterId, () => this.#findDuplicate(client)),
           call.signal,
         );
-        if (twin) throw this.#createError(call, { clusterId, twin });
+        if (duplicate) throw this.#createError(call, { clusterId, duplicate });
         return client.call(call);
       },
       certificateEnd: () => client.certificateEnd(),
@@ -87,38 +86,38 @@ export class DuplicateClusterGuard {
     };
   }
 
-  /** Breaks off what is being asked. */
+  /** Aborts pending identity lookups. */
   close(): void {
-    this.#closing.abort(new Error('the clusters are let go of'));
+    this.#closing.abort(new Error('The cluster connections are closing'));
   }
 
-  /** The first entry above that leads to the same cluster, as far as anybody knows. */
+  /** Finds the first earlier entry that is known to point to the same cluster. */
   async #findDuplicate(client: ProxmoxClient): Promise<GuardedCluster | undefined> {
     const { entries, identityStore } = this.#options;
-    const strangers = await this.#unidentified('', async () => new Set(await identityStore.listUnknown()));
+    const unidentified = await this.#unidentified('', async () => new Set(await identityStore.listUnknown()));
     const identity = await this.#identify(client);
-    const place = entries.findIndex(({ id }) => id === client.clusterId);
-    const above = entries.slice(0, Math.max(0, place));
-    if (identity === undefined || above.length === 0) return undefined;
-    await Promise.all(above.filter(({ id }) => strangers.has(id)).map(({ id }) => this.#identifyOnce(id)));
+    const index = entries.findIndex(({ id }) => id === client.clusterId);
+    const earlier = entries.slice(0, Math.max(0, index));
+    if (identity === undefined || earlier.length === 0) return undefined;
+    await Promise.all(earlier.filter(({ id }) => unidentified.has(id)).map(({ id }) => this.#identifyOnce(id)));
     const same = new Set(await identityStore.find(identity));
-    return above.find(({ id }) => same.has(id));
+    return earlier.find(({ id }) => same.has(id));
   }
 
   /**
-   * Who it is, as it says or, where it does not, as it said last.
+   * Returns the cluster's current identity, falling back to the stored value.
    *
-   * @throws what every other call would fail with, too
+   * @throws {ProxmoxError} On connection and authentication errors.
    */
   async #identify(client: ProxmoxClient): Promise<string | undefined> {
     const { clusterId } = client;
-    const told = await this.#identities(clusterId, () => this.#fetchIdentity(client)).catch(
+    const current = await this.#identities(clusterId, () => this.#fetchIdentity(client)).catch(
       (error: unknown) => {
         if (!isProxmoxError(error) || isProxmoxError(error, ...connectionErrorCodes)) throw error;
         return undefined;
       },
     );
-    return told ?? this.#options.identityStore.read(clusterId);
+    return current ?? this.#options.identityStore.read(clusterId);
   }
 
   async #fetchIdentity(client: ProxmoxClient): Promise<string | undefined> {
@@ -127,7 +126,10 @@ export class DuplicateClusterGuard {
     return identity;
   }
 
-  /** Lets a cluster say who it is, once and not for long: later its own scans tell. */
+  /**
+   * Looks up another cluster's identity once, with a timeout. That cluster's scans keep it current
+   * afterwards.
+   */
   #identifyOnce(id: string): Promise<void> {
     const { clients, clock } = this.#options;
     const client = clients.get(id);
@@ -139,31 +141,30 @@ export class DuplicateClusterGuard {
 
   #createError(
     { method, path }: Pick<Call<unknown>, 'method' | 'path'>,
-    { clusterId, twin }: { clusterId: string; twin: GuardedCluster },
+    { clusterId, duplicate }: { clusterId: string; duplicate: GuardedCluster },
   ): ProxmoxError {
-    const entries = [twin, ...this.#options.entries.filter(({ id }) => id === clusterId)];
+    const entries = [duplicate, ...this.#options.entries.filter(({ id }) => id === clusterId)];
     return new ProxmoxError({
       failure: { code: 'SAME_CLUSTER', retryable: 'never' },
       clusterId,
       method,
       path,
-      serverMessage: `it is the same cluster as "${twin.id}"`,
-      advice: `Put both addresses into one entry: host: [${entries.flatMap(listAddresses).join(', ')}]. If it is a copy of that one behind a tunnel, say "separate": true in its entry`,
+      serverMessage: `this entry points to the same cluster as "${duplicate.id}"`,
+      advice: `Put both addresses into one entry: host: [${entries.flatMap(listAddresses).join(', ')}]. If this is a separate copy of that cluster behind a tunnel, set "skip_duplicate_check": true in its entry`,
     });
   }
 }
 
-/** Waits for what others do, but not for ever. */
 async function waitWithTimeout(work: Promise<unknown>, clock: Clock): Promise<void> {
-  const over = new AbortController();
+  const controller = new AbortController();
   try {
-    await Promise.race([work, clock.sleep(identifyTimeoutMs, over.signal)]);
+    await Promise.race([work, clock.sleep(identifyTimeoutMs, controller.signal)]);
   } finally {
-    over.abort();
+    controller.abort();
   }
 }
 
-/** As they are written in a clusters file. */
+/** Formats an entry's endpoints in the syntax of the clusters file. */
 function listAddresses(entry: GuardedCluster): string[] {
   return [entry, ...(entry.alternatives ?? [])].map(({ host, port }) =>
     formatEndpoint(port === defaultPort ? { host } : { host, port }),
@@ -171,9 +172,9 @@ function listAddresses(entry: GuardedCluster): string[] {
 }
 
 /**
- * What a cluster has and no other: the authority that it made for itself, and the address of its first node. Each alone is not
- * enough: laboratories that are copied with their disks share the authority, and those behind tunnels may share addresses.
- * Undefined where one of them is not told.
+ * Identifies a cluster by its CA fingerprint and the address of its first node. Both are needed: lab clusters
+ * cloned from disk images share a CA, and clusters behind tunnels may share addresses. Returns undefined if
+ * either is unavailable.
  */
 async function readClusterIdentity(
   client: ProxmoxClient,
@@ -183,22 +184,21 @@ async function readClusterIdentity(
     getClusterCaFingerprint(client, options),
     getClusterStatus(client, options),
   ]);
-  const [first] = members.toSorted((one, other) => one.nodeId - other.nodeId);
+  const [first] = members.toSorted((a, b) => a.nodeId - b.nodeId);
   return authority === undefined || first?.ip === undefined ? undefined : `${authority} ${first.ip}`;
 }
 
-/** Which cluster has which identity (`readClusterIdentity`). Clusters are named by their ids. */
+/** Maps cluster IDs to the identities returned by `readClusterIdentity`. */
 export interface ClusterIdentityStore {
   write(clusterId: string, identity: string): Promise<void>;
-  /** What was last written of a cluster. */
   read(clusterId: string): Promise<string | undefined>;
-  /** The clusters that have this identity. */
+  /** Returns the IDs of clusters with this identity. */
   find(identity: string): Promise<readonly string[]>;
-  /** The clusters of which nobody knows it. */
+  /** Returns the IDs of clusters without a stored identity. */
   listUnknown(): Promise<readonly string[]>;
 }
 
-/** The book that all servers on a store share, and that outlasts them. */
+/** Creates a persistent identity store shared by all servers that use the database. */
 export function createDatabaseIdentityStore({ prisma }: Pick<Store, 'prisma'>): ClusterIdentityStore {
   const list = async (identity: string | null) => {
     const rows = await prisma.cluster.findMany({ where: { identity }, select: { id: true } });
@@ -218,45 +218,46 @@ export function createDatabaseIdentityStore({ prisma }: Pick<Store, 'prisma'>): 
   };
 }
 
-/** A book for one look at these clusters, of which nothing is known yet. */
+/** Creates an empty in-memory identity store for one-off commands. */
 export function createMemoryIdentityStore(clusterIds: readonly string[]): ClusterIdentityStore {
-  const known = new Map<string, string>();
+  const identities = new Map<string, string>();
   return {
-    write: async (id, identity) => void known.set(id, identity),
-    read: async (id) => known.get(id),
-    find: async (identity) => clusterIds.filter((id) => known.get(id) === identity),
-    listUnknown: async () => clusterIds.filter((id) => !known.has(id)),
+    write: async (id, identity) => void identities.set(id, identity),
+    read: async (id) => identities.get(id),
+    find: async (identity) => clusterIds.filter((id) => identities.get(id) === identity),
+    listUnknown: async () => clusterIds.filter((id) => !identities.has(id)),
   };
 }
 
-/** The kept answer for a key, else what `ask` answers now. */
-export type ResultCache<Answer> = (key: string, ask: () => Promise<Answer>) => Promise<Answer>;
+/** Returns the cached value for a key, or calls `load` to fetch it. */
+export type ResultCache<Value> = (key: string, load: () => Promise<Value>) => Promise<Value>;
 
 /**
- * Asks once for each key and keeps the answer for `ageMs`; who asks meanwhile shares it. An answer that cannot be renewed is
- * good for as long again. A first failure is not kept, nor is an answer that `isTold` does not take for one.
+ * Creates a cache that keeps each value for `ageMs` and shares pending loads between callers. If a refresh
+ * fails, the previous value is kept for another `ageMs`. Errors and values rejected by `isCacheable` are not
+ * cached.
  */
-function createResultCache<Answer>(
+function createResultCache<Value>(
   clock: Pick<Clock, 'now'>,
   ageMs: number,
-  isTold: (answer: Answer) => boolean = () => true,
-): ResultCache<Answer> {
-  const kept = new Map<string, { readonly at: number; readonly answer: Promise<Answer> }>();
-  return (key, ask) => {
-    const former = kept.get(key);
+  isCacheable: (value: Value) => boolean = () => true,
+): ResultCache<Value> {
+  const entries = new Map<string, { readonly at: number; readonly value: Promise<Value> }>();
+  return (key, load) => {
+    const previous = entries.get(key);
     const now = clock.now();
-    // A clock that was set back counts as well.
-    if (former && Math.abs(now - former.at) < ageMs) return former.answer;
-    const asked = ask();
-    const answer = asked
-      .then(isTold, () => false)
-      .then((told) => {
-        if (told) return asked;
-        if (former) return former.answer;
-        kept.delete(key);
-        return asked;
+    // The absolute difference also expires entries if the clock is set back.
+    if (previous && Math.abs(now - previous.at) < ageMs) return previous.value;
+    const pending = load();
+    const value = pending
+      .then(isCacheable, () => false)
+      .then((current) => {
+        if (current) return pending;
+        if (previous) return previous.value;
+        entries.delete(key);
+        return pending;
       });
-    kept.set(key, { at: now, answer });
-    return answer;
+    entries.set(key, { at: now, value });
+    return value;
   };
 }

@@ -3,32 +3,32 @@ import { asRecord } from '../store/sql/json-codec.ts';
 import type { ClusterObservation } from './observation.ts';
 
 const measurementSchema = z.object({
-  /** When the scan began that saw it last, as ISO 8601. */
+  /** Start of the last scan that observed the resource, in ISO 8601 format. */
   seenAt: z.string().nullish(),
-  /** Memory in use, of a node; bytes. */
+  /** Node memory in use, in bytes. */
   used: z.number().nullish(),
-  /** Size and what is free of it, of a storage; bytes. */
+  /** Storage capacity and free space, in bytes. */
   total: z.number().nullish(),
   available: z.number().nullish(),
 });
 
-/** What the last scan that saw a node, or a storage on a node, measured of it. */
+/** The latest usage figures of a node or of a storage on a node. */
 export type Measurement = z.output<typeof measurementSchema>;
 
-/** What is measured: a node by its name, a storage as one node sees it. */
+/** Identifies a node (`name`) or a storage (`node` and `name`). */
 export interface MeasuredResource {
   name: string;
   node?: string;
 }
 
-/** A node's name, or `pve1/local`. */
+/** Returns `pve1` for a node or `pve1/local` for a storage. */
 export function formatMeasurementKey({ node, name }: MeasuredResource): string {
   return node === undefined ? name : `${node}/${name}`;
 }
 
 /**
- * What there is to be written of a scan that is another each time, by the names of what is measured. What this scan did not
- * see stays as it was `before`.
+ * Merges a scan's usage figures into the stored measurements. Resources that the scan did not observe keep
+ * their previous values.
  */
 export function mergeMeasurements(
   before: unknown,
@@ -50,12 +50,12 @@ export function mergeMeasurements(
   };
 }
 
-/** Reads one measure; an empty one where nothing was measured. */
+/** Validates a stored measurement. Returns an empty object if there is none. */
 export function parseMeasurement(measure: unknown): Measurement {
   return measurementSchema.parse(measure ?? {});
 }
 
-/** Finds what was measured of something among the measures of its cluster. */
+/** Looks up a resource in its cluster's stored measurements. */
 export function findMeasurement(measures: unknown, measured: MeasuredResource): Measurement {
   return parseMeasurement(asRecord(measures)[formatMeasurementKey(measured)]);
 }

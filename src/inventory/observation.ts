@@ -4,7 +4,7 @@ import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
 import type { Marker } from './lineage/marker.ts';
 
-/** Why something could not be seen: a stable code for programs and a sentence for people. */
+/** The reason why a resource could not be scanned: a stable code and a human-readable message. */
 export interface ScanFailure {
   code: string;
   message: string;
@@ -16,7 +16,7 @@ export interface ObservedNode {
   name: string;
   /** UNKNOWN: a member of the cluster whose statistics are missing. */
   state: ObservedNodeState;
-  /** Of Proxmox VE, as it said itself within the last hour. */
+  /** Proxmox VE version, cached for up to an hour. */
   version?: string;
   /** Cores. */
   cpus?: number;
@@ -24,23 +24,23 @@ export interface ObservedNode {
   memoryTotal?: number;
   /** Bytes. */
   memoryUsed?: number;
-  /** Number of guests on it, as far as we may see them. */
+  /** Number of guests visible to the account. */
   guests: number;
-  /** True when every guest of it that could be a template is known with its configuration. */
+  /** True if the scan accounted for every possible template on the node. */
   listed: boolean;
-  /** Why it is not listed. */
+  /** The reason why `listed` is false. */
   failure?: ScanFailure;
 }
 
-/** A storage as one node sees it. */
+/** A storage's status on one node. */
 export interface ObservedStorage {
   node: string;
   name: string;
-  /** Proxmox's word, for example `dir` or `lvmthin`; `unknown` where it is not told. */
+  /** Proxmox storage type, such as `dir` or `lvmthin`; `unknown` if not reported. */
   type: string;
   shared: boolean;
   content: string[];
-  /** It has fresh statistics: it can be reached from the node. */
+  /** True if the node can reach the storage and reports current statistics for it. */
   active: boolean;
   /** Bytes. */
   total?: number;
@@ -48,49 +48,48 @@ export interface ObservedStorage {
   available?: number;
 }
 
-/** Any guest of the cluster; what is undefined is not known. */
+/** A VM or container. Undefined fields are unknown. */
 export interface ObservedGuest {
   vmid: number;
   kind: GuestKind;
   node: string;
   name?: string;
-  /** Undefined: Proxmox has no statistics of it yet, and its configuration was not read. */
+  /** Undefined if Proxmox has no statistics for the guest yet and its configuration was not read. */
   template?: boolean;
   running: boolean;
   lock?: string;
   tags: string[];
   pool?: string;
-  /** When it was made, epoch milliseconds; undefined where its configuration was not read, or does not say. */
+  /** Creation time in epoch milliseconds, if the configuration was read and records it. */
   builtAt?: number;
 }
 
-/** What a template's configuration says. */
+/** Data derived from a template's configuration. */
 export interface TemplateDetails {
   /** SHA-1 of the configuration file. */
   digest: string;
-  /** Fingerprint of its content, see `fingerprintGeneration`. */
+  /** See `fingerprintGeneration`. */
   generation: string;
-  /** The whole text, a marker included. */
+  /** The full description, including markers. */
   description: string;
-  /** The lineage marker that names this guest's own vmid; an inherited one does not count. */
+  /** The guest's own lineage marker. Inherited markers are ignored. */
   marker?: Marker;
   /** All drives: disks, EFI, TPM, cloud-init, CD and unused ones. */
   disks: Disk[];
-  /** Sum of what a full clone copies, bytes. */
+  /** Total size of the disks that a full clone copies. */
   diskBytes: number;
-  /** True when every copied disk is a base volume: linked clones are possible as far as the names tell. */
+  /** True if every copied disk is named as a base volume, which linked clones require. */
   linkedClones: boolean;
   protection: boolean;
   onboot: boolean;
-  /** What it wants of the node that it runs on. */
   needs: HostRequirements;
   cores?: number;
   memoryBytes?: number;
   osType?: string;
-  /** When it was made, epoch milliseconds. */
+  /** Creation time, in epoch milliseconds. */
   builtAt?: number;
   lock?: string;
-  /** Epoch milliseconds of the read. */
+  /** When the configuration was read, in epoch milliseconds. */
   readAt: number;
 }
 
@@ -102,45 +101,47 @@ export interface ObservedTemplate {
   tags: string[];
   pool?: string;
   lock?: string;
-  /** True when this scan really saw it: its node is online and its row or its configuration is fresh. */
+  /** True if this scan verified the template: its node is online and its configuration is current. */
   seen: boolean;
-  /** Undefined when the configuration could not be read; then `failure` says why. */
+  /** Undefined if the configuration could not be read; see `failure`. */
   details?: TemplateDetails;
   failure?: ScanFailure;
 }
 
-/** Everything one scan of one cluster saw, and what it could not see. Lists are sorted by name or vmid. */
+/** The result of one cluster scan, including its failures. Lists are sorted by name or VMID. */
 export interface ClusterObservation {
   clusterId: string;
-  /** Epoch milliseconds of the start of the scan. */
+  /** Start of the scan, in epoch milliseconds. */
   at: number;
-  /** False: nothing else here means anything but `failure`. */
+  /** If false, only `failure` is meaningful. */
   reachable: boolean;
   failure?: ScanFailure;
-  /** The account sees no guest at all, and its rights may be why: what is there is not known, and nothing is begun. */
+  /**
+   * Set if no guests are visible and missing privileges may be the cause. No work is started in that case.
+   */
   guestsHidden?: ScanFailure;
-  /** Whether the cluster may write; undefined when we may not ask. */
+  /** Undefined if the cluster status could not be read. */
   quorate?: boolean;
-  /** Version of the node that answered. */
+  /** Proxmox VE version of the responding node. */
   version?: string;
-  /** End of the certificate that was shown, epoch milliseconds. */
+  /** Expiry of the server certificate, in epoch milliseconds. */
   certificateEnd?: number;
-  /** The cluster's own name; undefined on a stand-alone node. */
+  /** The cluster name in Proxmox; undefined on a standalone node. */
   pveName?: string;
   nodes: ObservedNode[];
   storages: ObservedStorage[];
   guests: ObservedGuest[];
   templates: ObservedTemplate[];
   /**
-   * Vmids of known templates and of sources named by markers that certainly are no templates now: the id is free, or a
-   * guest that is none has it. Only these count as gone; what is merely not in the lists is unknown.
+   * VMIDs of tracked templates and marker sources that are confirmed to be free or to belong to a regular
+   * guest. Absence from a list is not enough.
    */
   gone: number[];
-  /** True when every node was listed and no known template is in doubt. */
+  /** True if all nodes and tracked templates are accounted for. */
   complete: boolean;
 }
 
-/** What was thrown, as a fault to be kept in an observation; an abort is thrown on. */
+/** Converts an error to a scan failure. Throws the abort reason if the signal has aborted. */
 export function toScanFailure(error: unknown, signal?: AbortSignal): ScanFailure {
   signal?.throwIfAborted();
   return { code: error instanceof HubError ? error.code : 'UNEXPECTED', message: describeError(error) };

@@ -3,16 +3,15 @@ import type { GuestKind as RowKind } from '../../prisma/generated/sqlite/enums.t
 import type { GuestKind } from '../proxmox/guests/address.ts';
 import type { Database } from '../store/database.ts';
 
-/** A row of the `Template` model. */
 export type TemplateRow = Template;
 
-/** What names a cluster in the store: its id, and the host that rows of the predecessor know it by. */
+/** Identifies a cluster's rows: by ID, or by host for legacy rows. */
 export interface ClusterKey {
   id: string;
   host: string;
 }
 
-/** All rows of a cluster's templates, those of the predecessor that no cluster was given to yet included; by id. */
+/** Reads a cluster's template rows in ID order, including legacy rows not yet assigned to a cluster. */
 export function readTemplateRows(
   database: Pick<Database, 'template'>,
   { id, host }: ClusterKey,
@@ -24,7 +23,7 @@ function whereInCluster({ id, host }: ClusterKey) {
   return { OR: [{ clusterId: id }, { clusterId: null, clusterIp: host }] };
 }
 
-/** The vmids that a scan has to account for: templates that are not held for missing. */
+/** Reads the VMIDs that a scan must account for: all templates not marked MISSING. */
 export async function readTrackedTemplates(
   database: Pick<Database, 'template'>,
   cluster: ClusterKey,
@@ -37,19 +36,19 @@ export async function readTrackedTemplates(
   });
 }
 
-/** The store's word for a kind of guest. */
+/** Converts a Proxmox guest type to the database enum. */
 export function toRowKind(kind: GuestKind): RowKind {
   return kind === 'qemu' ? 'QEMU' : 'LXC';
 }
 
-/** Proxmox's word for a kind of guest. */
+/** Converts the database enum to a Proxmox guest type. */
 export function fromRowKind(kind: RowKind): GuestKind {
   return kind === 'QEMU' ? 'qemu' : 'lxc';
 }
 
 /**
- * What rows name a cluster by besides its id, `cluster_ip` of the REST routes: its host, whoever else is there on another
- * port. null when there is no such cluster.
+ * Returns a cluster's host without the port (`cluster_ip` in the REST API), or null if the cluster does not
+ * exist.
  */
 export async function readClusterAddress(
   { cluster }: Pick<Database, 'cluster'>,

@@ -1,6 +1,5 @@
 import { HubError } from '../lib/hub-error.ts';
 
-/** Why a request to the replicator is refused. */
 export type JobErrorCode =
   | 'CLUSTER_NOT_FOUND'
   | 'RUN_NOT_FOUND'
@@ -13,13 +12,15 @@ export type JobErrorCode =
   | 'NOT_A_REPLICA'
   | 'CLUSTER_UNREACHABLE'
   | 'CONFIRMATION_NEEDED'
-  | 'INVALID_ORDER'
-  | 'STOPPED';
+  | 'INVALID_RUN_REQUEST'
+  | 'SHUTTING_DOWN';
 
-/** A request that cannot be served as it was asked. */
+/** A request that the job engine rejected. */
 export class JobError extends HubError {
   declare readonly code: JobErrorCode;
-  /** The part of the request it is about where its code does not say so, for example `['places', '2', 'node']`. */
+  /**
+   * Path of the invalid input field, such as `['placements', '2', 'node']`, if the code does not imply it.
+   */
   readonly field: readonly string[] | undefined;
 
   constructor(

@@ -1,35 +1,33 @@
 import type { RunRow, StepRow } from './rows.ts';
 
-/** A template's row appeared or changed. */
 export interface TemplateChanged {
   clusterId: string;
   vmid: number;
-  /** Undefined when it is gone. */
+  /** Undefined if the template no longer exists. */
   node?: string;
-  /** What happened, as stored in TemplateChange. */
+  /** The `kind` of the TemplateChange row. */
   change: string;
 }
 
-/** A cluster was scanned: rows are up to date, or the scan failed and `errorCode` says how. */
+/** The outcome of a scan. `errorCode` is set if the scan failed. */
 export interface ClusterScanned {
   clusterId: string;
   reached: boolean;
   templates: number;
   errorCode?: string;
-  /** The same in words. */
   errorMessage?: string;
 }
 
-/** What listeners hear, by event name. Payloads of runs and steps are rows as they are stored at that moment. */
+/** Payloads by event name. Run and step events carry the row as it was just stored. */
 export interface JobEventMap {
   run: [RunRow];
   step: [StepRow];
   template: [TemplateChanged];
   scan: [ClusterScanned];
-  /** Another server has written something about runs of the cluster with this id. */
-  elsewhere: [string];
-  /** Clusters with these ids have come to this server: another one may have left something undone. */
-  taken: [readonly string[]];
+  /** Another server changed the runs of the cluster with this ID. */
+  remoteChange: [string];
+  /** These clusters were assigned to this server. Their previous server may have left unfinished work. */
+  assigned: [readonly string[]];
 }
 
 export type JobEventName = keyof JobEventMap;
@@ -38,22 +36,22 @@ export type JobListener<Name extends JobEventName> = (...payload: JobEventMap[Na
 
 type Listeners = { [Name in JobEventName]: Set<JobListener<Name>> };
 
-/** Tells what happens in this process. Another server on the same store tells its own part only. */
+/** Typed in-process event emitter. Events are not forwarded to other servers. */
 export class JobEvents {
   readonly #listeners: Listeners = {
     run: new Set(),
     step: new Set(),
     template: new Set(),
     scan: new Set(),
-    elsewhere: new Set(),
-    taken: new Set(),
+    remoteChange: new Set(),
+    assigned: new Set(),
   };
 
   emit<Name extends JobEventName>(name: Name, ...payload: JobEventMap[Name]): void {
     for (const listener of this.#listeners[name]) listener(...payload);
   }
 
-  /** Adds a listener and returns the function that takes it away again. Listeners must not throw. */
+  /** Adds a listener and returns a function that removes it. Listeners must not throw. */
   on<Name extends JobEventName>(name: Name, listener: JobListener<Name>): () => void {
     this.#listeners[name].add(listener);
     return () => void this.#listeners[name].delete(listener);

@@ -25,13 +25,13 @@ export type PhaseHandler = (context: StepContext, step: StepRow) => Promise<Step
 
 /** Defines how the engine executes one kind of step. */
 export interface StepHandler {
-  /** The phases in execution order. A step that is cancelled while it has a VMID enters TAKING_BACK. */
+  /** The phases in execution order. A step that is cancelled while it has a VMID enters ROLLING_BACK. */
   readonly phases: Readonly<
-    Partial<Record<StepPhase, PhaseHandler>> & Record<'PLANNED' | 'TAKING_BACK', PhaseHandler>
+    Partial<Record<StepPhase, PhaseHandler>> & Record<'PLANNED' | 'ROLLING_BACK', PhaseHandler>
   >;
-  /** Phases that cancellation does not interrupt, in addition to TAKING_BACK. */
+  /** Phases that cancellation does not interrupt, in addition to ROLLING_BACK. */
   readonly uninterruptible: readonly StepPhase[];
-  /** Whether the step creates the guest at its VMID. If so, a permanent failure also leads to TAKING_BACK. */
+  /** Whether the step creates the guest at its VMID. If so, a permanent failure also leads to ROLLING_BACK. */
   readonly createsGuest: boolean;
   /** Returns the group whose limits apply to the step in its current phase. */
   concurrencyGroup(step: StepRow): ConcurrencyGroup;
@@ -90,32 +90,32 @@ export interface Engine extends JobRuntime {
   readonly scheduler: ClusterScheduler;
 }
 
-/** What the work on one cluster's runs needs, while we hold its lease. */
+/** The dependencies of a run handler. Valid only while this server holds the cluster's lease. */
 export interface RunContext {
   engine: Engine;
   cluster: EngineCluster;
   lease: Lease;
   journal: Journal;
   progress: ProgressTracker;
-  /** Aborted when this server stops or has lost the lease. */
+  /** Aborted when this server shuts down or loses the lease. */
   signal: AbortSignal;
 }
 
-/** A failed look at the cluster; nothing was planned. */
+/** The reason a run could not be planned. */
 export interface PlanFailure {
   code: string;
   message: string;
-  /** Looking again would show the same: somebody has to do something first. */
+  /** True if retrying cannot help until an administrator intervenes. */
   final?: boolean;
 }
 
-/** What is written of a refusal, so that the next run does not copy for it again. */
+/** The columns that record a permanent rejection, so that later runs do not repeat the copy. */
 export interface RejectionRecord {
   refusedAt?: Date;
   basis?: string;
 }
 
-/** What a phase needs to do its work. */
+/** The dependencies of a phase handler. */
 export interface StepContext {
   client: ProxmoxClient;
   store: Store;
@@ -127,12 +127,12 @@ export interface StepContext {
   logger: JobLogger;
   tracing: Tracing;
   settings: StepSettings;
-  /** Aborted when this server stops or has lost the lease; in phases that can be cancelled, by that too. */
+  /** Aborted on shutdown or loss of the lease, and on cancellation if the phase is interruptible. */
   signal: AbortSignal;
 }
 
-/** The signal's reason when somebody cancelled the run. */
+/** The abort reason when a run is cancelled. */
 export class Cancelled extends Error {}
 
-/** The signal's reason when this server stops: what is under way in Proxmox goes on and is adopted later. */
+/** The abort reason when this server stops working on a run. Proxmox tasks continue and are adopted later. */
 export class Stopped extends Error {}

@@ -3,33 +3,33 @@ import type { Store } from '../store/store.ts';
 import { acquireLease, guardClient, guardStore, LeaseLostError, type Lease } from './lease.ts';
 import { getCluster, type JobRuntime } from './runtime.ts';
 
-/** Work on a cluster beside its runs, which need not end before it. */
+/** Identifies background work that may execute concurrently with the cluster's runs. */
 export interface LeaseRequest {
   clusterId: string;
-  /** What is done, a word: one server at a time does the same on a cluster. */
+  /** One word that names the work. Each purpose has its own lease per cluster. */
   purpose: string;
   signal: AbortSignal;
 }
 
-/** What a chore is done with. All of it is refused once another server may do the same. */
+/** A client and a store that reject writes once the lease is lost. */
 export interface LeasedResources {
   client: ProxmoxClient;
-  /** What is written goes through its transactions. */
+  /** Write through `transaction`; direct writes are not fenced. */
   store: Store;
-  /** Aborted as well when the chore is another server's now. */
+  /** Also aborted when the lease is lost. */
   signal: AbortSignal;
 }
 
 /**
- * Does a chore under a lease of its own.
+ * Runs `work` under a dedicated lease.
  *
- * @returns false when another server does the same now, or took it over from this one: what this one knew may not be done.
- * @throws ReplicationError CLUSTER_NOT_FOUND
+ * @returns False if another server holds the lease or took it over, in which case the work may be incomplete.
+ * @throws {JobError} `CLUSTER_NOT_FOUND`
  */
 export async function withClusterLease(
   engine: JobRuntime,
   { clusterId, purpose, signal }: LeaseRequest,
-  work: (tools: LeasedResources) => Promise<void>,
+  work: (resources: LeasedResources) => Promise<void>,
 ): Promise<boolean> {
   const { store, clock, owner, intervals } = engine;
   const { client } = getCluster(engine, clusterId);
@@ -38,7 +38,7 @@ export async function withClusterLease(
   if (lease === undefined) return false;
   const guarded = { client: guardClient(client, lease), store: guardStore(store, lease) };
   try {
-    await withHeartbeat(engine, { lease, signal }, (working) => work({ ...guarded, signal: working }));
+    await withHeartbeat(engine, { lease, signal }, (workSignal) => work({ ...guarded, signal: workSignal }));
     return true;
   } catch (error) {
     if (error instanceof LeaseLostError) return false;
@@ -48,26 +48,26 @@ export async function withClusterLease(
   }
 }
 
-/** Does work while a lease is kept alive. The work's own signal is aborted when `signal` is, and when the lease is lost. */
+/** Renews the lease while `work` runs. The signal passed to `work` is also aborted if the lease is lost. */
 export async function withHeartbeat(
   engine: JobRuntime,
   { lease, signal }: { lease: Lease; signal: AbortSignal },
   work: (signal: AbortSignal) => Promise<void>,
 ): Promise<void> {
-  const over = new AbortController();
-  const working = AbortSignal.any([signal, over.signal]);
-  const beating = runHeartbeat(engine, { lease, signal: working, onLost: (error) => over.abort(error) });
+  const controller = new AbortController();
+  const workSignal = AbortSignal.any([signal, controller.signal]);
+  const heartbeat = runHeartbeat(engine, { lease, signal: workSignal, onLost: (error) => controller.abort(error) });
   try {
-    await work(working);
+    await work(workSignal);
   } finally {
-    over.abort(new Error('the work is over'));
-    await beating;
+    controller.abort(new Error('The leased work has finished'));
+    await heartbeat;
   }
 }
 
 /**
- * Keeps a lease alive until `signal` is aborted. A store that fails for a while is outlasted as long as the lease is;
- * then, or when another server took the lease, `onLost` is called.
+ * Renews a lease until `signal` is aborted, tolerating temporary database errors. Calls `onLost` if the lease
+ * expires or another server takes it over.
  */
 async function runHeartbeat(
   engine: JobRuntime,
@@ -87,23 +87,25 @@ async function runHeartbeat(
 
   async function renew(): Promise<void> {
     try {
-      await renewInTime();
+      await renewWithTimeout();
     } catch (error) {
       if (error instanceof LeaseLostError || signal.aborted) throw error;
-      logger.warn({ err: error }, 'the heart-beat could not be written');
+      logger.warn({ err: error }, 'Failed to renew the lease');
       lease.assertHeld();
     }
   }
 
-  /** A store that is cut off says nothing for minutes: nobody waits for it longer than the lease lasts. */
-  async function renewInTime(): Promise<void> {
-    const over = new AbortController();
-    const waiting = AbortSignal.any([signal, over.signal]);
-    const patience = clock.sleep(intervals.leaseMs, waiting).then(() => lease.assertHeld());
+  /**
+   * Limits the wait to the lease duration, because a query to an unreachable database can hang for minutes.
+   */
+  async function renewWithTimeout(): Promise<void> {
+    const controller = new AbortController();
+    const timeoutSignal = AbortSignal.any([signal, controller.signal]);
+    const timeout = clock.sleep(intervals.leaseMs, timeoutSignal).then(() => lease.assertHeld());
     try {
-      await Promise.race([lease.renew(), patience]);
+      await Promise.race([lease.renew(), timeout]);
     } finally {
-      over.abort();
+      controller.abort();
     }
   }
 }

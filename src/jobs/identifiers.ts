@@ -6,7 +6,7 @@ import type { Random } from '../lib/clock.ts';
 const alphabet = 'abcdefghijklmnopqrstuvwxyz0123456789';
 const tokenLength = 20;
 
-/** A new token, unique for all practical purposes (103 bits): it goes into markers and names leases' owners. */
+/** Creates a random 103-bit token for lineage markers and lease owner IDs. */
 export function createToken(random: Random): string {
   return Array.from(
     { length: tokenLength },
@@ -14,24 +14,24 @@ export function createToken(random: Random): string {
   ).join('');
 }
 
-/** Names this process in leases: `host/pid/token/place`. */
+/** Creates the ID that identifies this process in leases: `host/pid/token/namespace`. */
 export function createOwnerId(random: Random): string {
   return `${hostname()}/${process.pid}/${createToken(random)}/${pidNamespace}`;
 }
 
 /**
- * Whether the process that an owner names is certainly gone, so that its lease need not be waited for: it was on this
- * machine and no process has its id. Of other machines' processes we know nothing.
+ * Returns true if the owner ran on this host and its PID no longer exists, so its lease can be taken over
+ * before it expires. Owners on other hosts are assumed to be alive.
  */
 export function isOwnerDead(owner: string): boolean {
-  const [host, pid, , there = pidNamespace] = owner.split('/');
+  const [host, pid, , ownerNamespace = pidNamespace] = owner.split('/');
   const id = Number(pid);
-  const isElsewhere = host !== hostname() || there !== pidNamespace;
+  const isElsewhere = host !== hostname() || ownerNamespace !== pidNamespace;
   if (isElsewhere || !Number.isInteger(id) || id <= 0 || id === process.pid) return false;
   return !isProcessAlive(id);
 }
 
-/** Tells machines and containers apart that have the same name: each counts its processes by itself. */
+/** Distinguishes hosts and containers that share a hostname but have separate PIDs. */
 const pidNamespace = readPidNamespace();
 
 function readPidNamespace(): string {
@@ -42,7 +42,7 @@ function readPidNamespace(): string {
       .digest('hex')
       .slice(0, 12);
   } catch {
-    // Not on Linux: the name has to do.
+    // Outside Linux, rely on the hostname alone.
     return '';
   }
 }
@@ -52,7 +52,7 @@ function isProcessAlive(pid: number): boolean {
     process.kill(pid, 0);
     return true;
   } catch (error) {
-    // EPERM: it is there, but another user's.
+    // EPERM means that the process exists but belongs to another user.
     return !(error instanceof Error && 'code' in error && error.code === 'ESRCH');
   }
 }

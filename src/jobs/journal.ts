@@ -11,7 +11,6 @@ import type { JobLogger } from './runtime.ts';
 export type StepChange = Prisma.ReplicationStepUncheckedUpdateInput;
 export type RunChange = Prisma.ReplicationRunUncheckedUpdateInput;
 
-/** How far the copy of a step under way is. */
 export interface ProgressEntry {
   id: number;
   runId: number;
@@ -20,25 +19,24 @@ export interface ProgressEntry {
   progressAt: Date;
 }
 
-/** Writes steps and runs while we hold the lease, and tells the listeners. A lost lease fails every write. */
+/**
+ * Writes steps and runs and emits their events. Every method throws `LeaseLostError` once the lease is lost.
+ */
 export interface Journal {
-  /**
-   * One write of a step, in one transaction with `also` where given, and with the counts of its run where they change.
-   * @throws LeaseLostError
-   */
+  /** Updates a step, calls `afterWrite` and refreshes the run's totals, all in one transaction. */
   writeStep(
     step: Pick<StepRow, 'id'>,
     change: StepChange,
-    also?: (database: Database, step: StepRow) => Promise<void>,
+    afterWrite?: (database: Database, step: StepRow) => Promise<void>,
   ): Promise<StepRow>;
   writeRun(
     run: Pick<RunRow, 'id'>,
     change: RunChange,
-    also?: (database: Database, run: RunRow) => Promise<void>,
+    afterWrite?: (database: Database, run: RunRow) => Promise<void>,
   ): Promise<RunRow>;
-  /** How far copies are, and what their runs come to by it, in one transaction. */
+  /** Updates the progress of several steps and the totals of their runs in one transaction. */
   writeProgress(entries: readonly ProgressEntry[]): Promise<void>;
-  /** Any other short transaction under the lease. */
+  /** Runs a short transaction that is fenced by the lease. */
   transaction<Result>(work: (database: Database) => Promise<Result>): Promise<Result>;
 }
 
@@ -47,22 +45,22 @@ export function createJournal(options: { store: Store; lease: Lease; events: Job
   const { transaction } = guardStore(store, lease);
   return {
     transaction,
-    writeStep: async ({ id }, data, also) => {
+    writeStep: async ({ id }, data, afterWrite) => {
       const { step, run } = await transaction(async (database) => {
         const change = endsCopy(data) ? { ...data, bytesPerSecond: null, progressAt: null } : data;
-        const written = await database.replicationStep.update({ where: { id }, data: change });
-        await also?.(database, written);
-        return { step: written, run: counts(data) ? await recount(database, written.runId) : undefined };
+        const updated = await database.replicationStep.update({ where: { id }, data: change });
+        await afterWrite?.(database, updated);
+        return { step: updated, run: affectsRunTotals(data) ? await recount(database, updated.runId) : undefined };
       });
       events.emit('step', step);
       if (run !== undefined) events.emit('run', run);
       return step;
     },
-    writeRun: async ({ id }, data, also) => {
+    writeRun: async ({ id }, data, afterWrite) => {
       const run = await transaction(async (database) => {
-        const written = await database.replicationRun.update({ where: { id }, data });
-        await also?.(database, written);
-        return written;
+        const updated = await database.replicationRun.update({ where: { id }, data });
+        await afterWrite?.(database, updated);
+        return updated;
       });
       events.emit('run', run);
       return run;
@@ -75,13 +73,12 @@ export function createJournal(options: { store: Store; lease: Lease; events: Job
   };
 }
 
-/** Another phase or another task: what was copied until now has no pace any more. */
+/** A new phase or task invalidates the measured transfer rate. */
 function endsCopy({ phase, upid }: StepChange): boolean {
   return phase !== undefined || upid !== undefined;
 }
 
-/** Whether a change of a step changes what its run comes to. */
-function counts({ phase, bytesDone, bytesTotal }: StepChange): boolean {
+function affectsRunTotals({ phase, bytesDone, bytesTotal }: StepChange): boolean {
   const ended = typeof phase === 'string' && isFinal({ phase });
   return ended || bytesDone !== undefined || bytesTotal !== undefined;
 }
@@ -100,18 +97,21 @@ async function writeProgress(
   return { steps, runs };
 }
 
-/** Between two writes of a cluster's progress, milliseconds. */
 const writeEveryMs = 1_000;
 
-/** How far the steps under way on a cluster are: written all together, at most once a second. */
+/** Batches the progress of a cluster's active steps into at most one write per second. */
 export interface ProgressTracker {
-  /** Notes how far a step is: it is written now, or with the next note of any step. */
+  /** Buffers the step's progress, and flushes the buffer if a write is due. */
   record(step: Pick<StepRow, 'id' | 'runId'>, progress: Omit<ProgressEntry, 'id' | 'runId'>): void;
-  /** Drops what is not written of a step whose row is about to be written, and waits for what is. @throws {LeaseLostError} */
+  /**
+   * Discards the step's buffered progress and waits for any pending write. Call this before updating the
+   * step's row.
+   *
+   * @throws {LeaseLostError}
+   */
   close(step: Pick<StepRow, 'id'>): Promise<void>;
 }
 
-/** What a progress book is made of. */
 interface ProgressTrackerOptions {
   readonly journal: Journal;
   readonly clock: Clock;
@@ -119,21 +119,21 @@ interface ProgressTrackerOptions {
 }
 
 export function createProgressTracker({ journal, clock, logger }: ProgressTrackerOptions): ProgressTracker {
-  const open = new Map<number, ProgressEntry>();
+  const pending = new Map<number, ProgressEntry>();
   let writtenAt = Number.NEGATIVE_INFINITY;
   let writing: Promise<void> | undefined;
   let lost: LeaseLostError | undefined;
 
   async function write(): Promise<void> {
-    const entries = [...open.values()];
-    open.clear();
+    const entries = [...pending.values()];
+    pending.clear();
     writtenAt = clock.now();
     try {
       await journal.writeProgress(entries);
     } catch (error) {
       if (error instanceof LeaseLostError) lost = error;
-      // Nothing is lost by it: the next note says more.
-      else logger.warn({ err: error }, 'progress could not be written');
+      // The next update supersedes the lost one.
+      else logger.warn({ err: error }, 'Failed to save step progress');
     } finally {
       writing = undefined;
     }
@@ -141,12 +141,12 @@ export function createProgressTracker({ journal, clock, logger }: ProgressTracke
 
   return {
     record: ({ id, runId }, progress) => {
-      open.set(id, { id, runId, ...progress });
+      pending.set(id, { id, runId, ...progress });
       const isDue = clock.now() - writtenAt >= writeEveryMs;
       if (isDue && writing === undefined && lost === undefined) writing = write();
     },
     close: async ({ id }) => {
-      open.delete(id);
+      pending.delete(id);
       await writing;
       if (lost !== undefined) throw lost;
     },

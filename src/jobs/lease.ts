@@ -6,14 +6,14 @@ import { isUniqueViolation } from '../store/errors.ts';
 import type { Store } from '../store/store.ts';
 import { isOwnerDead } from './identifiers.ts';
 
-/** Another server works on the cluster now; whatever was about to be written or called must not be. */
+/** Another server may hold the lease, so this server must stop writing to the database and to Proxmox. */
 export class LeaseLostError extends HubError {
   constructor(name: string) {
-    super('LEASE_LOST', `The lease ${name} was lost to another server; its work goes on there.`);
+    super('LEASE_LOST', `Lost lease ${name}. The next server to hold it will resume the work.`);
   }
 }
 
-/** The right to work on a cluster's runs. */
+/** Returns the name of the lease required to execute a cluster's runs. */
 export function clusterLeaseName(clusterId: string): string {
   return `replication/${clusterId}`;
 }
@@ -21,16 +21,16 @@ export function clusterLeaseName(clusterId: string): string {
 export interface LeaseOptions {
   store: Store;
   clock: Clock;
-  /** What is leased, for instance `replication/lab`. */
+  /** The leased resource, such as `replication/lab`. */
   name: string;
   owner: string;
-  /** Milliseconds without a heart-beat after which it may be taken over. */
+  /** Time without a heartbeat after which another server may take over the lease. */
   leaseMs: number;
 }
 
 /**
- * The right to work on something, held by one server at a time. Writes go through `guard`, so that the writes of a
- * holder who was taken for dead are refused by the store, whatever that holder believes.
+ * An exclusive, expiring lock in the database. `guard` checks a fencing token in each transaction, so a
+ * former holder cannot write even if it has not noticed the takeover.
  */
 export class Lease {
   readonly #options: LeaseOptions;
@@ -44,15 +44,20 @@ export class Lease {
   }
 
   /**
-   * Checks against our own clock that the lease cannot have been taken over; before each call that changes Proxmox. Other
-   * servers' clocks may be ahead of ours by a fifth of the lease.
+   * Checks the local clock before a request that modifies Proxmox. Allows other servers' clocks to be ahead
+   * by a fifth of the lease duration.
+   *
+   * @throws {LeaseLostError} If the lease may have expired.
    */
   assertHeld(): void {
     const { clock, name, leaseMs } = this.#options;
     if (clock.now() >= this.#expiresAt - leaseMs / 5) throw new LeaseLostError(name);
   }
 
-  /** Part of a transaction: fails unless we hold the lease, and holds off a take-over until the transaction ends. */
+  /**
+   * Fails the current transaction if the lease is lost. Otherwise blocks takeovers until the transaction
+   * ends.
+   */
   async guard(database: Database): Promise<void> {
     const { name, owner } = this.#options;
     const { count } = await database.lease.updateMany({
@@ -62,7 +67,7 @@ export class Lease {
     if (count === 0) throw new LeaseLostError(name);
   }
 
-  /** The heart-beat. @throws LeaseLostError */
+  /** Extends the lease by its full duration. @throws {LeaseLostError} */
   async renew(): Promise<void> {
     const { store, clock, name, owner, leaseMs } = this.#options;
     const expiresAt = clock.now() + leaseMs;
@@ -74,7 +79,7 @@ export class Lease {
     this.#expiresAt = expiresAt;
   }
 
-  /** Gives it back, so that nobody has to wait for its end. */
+  /** Expires the lease so that another server can acquire it immediately. */
   async release(): Promise<void> {
     const { store, name, owner } = this.#options;
     this.#expiresAt = 0;
@@ -85,23 +90,26 @@ export class Lease {
   }
 }
 
-/** Takes a lease that is free, has expired, or whose owner is certainly dead; undefined when another server holds it. */
+/**
+ * Acquires a lease that is new, expired or owned by a dead process. Returns undefined if the lease is still
+ * held.
+ */
 export async function acquireLease(options: LeaseOptions): Promise<Lease | undefined> {
   const { store, clock, name, owner, leaseMs } = options;
   const now = clock.now();
   const expiresAt = new Date(now + leaseMs);
-  const held = await store.prisma.lease.findUnique({ where: { name } });
-  if (held === null) return createLease(options, expiresAt);
-  if (held.expiresAt.getTime() > now && !isOwnerDead(held.owner)) return undefined;
-  const fence = held.fence + 1;
+  const current = await store.prisma.lease.findUnique({ where: { name } });
+  if (current === null) return createLease(options, expiresAt);
+  if (current.expiresAt.getTime() > now && !isOwnerDead(current.owner)) return undefined;
+  const fence = current.fence + 1;
   const { count } = await store.prisma.lease.updateMany({
-    where: { name, fence: held.fence, owner: held.owner, expiresAt: held.expiresAt },
+    where: { name, fence: current.fence, owner: current.owner, expiresAt: current.expiresAt },
     data: { owner, fence, expiresAt },
   });
   return count === 1 ? new Lease(options, fence, expiresAt.getTime()) : undefined;
 }
 
-/** Nobody ever had it. Of several who try at once the unique key lets one through. */
+/** Inserts the lease row. If several servers race, the unique constraint picks the winner. */
 async function createLease(options: LeaseOptions, expiresAt: Date): Promise<Lease | undefined> {
   const { store, name, owner } = options;
   try {
@@ -113,7 +121,10 @@ async function createLease(options: LeaseOptions, expiresAt: Date): Promise<Leas
   }
 }
 
-/** A store whose transactions are refused once another server has the lease; what is written directly is not. */
+/**
+ * Wraps a store so that its transactions fail once the lease is lost. Writes outside transactions are not
+ * fenced.
+ */
 export function guardStore(store: Store, lease: Pick<Lease, 'guard'>): Store {
   return {
     ...store,
@@ -126,8 +137,8 @@ export function guardStore(store: Store, lease: Pick<Lease, 'guard'>): Store {
 }
 
 /**
- * A client that changes nothing once the lease of its cluster may be another server's. That is looked at when a request is sent,
- * not when it was asked for: this process may have stood still in between.
+ * Wraps a client so that write requests fail once the lease may have expired. The check runs immediately
+ * before sending, because the process may have stalled since the request was queued.
  */
 export function guardClient(client: ProxmoxClient, lease: Pick<Lease, 'assertHeld'>): ProxmoxClient {
   const { clusterId, isRoot, clock, random } = client;

@@ -9,70 +9,77 @@ import { isOwnerDead } from './identifiers.ts';
 import { clusterLeaseName } from './lease.ts';
 import type { JobLogger, JobRuntime } from './runtime.ts';
 
-/** The signal that a server has come or gone. */
+/** The notification sent when a server joins or leaves. */
 const membershipChanged = 'servers';
 
 export interface JoinOptions {
-  /** Whether this process takes its share of the clusters. */
+  /**
+   * Whether this process takes part in cluster assignment. If false, it works on any cluster whose lease is
+   * free.
+   */
   shares: boolean;
   signal: AbortSignal;
 }
 
 /**
- * Hears what other processes on the store tell, and takes part in sharing the clusters, until `signal` is aborted.
+ * Listens for notifications from other servers and keeps this server's membership alive until `signal` is
+ * aborted.
  *
- * @returns what is to be called last of all: then the others take over.
+ * @returns A function to call at the end of shutdown, which hands the clusters over to the other servers.
  */
 export async function joinServers(
   engine: JobRuntime,
   { shares, signal }: JoinOptions,
 ): Promise<() => Promise<void>> {
   const { store, intervals, clusters, events } = engine;
-  const bell = createWakeSignal(engine.clock);
-  const stopListening = store.notifications.listen((word) => {
-    if (word === '' || word === membershipChanged) bell.notify();
+  const wakeSignal = createWakeSignal(engine.clock);
+  const stopListening = store.notifications.listen((topic) => {
+    if (topic === '' || topic === membershipChanged) wakeSignal.notify();
     for (const cluster of clusters.values())
-      if (word === '' || word === clusterLeaseName(cluster.id)) {
+      if (topic === '' || topic === clusterLeaseName(cluster.id)) {
         cluster.wakeSignal.notify();
-        events.emit('elsewhere', cluster.id);
+        events.emit('remoteChange', cluster.id);
       }
   });
   if (!shares) return async () => stopListening();
-  const roster = createMembership({
+  const membership = createMembership({
     ...engine,
     clusterIds: [...clusters.keys()],
     leaseMs: intervals.leaseMs,
     onAssigned: (ids) => {
       for (const id of ids) clusters.get(id)?.wakeSignal.notify();
-      if (ids.length > 0) events.emit('taken', ids);
+      if (ids.length > 0) events.emit('assigned', ids);
     },
   });
-  for (const cluster of clusters.values()) cluster.isAssigned = () => roster.isAssigned(cluster.id);
-  await roster.refresh();
+  for (const cluster of clusters.values()) cluster.isAssigned = () => membership.isAssigned(cluster.id);
+  await membership.refresh();
   await store.notifications.send(membershipChanged);
-  const looking = lookAgainAndAgain();
+  const refreshLoop = refreshPeriodically();
   return async () => {
     stopListening();
-    await looking;
-    await roster.leave();
+    await refreshLoop;
+    await membership.leave();
     await store.notifications.send(membershipChanged);
   };
 
-  async function lookAgainAndAgain(): Promise<void> {
+  async function refreshPeriodically(): Promise<void> {
     while (!signal.aborted) {
-      await bell.wait(intervals.pollMs, signal).catch(() => undefined);
-      if (!signal.aborted) await roster.refresh();
+      await wakeSignal.wait(intervals.pollMs, signal).catch(() => undefined);
+      if (!signal.aborted) await membership.refresh();
     }
   }
 }
 
-/** Who is there beside this server, and which clusters are its own to work on. */
+/** Tracks the live servers and the clusters assigned to this server. */
 export interface Membership {
-  /** Writes that this server is there, and looks who else is. Called again and again. Faults of the store are told in the log. */
+  /** Writes a heartbeat and recomputes the assignment. Database errors are logged, not thrown. */
   refresh(): Promise<void>;
-  /** Whether this server is the one that works on a cluster. Not while it could not look: it may have been taken for dead. */
+  /** Whether the cluster is assigned to this server. Always false while the server's heartbeat is overdue. */
   isAssigned(clusterId: string): boolean;
-  /** The others need not wait until they take it for dead. What it was configured for stays written. */
+  /**
+   * Expires this server's row so that others take over immediately. The row keeps its cluster and family
+   * lists.
+   */
   leave(): Promise<void>;
 }
 
@@ -84,97 +91,96 @@ export interface MembershipOptions {
   /** Epoch milliseconds. */
   startedAt: number;
   clusterIds: readonly string[];
-  /** Names of the families that it is configured for. */
+  /** Family names in this server's configuration. */
   families: readonly string[];
-  /** After so many milliseconds without a word a server is taken for dead. */
+  /** Time without a heartbeat after which a server is considered dead. */
   leaseMs: number;
-  /** Clusters have come to this server. */
+  /** Called with the newly assigned clusters whenever the assignment changes. */
   onAssigned(clusterIds: readonly string[]): void;
 }
 
-/** Puts a server on the list of those that share the clusters of a store. */
 function createMembership(options: MembershipOptions): Membership {
   const { store, clock, logger, owner, clusterIds, families, leaseMs } = options;
   const { server } = store.prisma;
-  let held: ReadonlySet<string> = new Set();
+  let assigned: ReadonlySet<string> = new Set();
   let writtenAt = -Infinity;
   const write = async (now: number) => {
-    const named = { clusterIds: JSON.stringify(clusterIds), families: JSON.stringify(families) };
-    const seen = { ...named, expiresAt: new Date(now + leaseMs) };
+    const configured = { clusterIds: JSON.stringify(clusterIds), families: JSON.stringify(families) };
+    const heartbeat = { ...configured, expiresAt: new Date(now + leaseMs) };
     const startedAt = new Date(options.startedAt);
-    await server.upsert({ where: { owner }, create: { owner, startedAt, ...seen }, update: seen });
+    await server.upsert({ where: { owner }, create: { owner, startedAt, ...heartbeat }, update: heartbeat });
     writtenAt = now;
   };
-  let isTold = false;
-  const tell = (error: unknown) => {
-    if (!isTold) logger.warn({ err: error }, 'It is not known which servers are there; it is tried again');
-    isTold = true;
+  let isErrorLogged = false;
+  const logError = (error: unknown) => {
+    if (!isErrorLogged) logger.warn({ err: error }, 'Failed to refresh server membership; retrying');
+    isErrorLogged = true;
   };
-  const look = async () => {
+  const refresh = async () => {
     const now = clock.now();
-    // A clock that was set back counts as well.
+    // Also write if the clock jumped backwards.
     if (Math.abs(now - writtenAt) >= leaseMs / 3) await write(now);
     const servers = await readServers(store.prisma, now);
-    const holds = new Set(servers.find((one) => one.owner === owner)?.holds);
-    const fresh = [...holds].filter((id) => !held.has(id));
-    const isChanged = fresh.length > 0 || holds.size < held.size;
-    held = holds;
-    isTold = false;
+    const holds = new Set(servers.find((member) => member.owner === owner)?.holds);
+    const added = [...holds].filter((id) => !assigned.has(id));
+    const isChanged = added.length > 0 || holds.size < assigned.size;
+    assigned = holds;
+    isErrorLogged = false;
     if (!isChanged) return;
     const level = servers.length > 1 ? 'info' : 'debug';
-    logger[level]({ servers: servers.length, clusters: [...holds] }, 'Clusters are shared out anew');
-    options.onAssigned(fresh);
+    logger[level]({ servers: servers.length, clusters: [...holds] }, 'Cluster assignment changed');
+    options.onAssigned(added);
   };
   return {
-    refresh: () => look().catch(tell),
-    isAssigned: (clusterId) => clock.now() < writtenAt + leaseMs && held.has(clusterId),
+    refresh: () => refresh().catch(logError),
+    isAssigned: (clusterId) => clock.now() < writtenAt + leaseMs && assigned.has(clusterId),
     leave: async () => {
-      // Also by a clock that is behind ours.
+      // Backdate the expiry so that servers with slower clocks also see it as expired.
       const expiresAt = new Date(clock.now() - leaseMs);
       await server.updateMany({ where: { owner }, data: { expiresAt } }).catch((error: unknown) => {
-        logger.warn({ err: error }, 'the other servers wait until they take this one for dead');
+        logger.warn({ err: error }, 'Failed to deregister this server; other servers will take over when its heartbeat expires');
       });
     },
   };
 }
 
-/** A server that is there. */
+/** A live Template Hub server. */
 export interface ServerInstance {
-  /** Its name in leases. */
+  /** The server's owner ID in leases. */
   readonly owner: string;
   readonly startedAt: Date;
-  /** Until when it is taken to be there if nothing more is heard of it. */
+  /** When the server will be considered dead unless it sends another heartbeat. */
   readonly expiresAt: Date;
-  /** Ids of the clusters that it works on. */
+  /** IDs of the clusters assigned to the server. */
   readonly holds: readonly string[];
 }
 
 const namesSchema = z.array(z.string());
 
-/** Nobody writes a time further ahead, milliseconds: a clock was wrong, and the server may be dead for long. */
+/** An expiry further ahead was written with a wrong clock and does not prove that the server is alive. */
 const maxExpiryAheadMs = 300_000;
 
-/** The servers that are there, the oldest first, and what each works on. `now`: epoch milliseconds. */
+/** Lists the servers alive at `now` (epoch milliseconds) with their clusters, oldest first. */
 export async function readServers(
   database: Pick<Database, 'server'>,
   now: number,
 ): Promise<ServerInstance[]> {
-  const living = await readLiveServers(database, now);
-  const shared = [...assignClusters(living)];
-  return living.map(({ owner, startedAt, expiresAt }) => ({
+  const liveServers = await readLiveServers(database, now);
+  const assignments = [...assignClusters(liveServers)];
+  return liveServers.map(({ owner, startedAt, expiresAt }) => ({
     owner,
     startedAt,
     expiresAt,
-    holds: shared.filter(([, holder]) => holder === owner).map(([id]) => id),
+    holds: assignments.filter(([, holder]) => holder === owner).map(([id]) => id),
   }));
 }
 
-/** What the clusters files of the servers that are there name: ids of clusters, names of families. `now`: epoch milliseconds. */
+/** Returns the cluster IDs and family names configured on any server alive at `now` (epoch milliseconds). */
 export async function readConfiguredNames(database: Pick<Database, 'server'>, now: number) {
-  const living = await readLiveServers(database, now);
+  const liveServers = await readLiveServers(database, now);
   return {
-    clusterIds: new Set(living.flatMap(({ clusterIds }) => clusterIds)),
-    families: new Set(living.flatMap(({ families }) => families)),
+    clusterIds: new Set(liveServers.flatMap(({ clusterIds }) => clusterIds)),
+    families: new Set(liveServers.flatMap(({ families }) => families)),
   };
 }
 
@@ -192,44 +198,45 @@ async function readLiveServers({ server }: Pick<Database, 'server'>, now: number
     }));
 }
 
-/** A server, and the clusters that it could work on. */
+/** A server and the clusters in its configuration. */
 export interface Candidate {
   readonly owner: string;
   readonly clusterIds: readonly string[];
 }
 
 /**
- * Shares clusters out over servers. Where all are configured for all of them, each gets as many as any other, or one less.
- * Every server comes to the same answer by itself, and where one comes or goes most clusters stay where they are. Pure.
+ * Assigns each cluster to a server. The result is deterministic, so servers agree without coordination, and
+ * most assignments survive a membership change. Servers with the same configuration differ by at most one
+ * cluster.
  *
- * @returns which server works on a cluster, by the cluster's id.
+ * @returns Owner IDs by cluster ID.
  */
 export function assignClusters(servers: readonly Candidate[]): Map<string, string> {
   const ids = [...new Set(servers.flatMap(({ clusterIds }) => clusterIds))].toSorted(compareStrings);
   const shares = new Map(servers.map(({ owner }) => [owner, 0]));
-  const least = Math.floor(ids.length / servers.length);
-  let larger = ids.length % servers.length;
-  const shared = new Map<string, string>();
+  const quota = Math.floor(ids.length / servers.length);
+  let remainder = ids.length % servers.length;
+  const assignments = new Map<string, string>();
   for (const id of ids) {
-    const able = servers.filter(({ clusterIds }) => clusterIds.includes(id)).map(({ owner }) => owner);
+    const eligible = servers.filter(({ clusterIds }) => clusterIds.includes(id)).map(({ owner }) => owner);
     const shareOf = (owner: string) => shares.get(owner) ?? 0;
-    const open = able.filter((owner) => shareOf(owner) < least + (larger > 0 ? 1 : 0));
-    const smallest = Math.min(...able.map(shareOf));
+    const belowQuota = eligible.filter((owner) => shareOf(owner) < quota + (remainder > 0 ? 1 : 0));
+    const smallest = Math.min(...eligible.map(shareOf));
     const chosen = pickByHash(
-      open.length > 0 ? open : able.filter((owner) => shareOf(owner) === smallest),
+      belowQuota.length > 0 ? belowQuota : eligible.filter((owner) => shareOf(owner) === smallest),
       id,
     );
     if (chosen === undefined) continue;
-    if (shareOf(chosen) === least) larger -= 1;
+    if (shareOf(chosen) === quota) remainder -= 1;
     shares.set(chosen, shareOf(chosen) + 1);
-    shared.set(id, chosen);
+    assignments.set(id, chosen);
   }
-  return shared;
+  return assignments;
 }
 
 /**
- * The same one of the same servers for a cluster, whoever asks; another one for another cluster. The machine counts first: a
- * server that is started again gets what it had.
+ * Picks a server by rendezvous hashing. The hostname takes precedence, so a restarted server gets its
+ * previous clusters back.
  */
 function pickByHash(owners: readonly string[], clusterId: string): string | undefined {
   const hash = (name: string) => createHash('sha256').update(`${name} ${clusterId}`).digest('hex');

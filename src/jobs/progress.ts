@@ -2,42 +2,44 @@ import type { Database } from '../store/database.ts';
 import type { RunRow, StepRow } from './rows.ts';
 import { getRun, type JobRuntime } from './runtime.ts';
 
-/** @throws ReplicationError RUN_NOT_FOUND */
+/** Reads the current progress of a run. @throws {JobError} `RUN_NOT_FOUND` */
 export async function readProgress(engine: JobRuntime, runId: number): Promise<RunProgress> {
   const run = await getRun(engine, runId);
   const steps = await engine.store.prisma.replicationStep.findMany({ where: { runId } });
   return computeProgress(run, steps, engine.clock.now());
 }
 
-/** Bytes and how fast they come, as rows of steps and of runs have them. */
+/** The progress columns shared by steps and runs. */
 export interface Measured {
   bytesDone: bigint;
   bytesTotal: bigint;
-  /** As of `progressAt`. */
+  /** The transfer rate measured at `progressAt`. */
   bytesPerSecond: number | null;
   progressAt: Date | null;
 }
 
-/** A pace that nothing was heard of for so long is none any more, milliseconds. */
+/** Older transfer rates are ignored as stale. */
 const rateMaxAgeMs = 30_000;
 
-/** Share of the bytes in percent, rounded down to tenths; undefined where there are no bytes to be copied. Pure. */
+/** Returns the percentage of bytes copied, rounded down to 0.1, or undefined if there is nothing to copy. */
 function measureShare({ bytesDone, bytesTotal }: Pick<Measured, 'bytesDone' | 'bytesTotal'>) {
   return bytesTotal > 0n ? Number((bytesDone * 1000n) / bytesTotal) / 10 : undefined;
 }
 
-/** Percent of a step: of its bytes, or all or nothing where it copies none. Pure. */
+/** Returns a step's progress in percent. A step that copies no data jumps from 0 to 100. */
 export function measureStep(step: Pick<StepRow, 'phase' | 'bytesDone' | 'bytesTotal'>): number {
   return measureShare(step) ?? (step.phase === 'DONE' ? 100 : 0);
 }
 
-/** What a run's share is worked out from. */
 export type CountedRun = Pick<
   RunRow,
   'status' | 'outcome' | 'bytesDone' | 'bytesTotal' | 'stepsDone' | 'stepsTotal'
 >;
 
-/** Percent of a run: of its bytes, or of its steps where it copies none. One that is not finished is never at 100. Pure. */
+/**
+ * Returns a run's progress in percent of its bytes, or of its steps if it copies no data. Capped at 99 until
+ * the run finishes.
+ */
 export function measureRun(run: CountedRun): number {
   if (run.outcome === 'SUCCEEDED') return 100;
   const { stepsTotal, stepsDone } = run;
@@ -46,23 +48,25 @@ export function measureRun(run: CountedRun): number {
   return run.status === 'FINISHED' ? percent : Math.min(99, percent);
 }
 
-/** Bytes a second now; undefined when nothing is heard of a copy. Pure. */
+/** Returns the transfer rate in bytes per second, or undefined if there is no recent measurement. */
 export function measureRate({ bytesPerSecond, progressAt }: Measured, now: number): number | undefined {
   if (bytesPerSecond === null || progressAt === null) return undefined;
   return now - progressAt.getTime() > rateMaxAgeMs ? undefined : bytesPerSecond;
 }
 
-/** When all bytes will be there at the present pace, epoch milliseconds; undefined when nobody can tell. Pure. */
+/** Estimates the completion time in epoch milliseconds from the current transfer rate, if there is one. */
 export function estimateEnd(measured: Measured, now: number): number | undefined {
-  const pace = measureRate(measured, now);
-  if (pace === undefined || pace === 0) return undefined;
-  return Math.round(now + (Number(measured.bytesTotal - measured.bytesDone) * 1000) / pace);
+  const rate = measureRate(measured, now);
+  if (rate === undefined || rate === 0) return undefined;
+  return Math.round(now + (Number(measured.bytesTotal - measured.bytesDone) * 1000) / rate);
 }
 
-/** Below this share of the bytes an average would be a guess, percent. */
+/** Below this progress, the average rate is too unreliable for an estimate. */
 const minPercentForEstimate = 2;
 
-/** The same for a run; where nothing is copied just now, by the average since it began. Pure. */
+/**
+ * Estimates a run's completion time in epoch milliseconds. Uses the average rate if no copy is in progress.
+ */
 export function estimateRunEnd(
   run: Measured & CountedRun & Pick<RunRow, 'startedAt'>,
   now: number,
@@ -75,7 +79,7 @@ export function estimateRunEnd(
   return Math.round(now + ((now - run.startedAt.getTime()) / share) * (100 - share));
 }
 
-/** How far a run is by its steps, and when it will be finished. Pure. */
+/** Computes a run's progress and completion time from its steps. */
 export function computeProgress(run: RunRow, steps: readonly StepRow[], now: number): RunProgress {
   const sums = sumSteps(steps);
   const measured = { ...run, ...sums };
@@ -92,17 +96,16 @@ export function computeProgress(run: RunRow, steps: readonly StepRow[], now: num
   };
 }
 
-/** How far a run is, computed from its steps. Times in epoch milliseconds. */
 export interface RunProgress {
   runId: number;
   percent: number;
   bytesDone: bigint;
   bytesTotal: bigint;
-  /** Of all copies under way together; undefined when there is none, or nothing is heard of it. */
+  /** Combined rate of all active copies. Undefined if there is no recent measurement. */
   bytesPerSecond?: number;
   stepsDone: number;
   stepsTotal: number;
-  /** When it will be finished, or was; undefined until enough has been copied to tell. */
+  /** Actual or estimated completion time in epoch milliseconds. Undefined if it is too early to estimate. */
   finishedAt?: number;
 }
 
@@ -115,8 +118,9 @@ export interface StepCounts {
 }
 
 /**
- * Writes what a run's steps come to into its row: part of every transaction that changes them.
- * @param progressAt when copies under way told how far they are; without it they told nothing new.
+ * Recomputes a run's totals from its steps. Call this in every transaction that affects the totals.
+ *
+ * @param progressAt - Time of the latest progress report. Omit to keep the stored time.
  */
 export async function recount(database: Database, runId: number, progressAt?: Date): Promise<RunRow> {
   const groups = await database.replicationStep.groupBy({
@@ -131,8 +135,8 @@ export async function recount(database: Database, runId: number, progressAt?: Da
     bytesTotal: _sum.bytesTotal ?? 0n,
     bytesDone: _sum.bytesDone ?? 0n,
   }));
-  const paces = groups.flatMap(({ _sum }) => _sum.bytesPerSecond ?? []);
-  const bytesPerSecond = paces.length === 0 ? null : paces.reduce((sum, pace) => sum + pace, 0);
+  const rates = groups.flatMap(({ _sum }) => _sum.bytesPerSecond ?? []);
+  const bytesPerSecond = rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate, 0);
   const data = { ...sumGroups(counts), bytesPerSecond, progressAt };
   return database.replicationRun.update({ where: { id: runId }, data });
 }

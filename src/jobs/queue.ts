@@ -3,62 +3,61 @@ import { finalPhases, type RunRow, type StepRow } from './rows.ts';
 import type { EngineCluster } from './runtime.ts';
 
 /**
- * The run to work on: one that was begun, else the oldest queued that something can be done of now. While replication is
- * held, or all that is left of a run waits for its next try, others are served.
+ * Returns the cluster's running run, or else the oldest queued run that can make progress. Runs that are
+ * paused or waiting for a retry do not block the queue.
  */
 export async function findNextRun(
   engine: Engine,
   { id: clusterId, deferredRuns }: Pick<EngineCluster, 'id' | 'deferredRuns'>,
-  { besides }: { besides?: number } = {},
+  { excludeId }: { excludeId?: number } = {},
 ): Promise<RunRow | undefined> {
   const { prisma } = engine.store;
   const runs = await prisma.replicationRun.findMany({
-    where: { clusterId, status: { in: ['QUEUED', 'RUNNING'] }, id: { not: besides } },
+    where: { clusterId, status: { in: ['QUEUED', 'RUNNING'] }, id: { not: excludeId } },
     orderBy: { id: 'asc' },
   });
   const running = runs.find(({ status }) => status === 'RUNNING');
   if (running !== undefined || runs.length === 0) return running;
-  const held = await engine.scheduler.isPaused(clusterId);
-  const halfMade = held ? await findRunsWithActiveSteps(engine, runs) : new Set<number>();
+  const isPaused = await engine.scheduler.isPaused(clusterId);
+  const activeRunIds = isPaused ? await findRunsWithActiveSteps(engine, runs) : new Set<number>();
   const now = engine.clock.now();
   return runs.find((run) =>
     isRunnable(
       { ...run, pausable: engine.handlers.runs[run.kind].pausable },
-      { held, halfMade: halfMade.has(run.id), rests: (deferredRuns.get(run.id) ?? 0) > now },
+      { isPaused, hasActiveSteps: activeRunIds.has(run.id), isDeferred: (deferredRuns.get(run.id) ?? 0) > now },
     ),
   );
 }
 
-/** Runs with steps that were begun: those are finished, held or not. */
+/** Finds the runs with steps in progress. These steps must finish even while the cluster is paused. */
 async function findRunsWithActiveSteps({ store }: Engine, runs: readonly RunRow[]): Promise<Set<number>> {
-  const begun = runs.filter(({ startedAt }) => startedAt !== null).map(({ id }) => id);
-  if (begun.length === 0) return new Set();
+  const startedIds = runs.filter(({ startedAt }) => startedAt !== null).map(({ id }) => id);
+  if (startedIds.length === 0) return new Set();
   const steps = await store.prisma.replicationStep.findMany({
-    where: { runId: { in: begun }, phase: { notIn: [...finalPhases, 'PLANNED'] } },
+    where: { runId: { in: startedIds }, phase: { notIn: [...finalPhases, 'PLANNED'] } },
     select: { runId: true },
   });
   return new Set(steps.map(({ runId }) => runId));
 }
 
 export interface RunConditions {
-  /** No replication is begun now. */
-  held: boolean;
-  /** Guests that it has begun are not finished. */
-  halfMade: boolean;
-  /** Everything that is left of it waits for its next try. */
-  rests: boolean;
+  /** The cluster is paused or in quiet hours. */
+  isPaused: boolean;
+  hasActiveSteps: boolean;
+  /** The run has yielded to other runs until its next attempt. */
+  isDeferred: boolean;
 }
 
-/** Whether anything of a queued run can be done now. Pure. */
+/** Returns whether a queued run can make progress now. */
 export function isRunnable(
   { pausable, cancelRequestedAt }: Pick<RunHandler, 'pausable'> & Pick<RunRow, 'cancelRequestedAt'>,
-  { held, halfMade, rests }: RunConditions,
+  { isPaused, hasActiveSteps, isDeferred }: RunConditions,
 ): boolean {
   if (cancelRequestedAt !== null) return true;
-  return !rests && (!held || !pausable || halfMade);
+  return !isDeferred && (!isPaused || !pausable || hasActiveSteps);
 }
 
-/** Whether a step need not wait for its next try any longer. */
+/** Returns whether the step's retry backoff has elapsed. */
 export function isDue({ notBefore }: Pick<StepRow, 'notBefore'>, now: number): boolean {
   return notBefore === null || notBefore.getTime() <= now;
 }

@@ -1,7 +1,7 @@
 import type { ReplicationStep } from '../../prisma/generated/sqlite/client.ts';
 import type { RunTrigger, StepPhase } from '../../prisma/generated/sqlite/enums.ts';
 
-/** The stored rows replication works on; the SQLite client's types stand for both providers. */
+/** The SQLite client's generated types are used for both database providers. */
 export type {
   ReplicationRun as RunRow,
   ReplicationStep as StepRow,
@@ -15,10 +15,9 @@ export type {
   StepPhase,
 } from '../../prisma/generated/sqlite/enums.ts';
 
-/** Who asked for a run, where somebody did: a client of the API, or a command of this process. */
+/** The triggers of runs that a user requested through the API or the CLI. */
 export type ManualTrigger = Extract<RunTrigger, 'MUTATION' | 'COMMAND'>;
 
-/** Phases in which nothing more is done. */
 export const finalPhases: readonly StepPhase[] = ['DONE', 'FAILED', 'CANCELLED'];
 
 export function isFinal({ phase }: Pick<ReplicationStep, 'phase'>): boolean {

@@ -6,8 +6,10 @@ import { announceRuns, getRun, type JobRuntime } from './runtime.ts';
 import { updateRollbackState } from './step-state.ts';
 
 /**
- * Asks for the end of a run: whoever works on it stops its Proxmox tasks and takes back what is half made. A run that
- * nobody began yet is begun and ended at once by its worker. @throws ReplicationError RUN_NOT_FOUND, RUN_FINISHED
+ * Requests cancellation and returns without waiting. The run's worker stops the Proxmox tasks, rolls back
+ * incomplete guests and finishes the run, even if it was still queued.
+ *
+ * @throws {JobError} `RUN_NOT_FOUND`, `RUN_FINISHED`
  */
 export async function cancelRun(engine: JobRuntime, runId: number): Promise<RunRow> {
   await getRun(engine, runId);
@@ -18,31 +20,32 @@ export async function cancelRun(engine: JobRuntime, runId: number): Promise<RunR
   });
   const run = await getRun(engine, runId);
   if (count === 0)
-    throw new JobError('RUN_FINISHED', `Run ${runId} has finished; there is nothing to cancel.`);
+    throw new JobError('RUN_FINISHED', `Cannot cancel run ${runId}: it has already finished.`);
   announceRuns(engine, [run]);
   return run;
 }
 
 /**
- * A new run for what a finished one did not bring about. Unless the run handler defines `retry`, the
- * FAILED and CANCELLED steps move to the new one: they keep their tokens, by which their guests, and the
- * steps that wait for them, know them.
- * @throws ReplicationError RUN_NOT_FOUND, RUN_NOT_FINISHED, NOTHING_TO_RETRY
+ * Queues a new run for the work that a finished run did not complete. Unless the run handler defines `retry`,
+ * the FAILED and CANCELLED steps move to the new run. They keep their tokens, which lineage markers and
+ * dependent steps refer to.
+ *
+ * @throws {JobError} `RUN_NOT_FOUND`, `RUN_NOT_FINISHED`, `NOTHING_TO_RETRY`
  */
 export async function retryRun(engine: Engine, runId: number, trigger: ManualTrigger): Promise<RunRow> {
   const run = await getRun(engine, runId);
   if (run.status !== 'FINISHED') {
-    throw new JobError('RUN_NOT_FINISHED', `Run ${runId} has not finished; cancel it first or wait.`);
+    throw new JobError('RUN_NOT_FINISHED', `Run ${runId} has not finished. Wait for it or cancel it before retrying.`);
   }
   if (run.outcome === 'SUCCEEDED') {
-    throw new JobError('NOTHING_TO_RETRY', `Run ${runId} succeeded; there is nothing to try again.`);
+    throw new JobError('NOTHING_TO_RETRY', `Run ${runId} succeeded, so there is nothing to retry.`);
   }
   return engine.handlers.runs[run.kind].retry?.(run, trigger) ?? repeatSteps(engine, run, trigger);
 }
 
 async function repeatSteps(engine: Engine, run: RunRow, trigger: ManualTrigger): Promise<RunRow> {
   const { id, kind, clusterId, classId, request } = run;
-  const again = await engine.store.transaction(async (database) => {
+  const newRun = await engine.store.transaction(async (database) => {
     const steps = await database.replicationStep.findMany({
       where: { runId: id, phase: { in: ['FAILED', 'CANCELLED'] } },
     });
@@ -57,11 +60,11 @@ async function repeatSteps(engine: Engine, run: RunRow, trigger: ManualTrigger):
     }
     return created;
   });
-  announceRuns(engine, [again]);
-  return again;
+  announceRuns(engine, [newRun]);
+  return newRun;
 }
 
-/** Begins from nothing, or with taking back what is still there under its id. */
+/** Resets a step for a retry, starting with a rollback if the step left a guest behind. */
 function resetStep(step: StepRow, { createsGuest }: StepHandler): StepChange {
   const reset = { attempts: 0, notBefore: null, upid: null, bytesDone: 0n, finishedAt: null };
   const reason = { errorCode: null, errorMessage: null, errorDetail: null, refusedAt: null };
@@ -71,14 +74,14 @@ function resetStep(step: StepRow, { createsGuest }: StepHandler): StepChange {
     rounds: 0,
     verdict: leftover ? 'RETRY' : undefined,
   });
-  return { ...reset, ...reason, parameters, phase: leftover ? 'TAKING_BACK' : 'PLANNED' };
+  return { ...reset, ...reason, parameters, phase: leftover ? 'ROLLING_BACK' : 'PLANNED' };
 }
 
 export interface WaitOptions {
   signal?: AbortSignal;
 }
 
-/** Resolves when no run is queued or running, leaving out what waits on a paused cluster. */
+/** Waits until no run is queued or running. Ignores runs queued on paused clusters. */
 export function waitUntilSettled(engine: JobRuntime, { signal }: WaitOptions = {}): Promise<void> {
   return waitFor(engine, signal, async () => {
     const runs = await engine.store.prisma.replicationRun.findMany({
@@ -92,7 +95,7 @@ export function waitUntilSettled(engine: JobRuntime, { signal }: WaitOptions = {
   }).then(() => undefined);
 }
 
-/** Resolves with the run when it has finished. @throws ReplicationError RUN_NOT_FOUND */
+/** Waits for a run to finish and returns its final row. @throws {JobError} `RUN_NOT_FOUND` */
 export function waitForRun(engine: JobRuntime, runId: number, { signal }: WaitOptions = {}): Promise<RunRow> {
   return waitFor(engine, signal, async () => {
     const run = await getRun(engine, runId);
@@ -100,24 +103,26 @@ export function waitForRun(engine: JobRuntime, runId: number, { signal }: WaitOp
   });
 }
 
-/** Asks again whenever a run changes, and now and then, since what other servers do may go unheard. */
+/**
+ * Calls `check` on every run event until it returns a value. Also polls, because notifications can be lost.
+ */
 async function waitFor<Result>(
   { events, clock, intervals }: JobRuntime,
   signal: AbortSignal | undefined,
-  ask: () => Promise<Result | undefined>,
+  check: () => Promise<Result | undefined>,
 ): Promise<Result> {
   let changed = new AbortController();
-  const off = [events.on('run', () => changed.abort()), events.on('elsewhere', () => changed.abort())];
+  const unsubscribers = [events.on('run', () => changed.abort()), events.on('remoteChange', () => changed.abort())];
   try {
     for (;;) {
       changed = new AbortController();
-      const answer = await ask();
-      if (answer !== undefined) return answer;
+      const result = await check();
+      if (result !== undefined) return result;
       const wake = signal === undefined ? changed.signal : AbortSignal.any([signal, changed.signal]);
       await clock.sleep(intervals.pollMs, wake).catch(() => undefined);
       signal?.throwIfAborted();
     }
   } finally {
-    for (const stop of off) stop();
+    for (const stop of unsubscribers) stop();
   }
 }

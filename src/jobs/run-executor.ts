@@ -9,19 +9,18 @@ import { sumSteps } from './progress.ts';
 import type { RunOutcome, RunRow, StepRow } from './rows.ts';
 import { executeSteps, readSteps } from './step-scheduler.ts';
 
-/** Tries of the survey before a run has failed. */
 const maxPlanAttempts = 4;
 /** Maximum number of times a run handler may add follow-up steps. */
 const maxFollowUps = 2;
 
 /**
- * Brings a run to its end, from wherever it is: begun by this process, or left by another. Rejects when this server has
- * to let go of it.
+ * Starts or resumes a run and executes it until it finishes or yields to other runs. Rejects if this server
+ * must abandon the run, for example on shutdown or loss of the lease.
  */
 export async function executeRun(context: RunContext, run: RunRow): Promise<RunRow> {
   const cancelled = new AbortController();
   const stopWatching = watchCancellation(context, run, () =>
-    cancelled.abort(new Cancelled('the run was cancelled')),
+    cancelled.abort(new Cancelled('The run was cancelled')),
   );
   try {
     const now = new Date(context.engine.clock.now());
@@ -29,8 +28,8 @@ export async function executeRun(context: RunContext, run: RunRow): Promise<RunR
       status: 'RUNNING',
       startedAt: run.startedAt ?? now,
     });
-    const fault = await planWithRetries(context, started, cancelled.signal);
-    if (fault !== undefined) return await finish(context, started, fault);
+    const failure = await planWithRetries(context, started, cancelled.signal);
+    if (failure !== undefined) return await finish(context, started, failure);
     const executed = await execute(context, started, cancelled.signal);
     return executed ? await finish(context, started) : await park(context, started);
   } finally {
@@ -38,22 +37,22 @@ export async function executeRun(context: RunContext, run: RunRow): Promise<RunR
   }
 }
 
-/** False: the run is to be parked. */
+/** Returns false if the run must be parked. */
 async function execute(context: RunContext, run: RunRow, cancelled: AbortSignal): Promise<boolean> {
   const executed = await executeSteps(context, run, cancelled);
   return executed && followUp(context, run, cancelled);
 }
 
-/** Nothing of it can be done now: the run waits in the queue with its steps, and does not stand in the way of others. */
+/** Requeues a run that cannot make progress, so that it does not block other runs. */
 function park({ engine, journal }: RunContext, run: RunRow): Promise<RunRow> {
   engine.logger.info(
     { runId: run.id, clusterId: run.clusterId },
-    'the run is held, or waits for its next try; others go first',
+    'Run requeued because it is paused or waiting',
   );
   return journal.writeRun(run, { status: 'QUEUED' });
 }
 
-/** Plans a run that has no steps yet; those of other kinds come with theirs. */
+/** Plans the run, unless it already has steps or its handler does not plan. */
 async function planWithRetries(
   context: RunContext,
   run: RunRow,
@@ -63,12 +62,12 @@ async function planWithRetries(
   if (engine.handlers.runs[run.kind].plan === undefined || cancelled.aborted) return undefined;
   if ((await engine.store.prisma.replicationStep.count({ where: { runId: run.id } })) > 0) return undefined;
   for (let attempt = 1; ; attempt += 1) {
-    const fault = await planOnce(context, run);
-    // Said at once, not only once it has failed for good.
-    if (fault !== undefined || attempt > 1) await recordPlanFailure(context, run, fault);
-    const isOver =
-      fault === undefined || fault.final === true || attempt >= maxPlanAttempts || cancelled.aborted;
-    if (isOver) return fault;
+    const failure = await planOnce(context, run);
+    // Report the error immediately instead of after the last attempt.
+    if (failure !== undefined || attempt > 1) await recordPlanFailure(context, run, failure);
+    const isLastAttempt =
+      failure === undefined || failure.final === true || attempt >= maxPlanAttempts || cancelled.aborted;
+    if (isLastAttempt) return failure;
     await engine.clock.sleep(computeBackoff(attempt, engine.step.backOff, engine.random), context.signal);
   }
 }
@@ -76,12 +75,12 @@ async function planWithRetries(
 function recordPlanFailure(
   { journal }: RunContext,
   run: RunRow,
-  fault: PlanFailure | undefined,
+  failure: PlanFailure | undefined,
 ): Promise<RunRow> {
-  return journal.writeRun(run, { errorCode: fault?.code ?? null, errorMessage: fault?.message ?? null });
+  return journal.writeRun(run, { errorCode: failure?.code ?? null, errorMessage: failure?.message ?? null });
 }
 
-/** A failed call is a fault of the cluster: the run fails if it lasts, and the next one finds what this one did not. */
+/** Makes one planning attempt and converts Proxmox errors to plan failures. */
 async function planOnce(context: RunContext, run: RunRow): Promise<PlanFailure | undefined> {
   try {
     return await context.engine.handlers.runs[run.kind].plan?.(context, run);
@@ -104,27 +103,27 @@ async function followUp(context: RunContext, run: RunRow, cancelled: AbortSignal
   return true;
 }
 
-async function finish(context: RunContext, run: RunRow, fault?: PlanFailure): Promise<RunRow> {
+async function finish(context: RunContext, run: RunRow, failure?: PlanFailure): Promise<RunRow> {
   const { engine, journal } = context;
   const steps = await readSteps(context, run);
   const { cancelRequestedAt } = await engine.store.prisma.replicationRun.findUniqueOrThrow({
     where: { id: run.id },
   });
-  const outcome = fault === undefined ? computeOutcome(steps, cancelRequestedAt !== null) : 'FAILED';
+  const outcome = failure === undefined ? computeOutcome(steps, cancelRequestedAt !== null) : 'FAILED';
   const failed = steps.find(({ phase }) => phase === 'FAILED');
   const reason = {
-    errorCode: fault?.code ?? failed?.errorCode ?? null,
-    errorMessage: fault?.message ?? failed?.errorMessage ?? null,
+    errorCode: failure?.code ?? failed?.errorCode ?? null,
+    errorMessage: failure?.message ?? failed?.errorMessage ?? null,
   };
   const finishedAt = new Date(engine.clock.now());
   const change = { status: 'FINISHED', outcome, finishedAt, ...sumSteps(steps), ...reason } as const;
   const finished = await journal.writeRun(run, change, async (database, row) => {
     await engine.handlers.runs[row.kind].onFinished?.(database, row);
-    // Last: whoever queues webhooks locks the tables of changes and of events in this order.
+    // Write the event last: webhook queueing locks the change table before the event table.
     await writeEvent(database, row, finishedAt);
   });
   const { id: runId, clusterId, stepsDone, stepsTotal } = finished;
-  // Whoever waits for it may wait at another server.
+  // Clients may be waiting for this run on another server.
   await engine.store.notifications.send(clusterLeaseName(clusterId));
   engine.logger.info(
     { runId, clusterId, outcome, stepsDone, stepsTotal, ...reason },
@@ -140,10 +139,10 @@ async function writeEvent(database: Database, run: RunRow, at: Date): Promise<vo
   await database.hubEvent.create({ data: { at, kind, clusterId, runId, outcome, code, message } });
 }
 
-/** What a run came to. A run that had nothing to do succeeded. */
+/** Derives a run's outcome from its steps. A run without steps succeeds unless it was cancelled. */
 export function computeOutcome(steps: readonly Pick<StepRow, 'phase'>[], cancelled: boolean): RunOutcome {
   const done = steps.filter(({ phase }) => phase === 'DONE').length;
-  // Where nobody cancelled the run, a cancelled step was an earlier run's, and has been taken back as it was to be.
+  // If the run was not cancelled, a CANCELLED step is a successful rollback of an earlier run's leftover.
   const settled = cancelled
     ? done
     : steps.filter(({ phase }) => phase === 'DONE' || phase === 'CANCELLED').length;
@@ -154,45 +153,41 @@ export function computeOutcome(steps: readonly Pick<StepRow, 'phase'>[], cancell
 
 type Finished = Pick<RunRow, 'trigger' | 'outcome' | 'stepsTotal'>;
 
-/** What webhooks are told of a run that is over. Not of one that nobody asked for and that had nothing to do. Pure. */
+/** Returns the webhook event for a finished run. Automatic runs that had nothing to do produce no event. */
 export function findRunEvent({ trigger, outcome, stepsTotal }: Finished): HubEventKind | undefined {
   if (outcome === 'FAILED' || outcome === 'PARTIAL') return 'RUN_FAILED';
-  const isAsked = trigger === 'MUTATION' || trigger === 'COMMAND';
-  return isAsked || stepsTotal > 0 ? 'RUN_FINISHED' : undefined;
+  const isManual = trigger === 'MUTATION' || trigger === 'COMMAND';
+  return isManual || stepsTotal > 0 ? 'RUN_FINISHED' : undefined;
 }
 
-/**
- * Calls `onCancel` once the run's row says that it is to be cancelled, whichever server wrote that. Returns the function
- * that ends the watching.
- */
+/** Calls `onCancel` when cancellation is requested on any server. Returns a function that stops watching. */
 function watchCancellation(context: RunContext, run: RunRow, onCancel: () => void): () => void {
   const { engine, cluster } = context;
   if (run.cancelRequestedAt !== null) {
     onCancel();
     return () => undefined;
   }
-  const over = new AbortController();
-  const bell = createWakeSignal(engine.clock);
+  const controller = new AbortController();
+  const wakeSignal = createWakeSignal(engine.clock);
   const stopListening = engine.events.on('run', (row) => {
     if (row.id === run.id && row.cancelRequestedAt !== null) notice();
   });
-  const stopHearing = engine.events.on('elsewhere', (clusterId) => {
-    if (clusterId === run.clusterId) bell.notify();
+  const stopRemoteListener = engine.events.on('remoteChange', (clusterId) => {
+    if (clusterId === run.clusterId) wakeSignal.notify();
   });
-  const signal = AbortSignal.any([context.signal, over.signal]);
+  const signal = AbortSignal.any([context.signal, controller.signal]);
   void poll();
   return end;
 
-  /** A store that does not answer is asked again. */
   async function poll(): Promise<void> {
     while (!signal.aborted) {
       try {
-        await bell.wait(engine.intervals.pollMs, signal);
+        await wakeSignal.wait(engine.intervals.pollMs, signal);
         const row = await engine.store.prisma.replicationRun.findUnique({ where: { id: run.id } });
         if (row?.cancelRequestedAt) notice();
       } catch (error) {
         if (!signal.aborted)
-          engine.logger.warn({ err: error, runId: run.id }, 'whether the run is cancelled could not be read');
+          engine.logger.warn({ err: error, runId: run.id }, 'Failed to check for run cancellation; retrying');
       }
     }
   }
@@ -205,7 +200,7 @@ function watchCancellation(context: RunContext, run: RunRow, onCancel: () => voi
 
   function end(): void {
     stopListening();
-    stopHearing();
-    over.abort();
+    stopRemoteListener();
+    controller.abort();
   }
 }

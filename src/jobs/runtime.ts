@@ -12,31 +12,30 @@ import { createOwnerId } from './identifiers.ts';
 import { clusterLeaseName } from './lease.ts';
 import type { RunRow } from './rows.ts';
 
-/** What belongs to one cluster for the life of the process. */
+/** The in-memory state of one cluster. */
 export interface EngineCluster {
   id: string;
   client: ProxmoxClient;
   cache: TemplateCache;
   wakeSignal: WakeSignal;
-  /** Runs that were laid aside until their next try, by number: when that is, epoch milliseconds. */
+  /** Time of the next attempt of each deferred run, in epoch milliseconds, by run ID. */
   deferredRuns: Map<number, number>;
-  /** Its policy is another than the last plan was made by. */
+  /** Whether the policy has changed since the last plan. */
   hasNewPolicy: boolean;
   /** Whether the cluster is assigned to this server. Always true unless the server shares clusters with others. */
   isAssigned(): boolean;
 }
 
-/** Milliseconds, all optional. */
 export interface JobIntervals {
-  /** How often a waiting worker looks for runs asked for by other servers. Default 5 s. */
+  /** How often an idle worker polls for runs queued by other servers. Default 5 s. */
   pollMs?: number;
-  /** How long a lease lasts, and a server is taken to be there, without a heart-beat. Default 25 s; it beats at a third of it. */
+  /** Lifetime of a lease or server membership. Heartbeats renew it every third of this time. Default 25 s. */
   leaseMs?: number;
-  /** First and largest pause after a failure. Default 2 s and 5 minutes. */
+  /** Initial and maximum retry delay. Defaults: 2 s and 5 minutes. */
   backOffMs?: number;
   backOffMaxMs?: number;
-  /** Between two looks at a guest that is being worked on. Default 2 s. */
-  lookMs?: number;
+  /** How often to poll a busy guest. Default 2 s. */
+  guestPollMs?: number;
 }
 
 export interface JobRuntimeOptions {
@@ -70,7 +69,7 @@ export interface JobRuntime {
   tracing: Tracing;
   events: JobEvents;
   owner: string;
-  /** When this process began, epoch milliseconds: the timer counts from here while there was no run yet. */
+  /** Start time in epoch milliseconds. The timer counts from here until a cluster has had its first run. */
   startedAt: number;
 }
 
@@ -80,7 +79,7 @@ const defaultIntervals: Required<JobIntervals> = {
   leaseMs: 25_000,
   backOffMs: 2_000,
   backOffMaxMs: 5 * minute,
-  lookMs: 2_000,
+  guestPollMs: 2_000,
 };
 
 export function createJobRuntime(options: JobRuntimeOptions): JobRuntime {
@@ -107,7 +106,7 @@ export function createJobRuntime(options: JobRuntimeOptions): JobRuntime {
       attempts: options.attempts ?? 8,
       rounds: 3,
       backOff: { firstMs: intervals.backOffMs, maxMs: intervals.backOffMaxMs },
-      lookMs: intervals.lookMs,
+      guestPollMs: intervals.guestPollMs,
     },
     clock,
     random,
@@ -119,7 +118,7 @@ export function createJobRuntime(options: JobRuntimeOptions): JobRuntime {
   };
 }
 
-/** @throws ReplicationError CLUSTER_NOT_FOUND */
+/** Returns a configured cluster. @throws {JobError} `CLUSTER_NOT_FOUND` */
 export function getCluster({ clusters }: JobRuntime, clusterId: string): EngineCluster {
   const cluster = clusters.get(clusterId);
   if (cluster !== undefined) return cluster;
@@ -127,13 +126,13 @@ export function getCluster({ clusters }: JobRuntime, clusterId: string): EngineC
   throw new JobError('CLUSTER_NOT_FOUND', message);
 }
 
-/** There is something to be done on a cluster: this process looks at once, and so does the server that works on it. */
+/** Wakes the cluster's worker on this server and on all other servers. */
 export async function wakeWorker({ clusters, store }: JobRuntime, clusterId: string): Promise<void> {
   clusters.get(clusterId)?.wakeSignal.notify();
   await store.notifications.send(clusterLeaseName(clusterId));
 }
 
-/** Tells listeners and whoever works on the clusters about runs that were queued or joined. */
+/** Emits an event for each new or changed run and wakes its worker. */
 export function announceRuns(engine: JobRuntime, runs: readonly RunRow[]): void {
   for (const run of runs) {
     engine.events.emit('run', run);
@@ -142,23 +141,23 @@ export function announceRuns(engine: JobRuntime, runs: readonly RunRow[]): void 
 }
 
 export interface StepSettings {
-  /** Failures in a row within one phase before the step is given up. */
+  /** Maximum consecutive attempts of one phase. */
   attempts: number;
-  /** How often a guest may be taken back and begun again. */
+  /** Maximum number of times a step is rolled back and restarted. */
   rounds: number;
   backOff: Backoff;
-  /** Between two looks at a guest that somebody else works on, milliseconds. */
-  lookMs: number;
+  /** How often to poll a busy guest. */
+  guestPollMs: number;
 }
 
-/** @throws ReplicationError RUN_NOT_FOUND */
+/** Loads a run. @throws {JobError} `RUN_NOT_FOUND` */
 export async function getRun({ store }: Pick<JobRuntime, 'store'>, runId: number): Promise<RunRow> {
   const run = await store.prisma.replicationRun.findUnique({ where: { id: runId } });
   if (run !== null) return run;
-  throw new JobError('RUN_NOT_FOUND', `There is no run ${runId}.`);
+  throw new JobError('RUN_NOT_FOUND', `Run ${runId} does not exist.`);
 }
 
-/** What the replicator tells; a pino logger fits. */
+/** The subset of the pino logger that the engine uses. */
 export interface JobLogger {
   debug(fields: object, message: string): void;
   info(fields: object, message: string): void;

@@ -14,9 +14,8 @@ export interface StepRun {
 }
 
 /**
- * Brings a step to its end, phase by phase, from whatever phase it is in. Returns it when it is final, went back to
- * PLANNED, or has to wait for its next try. Rejects when this server has to let go of it; the row then says all that the
- * next one needs.
+ * Executes a step from its stored phase until it finishes, returns to PLANNED or must wait for a retry.
+ * Rejects if this server must abandon the step; any server can then resume it from its row.
  */
 export async function runStep(run: StepRun): Promise<StepRow> {
   const { context, step } = run;
@@ -32,8 +31,8 @@ function isWaiting({ clock }: StepContext, { phase, notBefore }: StepRow): boole
 }
 
 async function advance({ context, step, cancelled, handler }: StepRun): Promise<StepRow> {
-  const free = isUninterruptible(handler, step);
-  const signal = free ? context.signal : AbortSignal.any([context.signal, cancelled]);
+  const ignoresCancellation = isUninterruptible(handler, step);
+  const signal = ignoresCancellation ? context.signal : AbortSignal.any([context.signal, cancelled]);
   const interruptible = { ...context, signal };
   try {
     signal.throwIfAborted();
@@ -48,7 +47,7 @@ async function advance({ context, step, cancelled, handler }: StepRun): Promise<
 }
 
 function isUninterruptible({ uninterruptible }: StepHandler, { phase }: StepRow): boolean {
-  return phase === 'TAKING_BACK' || uninterruptible.includes(phase);
+  return phase === 'ROLLING_BACK' || uninterruptible.includes(phase);
 }
 
 function runPhase(context: StepContext, step: StepRow, { phases }: StepHandler): Promise<StepRow> {
@@ -59,15 +58,18 @@ function runPhase(context: StepContext, step: StepRow, { phases }: StepHandler):
 }
 
 async function awaitBackoff({ clock, signal }: StepContext, { notBefore }: StepRow): Promise<void> {
-  const pause = (notBefore?.getTime() ?? 0) - clock.now();
-  if (pause > 0) await clock.sleep(pause, signal);
+  const delayMs = (notBefore?.getTime() ?? 0) - clock.now();
+  if (delayMs > 0) await clock.sleep(delayMs, signal);
 }
 
-/** What a failure of the store or a lost lease means is not the step's to say. */
+/**
+ * Converts Proxmox errors to step failures. Rethrows other errors, such as a lost lease, for the worker to
+ * handle.
+ */
 function toStepFailure(error: unknown, context: StepContext, step: StepRow): StepFailure {
   if (error instanceof StepFailure) return error;
   if (isProxmoxError(error)) return toFailure(error);
-  context.logger.error({ err: error, stepId: step.id, phase: step.phase }, 'step broke off');
+  context.logger.error({ err: error, stepId: step.id, phase: step.phase }, 'Step interrupted by an unexpected error');
   throw error;
 }
 
@@ -86,10 +88,9 @@ async function cancel(context: StepContext, id: number, handler: StepHandler): P
   return beginRollback(context, step, { verdict: 'CANCEL', reason });
 }
 
-/** Tries of taking back what is on a node that does not answer. */
 const maxOfflineRollbackAttempts = 3;
 
-/** Writes what follows from a failure. */
+/** Records a failure and moves the step to the phase that the failure's action requires. */
 async function recover(
   context: StepContext,
   step: StepRow,
@@ -98,41 +99,41 @@ async function recover(
   const { journal, settings, clock, random, logger } = context;
   const attempts = step.attempts + 1;
   const last = isLastAttempt(context, step, { failure, attempts });
-  const memory = isRejected(step, failure) ? await describeRejection(context, step, handler) : {};
+  const rejection = isRejected(step, failure) ? await describeRejection(context, step, handler) : {};
   const { code: errorCode, message: errorMessage, detail: errorDetail = null } = failure;
-  const reason = { errorCode, errorMessage, errorDetail, ...memory };
+  const reason = { errorCode, errorMessage, errorDetail, ...rejection };
   logger.warn({ stepId: step.id, phase: step.phase, attempts, code: failure.code }, failure.message);
   const notBefore = new Date(clock.now() + computeBackoff(attempts, settings.backOff, random));
-  // A request that failed says nothing about the task: it is asked for again.
+  // A failed request does not mean that the task failed, so keep the UPID and poll it again.
   const task = failure.cause instanceof ProxmoxError ? {} : { upid: null };
-  const again = { attempts, notBefore, ...task, ...reason };
+  const retry = { attempts, notBefore, ...task, ...reason };
   if (failure.action === 'leave') return failStep(context, step, reason);
-  if (failure.action === 'take-back') return beginRollback(context, step, { verdict: 'RETRY', reason });
+  if (failure.action === 'roll-back') return beginRollback(context, step, { verdict: 'RETRY', reason });
   if (failure.action === 'give-up' || last) return giveUp(context, step, { handler, reason });
-  if (failure.action === 'retry') return journal.writeStep(step, again);
+  if (failure.action === 'retry') return journal.writeStep(step, retry);
   const round = handler.restart?.(step, failure) ?? { rounds: 0, change: {} };
   if (round.rounds > settings.rounds) return failStep(context, step, { ...reason, vmid: null });
-  return journal.writeStep(step, { ...again, ...round.change, phase: 'PLANNED' });
+  return journal.writeStep(step, { ...retry, ...round.change, phase: 'PLANNED' });
 }
 
-/** Whether there is to be no other try: too many were made, or they all end in the same words. */
+/** Returns true if the attempts are exhausted or the same error keeps recurring. */
 function isLastAttempt(
   { settings }: StepContext,
   step: StepRow,
   { failure, attempts }: { failure: StepFailure; attempts: number },
 ): boolean {
-  // What lies on a node that is off is taken up by the next pass; until then it must not hold up the others.
-  const away =
-    step.phase === 'TAKING_BACK' &&
+  // Leave a guest on an offline node to the next run, so that its rollback does not block other steps.
+  const isNodeOffline =
+    step.phase === 'ROLLING_BACK' &&
     failure.code === 'NODE_UNREACHABLE' &&
     attempts >= maxOfflineRollbackAttempts;
-  return away || attempts >= settings.attempts || isRepeatedFailure(failure, step);
+  return isNodeOffline || attempts >= settings.attempts || isRepeatedFailure(failure, step);
 }
 
-/** Whether Proxmox would say the same the next time. */
+/** Returns whether Proxmox would reject another attempt in the same way. */
 function isRejected(step: StepRow, failure: StepFailure): boolean {
   const final = failure.action === 'give-up' || isRepeatedFailure(failure, step);
-  return final && isRejection(failure) && step.phase !== 'TAKING_BACK';
+  return final && isRejection(failure) && step.phase !== 'ROLLING_BACK';
 }
 
 interface ErrorColumns extends RejectionRecord {
@@ -155,12 +156,12 @@ function giveUp(
   step: StepRow,
   { handler, reason }: { handler: StepHandler; reason: ErrorColumns },
 ): Promise<StepRow> {
-  if (!handler.createsGuest || step.vmid === null || step.phase === 'TAKING_BACK')
+  if (!handler.createsGuest || step.vmid === null || step.phase === 'ROLLING_BACK')
     return failStep(context, step, reason);
   return beginRollback(context, step, { verdict: 'FAIL', reason });
 }
 
-/** What the step made so far is to be removed; the verdict says what follows then. */
+/** Moves the step to ROLLING_BACK and stores whether it retries, fails or is cancelled afterwards. */
 function beginRollback(
   { journal }: StepContext,
   step: StepRow,
@@ -168,7 +169,7 @@ function beginRollback(
 ): Promise<StepRow> {
   const { refusedAt: _refusedAt, ...because } = reason;
   const parameters = updateRollbackState(step, { verdict, because });
-  return journal.writeStep(step, { phase: 'TAKING_BACK', attempts: 0, parameters, ...reason });
+  return journal.writeStep(step, { phase: 'ROLLING_BACK', attempts: 0, parameters, ...reason });
 }
 
 function failStep(
@@ -177,14 +178,14 @@ function failStep(
   change: ErrorColumns & { vmid?: null },
 ): Promise<StepRow> {
   const finishedAt = new Date(clock.now());
-  const told = step.phase === 'TAKING_BACK' ? includeRollbackCause(step, change) : change;
-  return journal.writeStep(step, { phase: 'FAILED', upid: null, finishedAt, ...told });
+  const columns = step.phase === 'ROLLING_BACK' ? includeRollbackCause(step, change) : change;
+  return journal.writeStep(step, { phase: 'FAILED', upid: null, finishedAt, ...columns });
 }
 
-/** Why it was to be taken back, and why it could not be: that is what is left to be done. */
+/** Combines the error of a failed rollback with the error that caused the rollback. */
 function includeRollbackCause<Change extends ErrorColumns>(step: StepRow, change: Change): Change {
   const { because } = readRollbackState(step);
   if (because === undefined) return change;
-  const errorMessage = `${because.errorMessage} (and what was made of it is still there: ${change.errorMessage})`;
+  const errorMessage = `${because.errorMessage} (rollback also failed, so the incomplete guest remains: ${change.errorMessage})`;
   return { ...change, errorMessage, errorDetail: change.errorDetail ?? because.errorDetail };
 }

@@ -3,23 +3,23 @@ import { ProxmoxError, type FailureClass, type ProxmoxErrorCode } from '../proxm
 import type { StepRow } from './rows.ts';
 
 /**
- * What a failed phase leads to:
- * - `retry`: the same phase again after a pause, beginning with a look.
- * - `begin-again`: back to PLANNED with the same id: nothing is there, the place may serve another step meanwhile.
- * - `new-vmid`: back to PLANNED, the id belongs to somebody else.
- * - `take-back`: what is there cannot be finished; it is removed and begun again.
- * - `give-up`: it is removed, and the step has failed.
- * - `leave`: the step has failed and what is there stays, for an administrator.
+ * How the engine handles a failed phase:
+ * - `retry`: repeat the phase after a backoff.
+ * - `restart`: return to PLANNED with the same VMID. No guest exists, so the step frees its concurrency slot.
+ * - `new-vmid`: return to PLANNED and allocate another VMID.
+ * - `roll-back`: remove the incomplete guest, then restart.
+ * - `give-up`: remove the incomplete guest, then fail.
+ * - `leave`: fail and leave the guest for an administrator.
  */
-export type FailureAction = 'retry' | 'begin-again' | 'new-vmid' | 'take-back' | 'give-up' | 'leave';
+export type FailureAction = 'retry' | 'restart' | 'new-vmid' | 'roll-back' | 'give-up' | 'leave';
 
-/** Reasons of our own, beside Proxmox's. */
+/** Failures detected by Template Hub rather than reported by Proxmox. */
 export type OwnFailureCode =
   | 'STALE_LOCK'
   | 'INCOMPLETE_COPY'
   | 'SOURCE_GONE'
   | 'SOURCE_CHANGED'
-  | 'NOT_OURS'
+  | 'NOT_MANAGED'
   | 'HAS_LINKED_CLONES'
   | 'CLONES_UNKNOWN'
   | 'STILL_WANTED'
@@ -35,16 +35,15 @@ export type OwnFailureCode =
 
 export type StepFailureCode = OwnFailureCode | ProxmoxErrorCode;
 
-/** Why a phase could not do its work. */
 export interface FailureReason<Code = StepFailureCode> {
   code: Code;
-  /** One sentence. */
+  /** A one-sentence summary. */
   message: string;
-  /** Everything that was said about it, for whoever has to find the cause: the end of a task's log, say. */
+  /** Diagnostic output, such as the end of the task log. */
   detail?: string;
 }
 
-/** A phase could not do its work; `action` says what follows. */
+/** Thrown by a phase handler. `action` determines how the engine recovers. */
 export class StepFailure extends HubError {
   declare readonly code: StepFailureCode;
   readonly action: FailureAction;
@@ -57,13 +56,13 @@ export class StepFailure extends HubError {
   }
 }
 
-/** Failures that a pause can heal; of all others the same request fails again. */
+/** Errors that a later retry may resolve. */
 const transientCodes: ReadonlySet<ProxmoxErrorCode> = new Set([
   'UNREACHABLE',
   'TIMEOUT',
   'OUTCOME_UNKNOWN',
-  'MALFORMED_ANSWER',
-  'ANSWER_TOO_LARGE',
+  'MALFORMED_RESPONSE',
+  'RESPONSE_TOO_LARGE',
   'UNAUTHENTICATED',
   'NO_QUORUM',
   'NODE_UNREACHABLE',
@@ -84,19 +83,19 @@ const transientCodes: ReadonlySet<ProxmoxErrorCode> = new Set([
   'TASK_NOT_FOUND',
 ]);
 
-/** Of these it depends on the words. */
+/** Codes that are transient or permanent depending on the Proxmox message. */
 const messageDependentCodes: ReadonlySet<ProxmoxErrorCode> = new Set([
   'STORAGE_UNAVAILABLE',
   'MIGRATION_ABORTED',
   'TASK_FAILED',
 ]);
 
-/** Whether a pause may heal it. */
+/** Returns whether a later retry may succeed. */
 export function isTransient({ code, retryable }: FailureClass): boolean {
   return transientCodes.has(code) && !(messageDependentCodes.has(code) && retryable === 'never');
 }
 
-/** So often in a row the same words of a failure that nobody knows are taken for chance. */
+/** How many consecutive identical errors of an unclassified kind are still treated as transient. */
 const maxIdenticalFailures: ReadonlyMap<StepFailureCode, number> = new Map<StepFailureCode, number>([
   ['TASK_FAILED', 1],
   ['MIGRATION_ABORTED', 1],
@@ -104,23 +103,23 @@ const maxIdenticalFailures: ReadonlyMap<StepFailureCode, number> = new Map<StepF
   ['REQUEST_REFUSED', 2],
 ]);
 
-/** Whether a failure came so often in the same words that the next try would end in them, too. */
+/** Returns whether the same error has recurred often enough to be considered permanent. */
 export function isRepeatedFailure(
   { code, message, cause }: Pick<StepFailure, 'code' | 'message' | 'cause'>,
   { errorCode, errorMessage, attempts }: Pick<StepRow, 'errorCode' | 'errorMessage' | 'attempts'>,
 ): boolean {
-  // A server that cannot tell how things are does not refuse to change them.
+  // A failed read does not mean that Proxmox rejects the change.
   if (cause instanceof ProxmoxError && isReadRequest(cause)) return false;
   const same = errorCode === code && errorMessage === message;
   return same && attempts >= (maxIdenticalFailures.get(code) ?? Number.POSITIVE_INFINITY);
 }
 
-/** A request that changes nothing: a look, or a login. */
+/** Logins count as reads because they modify nothing. */
 function isReadRequest({ method, path }: ProxmoxError): boolean {
   return method === 'GET' || path === '/access/ticket';
 }
 
-/** What may be otherwise next time without anybody seeing what has changed. */
+/** Errors that may disappear without any change that the planner can detect. */
 const circumstantialCodes: ReadonlySet<StepFailureCode> = new Set<StepFailureCode>([
   'TLS_UNTRUSTED',
   'SAME_CLUSTER',
@@ -129,19 +128,21 @@ const circumstantialCodes: ReadonlySet<StepFailureCode> = new Set<StepFailureCod
   'VMID_TAKEN',
   'SOURCE_GONE',
   'SOURCE_CHANGED',
-  // What broke off so often that it was given up for now.
+  // Transient errors that exhausted their retries.
   'INTERRUPTED',
   'NODE_UNREACHABLE',
   'TASK_UNEXPECTED',
   'MIGRATION_PROBLEMS',
 ]);
 
-/** Whether the same step would fail in the same way again, until something that is written in its basis has changed. */
+/** Returns whether the step would fail the same way until its planning inputs (`basis`) change. */
 export function isRejection({ code }: Pick<StepFailure, 'code'>): boolean {
   return !circumstantialCodes.has(code);
 }
 
-/** The failure of a request, in a phase where a repeat begins with a look. */
+/**
+ * Converts a request error to a step failure. Retrying is safe because each phase inspects the guest first.
+ */
 export function toFailure(error: ProxmoxError): StepFailure {
   const action = error.retryable !== 'never' || isTransient(error) ? 'retry' : 'give-up';
   return new StepFailure(action, { code: error.code, message: error.message }, error);

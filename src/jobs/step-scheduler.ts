@@ -11,23 +11,25 @@ import { isFinal, type RunRow, type StepRow } from './rows.ts';
 import { runStep } from './step-executor.ts';
 import { readPredecessors } from './step-state.ts';
 
-/** Between two looks at the run's row, for what other servers wrote there. */
+/** The in-memory state of a run while its steps execute. */
 interface Execution {
   context: RunContext;
   run: RunRow;
   cancelled: AbortSignal;
-  /** Aborted when the steps are let go of, by whatever reason. */
+  /** Aborted when this server stops executing the run for any reason. */
   signal: AbortSignal;
-  /** Steps that this process works on now. */
+  /** The steps executing in this process, by ID. */
   active: Map<number, StepRow>;
-  /** The first step that had to be let go: the whole run is. */
-  broken?: { error: unknown };
+  /** The first error thrown by a step. It interrupts the whole run. */
+  failure?: { error: unknown };
 }
 
 /**
- * Executes a run's steps within the policy's limits, those that an earlier process began first. False: nothing of the run
- * can be done for now (replication is held, or all that is left waits for its next try or is on its way to another
- * cluster) and others may pass. Rejects when this server has to let go of the run.
+ * Executes a run's steps within the concurrency limits, resuming interrupted steps first. Rejects if this
+ * server must abandon the run.
+ *
+ * @returns True if all steps have finished. False if the run yields because the cluster is paused or the
+ * remaining steps only wait for retries or detached tasks.
  */
 export async function executeSteps(
   context: RunContext,
@@ -35,54 +37,52 @@ export async function executeSteps(
   cancelled: AbortSignal,
 ): Promise<boolean> {
   const { wakeSignal } = context.cluster;
-  const letGo = new AbortController();
-  const signal = AbortSignal.any([context.signal, letGo.signal]);
+  const controller = new AbortController();
+  const signal = AbortSignal.any([context.signal, controller.signal]);
   const execution: Execution = { context, run, cancelled, signal, active: new Map() };
   try {
     for (;;) {
-      const left = await startReadySteps(execution);
-      if (left.state === 'NONE' || left.state === 'HELD') return left.state === 'NONE';
-      if (left.state === 'RESTING' && (await hasWaitingRun(context, run))) {
-        context.cluster.deferredRuns.set(run.id, left.nextTry);
+      const remaining = await startReadySteps(execution);
+      if (remaining.state === 'NONE' || remaining.state === 'PAUSED') return remaining.state === 'NONE';
+      if (remaining.state === 'BACKING_OFF' && (await hasWaitingRun(context, run))) {
+        context.cluster.deferredRuns.set(run.id, remaining.nextRetryAt);
         return false;
       }
-      if (left.state === 'AWAY' && (await hasWaitingRun(context, run))) {
+      if (remaining.state === 'DETACHED' && (await hasWaitingRun(context, run))) {
         const { clock, intervals } = context.engine;
         context.cluster.deferredRuns.set(run.id, clock.now() + intervals.pollMs);
         return false;
       }
-      await wakeSignal.wait(computeWaitMs(context, left.nextTry), context.signal);
+      await wakeSignal.wait(computeWaitMs(context, remaining.nextRetryAt), context.signal);
     }
   } finally {
-    // Proxmox goes on by itself, for hours: whoever takes the run up again adopts the tasks.
-    letGo.abort(new Stopped('the run is let go of'));
+    // Proxmox tasks keep running, possibly for hours. The server that resumes the run adopts them.
+    controller.abort(new Stopped('Run execution was suspended'));
     await drain(execution);
   }
 }
 
-/** Whether another run could be worked on meanwhile. */
 async function hasWaitingRun({ engine, cluster }: RunContext, { id }: RunRow): Promise<boolean> {
-  return (await findNextRun(engine, cluster, { besides: id })) !== undefined;
+  return (await findNextRun(engine, cluster, { excludeId: id })) !== undefined;
 }
 
-/** Steps that were begun end by themselves: at their next wait they see that the signal is aborted. */
+/** Waits for the active steps to notice the aborted signal and return. */
 async function drain(execution: Execution): Promise<void> {
   const { context, active } = execution;
   while (active.size > 0) await context.cluster.wakeSignal.wait(1_000, new AbortController().signal);
 }
 
-/** What is left to be done of a run. */
 interface RemainingWork {
-  state: 'NONE' | 'SOME' | 'RESTING' | 'HELD' | 'AWAY';
-  /** When the first step that waits for its next try has waited enough, epoch milliseconds; infinite where none waits. */
-  nextTry: number;
+  state: 'NONE' | 'ACTIVE' | 'BACKING_OFF' | 'PAUSED' | 'DETACHED';
+  /** Time of the earliest pending retry in epoch milliseconds, or Infinity. */
+  nextRetryAt: number;
 }
 
-/** Begins what may begin now, and says what is left to be done. */
+/** Starts every step that is ready and classifies the remaining work. */
 async function startReadySteps(execution: Execution): Promise<RemainingWork> {
   const { context, run, active, cancelled } = execution;
   const { engine } = context;
-  if (execution.broken !== undefined) throw execution.broken.error;
+  if (execution.failure !== undefined) throw execution.failure.error;
   context.signal.throwIfAborted();
   const steps = await readSteps(context, run);
   const open = steps.filter((step) => !isFinal(step));
@@ -90,12 +90,12 @@ async function startReadySteps(execution: Execution): Promise<RemainingWork> {
   for (const step of open.filter(({ id }) => !active.has(id)))
     if (cancelled.aborted || (step.phase !== 'PLANNED' && isDue(step, now))) startStep(execution, step);
   const { pausable } = engine.handlers.runs[run.kind];
-  const held = pausable && !cancelled.aborted && (await engine.scheduler.isPaused(run.clusterId));
-  if (!cancelled.aborted && !held) await startPlannedSteps(execution, steps);
-  const nextTry = findNextRetry(open, now);
+  const isPaused = pausable && !cancelled.aborted && (await engine.scheduler.isPaused(run.clusterId));
+  if (!cancelled.aborted && !isPaused) await startPlannedSteps(execution, steps);
+  const nextRetryAt = findNextRetry(open, now);
   return {
-    state: classifyRemainingWork(engine.handlers, { open, held, active: active.size, nextTry }),
-    nextTry,
+    state: classifyRemainingWork(engine.handlers, { open, isPaused, active: active.size, nextRetryAt }),
+    nextRetryAt,
   };
 }
 
@@ -103,29 +103,29 @@ function classifyRemainingWork(
   { steps }: JobHandlers,
   facts: {
     open: readonly StepRow[];
-    held: boolean;
+    isPaused: boolean;
     active: number;
-    nextTry: number;
+    nextRetryAt: number;
   },
 ): RemainingWork['state'] {
-  const { open, held, active, nextTry } = facts;
+  const { open, isPaused, active, nextRetryAt } = facts;
   const isDetached = (step: StepRow) => steps[step.kind].isDetached?.(step) ?? false;
   const isWaiting = open.every((step) => step.phase === 'PLANNED' || isDetached(step));
-  if (active > 0) return isWaiting && open.some(isDetached) ? 'AWAY' : 'SOME';
+  if (active > 0) return isWaiting && open.some(isDetached) ? 'DETACHED' : 'ACTIVE';
   if (open.length === 0) return 'NONE';
-  // What is half made is not held: it is finished.
-  if (held && open.every(({ phase }) => phase === 'PLANNED')) return 'HELD';
-  return Number.isFinite(nextTry) ? 'RESTING' : 'SOME';
+  // Pausing does not affect steps that have already started.
+  if (isPaused && open.every(({ phase }) => phase === 'PLANNED')) return 'PAUSED';
+  return Number.isFinite(nextRetryAt) ? 'BACKING_OFF' : 'ACTIVE';
 }
 
 function findNextRetry(open: readonly StepRow[], now: number): number {
-  const tries = open.flatMap(({ notBefore }) => notBefore?.getTime() ?? []);
-  return Math.min(Number.POSITIVE_INFINITY, ...tries.filter((at) => at > now));
+  const retryTimes = open.flatMap(({ notBefore }) => notBefore?.getTime() ?? []);
+  return Math.min(Number.POSITIVE_INFINITY, ...retryTimes.filter((at) => at > now));
 }
 
-/** Until the next look at what other servers wrote, or until the next try: milliseconds. */
-function computeWaitMs({ engine }: RunContext, nextTry: number): number {
-  return Math.max(0, Math.min(engine.intervals.pollMs, nextTry - engine.clock.now()));
+/** Returns the time until the next poll or the next retry, whichever comes first. */
+function computeWaitMs({ engine }: RunContext, nextRetryAt: number): number {
+  return Math.max(0, Math.min(engine.intervals.pollMs, nextRetryAt - engine.clock.now()));
 }
 
 async function startPlannedSteps(execution: Execution, steps: readonly StepRow[]): Promise<void> {
@@ -137,10 +137,10 @@ async function startPlannedSteps(execution: Execution, steps: readonly StepRow[]
   const limits = await scheduler.readLimits(run.clusterId);
   const states = new Map(steps.map((step) => [step.token, step]));
   const ready = waiting.filter((step) => isDue(step, now) && isUnblocked(step, states));
-  // What is half made and waits for its next try keeps its place.
-  const resting = steps.filter((step) => !isFinal(step) && step.phase !== 'PLANNED' && !active.has(step.id));
+  // A started step keeps its concurrency slot while it waits for a retry.
+  const backingOff = steps.filter((step) => !isFinal(step) && step.phase !== 'PLANNED' && !active.has(step.id));
   const working = steps.filter(({ id }) => active.has(id));
-  for (const step of selectSteps(handlers, { ready, running: [...working, ...resting], limits }))
+  for (const step of selectSteps(handlers, { ready, running: [...working, ...backingOff], limits }))
     startStep(execution, step);
 }
 
@@ -166,7 +166,7 @@ function startStep(execution: Execution, step: StepRow): void {
   active.set(step.id, step);
   traceStep(execution, step)
     .catch((error: unknown) => {
-      execution.broken ??= { error };
+      execution.failure ??= { error };
     })
     .finally(() => {
       active.delete(step.id);
@@ -179,7 +179,7 @@ function traceStep({ context, cancelled, signal }: Execution, step: StepRow): Pr
   const details = { 'template_hub.source_vmid': sourceVmid ?? undefined };
   return context.engine.tracing.withSpan(
     { name: `step ${kind}`, about: { step: id, vmid }, details },
-    async (tell) => {
+    async (annotate) => {
       const handler = context.engine.handlers.steps[kind];
       const ended = await runStep({
         context: { ...toStepContext(context), signal },
@@ -187,7 +187,7 @@ function traceStep({ context, cancelled, signal }: Execution, step: StepRow): Pr
         cancelled,
         handler,
       });
-      tell({ about: { vmid: ended.vmid }, details: { 'template_hub.phase': ended.phase } });
+      annotate({ about: { vmid: ended.vmid }, details: { 'template_hub.phase': ended.phase } });
     },
   );
 }
@@ -214,8 +214,8 @@ export function readSteps({ engine }: RunContext, { id }: RunRow): Promise<StepR
 }
 
 /**
- * Whether a step has to wait for no other of its run any more. A predecessor that failed lets its followers begin too:
- * they fail by themselves, with its reason.
+ * Returns whether all predecessors have finished. A failed predecessor also unblocks the step, which then
+ * fails with the predecessor's error.
  */
 function isUnblocked(step: StepRow, byToken: ReadonlyMap<string, StepRow>): boolean {
   return readPredecessors(step).every((token) => {

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { StepContext } from './handlers.ts';
 import type { StepRow } from './rows.ts';
 
-/** What follows once a half-made guest has been taken back. */
+/** Determines how a step continues after its rollback. */
 const rollbackOutcomeSchema = z.enum(['RETRY', 'FAIL', 'CANCEL']);
 
 export type RollbackOutcome = z.output<typeof rollbackOutcomeSchema>;
@@ -52,7 +52,7 @@ export async function findPredecessorError(
   const found = await store.prisma.replicationStep.findMany({ where: { token: { in: [...tokens] } } });
   const failed = tokens.find((token) => found.find((row) => row.token === token)?.phase !== 'DONE');
   if (failed === undefined) return undefined;
-  return found.find((row) => row.token === failed)?.errorMessage ?? 'it was not done';
+  return found.find((row) => row.token === failed)?.errorMessage ?? 'the step did not complete';
 }
 
 /** Returns the columns to write when a step leaves PLANNED. */

@@ -15,39 +15,43 @@ export type StepData = Prisma.ReplicationStepUncheckedCreateInput;
 /** The columns of a step to queue. `sourceVmid` is 0 if the step has no source guest. */
 export type NewStep = Omit<StepData, 'runId' | 'clusterId'>;
 
-/** A run of any kind with its steps, as given by those who know what is to be made. */
+/** A run whose steps the caller has already planned. */
 export interface RunSpec<Step = NewStep> {
   kind: RunKind;
   clusterId: string;
   trigger: RunTrigger;
   classId?: number;
   idempotencyKey?: string;
-  /** Kept as JSON in the run. */
+  /** Stored with the run as JSON. */
   request?: Readonly<Record<string, unknown>>;
   steps: readonly Step[];
-  /** Steps of earlier runs that left something under their id: they move to this run and are taken back. */
+  /** IDs of earlier steps that left a guest behind. They move to this run and are rolled back. */
   rollBack?: readonly number[];
-  /** Writes what goes with the run, in the transaction that creates it: with a run that is refused nothing is written. */
+  /** Writes related rows in the transaction that creates the run. */
   onCreated?(database: Database): Promise<void>;
 }
 
-/** Queues a run with the steps it is to have. @throws ReplicationError INVALID_ORDER, CLUSTER_NOT_FOUND */
-export async function submitRun(engine: Engine, order: RunSpec): Promise<RunRow> {
-  getCluster(engine, order.clusterId);
-  validateSteps(order.steps);
-  const { idempotencyKey: key, kind, clusterId, trigger, classId, request = {} } = order;
+/**
+ * Queues a run with its steps.
+ *
+ * @throws {JobError} `INVALID_RUN_REQUEST`, `CLUSTER_NOT_FOUND`, `IDEMPOTENCY_CONFLICT`
+ */
+export async function submitRun(engine: Engine, spec: RunSpec): Promise<RunRow> {
+  getCluster(engine, spec.clusterId);
+  validateSteps(spec.steps);
+  const { idempotencyKey: key, kind, clusterId, trigger, classId, request = {} } = spec;
   const input = { kind, clusterId, classId, request };
   const ids = await runIdempotent(engine, { key, mutation: 'submit', input }, async (database) => {
     const createdAt = new Date(engine.clock.now());
     const data = { kind, clusterId, trigger, classId, createdAt, request: JSON.stringify(request) };
     const { id: runId } = await database.replicationRun.create({ data });
-    const steps = order.steps.map((step) => ({ ...step, runId, clusterId }));
+    const steps = spec.steps.map((step) => ({ ...step, runId, clusterId }));
     await checkTokens(database, steps);
-    for (const some of chunk(steps)) await database.replicationStep.createMany({ data: some });
-    await adoptForRollback(engine, database, { runId, clusterId, steps: order.rollBack ?? [] });
+    for (const batch of chunk(steps)) await database.replicationStep.createMany({ data: batch });
+    await adoptForRollback(engine, database, { runId, clusterId, steps: spec.rollBack ?? [] });
     const rows = await database.replicationStep.findMany({ where: { runId } });
     await database.replicationRun.update({ where: { id: runId }, data: sumSteps(rows) });
-    await order.onCreated?.(database);
+    await spec.onCreated?.(database);
     return [runId];
   });
   const run = await engine.store.prisma.replicationRun.findUniqueOrThrow({ where: { id: ids[0] ?? 0 } });
@@ -55,7 +59,7 @@ export async function submitRun(engine: Engine, order: RunSpec): Promise<RunRow>
   return run;
 }
 
-/** Steps of earlier runs that left something move to this run, to be taken back. */
+/** Moves earlier steps that left a guest behind into this run, to roll them back. */
 async function adoptForRollback(
   { handlers }: Engine,
   database: Database,
@@ -71,42 +75,42 @@ async function adoptForRollback(
   });
   for (const step of leftovers.filter(({ kind }) => handlers.steps[kind].createsGuest)) {
     const parameters = updateRollbackState(step, { verdict: 'CANCEL', rounds: 0 });
-    const again = { attempts: 0, notBefore: null, upid: null, finishedAt: null } as const;
+    const reset = { attempts: 0, notBefore: null, upid: null, finishedAt: null } as const;
     await database.replicationStep.update({
       where: { id: step.id },
-      // Nothing is copied by it any more.
-      data: { runId, phase: 'TAKING_BACK', parameters, bytesTotal: 0n, bytesDone: 0n, ...again },
+      // A rollback copies no data.
+      data: { runId, phase: 'ROLLING_BACK', parameters, bytesTotal: 0n, bytesDone: 0n, ...reset },
     });
   }
 }
 
-/** Of two servers that order the same thing at once, one comes second. */
+/** Rejects steps that already exist, for example because two servers submitted them concurrently. */
 async function checkTokens(database: Database, steps: readonly StepData[]): Promise<void> {
   const tokens = steps.map(({ token }) => token);
-  const [known] = await database.replicationStep.findMany({ where: { token: { in: tokens } }, take: 1 });
-  if (known === undefined) return;
-  const message = `These steps were ordered before, in run ${known.runId}.`;
+  const [existing] = await database.replicationStep.findMany({ where: { token: { in: tokens } }, take: 1 });
+  if (existing === undefined) return;
+  const message = `These steps were already submitted in run ${existing.runId}.`;
   throw new JobError('IDEMPOTENCY_CONFLICT', message);
 }
 
-/** Tokens are unique, and steps wait only for steps before them: so no two can wait for each other. */
+/** Requires unique tokens, and allows dependencies only on earlier steps, which rules out cycles. */
 function validateSteps(steps: readonly NewStep[]): void {
-  const before = new Set<string>();
+  const earlierTokens = new Set<string>();
   for (const step of steps) {
-    if (before.has(step.token)) throw invalid(`two steps have the token ${step.token}`);
-    const unknown = readPredecessors(step).find((token) => !before.has(token));
+    if (earlierTokens.has(step.token)) throw invalid(`two steps have the token ${step.token}`);
+    const unknown = readPredecessors(step).find((token) => !earlierTokens.has(token));
     if (unknown !== undefined)
-      throw invalid(`step ${step.token} waits for ${unknown}, which is not before it`);
-    before.add(step.token);
+      throw invalid(`step ${step.token} depends on ${unknown}, which is not an earlier step`);
+    earlierTokens.add(step.token);
   }
 }
 
-function invalid(why: string): JobError {
-  return new JobError('INVALID_ORDER', `The run cannot be queued: ${why}.`);
+function invalid(reason: string): JobError {
+  return new JobError('INVALID_RUN_REQUEST', `Cannot queue the run: ${reason}.`);
 }
 
 export interface IdempotencyOptions {
-  /** Without one the work is simply done. */
+  /** If undefined, requests are not deduplicated. */
   key: string | undefined;
   mutation: string;
   input: unknown;
@@ -115,8 +119,10 @@ export interface IdempotencyOptions {
 const resultSchema = z.array(z.int());
 
 /**
- * Does work in a transaction, once for a key: a repeat gets the ids that the first one gave.
- * @throws ReplicationError IDEMPOTENCY_CONFLICT when the key was used with another input, IdempotencyKeyError
+ * Runs `work` in a transaction, at most once per key. A repeated request returns the stored result.
+ *
+ * @throws {JobError} `IDEMPOTENCY_CONFLICT` if the key was used with different input.
+ * @throws {IdempotencyKeyError} If the key is invalid.
  */
 export function runIdempotent(
   { store, clock }: Pick<JobRuntime, 'store' | 'clock'>,
@@ -127,14 +133,14 @@ export function runIdempotent(
   validateIdempotencyKey(key);
   const now = clock.now();
   const request = { key: `replication/${key}`, mutation, input: [mutation, input], now };
-  // The same key may come to two servers at once: the second one is done again, and gets what the first gave.
+  // If two servers race on one key, the losing transaction is retried and returns the winner's result.
   return store.transaction(async (database) => {
-    const known = await findIdempotentResult(database, request);
-    if (known && 'conflict' in known) {
+    const existing = await findIdempotentResult(database, request);
+    if (existing && 'conflict' in existing) {
       const message = 'The idempotency key was already used for a different request. Use a new key.';
       throw new JobError('IDEMPOTENCY_CONFLICT', message);
     }
-    if (known) return resultSchema.parse(JSON.parse(known.result));
+    if (existing) return resultSchema.parse(JSON.parse(existing.result));
     const ids = await work(database);
     await saveIdempotentResult(database, request, JSON.stringify(ids));
     return ids;

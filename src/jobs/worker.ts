@@ -24,41 +24,42 @@ export async function startWorkers(engine: Engine, options: JoinOptions): Promis
   };
 }
 
-/** Without a ring each cluster is looked at so often, milliseconds. */
+/** An idle worker checks its cluster at this interval even if nothing wakes it. */
 const maxIdleMs = 60_000;
 
 /**
- * Works on one cluster's runs until `signal` is aborted: one run at a time, begun or adopted, as long as the cluster is this
- * server's share and no other server holds its lease. A fault of the store ends nothing: what was begun is adopted after a pause.
+ * Executes a cluster's runs one at a time while the cluster is assigned to this server and its lease is
+ * available. After an error, such as a database outage, backs off and resumes. Returns when `signal` is
+ * aborted.
  */
 async function runWorker(engine: Engine, cluster: EngineCluster, signal: AbortSignal): Promise<void> {
   const { intervals, logger, random, step } = engine;
   let failures = 0;
   while (!signal.aborted) {
     try {
-      const isOurs = cluster.isAssigned();
-      const nextTurn = isOurs ? await engine.scheduler.runTimers(cluster, signal) : Infinity;
-      // Only the server that was told of a new policy knows that there is a plan to be made.
-      const worked = (isOurs || cluster.hasNewPolicy) && (await processNextRun(engine, cluster, signal));
+      const isAssigned = cluster.isAssigned();
+      const nextDueAt = isAssigned ? await engine.scheduler.runTimers(cluster, signal) : Infinity;
+      // Only the server that received a policy change knows that the plan must be refreshed.
+      const worked = (isAssigned || cluster.hasNewPolicy) && (await processNextRun(engine, cluster, signal));
       failures = 0;
       if (worked) continue;
-      const rest = Math.min(nextTurn - engine.clock.now(), maxIdleMs);
-      const isKnown = isOurs && !cluster.hasNewPolicy;
-      await cluster.wakeSignal.wait(isKnown ? Math.max(rest, intervals.pollMs) : intervals.pollMs, signal);
+      const idleMs = Math.min(nextDueAt - engine.clock.now(), maxIdleMs);
+      const canIdle = isAssigned && !cluster.hasNewPolicy;
+      await cluster.wakeSignal.wait(canIdle ? Math.max(idleMs, intervals.pollMs) : intervals.pollMs, signal);
     } catch (error) {
       if (signal.aborted) return;
       failures += 1;
       const pause = computeBackoff(failures, step.backOff, random);
       logger.error(
         { err: error, clusterId: cluster.id, pause },
-        'work on the cluster broke off and is taken up again',
+        'Cluster worker failed; resuming after a delay',
       );
       await engine.clock.sleep(pause, signal).catch(() => undefined);
     }
   }
 }
 
-/** One run, if there is one and its cluster is free; false when there was nothing to do. */
+/** Executes the next run. Returns false if there is none or another server holds the lease. */
 async function processNextRun(engine: Engine, cluster: EngineCluster, signal: AbortSignal): Promise<boolean> {
   const isIdle = !cluster.hasNewPolicy && (await findNextRun(engine, cluster)) === undefined;
   if (isIdle) return false;
@@ -71,7 +72,7 @@ async function processNextRun(engine: Engine, cluster: EngineCluster, signal: Ab
       cluster.hasNewPolicy = false;
       await withRunContext(engine, { cluster, lease, signal }, engine.scheduler.onPolicyChanged);
     }
-    // Only who holds the lease knows what is left to do: the other server may just have finished it.
+    // Check again under the lease: another server may have just finished the run.
     const run = await findNextRun(engine, cluster);
     if (run !== undefined)
       await withRunContext(engine, { cluster, lease, signal }, (context) => traceRun(context, run));
@@ -87,7 +88,6 @@ interface LeasedCluster {
   signal: AbortSignal;
 }
 
-/** Does work on a cluster while its lease is kept alive. */
 function withRunContext(
   engine: Engine,
   { cluster, lease, signal }: LeasedCluster,
@@ -95,48 +95,48 @@ function withRunContext(
 ): Promise<void> {
   const journal = createJournal({ store: engine.store, lease, events: engine.events });
   const progress = createProgressTracker({ journal, clock: engine.clock, logger: engine.logger });
-  return withHeartbeat(engine, { lease, signal }, (working) =>
-    work({ engine, cluster, lease, journal, progress, signal: working }),
+  return withHeartbeat(engine, { lease, signal }, (workSignal) =>
+    work({ engine, cluster, lease, journal, progress, signal: workSignal }),
   );
 }
 
-/** Whoever asked for a run does not wait for it: it is followed by itself. */
+/** Executes a run in its own root span, because the run outlives the request that queued it. */
 async function traceRun(context: RunContext, run: RunRow): Promise<void> {
   const { engine, cluster } = context;
   const { id, kind } = run;
   const span = { name: `run ${kind}`, isRoot: true, about: { run: id, cluster: cluster.id } };
-  await engine.tracing.withSpan(span, async (tell) => {
+  await engine.tracing.withSpan(span, async (annotate) => {
     const { status, outcome } = await executeRun(context, run);
-    tell({ details: { 'template_hub.outcome': outcome ?? status } });
+    annotate({ details: { 'template_hub.outcome': outcome ?? status } });
   });
 }
 
 /**
- * Rings where somebody wants something of a cluster, until `signal` is aborted: it was told, but what is told may be lost, and
- * another process on a SQLite file tells nothing. One look for all clusters, however many there are.
+ * Polls all clusters at once for pending runs and changed settings, and wakes their workers. Polling is
+ * required because notifications can be lost and SQLite has none between processes.
  */
 async function watchRequests(engine: Engine, signal: AbortSignal): Promise<void> {
   const { clock, intervals, clusters } = engine;
-  let known: SettingsVersions | undefined;
+  let previous: SettingsVersions | undefined;
   for (;;) {
     await clock.sleep(intervals.pollMs, signal).catch(() => undefined);
     if (signal.aborted) return;
     try {
-      const [waiting, wishes] = [await findWaiting(engine), await readSettingsVersions(engine)];
-      const changed = [...clusters.keys()].filter((id) => known && known.get(id) !== wishes.get(id));
-      known = wishes;
+      const [waiting, versions] = [await findWaiting(engine), await readSettingsVersions(engine)];
+      const changed = [...clusters.keys()].filter((id) => previous && previous.get(id) !== versions.get(id));
+      previous = versions;
       for (const id of new Set([...waiting, ...changed])) clusters.get(id)?.wakeSignal.notify();
     } catch {
-      // Each cluster's worker then looks by itself, and says what is wrong.
+      // Each worker will hit the same error and log it.
       for (const { wakeSignal } of clusters.values()) wakeSignal.notify();
     }
   }
 }
 
-/** Clusters with runs that are not finished. */
+/** Returns the IDs of clusters with unfinished runs. */
 async function findWaiting({ store, clusters }: Engine): Promise<string[]> {
   const runs = await store.prisma.replicationRun.findMany({
-    // By their ids as well: the index begins with them, and there are far more finished runs.
+    // Filter by cluster ID so that the query uses the index instead of scanning all finished runs.
     where: { clusterId: { in: [...clusters.keys()] }, status: { in: ['QUEUED', 'RUNNING'] } },
     distinct: ['clusterId'],
     select: { clusterId: true },
@@ -144,7 +144,7 @@ async function findWaiting({ store, clusters }: Engine): Promise<string[]> {
   return runs.map(({ clusterId }) => clusterId);
 }
 
-/** What people have said of each cluster, as a text that changes with it: whether it is paused, and its policy. */
+/** For each cluster ID, a string that changes when the cluster's policy or paused state changes. */
 type SettingsVersions = ReadonlyMap<string, string>;
 
 async function readSettingsVersions({ store }: Engine): Promise<SettingsVersions> {
@@ -152,7 +152,7 @@ async function readSettingsVersions({ store }: Engine): Promise<SettingsVersions
     store.prisma.cluster.findMany({ where: { paused: true }, select: { id: true } }),
     store.prisma.replicationPolicy.findMany({ select: { clusterId: true, updatedAt: true } }),
   ]);
-  const wishes = new Map(policies.map((row) => [row.clusterId, row.updatedAt.toISOString()]));
-  for (const { id } of paused) wishes.set(id, `${wishes.get(id) ?? ''} paused`);
-  return wishes;
+  const versions = new Map(policies.map((row) => [row.clusterId, row.updatedAt.toISOString()]));
+  for (const { id } of paused) versions.set(id, `${versions.get(id) ?? ''} paused`);
+  return versions;
 }

@@ -1,40 +1,39 @@
 import { isIP } from 'node:net';
 import ipaddr from 'ipaddr.js';
 
-/** Whether a webhook may be sent to this address, which is what `host` of its URL stands for. */
+/** Decides whether a webhook may connect to `address`, the IP address that `host` resolved to. */
 export type AddressRule = (address: string, host: string) => boolean;
 
 type Address = ReturnType<typeof ipaddr.parse>;
 type Network = [Address, number];
 
-/** All addresses of IPv6 that lead over the internet; the rest is of this machine, of its networks, or of nobody. */
+/** The globally routable IPv6 range. */
 const globalUnicast: Network = [ipaddr.parse('2000::'), 3];
 
-/** Of a public class, and still of the machine's own provider: Azure answers with settings of the machine there. */
+/** Public addresses that cloud providers use internally. Azure serves VM configuration at this address. */
 const providers: readonly Network[] = [[ipaddr.parse('168.63.129.16'), 32]];
 
 /**
- * The rule of `WEBHOOK_ALLOW`: public addresses are allowed, and what is named: addresses, networks (`10.1.0.0/16`), or
- * hosts, which may then stand for any address.
+ * Creates a rule that allows public addresses and the entries of `WEBHOOK_ALLOWED_HOSTS`: addresses, CIDR
+ * networks and host names. An allowed host name may resolve to any address.
  */
 export function createAddressRule(allow: readonly string[]): AddressRule {
   const networks = allow.filter(isNetwork).map(parseNetwork);
   const hosts = new Set(allow.filter((entry) => !isNetwork(entry)).map((host) => host.toLowerCase()));
   return (text, host) => {
     if (hosts.has(host.toLowerCase())) return true;
-    // An IPv4 address that is written as IPv6 (`::ffff:127.0.0.1`) is judged as what it is.
+    // Treat an IPv4-mapped IPv6 address (`::ffff:127.0.0.1`) as IPv4.
     const address = ipaddr.process(text);
     return isWithin(address, networks) || isPublic(address);
   };
 }
 
-/** Whether a text is an address, a network or a host name. Pure. */
+/** Checks for an IP address, CIDR network or host name. */
 export function isAllowEntry(entry: string): boolean {
   if (isNetwork(entry)) return true;
   return /^[a-z0-9](?:[a-z0-9._-]*[a-z0-9])?$/i.test(entry) && !/^[\d.]+$/.test(entry);
 }
 
-/** Whether a text is an address of this very machine. Pure. */
 export function isLoopbackAddress(text: string): boolean {
   return isIP(text) !== 0 && ipaddr.process(text).range() === 'loopback';
 }
@@ -48,7 +47,9 @@ function isWithin(address: Address, networks: readonly Network[]): boolean {
   return networks.some((network) => network[0].kind() === address.kind() && address.match(network));
 }
 
-/** Whether a text is an address or a network: four decimal parts, or IPv6. Other ways to write one are nobody's intention. Pure. */
+/**
+ * Checks for an IP address or CIDR network. IPv4 must be in dotted decimal; other forms are likely mistakes.
+ */
 export function isNetwork(entry: string): boolean {
   const [address = ''] = entry.split('/', 1);
   return isIP(address) !== 0 && (entry === address || ipaddr.isValidCIDR(entry));

@@ -1,4 +1,4 @@
-/** For sorting: by code units, which depends on no language. */
+/** Compares strings by UTF-16 code unit, independently of the locale. */
 export function compareStrings(a: string, b: string): number {
   return Number(a > b) - Number(a < b);
 }

@@ -1,11 +1,13 @@
 import PQueue from 'p-queue';
 import type { Clock } from './clock.ts';
 
-/** Lets a limited number of tasks run at once; the others wait in the order they came. */
+/** Limits the number of concurrent tasks. Waiting tasks run in FIFO order. */
 export interface Limiter {
-  /** Runs `task` when a place is free. Rejects with the signal's reason when it is aborted while waiting. */
+  /**
+   * Runs `task` when a slot is free. Rejects with the signal's reason if it aborts while the task is queued.
+   */
   run<Result>(task: () => Promise<Result>, signal?: AbortSignal): Promise<Result>;
-  /** How many are running now. */
+  /** Number of running tasks. */
   readonly running: number;
 }
 
@@ -31,52 +33,52 @@ export function createLimiter(limit: number): Limiter {
   };
 }
 
-/** Something others ring when there may be work, so that nobody has to wait for the next look. */
+/** Wakes a polling loop early when new work may be available. */
 export interface WakeSignal {
   notify(): void;
-  /** Resolves at the next ring (or at once when it rang since the last wait), or after `ms`. Rejects on abort. */
+  /** Waits up to `ms` for a notification, returning immediately if one is pending. Rejects on abort. */
   wait(ms: number, signal: AbortSignal): Promise<void>;
 }
 
 export function createWakeSignal(clock: Clock): WakeSignal {
-  let rung = false;
+  let isNotified = false;
   let waiting: (() => void) | undefined;
   return {
     notify: () => {
-      rung = true;
+      isNotified = true;
       waiting?.();
     },
     wait: async (ms, signal) => {
       signal.throwIfAborted();
-      if (!rung) await waitForRing(ms, signal);
-      rung = false;
+      if (!isNotified) await waitForNotification(ms, signal);
+      isNotified = false;
     },
   };
 
-  async function waitForRing(ms: number, signal: AbortSignal): Promise<void> {
-    const over = new AbortController();
-    const ring = new Promise<void>((resolve) => {
+  async function waitForNotification(ms: number, signal: AbortSignal): Promise<void> {
+    const finished = new AbortController();
+    const notification = new Promise<void>((resolve) => {
       waiting = resolve;
     });
-    const sleeping = clock.sleep(ms, AbortSignal.any([signal, over.signal])).catch((error: unknown) => {
-      if (!over.signal.aborted) throw error;
+    const sleeping = clock.sleep(ms, AbortSignal.any([signal, finished.signal])).catch((error: unknown) => {
+      if (!finished.signal.aborted) throw error;
     });
     try {
-      await Promise.race([ring, sleeping]);
+      await Promise.race([notification, sleeping]);
     } finally {
       waiting = undefined;
-      over.abort();
+      finished.abort();
     }
   }
 }
 
-/** What somebody else's work comes to, unless the signal is aborted first: then it rejects with its reason. */
+/** Awaits `work`, or rejects with the signal's reason if it aborts first. The work is not cancelled. */
 export async function abortable<Result>(work: Promise<Result>, signal?: AbortSignal): Promise<Result> {
   if (!signal) return work;
   const aborted = Promise.withResolvers<never>();
   const stop = () => aborted.reject(signal.reason);
   signal.addEventListener('abort', stop, { once: true });
-  // The race is entered all the same: otherwise nobody would hear of a failure of the work, which ends the process.
+  // Race even if already aborted, so that a later failure of `work` is not an unhandled rejection.
   if (signal.aborted) stop();
   try {
     return await Promise.race([work, aborted.promise]);

@@ -1,6 +1,6 @@
 import { Cron } from 'croner';
 
-/** A cron expression compiled, or undefined when it is none. Croner's timers are not used. */
+/** Parses a cron expression without scheduling it. Returns undefined if it is invalid. */
 export function parseCron(expression: string, timezone?: string): Cron | undefined {
   try {
     return new Cron(expression, { timezone });

@@ -1,6 +1,6 @@
 import { isIPv6 } from 'node:net';
 
-/** A host and, where it was written, its port. An IPv6 address stands without brackets. */
+/** A host and optional port. IPv6 addresses have no brackets. */
 export interface Endpoint {
   readonly host: string;
   readonly port?: number;
@@ -10,33 +10,32 @@ const bracketed = /^\[(.*)\](?::(\d{1,5}))?$/;
 const plain = /^([^:]+)(?::(\d{1,5}))?$/;
 
 /**
- * Reads a place as people write it: `pve1`, `pve1.example.org:8006`, `10.0.0.1`, `::1`, `[::1]`, `[::1]:8006`.
- * Undefined when it is none; a whole URL is none.
+ * Parses `host[:port]`, such as `pve1`, `::1` or `[::1]:8006`. Returns undefined for URLs and invalid input.
  */
 export function parseEndpoint(text: string): Endpoint | undefined {
-  const written = text.trim();
-  if (isIPv6(written)) return validateEndpoint({ host: written });
-  const [, address, portAfterAddress] = bracketed.exec(written) ?? [];
+  const trimmed = text.trim();
+  if (isIPv6(trimmed)) return validateEndpoint({ host: trimmed });
+  const [, address, portAfterAddress] = bracketed.exec(trimmed) ?? [];
   if (address !== undefined)
     return isIPv6(address) ? validateEndpoint({ host: address, port: toPort(portAfterAddress) }) : undefined;
-  const [, host, port] = plain.exec(written) ?? [];
+  const [, host, port] = plain.exec(trimmed) ?? [];
   return host === undefined ? undefined : validateEndpoint({ host, port: toPort(port) });
 }
 
-/** Reads a list of places, separated by commas, semicolons or blanks. Undefined when one of them is none. */
+/** Parses endpoints separated by commas, semicolons or whitespace. Returns undefined if any is invalid. */
 export function parseEndpoints(text: string): [Endpoint, ...Endpoint[]] | undefined {
   const found = text.split(/[,;\s]+/).filter((part) => part !== '');
   const [first, ...others] = found.map(parseEndpoint);
-  return first && others.every((one) => one !== undefined) ? [first, ...others] : undefined;
+  return first && others.every((endpoint) => endpoint !== undefined) ? [first, ...others] : undefined;
 }
 
-/** `pve1:8006`, `[::1]:8006`; without a port `pve1`, `[::1]`. It can stand in a URL. */
+/** Formats an endpoint for use in a URL, such as `pve1:8006` or `[::1]`. */
 export function formatEndpoint({ host, port }: Endpoint): string {
   const name = host.includes(':') ? `[${host}]` : host;
   return port === undefined ? name : `${name}:${port}`;
 }
 
-/** What a URL cannot hold is no place, nor is a port that no machine has. */
+/** Rejects out-of-range ports and hosts that are not valid in a URL. */
 function validateEndpoint(endpoint: Endpoint): Endpoint | undefined {
   const { host, port } = endpoint;
   const isPort = port === undefined || (port >= 1 && port <= 65_535);
@@ -49,14 +48,14 @@ function toPort(digits: string | undefined): number | undefined {
   return digits === undefined ? undefined : Number(digits);
 }
 
-/** Where a cluster answers: at one place, and where that does not, at others. */
+/** A cluster's primary endpoint and its fallbacks. */
 export interface ClusterEndpoints {
   readonly host: string;
   readonly port: number;
   readonly alternatives?: readonly { readonly host: string; readonly port: number }[];
 }
 
-/** Whatever somebody may have called a cluster by: each of its hosts, alone and with its port. The first one is its host. */
+/** Lists each host of a cluster with and without its port, starting with the primary host. */
 export function listEndpointAliases({ host, port, alternatives = [] }: ClusterEndpoints): string[] {
-  return [{ host, port }, ...alternatives].flatMap((place) => [place.host, formatEndpoint(place)]);
+  return [{ host, port }, ...alternatives].flatMap((endpoint) => [endpoint.host, formatEndpoint(endpoint)]);
 }

@@ -1,36 +1,36 @@
 import { chmodSync, chownSync, existsSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 
-/** Mode of the files that are made: for their owner only. */
 export const privateFileMode = 0o600;
-/** Mode of the folders that are made. */
 export const privateDirectoryMode = 0o700;
 
 const othersRead = 0o004;
 const othersExecute = 0o001;
 
-/** Root works for the user that the server runs as: a file that it made goes to the owner of another, or of that one's folder. */
+/**
+ * When running as root, gives `file` the owner of `other` (or of its directory, if `other` does not exist),
+ * so that the service user can still access it.
+ */
 export function copyOwnership(file: string, other: string): void {
   if (process.getuid?.() !== 0) return;
   const { uid, gid } = statSync(existsSync(other) ? other : dirname(other));
   chownSync(file, uid, gid);
 }
 
-/** Whether every user of this machine can read a file: it is readable, and each folder above it can be entered. */
+/** Checks whether all local users can read a file and traverse its parent directories. */
 export function isWorldReadable(file: string): boolean {
   if (process.platform === 'win32' || !hasMode(file, othersRead)) return false;
   let folder = dirname(file);
   while (hasMode(folder, othersExecute)) {
-    const above = dirname(folder);
-    if (above === folder) return true;
-    folder = above;
+    const parent = dirname(folder);
+    if (parent === folder) return true;
+    folder = parent;
   }
   return false;
 }
 
-/** What is said of such a file. */
 export function describeWorldReadable(file: string): string {
-  return `${file} holds secrets, and every user of this machine can read it: chmod 600 ${file}`;
+  return `${file} contains secrets and is readable by all users. Run: chmod 600 ${file}`;
 }
 
 /** Changes a world-readable file to mode 0600. Warns if that fails, for example because another user owns the file. */

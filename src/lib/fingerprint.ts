@@ -1,6 +1,6 @@
 /**
- * A certificate's SHA-256 fingerprint in one notation, upper-case hexadecimal with colons, as Proxmox shows it; read
- * with or without colons and blanks, in any case, with or without `SHA256:` before it. Undefined when it is none.
+ * Normalizes a SHA-256 fingerprint to the Proxmox format, uppercase hex with colons. Ignores case, separators
+ * and a `SHA256:` prefix. Returns undefined if the input is invalid.
  */
 export function parseFingerprint(text: string): string | undefined {
   const digits = text

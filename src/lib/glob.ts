@@ -1,30 +1,29 @@
 /**
- * Whether `text` fits a pattern in which `*` stands for any characters and `?` for one. Case counts. Patterns come from
- * the API, so only the last star is ever tried again: the time grows with the lengths, not with the number of stars.
+ * Matches a case-sensitive glob in which `*` is any sequence and `?` is one character. Patterns are
+ * untrusted, so only the last `*` backtracks, which avoids exponential running time.
  */
 export function matchesGlob(pattern: string, text: string): boolean {
-  const wanted = Array.from(pattern);
-  const given = Array.from(text);
-  let place = 0;
-  let star: { after: number; taken: number } | undefined;
-  for (let index = 0; index < given.length;) {
-    if (wanted[place] === '*') {
-      place += 1;
-      star = { after: place, taken: index };
-    } else if (wanted[place] === '?' || wanted[place] === given[index]) {
-      place += 1;
+  const patternChars = Array.from(pattern);
+  const textChars = Array.from(text);
+  let position = 0;
+  let star: { after: number; matchedUntil: number } | undefined;
+  for (let index = 0; index < textChars.length;) {
+    if (patternChars[position] === '*') {
+      position += 1;
+      star = { after: position, matchedUntil: index };
+    } else if (patternChars[position] === '?' || patternChars[position] === textChars[index]) {
+      position += 1;
       index += 1;
     } else if (star !== undefined) {
-      // The last star takes one character more.
-      star.taken += 1;
-      index = star.taken;
-      place = star.after;
+      // Backtrack: let the last `*` consume one more character.
+      star.matchedUntil += 1;
+      index = star.matchedUntil;
+      position = star.after;
     } else return false;
   }
-  return wanted.slice(place).every((character) => character === '*');
+  return patternChars.slice(position).every((character) => character === '*');
 }
 
-/** Whether `text` fits any of the patterns. */
 export function matchesAnyGlob(patterns: readonly string[], text: string): boolean {
   return patterns.some((pattern) => matchesGlob(pattern, text));
 }

@@ -1,8 +1,6 @@
 /**
- * The root of every error that Template Hub raises on purpose.
- *
- * `code` is a stable SCREAMING_SNAKE word for programs, `message` a sentence for people that says what to do,
- * `cause` the error below it where there is one.
+ * Base class for expected errors. `code` is a stable SCREAMING_SNAKE_CASE identifier, `message` explains the
+ * problem to the user, and `cause` is the underlying error, if any.
  */
 export class HubError extends Error {
   readonly code: string;
@@ -14,7 +12,7 @@ export class HubError extends Error {
   }
 }
 
-/** The message of anything that was thrown, for logs and stored reasons. */
+/** Returns the message of any thrown value. */
 export function describeError(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

@@ -4,13 +4,13 @@ interface Sleeper {
   readonly at: number;
   readonly order: number;
   readonly wake: () => void;
-  /** Lets go of the signal that could have ended the sleep. */
-  readonly forget: () => void;
+  /** Removes the abort listener. */
+  readonly removeListener: () => void;
 }
 
 /**
- * A clock that moves only when it is told to. Sleepers wake in the order of their times (then of their calls), and
- * what they do before the next await is done before the next one wakes.
+ * A clock that advances only on request. Sleeps resolve in order of deadline, then of creation, and each
+ * continuation runs before the next sleep resolves.
  */
 export class ManualClock implements Clock {
   #now: number;
@@ -25,12 +25,12 @@ export class ManualClock implements Clock {
     return this.#now;
   }
 
-  /** How many sleeps are under way. */
+  /** Number of pending sleeps. */
   get sleeping(): number {
     return this.#sleepers.length;
   }
 
-  /** When the next sleeper wakes, or undefined when nobody sleeps. Epoch milliseconds. */
+  /** The earliest pending deadline in epoch milliseconds, if any. */
   get nextWake(): number | undefined {
     return this.#sleepers[0]?.at;
   }
@@ -42,19 +42,19 @@ export class ManualClock implements Clock {
         this.#sleepers = this.#sleepers.filter((other) => other !== sleeper);
         reject(signal?.reason);
       };
-      const forget = () => signal?.removeEventListener('abort', abort);
+      const removeListener = () => signal?.removeEventListener('abort', abort);
       const wake = () => {
-        forget();
+        removeListener();
         resolve();
       };
-      const sleeper: Sleeper = { at: this.#now + Math.max(0, ms), order: this.#order++, wake, forget };
+      const sleeper: Sleeper = { at: this.#now + Math.max(0, ms), order: this.#order++, wake, removeListener };
       signal?.addEventListener('abort', abort, { once: true });
       this.#sleepers.push(sleeper);
       this.#sleepers.sort((a, b) => a.at - b.at || a.order - b.order);
     });
   }
 
-  /** Moves time forward by `ms`, waking everyone whose time has come, one after the other. */
+  /** Advances time by `ms`, resolving due sleeps in order. */
   async advance(ms: number): Promise<void> {
     const end = this.#now + ms;
     for (let next = this.#sleepers[0]; next && next.at <= end; next = this.#sleepers[0]) {
@@ -67,7 +67,7 @@ export class ManualClock implements Clock {
     await settle();
   }
 
-  /** Jumps to the next sleeper and wakes it; false when nobody sleeps. */
+  /** Advances to the next deadline. Returns false if no sleep is pending. */
   async advanceToNext(): Promise<boolean> {
     const next = this.nextWake;
     if (next === undefined) return false;
@@ -75,14 +75,14 @@ export class ManualClock implements Clock {
     return true;
   }
 
-  /** Time is over: who sleeps never wakes, and what only they hold can be let go. */
+  /** Discards pending sleeps without resolving them, so that they can be garbage collected. */
   end(): void {
-    for (const { forget } of this.#sleepers) forget();
+    for (const { removeListener } of this.#sleepers) removeListener();
     this.#sleepers = [];
   }
 }
 
-/** Lets promises and I/O callbacks that are ready run before time goes on. */
+/** Yields to the event loop so that ready promises and I/O callbacks run. */
 function settle(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

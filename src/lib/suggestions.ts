@@ -1,28 +1,25 @@
-/**
- * The word of a list that another was probably meant to be; undefined when none is near. Case does not count. `most` is
- * how many letters may differ, by default a third of them.
- */
+/** Finds the closest candidate within `maxDistance` edits, ignoring case. */
 export function findSimilar(
-  written: string,
-  known: Iterable<string>,
-  most = Math.floor(written.length / 3),
+  input: string,
+  candidates: Iterable<string>,
+  maxDistance = Math.floor(input.length / 3),
 ): string | undefined {
-  const limit = Math.max(1, most);
+  const limit = Math.max(1, maxDistance);
   let best: { word: string; distance: number } | undefined;
-  for (const word of known) {
-    const distance = editDistance(written.toLowerCase(), word.toLowerCase());
+  for (const word of candidates) {
+    const distance = editDistance(input.toLowerCase(), word.toLowerCase());
     if (distance <= limit && distance < (best?.distance ?? Infinity)) best = { word, distance };
   }
   return best?.word;
 }
 
-/** `; did you mean "host"?`, or nothing. */
-export function didYouMean(written: string, known: Iterable<string>): string {
-  const similar = findSimilar(written, known);
+/** Returns a message suffix such as `; did you mean "host"?`, or an empty string. */
+export function didYouMean(input: string, candidates: Iterable<string>): string {
+  const similar = findSimilar(input, candidates);
   return similar === undefined ? '' : `; did you mean "${similar}"?`;
 }
 
-/** Letters to put in, take out, replace or swap with their neighbour until one word is the other. */
+/** Counts the insertions, deletions, substitutions and adjacent transpositions between two strings. */
 function editDistance(a: string, b: string): number {
   let before: number[] = [];
   let last = Array.from({ length: b.length + 1 }, (_, index) => index);
@@ -44,12 +41,12 @@ function at(row: readonly number[], index: number): number {
   return row[index] ?? Infinity;
 }
 
-/** Says of a cluster that it is not there, and which was probably meant. `known` are those that there are for the reader. */
-export function describeUnknownCluster(clusterId: string, known: readonly string[]): string {
-  return `There is no cluster "${clusterId}"${suggestAlternatives(clusterId, known)}`;
+/** Formats an unknown-cluster error with suggestions. Pass only the clusters that the caller may see. */
+export function describeUnknownCluster(clusterId: string, candidates: readonly string[]): string {
+  return `Unknown cluster "${clusterId}"${suggestAlternatives(clusterId, candidates)}`;
 }
 
-/** `; did you mean "lab"?`, or `; there are lab, west`, or nothing where nothing is known. */
-export function suggestAlternatives(written: string, known: readonly string[]): string {
-  return didYouMean(written, known) || (known.length > 0 ? `; there are ${known.join(', ')}` : '');
+/** Returns a message suffix that suggests the closest candidate or lists all candidates. */
+export function suggestAlternatives(input: string, candidates: readonly string[]): string {
+  return didYouMean(input, candidates) || (candidates.length > 0 ? `; available: ${candidates.join(', ')}` : '');
 }

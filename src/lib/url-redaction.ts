@@ -1,6 +1,6 @@
 const mask = '***';
 
-/** Parameters of a URL that are shown: whatever else there is may be a password. */
+/** Query parameters that are safe to display. Any other parameter could contain a password. */
 const safeParameters = new Set([
   'schema',
   'sslmode',
@@ -12,10 +12,7 @@ const safeParameters = new Set([
   'pgbouncer',
 ]);
 
-/**
- * A DATABASE_URL (or another URL) with its password replaced by `***`, beside its user or among its parameters. Of one
- * that cannot be read, or may be read in two ways, only the scheme is left.
- */
+/** Masks a URL's password and unknown parameters. Keeps only the scheme of an invalid or ambiguous URL. */
 export function redactUrl(text: string): string {
   if (/^file:/i.test(text)) return text;
   const url = parseUnambiguousUrl(text);
@@ -28,12 +25,14 @@ export function redactUrl(text: string): string {
   return `${url.protocol}//${user && `${user}@`}${url.host}${url.pathname}${query}`;
 }
 
-/** Whether `redactUrl` finds something to hide. A path that lacks its `file:` is a mistake, and no secret. */
+/** Checks whether `redactUrl` would mask anything. A bare file path is not treated as a secret. */
 export function urlContainsSecret(text: string): boolean {
   return !/^[\w./~-]+$/.test(text) && redactUrl(text).includes(mask);
 }
 
-/** Undefined where a "/", "?" or "#" in the password may have ended the host: then an "@" stands behind it. */
+/**
+ * Parses a URL, rejecting any with `@` after the host: its password may contain an unescaped `/`, `?` or `#`.
+ */
 export function parseUnambiguousUrl(text: string): URL | undefined {
   const url = URL.parse(text);
   return url === null || `${url.pathname}${url.search}${url.hash}`.includes('@') ? undefined : url;

@@ -1,29 +1,29 @@
 import type { z } from 'zod';
 
-/** The first thing that is wrong with an input. No value of the input is repeated. */
+/** The first validation issue of an input. Never includes input values. */
 export interface InputIssue {
   /** For example `nodes.0: must not be empty`. */
   readonly message: string;
-  /** The part of the input it is about, for example `['nodes', '0']`. */
+  /** Path of the invalid field, such as `['nodes', '0']`. */
   readonly field: readonly string[];
   readonly cause: z.ZodError;
 }
 
-/** Checks an input by its schema; `refuse` makes the error that is thrown where it does not fit. */
+/** Validates an input against a schema. On failure, throws the error returned by `createError`. */
 export function parseInput<Schema extends z.ZodType>(
   schema: Schema,
   input: z.input<Schema>,
-  refuse: (fault: InputIssue) => Error,
+  createError: (issue: InputIssue) => Error,
 ): z.output<Schema> {
   const result = schema.safeParse(input);
   if (result.success) return result.data;
   const [issue] = result.error.issues;
   const field = (issue?.path ?? []).map(String);
-  const name = field.length === 0 ? 'The input' : field.join('.');
-  throw refuse({ message: `${name}: ${issue?.message ?? 'is not valid'}`, field, cause: result.error });
+  const name = field.length === 0 ? 'Input' : field.join('.');
+  throw createError({ message: `${name}: ${issue?.message ?? 'is not valid'}`, field, cause: result.error });
 }
 
-/** Whether a column can hold a value, in both databases: PostgreSQL refuses statements with any other. */
+/** Checks whether both SQLite and PostgreSQL can store a value. PostgreSQL rejects other values. */
 export function isStorable(value: string | bigint | Date): boolean {
   if (typeof value === 'string') return !value.includes('\0');
   if (typeof value === 'bigint') return BigInt.asIntN(64, value) === value;
@@ -31,5 +31,4 @@ export function isStorable(value: string | bigint | Date): boolean {
   return year >= 1 && year <= 9999;
 }
 
-/** What is told of a text that is not storable. */
-export const unstorableMessage = 'NUL characters are not taken';
+export const unstorableMessage = 'NUL characters are not allowed';

@@ -3,39 +3,40 @@ import { linkSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:
 import { copyOwnership, privateFileMode } from './file-permissions.ts';
 import { HubError } from './hub-error.ts';
 
-/** Encrypts the secrets of the store: AES-256-GCM, each with a random nonce. */
+/** Encrypts stored secrets with AES-256-GCM and a random nonce per secret. */
 export interface Vault {
-  /** False where there is no key and none can be made: then nothing can be sealed. */
+  /** False if no key is configured and none can be generated. */
   readonly canEncrypt: boolean;
-  /** With the current key. @throws {SecretKeyError} where there is none */
+  /** Encrypts with the current key. @throws {SecretKeyError} If no key is available. */
   encrypt(secret: string): string;
-  /** What was sealed with the current or a former key; what never was comes back as it is. @throws {SecretKeyError} */
-  decrypt(sealed: string): string;
-  /** Whether it is sealed with the current key. */
-  isCurrent(sealed: string): boolean;
-  /** A vault for something else: neither opens what the other sealed. Where there is no key, it has one of its own life. */
+  /** Decrypts with the current or previous key. Plaintext is returned unchanged. @throws {SecretKeyError} */
+  decrypt(ciphertext: string): string;
+  /** Checks whether a value is encrypted with the current key. */
+  isCurrent(ciphertext: string): boolean;
+  /** Derives a vault with independent keys. Uses an ephemeral key if this vault has no key source. */
   forPurpose(purpose: string): Vault;
-  /** Makes another key the current one; absent where keys are given from outside. */
+  /** Generates a new current key. Undefined if keys are managed externally. */
   readonly rotate?: () => void;
 }
 
-/** The key that something was sealed with is not there. */
+/** An encryption key is missing or a ciphertext is corrupt. */
 export class SecretKeyError extends HubError {}
 
-/** Where keys come from. */
 export interface KeySource {
-  /** Texts that keys are made of, the current one first; with `create` there is one in the end. */
+  /** Returns key material, current key first. If `create` is set and no key exists, generates one. */
   read(need: { readonly create: boolean }): readonly string[];
   readonly rotate?: () => void;
 }
 
 const ciphertextPrefix = 'sealed:v1:';
 const cipher = 'aes-256-gcm';
-/** Bytes. */
 const nonceLength = 12;
 const tagLength = 16;
 
-/** Makes a vault; keys are asked for each time, as another process may have changed them. */
+/**
+ * Creates a vault. Keys are read on every use, because another process may rotate them. `purpose` is an input
+ * to key derivation: changing it makes existing secrets unreadable.
+ */
 export function createVault(source: KeySource | undefined, purpose = 'secrets of the store'): Vault {
   const list = (create: boolean) => (source?.read({ create }) ?? []).map((text) => deriveKey(text, purpose));
   return {
@@ -47,24 +48,24 @@ export function createVault(source: KeySource | undefined, purpose = 'secrets of
       if (key) return encrypt(secret, key);
       throw new SecretKeyError('SECRET_KEY_MISSING', missingKeyMessage);
     },
-    decrypt: (sealed) => decrypt(sealed, list(false)),
-    isCurrent: (sealed) => {
+    decrypt: (ciphertext) => decrypt(ciphertext, list(false)),
+    isCurrent: (ciphertext) => {
       const [key] = list(false);
-      return key !== undefined && sealed.startsWith(`${ciphertextPrefix}${key.name}:`);
+      return key !== undefined && ciphertext.startsWith(`${ciphertextPrefix}${key.name}:`);
     },
   };
 }
 
 const missingKeyMessage =
-  'A PostgreSQL database keeps no secret in the clear: set SECRET_KEY (openssl rand -hex 32), the same for each server.';
+  'Storing secrets in PostgreSQL requires an encryption key. Set SECRET_KEY (openssl rand -hex 32) to the same value on every server.';
 
 interface Key {
-  /** Says which key it is, and nothing about it. */
+  /** A hash that identifies the key without revealing it. */
   readonly name: string;
   readonly bytes: Buffer;
 }
 
-/** A key that is gone with this process. */
+/** Creates a random key that exists only in memory. */
 function createEphemeralKeySource(): KeySource {
   const key = randomBytes(32).toString('base64url');
   return { read: () => [key] };
@@ -77,39 +78,38 @@ function deriveKey(text: string, purpose: string): Key {
 
 function encrypt(secret: string, { name, bytes }: Key): string {
   const nonce = randomBytes(nonceLength);
-  const sealing = createCipheriv(cipher, bytes, nonce).setAAD(Buffer.from(name));
-  const hidden = Buffer.concat([sealing.update(secret, 'utf8'), sealing.final()]);
-  return `${ciphertextPrefix}${name}:${Buffer.concat([nonce, sealing.getAuthTag(), hidden]).toString('base64url')}`;
+  const encryptor = createCipheriv(cipher, bytes, nonce).setAAD(Buffer.from(name));
+  const encrypted = Buffer.concat([encryptor.update(secret, 'utf8'), encryptor.final()]);
+  return `${ciphertextPrefix}${name}:${Buffer.concat([nonce, encryptor.getAuthTag(), encrypted]).toString('base64url')}`;
 }
 
-function decrypt(sealed: string, keys: readonly Key[]): string {
-  if (!sealed.startsWith(ciphertextPrefix)) return sealed;
-  const [name = '', text = ''] = sealed.slice(ciphertextPrefix.length).split(':');
-  const key = keys.find((one) => one.name === name);
-  const wrong =
-    'A secret of the store is sealed with another key: set SECRET_KEY (or SECRET_KEY_FORMER) to it.';
-  if (!key) throw new SecretKeyError('SECRET_KEY_MISSING', wrong);
+function decrypt(ciphertext: string, keys: readonly Key[]): string {
+  if (!ciphertext.startsWith(ciphertextPrefix)) return ciphertext;
+  const [name = '', text = ''] = ciphertext.slice(ciphertextPrefix.length).split(':');
+  const key = keys.find((candidate) => candidate.name === name);
+  const wrongKeyMessage =
+    'A stored secret was encrypted with a different key. Set SECRET_KEY or SECRET_KEY_PREVIOUS to that key.';
+  if (!key) throw new SecretKeyError('SECRET_KEY_MISSING', wrongKeyMessage);
   const bytes = Buffer.from(text, 'base64url');
   try {
-    const opening = createDecipheriv(cipher, key.bytes, bytes.subarray(0, nonceLength), {
+    const decryptor = createDecipheriv(cipher, key.bytes, bytes.subarray(0, nonceLength), {
       authTagLength: tagLength,
     })
       .setAAD(Buffer.from(name))
       .setAuthTag(bytes.subarray(nonceLength, nonceLength + tagLength));
-    const secret = [opening.update(bytes.subarray(nonceLength + tagLength)), opening.final()];
+    const secret = [decryptor.update(bytes.subarray(nonceLength + tagLength)), decryptor.final()];
     return Buffer.concat(secret).toString('utf8');
   } catch (error) {
-    const message = 'A secret of the store was changed by somebody: give the webhook another one.';
+    const message = 'A stored secret is corrupt or has been tampered with. Set a new secret on the webhook.';
     throw new SecretKeyError('SECRET_DAMAGED', message, { cause: error });
   }
 }
 
-/** The file with the keys of a SQLite database. */
 export function getKeyFilePath(databaseFile: string): string {
   return `${databaseFile}.key`;
 }
 
-/** Keys of a SQLite database's file of them, the current one first; it is made when a key is needed. */
+/** Opens the key file of a SQLite database. The file is created when a key is first needed. */
 export function openKeyFile(database: string): KeySource {
   const file = getKeyFilePath(database);
   return {
@@ -123,34 +123,34 @@ export function openKeyFile(database: string): KeySource {
   };
 }
 
-/** Puts a new key before the current one, which stays as the former: a server may still be sealing with it. */
+/** Generates a new key and retains the previous one, which a running server may still be using. */
 function rotateKeyFile(database: string): void {
   const file = getKeyFilePath(database);
   const [current] = readLines(file);
-  const beside = writeTemporaryKeyFile(database, [
+  const temporaryFile = writeTemporaryKeyFile(database, [
     generateKey(),
     ...(current === undefined ? [] : [current]),
   ]);
-  renameSync(beside, file);
+  renameSync(temporaryFile, file);
 }
 
-/** Of several processes that need one at once, one makes it. */
+/** Creates the key file atomically. If several processes race, the first one wins. */
 function createKeyFile(database: string): void {
-  const beside = writeTemporaryKeyFile(database, [generateKey()]);
+  const temporaryFile = writeTemporaryKeyFile(database, [generateKey()]);
   try {
-    linkSync(beside, getKeyFilePath(database));
+    linkSync(temporaryFile, getKeyFilePath(database));
   } catch (error) {
     if (!(error instanceof Error && 'code' in error && error.code === 'EEXIST')) throw error;
   } finally {
-    rmSync(beside);
+    rmSync(temporaryFile);
   }
 }
 
 function writeTemporaryKeyFile(database: string, keys: readonly string[]): string {
-  const beside = `${getKeyFilePath(database)}.${randomUUID()}`;
-  writeFileSync(beside, `${keys.join('\n')}\n`, { mode: privateFileMode, flag: 'wx', flush: true });
-  copyOwnership(beside, database);
-  return beside;
+  const temporaryFile = `${getKeyFilePath(database)}.${randomUUID()}`;
+  writeFileSync(temporaryFile, `${keys.join('\n')}\n`, { mode: privateFileMode, flag: 'wx', flush: true });
+  copyOwnership(temporaryFile, database);
+  return temporaryFile;
 }
 
 function generateKey(): string {

@@ -1,4 +1,4 @@
 import { z } from 'zod';
 
-/** A guest's id as Proxmox takes it. */
+/** The VMID range that Proxmox accepts. */
 export const vmidSchema = z.int().min(100).max(999_999_999);

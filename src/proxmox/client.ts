@@ -22,42 +22,44 @@ export interface ProxmoxClientOptions {
   clock: Clock;
   random: Random;
   logger?: ClientLogger;
-  /** Told of each request when it is over. */
+  /** Called after each request finishes. */
   observe?: (call: ObservedCall) => void;
-  /** Follows each request. */
   tracing?: Tracing;
-  /** Requests to this cluster at once. Default 5. */
+  /** Maximum concurrent requests to this cluster. Default: 5. */
   maxInFlight?: number;
-  /** Shared by the clients of all clusters; 20 is the house's figure. */
+  /** Limits concurrent requests across all clusters. */
   limiter?: Limiter;
   timeouts?: Partial<ClientTimeouts>;
-  /** Tries of a request that may be repeated, the first included. Default 3. */
+  /** Total attempts for a retryable request. Default: 3. */
   attempts?: number;
-  /** In place of HTTPS: a simulator in the same process, or recorded answers. */
+  /** Replaces HTTPS, for example with an in-process simulator or recorded responses. */
   transport?: Transport;
 }
 
 /**
- * One cluster. The endpoints are functions that take a client first: `listNodes(client)`.
- * Every failure is a ProxmoxError, except an abort, which rejects with the signal's reason.
+ * API client for one cluster. Endpoint functions take it as their first argument, as in `listPools(client)`.
+ * Calls reject with a `ProxmoxError`, or with the signal's reason on abort.
  */
 export interface ProxmoxClient {
   readonly clusterId: string;
-  /** It logs in as `root@pam` itself, which alone may do some things; no token of root's may. */
+  /** True for a `root@pam` password login. Some operations are denied even to root's API tokens. */
   readonly isRoot: boolean;
   readonly clock: Clock;
   readonly random: Random;
   call<Result>(call: Call<Result>): Promise<Result>;
-  /** When the certificate ends that was shown last, epoch milliseconds; undefined before a server was reached. */
+  /**
+   * Returns the expiry of the latest server certificate in epoch milliseconds, or undefined before the first
+   * connection.
+   */
   certificateEnd(): number | undefined;
-  /** Closes idle connections. Requests under way are not touched. */
+  /** Closes the client's connections. */
   close(): void;
 }
 
 const defaultTimeouts: ClientTimeouts = { connectMs: 10_000, responseMs: 60_000 };
 
-/** Failures on the way that are tried again at once, when a repeat is safe. A server that is slow is left in peace. */
-const transientCodes: readonly ProxmoxErrorCode[] = ['UNREACHABLE', 'NODE_UNREACHABLE', 'MALFORMED_ANSWER'];
+/** Errors that are retried if it is safe. Timeouts are excluded to avoid adding load to a slow server. */
+const transientCodes: readonly ProxmoxErrorCode[] = ['UNREACHABLE', 'NODE_UNREACHABLE', 'MALFORMED_RESPONSE'];
 
 class Client implements ProxmoxClient {
   readonly clusterId: string;
@@ -97,7 +99,10 @@ class Client implements ProxmoxClient {
     );
   }
 
-  /** Sends the call; when its ticket was refused, once more with a new one. A 401 has executed nothing. */
+  /**
+   * Sends a request, and resends it once with a new ticket on HTTP 401. This is safe because the server
+   * executed nothing.
+   */
   async #once<Result>(call: Call<Result>): Promise<Result> {
     this.#authBackoff.check(call.method, call.path);
     const authorization = await this.#authorize(call);
@@ -129,14 +134,14 @@ class Client implements ProxmoxClient {
     if (user === undefined || password === undefined) {
       throw new HubError(
         'NO_CREDENTIALS',
-        `Cluster ${clusterId} has neither a token nor user and password; give one.`,
+        `Cluster ${clusterId} has no credentials. Configure an API token, or a user and password.`,
       );
     }
     const { clock } = this;
     return new TicketSession({ clusterId, clock, user, password, send: this.#login });
   }
 
-  /** A login may be repeated whatever became of the first one. */
+  /** Sends a login request, which is safe to retry even if its outcome is unknown. */
   readonly #login = <Result>(call: Call<Result>, secrets: readonly string[]): Promise<Result> => {
     const { clock, random } = this;
     const repeatable = (error: unknown) => isProxmoxError(error, 'UNREACHABLE', 'OUTCOME_UNKNOWN');
@@ -145,12 +150,16 @@ class Client implements ProxmoxClient {
   };
 }
 
-/** Opens a client of one cluster. Nothing is sent yet. Throws a HubError (NO_CREDENTIALS) without credentials. */
+/**
+ * Creates a client for one cluster without connecting to it.
+ *
+ * @throws {HubError} `NO_CREDENTIALS` if credentials are missing or the token is malformed.
+ */
 export function createProxmoxClient(options: ProxmoxClientOptions): ProxmoxClient {
   const { connection, logger } = options;
   if (connection.tls.mode === 'insecure') {
     const { clusterId, host } = connection;
-    logger?.warn({ clusterId, host }, 'TLS is not verified: whoever is on the way can read the credentials');
+    logger?.warn({ clusterId, host }, 'TLS verification is disabled, so credentials can be intercepted');
   }
   return new Client(options);
 }

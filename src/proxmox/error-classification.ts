@@ -2,17 +2,16 @@ import type { FailureClass, ProxmoxErrorCode, Retryable } from './errors.ts';
 import type { HttpMethod, TransportPhase } from './http/transport.ts';
 import { findFailureReason, isSpecificReason } from './tasks/failure-reason.ts';
 
-/** An answer with an HTTP status from 400 on, as far as its class depends on it. */
+/** The parts of an HTTP error response that determine its classification. */
 export interface ErrorResponse {
   method: HttpMethod;
   status: number;
-  /** The server's words. */
   message: string;
-  /** Per parameter, why it was refused. */
+  /** Validation errors by parameter name. */
   parameterErrors?: Readonly<Record<string, string>>;
 }
 
-/** What a failed answer means and whether the request may be repeated. Pure. */
+/** Maps an HTTP error response to an error code and retry policy. */
 export function classifyFailure({
   method,
   status,
@@ -31,7 +30,7 @@ export function classifyFailure({
   return classifyMessage(message) ?? serverError(method);
 }
 
-/** What it means that no answer came. Pure. */
+/** Classifies a request that received no response. */
 export function classifyTransportError(
   method: HttpMethod,
   { phase, code }: { phase: TransportPhase; code: string },
@@ -40,23 +39,23 @@ export function classifyTransportError(
     const untrusted = /CERT|FINGERPRINT|ISSUER|LEAF_SIGNATURE/.test(code);
     return untrusted ? never('TLS_UNTRUSTED') : { code: 'UNREACHABLE', retryable: 'safe' };
   }
-  if (code === 'ANSWER_TOO_LARGE') return classifyOversizedResponse(method);
+  if (code === 'RESPONSE_TOO_LARGE') return classifyOversizedResponse(method);
   return classifyLostResponse(method, code === 'TIMEOUT' ? 'TIMEOUT' : 'UNREACHABLE');
 }
 
-/** What it means that the answer came and makes no sense. Pure. */
+/** Classifies a response that could not be parsed or validated. */
 export function classifyMalformedResponse(method: HttpMethod): FailureClass {
-  return { code: 'MALFORMED_ANSWER', retryable: method === 'GET' ? 'safe' : 'unknown-outcome' };
+  return { code: 'MALFORMED_RESPONSE', retryable: method === 'GET' ? 'safe' : 'unknown-outcome' };
 }
 
-/** What it means that the answer is larger than we read: a read brings the same again. Pure. */
+/** Classifies an oversized response. Reads are not retried, because they would return the same data. */
 export function classifyOversizedResponse(method: HttpMethod): FailureClass {
-  return method === 'GET' ? never('ANSWER_TOO_LARGE') : classifyLostResponse(method, 'UNREACHABLE');
+  return method === 'GET' ? never('RESPONSE_TOO_LARGE') : classifyLostResponse(method, 'UNREACHABLE');
 }
 
 export type TaskOutcome = 'ok' | 'warnings' | 'failed' | 'unknown';
 
-/** How a finished task ended, by its exit status. Warnings are a success. Pure. */
+/** Maps a task's exit status to its outcome. The `warnings` outcome counts as success. */
 export function getTaskOutcome(exitStatus: string): TaskOutcome {
   if (exitStatus === 'OK') return 'ok';
   if (/^WARNINGS: \d+$/.test(exitStatus)) return 'warnings';
@@ -64,17 +63,17 @@ export function getTaskOutcome(exitStatus: string): TaskOutcome {
 }
 
 /**
- * Why a task failed: what the line means that tells it, which is in the log where the exit status names no reason. A
- * migration that failed late stays MIGRATION_PROBLEMS, whatever the reason: the guest has moved. A reason that is told
- * in words that nobody knows is one that a repeat does not change; where none is told, it may be anything.
+ * Classifies a task failure, using the log if the exit status gives no reason. A late migration failure is
+ * always `MIGRATION_PROBLEMS`, because the guest has already moved. An unrecognized reason is treated as
+ * permanent; a failure without a reason is retryable.
  */
 export function classifyExitStatus(exitStatus: string, logTail: readonly string[] = []): FailureClass {
-  const told = classifyMessage(exitStatus);
-  if (told !== undefined && told.code !== 'MIGRATION_ABORTED') return told;
+  const fromStatus = classifyMessage(exitStatus);
+  if (fromStatus !== undefined && fromStatus.code !== 'MIGRATION_ABORTED') return fromStatus;
   const line = findFailureReason(exitStatus, logTail);
-  const known = classifyMessage(line);
-  if (known !== undefined && known.code !== 'MIGRATION_ABORTED') return known;
-  return { code: told?.code ?? 'TASK_FAILED', retryable: isSpecificReason(line) ? 'never' : 'safe' };
+  const fromLog = classifyMessage(line);
+  if (fromLog !== undefined && fromLog.code !== 'MIGRATION_ABORTED') return fromLog;
+  return { code: fromStatus?.code ?? 'TASK_FAILED', retryable: isSpecificReason(line) ? 'never' : 'safe' };
 }
 
 const parameterRules: readonly (readonly [RegExp, ProxmoxErrorCode, Retryable])[] = [
@@ -95,7 +94,7 @@ function classifyParameters(message: string, errors: Readonly<Record<string, str
   );
 }
 
-/** Reading again does no harm; a write may have been executed although its answer is lost. */
+/** Allows retrying only reads, because a write may have succeeded even though its response was lost. */
 function classifyLostResponse(method: HttpMethod, code: ProxmoxErrorCode): FailureClass {
   if (method === 'GET') return { code, retryable: 'safe' };
   return { code: 'OUTCOME_UNKNOWN', retryable: 'unknown-outcome' };
@@ -115,8 +114,8 @@ interface Rule {
 }
 
 /**
- * The server's words and what they mean, the more specific before the more general. Messages may carry a prefix
- * (`clone failed: …`) or ` at <file> line <n>.`, so nothing is anchored that need not be.
+ * Patterns for Proxmox error messages, most specific first. Most are unanchored, because messages may have a
+ * prefix (`clone failed: …`) or a suffix (` at <file> line <n>.`).
  */
 const rules: readonly Rule[] = [
   // Locks and the cluster's state
@@ -133,7 +132,7 @@ const rules: readonly Rule[] = [
   rule('STATE_CHANGED', 'safe', /unexpected state change/),
   rule('NODE_UNKNOWN', 'never', /hostname lookup '[^']*' failed|no such cluster node/),
 
-  // Guests and their ids, and volumes that bear them
+  // Guests, VMIDs and volume names
   rule('VOLUME_EXISTS', 'never', /logical volume "[^"]*" already exists|dataset already exists/i),
   rule('VOLUME_EXISTS', 'never', /\(17\) File exists|disk image '[^']*' already exists/),
   rule('DIGEST_MISMATCH', 'never', /checksum mismatch|detected modified configuration/),
@@ -167,8 +166,8 @@ const rules: readonly Rule[] = [
   rule('TARGET_NEEDS_SHARED', 'never', /can't clone (?:VM|CT) to node|can't clone to non-shared storage/),
   rule('BASE_IN_USE', 'never', /still in use by linked clone|referenced by linked clone/),
 
-  // Storages
-  // LVM warns of thin pools "running out of space" whenever it makes a volume.
+  // Storages. LVM's "running out of space" warning appears whenever it creates a thin volume and must not
+  // match.
   rule('STORAGE_FULL', 'never', /no space left|(?:not enough|insufficient) free space|disk quota exceeded/i),
   rule('STORAGE_FULL', 'never', /(?<!running )out of space|free space in thin pool \S+ reached threshold/i),
   rule('STORAGE_UNAVAILABLE', 'never', /no such (?:logical volume|volume group)|volume group \S+ not found/i),
@@ -189,13 +188,13 @@ const rules: readonly Rule[] = [
   rule('TRANSFER_UNSUPPORTED', 'never', /uses local devices|missing mapped devices/),
   rule('SSH_BROKEN', 'never', /can't connect to destination address using public key/i),
 
-  // Another cluster, as the one that was asked to send something there sees it
+  // Remote migration errors, as reported by the source cluster
   rule('TLS_UNTRUSTED', 'never', /fingerprint '[^']*' not verified/),
   rule('NODE_UNREACHABLE', 'safe', /^(?:500 )?can't connect to \S+:\d+ \(/i),
   rule('INTERRUPTED', 'safe', /failed to decode tunnel reply|(?:reading from|writing to) tunnel failed/),
   rule('FORBIDDEN', 'never', /^(?:500 )?401 (?:authentication failed|no ticket)/i),
 
-  // What the request said, and what we may do
+  // Parameters and permissions
   rule('FORBIDDEN', 'never', /permission check failed/i),
   rule('PARAMETER', 'never', /not allowed for linked clones|no options specified|validation error/),
   rule('FORBIDDEN', 'never', /only root can \w+ '/),
@@ -209,7 +208,6 @@ const rules: readonly Rule[] = [
   rule('TASK_NOT_FOUND', 'unknown-outcome', /no such task/),
 ];
 
-/** The class of the first rule that knows these words, or undefined. */
 function classifyMessage(text: string): FailureClass | undefined {
   return rules.find(({ pattern }) => pattern.test(text))?.failure;
 }

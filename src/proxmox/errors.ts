@@ -5,21 +5,21 @@ export interface ProxmoxErrorOptions {
   failure: FailureClass;
   clusterId: string;
   method: HttpMethod;
-  /** Without the query. */
+  /** Excludes the query string. */
   path: string;
-  /** HTTP status; undefined when no answer came. */
+  /** HTTP status; undefined if there was no response. */
   status?: number;
-  /** The server's own words, or what the connection said. */
+  /** The error message from Proxmox or the network layer. */
   serverMessage: string;
-  /** Per parameter, why the server refused it. */
+  /** Validation errors by parameter name. */
   parameterErrors?: Readonly<Record<string, string>>;
-  /** A sentence that says what to do, where we know it. */
+  /** A suggested fix, appended to the message. */
   advice?: string;
 }
 
 /**
- * A request to Proxmox that did not succeed. `code` is from the closed list of failures, `retryable` says what may be
- * done next. Neither the message nor any field holds a password, ticket or token.
+ * A failed Proxmox request. `retryable` indicates whether it is safe to resend. No field contains a password,
+ * ticket or token.
  */
 export class ProxmoxError extends HubError {
   declare readonly code: ProxmoxErrorCode;
@@ -45,7 +45,7 @@ export class ProxmoxError extends HubError {
   }
 }
 
-/** Whether `error` is a ProxmoxError with one of these codes. */
+/** Checks whether `error` is a `ProxmoxError` and, if codes are given, has one of them. */
 export function isProxmoxError(error: unknown, ...codes: ProxmoxErrorCode[]): error is ProxmoxError {
   return error instanceof ProxmoxError && (codes.length === 0 || codes.includes(error.code));
 }
@@ -58,12 +58,12 @@ function formatMessage({
   serverMessage,
   advice,
 }: ProxmoxErrorOptions): string {
-  const answer = status === undefined ? serverMessage : `${status} ${serverMessage}`.trimEnd();
-  const sentence = `Cluster ${clusterId}, ${method} ${decodePath(path)}: ${answer}`;
-  return advice === undefined ? sentence : `${sentence}${/[.!]$/.test(sentence) ? '' : '.'} ${advice}`;
+  const detail = status === undefined ? serverMessage : `${status} ${serverMessage}`.trimEnd();
+  const message = `Cluster ${clusterId}, ${method} ${decodePath(path)}: ${detail}`;
+  return advice === undefined ? message : `${message}${/[.!]$/.test(message) ? '' : '.'} ${advice}`;
 }
 
-/** Ids of tasks and names of users as Proxmox shows them, so that they can be searched for. */
+/** Decodes UPIDs and user names so that they can be searched for in Proxmox. */
 function decodePath(path: string): string {
   return path.replaceAll('%3A', ':').replaceAll('%40', '@');
 }
@@ -73,22 +73,22 @@ function parseNodeName(path: string): string | undefined {
   return node === undefined ? undefined : decodeURIComponent(node);
 }
 
-/** Everything that can go wrong with a request or a task, as words for programs. The list is closed. */
+/** All error codes for failed requests and tasks. */
 export const proxmoxErrorCodes = [
-  // No answer from the cluster
+  // No usable response
   'UNREACHABLE',
   'TLS_UNTRUSTED',
   'TIMEOUT',
   'OUTCOME_UNKNOWN',
-  'MALFORMED_ANSWER',
-  'ANSWER_TOO_LARGE',
-  // It is configured twice
+  'MALFORMED_RESPONSE',
+  'RESPONSE_TOO_LARGE',
+  // Duplicate configuration
   'SAME_CLUSTER',
-  // Who we are and what we may do
+  // Authentication and authorization
   'UNAUTHENTICATED',
   'FORBIDDEN',
   'POOL_NOT_FOUND',
-  // What we asked
+  // Invalid requests
   'PARAMETER',
   'PARAMETER_UNSUPPORTED',
   'NOT_IMPLEMENTED',
@@ -143,10 +143,13 @@ export const proxmoxErrorCodes = [
 export type ProxmoxErrorCode = (typeof proxmoxErrorCodes)[number];
 
 /**
- * What may be done with the same request:
- * - `safe`: send it again after a pause; it did nothing, or doing it twice does no harm.
- * - `unknown-outcome`: it may have been executed; look at the cluster before anything else.
- * - `never`: the same request will fail again; something has to change first.
+ * Whether a failed request can be retried.
+ *
+ * `safe`: the request had no effect or is idempotent. Retry after a delay.
+ *
+ * `unknown-outcome`: the request may have been executed. Check the cluster first.
+ *
+ * `never`: the request will fail again until the cause is fixed.
  */
 export type Retryable = 'safe' | 'unknown-outcome' | 'never';
 
@@ -155,22 +158,22 @@ export interface FailureClass {
   retryable: Retryable;
 }
 
-/** What to do about a connection that failed with a code of the system, with the command that does it. */
+/** Suggests a fix for a network or TLS error code. */
 export function getConnectionHint(code: string, clusterId: string): string | undefined {
   if (code === 'FINGERPRINT_MISMATCH')
-    return `Compare with "pvenode cert info" on the node; if it was renewed: hub cluster pin ${clusterId} --replace`;
+    return `Compare the fingerprint with "pvenode cert info" on the node. If the certificate was renewed, run: hub cluster pin ${clusterId} --replace`;
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
-    return `Use a host name or address that the certificate names, or pin its fingerprint: hub cluster pin ${clusterId}`;
+    return `Use a host name or address listed in the certificate, or pin its fingerprint: hub cluster pin ${clusterId}`;
   if (/CERT|ISSUER|LEAF_SIGNATURE/.test(code))
-    return `Pin its fingerprint: hub cluster pin ${clusterId}, or give the cluster's CA (/etc/pve/pve-root-ca.pem) as ca_file`;
+    return `Set ca_file to the cluster's CA (/etc/pve/pve-root-ca.pem), or pin the certificate fingerprint: hub cluster pin ${clusterId}`;
   if (/^(ENOTFOUND|EAI_AGAIN)$/.test(code))
-    return `Correct the host of cluster ${clusterId} in the clusters file, then: hub cluster probe ${clusterId}`;
+    return `Correct the host of cluster ${clusterId} in the clusters file, then run: hub cluster probe ${clusterId}`;
   if (/^(ECONNREFUSED|EHOSTUNREACH|ENETUNREACH|ETIMEDOUT)$/.test(code))
-    return `Is a node of cluster ${clusterId} on there, and the port right? hub cluster probe ${clusterId}`;
+    return `Check that the node is running and that the host and port are correct, then run: hub cluster probe ${clusterId}`;
   return undefined;
 }
 
-/** What to do about a credential that was refused. */
+/** Suggests a fix for rejected credentials. */
 export function getCredentialsHint(clusterId: string): string {
-  return `Correct user, password or token of cluster ${clusterId}, then: hub doctor --cluster ${clusterId}`;
+  return `Check the user, password or token of cluster ${clusterId}, then run: hub doctor --cluster ${clusterId}`;
 }

@@ -1,6 +1,6 @@
 import { z, type ZodType } from 'zod';
 
-/** Perl answers a number as 101 or as "101", as the last use of the variable left it. */
+/** Perl serializes a number as 101 or "101", depending on how the variable was last used. */
 export const number = z
   .union([z.number(), z.string().regex(/^\s*-?\d+(\.\d+)?([eE][-+]?\d+)?\s*$/)])
   .transform(Number)
@@ -13,26 +13,26 @@ export const flag = z
   .union([z.boolean(), z.number(), z.string()])
   .transform((value) => !['', '0', 'false', 'off', 'no'].includes(String(value).toLowerCase()));
 
-/** Characters that we keep of a text; no name, note or line of Proxmox is as long. */
+/** Longer than any real Proxmox name, description or log line. */
 const maxStringLength = 65_536;
 
-/** Perl may answer a text that looks like a number as a number. What is longer than any text of Proxmox is cut. */
+/** Accepts numbers too, because Perl may serialize numeric strings as numbers. Truncates overlong strings. */
 export const text = z
   .union([z.string(), z.number()])
   .transform((value) => String(value).slice(0, maxStringLength));
 
-/** Absent or null is undefined. */
+/** Makes a schema optional and converts null to undefined. */
 export function maybe<Value>(shape: ZodType<Value>) {
   return shape.nullish().transform((value) => value ?? undefined);
 }
 
-/** A word; absent, null and empty are undefined: an empty `lock` is no lock. */
+/** An optional string that treats empty as absent. For example, an empty `lock` means unlocked. */
 export const maybeNonEmpty = text.nullish().transform((value) => value || undefined);
 
-/** Absent or null is false. */
+/** A flag that defaults to false. */
 export const maybeFlag = flag.nullish().transform((value) => value ?? false);
 
-/** Names in one string, separated by `;`, `,` or blanks; absent is an empty list. */
+/** A delimited list of names that defaults to empty. */
 export const names = text.nullish().transform((value) => splitNames(value ?? ''));
 
 /** Splits a Proxmox list, such as tags, at semicolons, commas and whitespace. */
@@ -40,7 +40,7 @@ export function splitNames(value: string): string[] {
   return value.split(/[;,\s]+/).filter((name) => name !== '');
 }
 
-/** A list of rows; null is an empty one. */
+/** Creates an array schema that treats null as empty. */
 export function listOf<Value>(row: ZodType<Value>) {
   return z
     .array(row)
@@ -48,5 +48,5 @@ export function listOf<Value>(row: ZodType<Value>) {
     .transform((rows) => rows ?? []);
 }
 
-/** An answer whose content does not matter. */
+/** Discards the response data. */
 export const nothing = z.unknown().transform(() => undefined);

@@ -1,14 +1,14 @@
 import { Histogram, type Registry } from 'prom-client';
 import type { ObservedCall } from './http/requester.ts';
 
-/** Upper bounds, seconds. */
+/** Upper bounds, in seconds. */
 const buckets = [0.01, 0.05, 0.1, 0.5, 1, 5, 10, 30, 60];
 
-/** Counts requests to Proxmox and the time they took, by cluster, class and code. */
+/** Registers the Proxmox request duration histogram and returns a function that records a request. */
 export function createProxmoxMetrics(registry: Registry): (call: ObservedCall) => void {
   const seconds = new Histogram({
     name: 'template_hub_proxmox_request_duration_seconds',
-    help: 'Requests to Proxmox and the time they took, by cluster, class and code (OK, or what it failed with).',
+    help: 'Duration of Proxmox requests, by cluster, request class and result code (OK or an error code).',
     labelNames: ['cluster', 'class', 'code'],
     buckets,
     registers: [registry],
@@ -17,7 +17,7 @@ export function createProxmoxMetrics(registry: Registry): (call: ObservedCall) =
     seconds.observe({ cluster, class: classifyRequest(method, path), code }, took);
 }
 
-/** What a request is for, in few words: paths hold names. Pure. */
+/** Maps a request to a low-cardinality metric label. Raw paths contain resource IDs. */
 export function classifyRequest(method: string, path: string): string {
   if (path.startsWith('/access/ticket')) return 'login';
   if (/\/tasks(?:\/|$)/.test(path)) return method === 'GET' ? 'task' : 'stop-task';

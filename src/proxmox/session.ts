@@ -9,31 +9,32 @@ import type { Call } from './http/call.ts';
 import type { HttpMethod } from './http/transport.ts';
 import { maybeFlag } from './lenient-schemas.ts';
 
-/** What identifies one request. */
+/** The credentials for one request. */
 export interface Authorization {
   headers: Readonly<Record<string, string>>;
-  /** Texts that must not appear in errors or logs. */
+  /** Strings to redact from errors and logs. */
   secrets: readonly string[];
 }
 
-/** Proves who we are, with a token or with tickets. */
+/** Authenticates requests with an API token or a ticket. */
 export interface Session {
-  /** Headers for a request; logs in first where that is needed. */
+  /** Returns the authentication headers, logging in first if necessary. */
   authorize(method: HttpMethod, signal?: AbortSignal): Promise<Authorization>;
   /**
-   * Tells that the server answered 401 to a request with this authorization. True when the request should be sent once
-   * more with a new one.
+   * Reports that an authorization was rejected with HTTP 401. Returns true if the request should be retried
+   * with a new one.
    */
   invalidate(authorization: Authorization): boolean;
 }
 
 /**
- * Every request carries the API token. There is nothing to renew: refused is refused.
- * Throws a HubError (NO_CREDENTIALS) when the text is no token.
+ * Creates a session that sends an API token with every request. A rejected token is not retried.
+ *
+ * @throws {HubError} `NO_CREDENTIALS` if the token is malformed.
  */
 export function createTokenSession(text: string): Session {
   const token = parseToken(text);
-  if (!token) throw new HubError('NO_CREDENTIALS', 'The API token must be user@realm!tokenid=secret.');
+  if (!token) throw new HubError('NO_CREDENTIALS', 'The API token must have the format user@realm!tokenid=secret.');
   const plain = formatToken(token);
   const authorization: Authorization = {
     headers: { authorization: `PVEAPIToken=${plain}` },
@@ -42,7 +43,7 @@ export function createTokenSession(text: string): Session {
   return { authorize: async () => authorization, invalidate: () => false };
 }
 
-/** A ticket lives two hours; it is renewed by itself after an hour and a half. */
+/** Tickets expire after two hours and are renewed early. */
 const renewAfterMs = 90 * 60_000;
 const ticketLifetimeMs = 2 * 60 * 60_000;
 
@@ -50,7 +51,7 @@ interface Ticket {
   value: string;
   csrf: string;
   at: number;
-  /** A user with a second factor gets half a ticket, which opens nothing. */
+  /** True for the unusable partial ticket issued to users with two-factor authentication. */
   needsSecondFactor: boolean;
 }
 
@@ -63,8 +64,8 @@ export interface TicketSessionOptions {
   send: <Result>(call: Call<Result>, secrets: readonly string[]) => Promise<Result>;
 }
 
-/** Anything else would not come through a cookie as it is. */
-const ticket = z.string().regex(/^[!-:<-~]+$/, 'is no ticket');
+/** Allows only characters that can be sent in a cookie unencoded. */
+const ticket = z.string().regex(/^[!-:<-~]+$/, 'is not a valid ticket');
 
 const ticketResponse = z
   .object({ ticket, CSRFPreventionToken: z.string().nullish(), NeedTFA: maybeFlag })
@@ -86,14 +87,14 @@ export class TicketSession implements Session {
 
   async authorize(method: string, signal?: AbortSignal): Promise<Authorization> {
     const { value, csrf } = await this.#fresh(signal);
-    // As it came: Proxmox takes it percent-encoded as well, servers that only resemble it do not.
+    // Send the ticket unencoded. Proxmox also accepts percent-encoding, but compatible servers do not.
     const cookie = { cookie: `PVEAuthCookie=${value}` };
     const headers = method === 'GET' ? cookie : { ...cookie, csrfpreventiontoken: csrf };
     return { headers, secrets: [value, csrf] };
   }
 
   invalidate({ secrets }: Authorization): boolean {
-    // When another request has logged in meanwhile, its ticket is good for this one too.
+    // Keep the ticket if another request has already replaced the rejected one.
     if (secrets[0] === this.#ticket?.value) this.#ticket = undefined;
     return true;
   }
@@ -101,7 +102,7 @@ export class TicketSession implements Session {
   async #fresh(signal?: AbortSignal): Promise<Ticket> {
     const fresh = this.#findYounger(renewAfterMs);
     if (fresh) return fresh;
-    // One login for all who wait; an abort gives up the waiting, not the login that others wait for.
+    // Concurrent requests share one login. Aborting a request does not cancel that login.
     this.#login ??= this.#renewOrLogin(this.#findYounger(ticketLifetimeMs)).finally(() => {
       this.#login = undefined;
     });
@@ -126,11 +127,11 @@ export class TicketSession implements Session {
     const { clock, user, send } = this.#options;
     const at = clock.now();
     const parameters = { username: user, password };
-    const got = await send({ method: 'POST', path: '/access/ticket', parameters, schema: ticketResponse }, [
+    const response = await send({ method: 'POST', path: '/access/ticket', parameters, schema: ticketResponse }, [
       password,
     ]);
-    if (got.needsSecondFactor) throw secondFactorError(this.#options);
-    this.#ticket = { ...got, at };
+    if (response.needsSecondFactor) throw secondFactorError(this.#options);
+    this.#ticket = { ...response, at };
     return this.#ticket;
   }
 }
@@ -141,7 +142,7 @@ function secondFactorError({ clusterId, user }: TicketSessionOptions): ProxmoxEr
     clusterId,
     method: 'POST',
     path: '/access/ticket',
-    serverMessage: `${user} has a second factor, which a program cannot give`,
+    serverMessage: `${user} requires two-factor authentication, which is not supported`,
     advice: 'Use an API token.',
   });
 }
@@ -149,8 +150,8 @@ function secondFactorError({ clusterId, user }: TicketSessionOptions): ProxmoxEr
 const authBackoff: Backoff = { firstMs: 5 * 60_000, maxMs: 60 * 60_000 };
 
 /**
- * Remembers that the server refused our credential. It is not sent again for 5 minutes, doubling up to an hour, so that
- * a wrong password does not knock for ever. A changed credential comes with a new client, which has no such memory.
+ * Suspends requests for 5 minutes after credentials are rejected, doubling up to an hour, to avoid constant
+ * failed logins. Changing the credentials creates a new client and so resets the backoff.
  */
 export class AuthBackoff {
   readonly #clock: Clock;
@@ -178,7 +179,7 @@ export class AuthBackoff {
     this.#until = 0;
   }
 
-  /** Throws while the credential must not be sent. */
+  /** Throws `UNAUTHENTICATED` during the backoff period. */
   check(method: HttpMethod, path: string): void {
     if (this.#until <= this.#clock.now()) return;
     throw new ProxmoxError({
@@ -188,7 +189,7 @@ export class AuthBackoff {
       path,
       serverMessage: this.#reason,
       advice:
-        `The credential was refused at ${iso(this.#since)} and is not sent again before ${iso(this.#until)}. ` +
+        `The credentials were rejected at ${iso(this.#since)} and will not be retried before ${iso(this.#until)}. ` +
         getCredentialsHint(this.#clusterId),
     });
   }

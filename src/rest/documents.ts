@@ -1,4 +1,7 @@
-/** The documents that the routes execute. Aliases give the rows the keys of the contract, in its order. */
+/**
+ * The template selection of the list routes. Aliases produce the keys of the legacy REST contract, in the
+ * same order.
+ */
 const row = `{
   id: databaseId
   name

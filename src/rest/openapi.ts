@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { channelParameters, clusterParameters, listParameters, nodesParameters } from './parameters.ts';
 import { channelResponse, errorResponse, nodesResponse, statsResponse, templateRow } from './responses.ts';
 
-/** A JSON Schema of draft 2020-12, or any other part of the document: plain JSON. */
+/** A part of the OpenAPI document, such as a JSON Schema (draft 2020-12). */
 export type JsonObject = Readonly<Record<string, unknown>>;
 
 /** An OpenAPI 3.1 document. */
@@ -14,15 +14,15 @@ export interface OpenApiDocument extends JsonObject {
 
 const schemas = {
   Template: templateRow,
-  Templates: z.array(templateRow).describe('Templates in ascending id.'),
-  NodeMap: nodesResponse.describe('Where an original and its replicas are.'),
+  Templates: z.array(templateRow).describe('Templates sorted by ascending ID.'),
+  NodeMap: nodesResponse.describe('The nodes that hold an original or its replicas.'),
   Channel: channelResponse.describe('The template to clone from.'),
-  Stats: statsResponse.describe('Every template counted once: class template, else replica, else original.'),
-  Error: errorResponse.describe('What is wrong with the request.'),
+  Stats: statsResponse.describe('Template counts. Each template counts once: as a class template, replica or original, in that order of precedence.'),
+  Error: errorResponse.describe('An error response.'),
 } as const;
 type SchemaName = keyof typeof schemas;
 
-/** Describes the REST routes by the very schemas that read their parameters and shape their answers. */
+/** Generates the OpenAPI document from the zod schemas of the REST parameters and responses. */
 export function describeRestApi(): OpenApiDocument {
   return {
     openapi: '3.1.1',
@@ -30,7 +30,7 @@ export function describeRestApi(): OpenApiDocument {
       title: 'Template Hub',
       version: '1.0.0',
       description:
-        'Five routes for scripts; everything else is GraphQL, at /graphql. A parameter that is absent or blank is no filter, of a repeated one the first value counts, unknown ones are ignored.',
+        'Read-only REST endpoints for scripts. The full API is available at /graphql. Blank and unknown parameters are ignored. If a parameter is repeated, the first value is used.',
       license: { name: 'MIT', identifier: 'MIT' },
     },
     servers: [{ url: '/' }],
@@ -44,33 +44,33 @@ function describePaths(): OpenApiDocument['paths'] {
   return {
     '/api/families/{family}/channels/{channel}': describeRead({
       operationId: 'resolveTemplate',
-      summary: 'The template to clone from on a node; for text/plain its VMID and nothing else.',
+      summary: 'Get the template to clone on a node. Returns only the VMID if text/plain is requested.',
       parameters: [
         describePathParameter('family', 'Name of the family.'),
-        describePathParameter('channel', 'Name of a channel, or else of a version.'),
+        describePathParameter('channel', 'Channel name or version.'),
         ...describeQuery(channelParameters),
       ],
       response: 'Channel',
       others: {
-        404: describeResponse('Error', 'There is no such family, channel or node, or it is not there.'),
+        404: describeResponse('Error', 'The family, channel or node does not exist, or the version is not on the node.'),
         410: describeResponse('Error', 'The version was revoked.'),
       },
     }),
     '/api/templates': describeRead({
       operationId: 'listTemplates',
-      summary: 'The templates that all filters fit.',
+      summary: 'List the templates that match all filters.',
       parameters: describeQuery(listParameters),
       response: 'Templates',
     }),
     '/api/templates/by-name/{name}': describeRead({
       operationId: 'listTemplatesByName',
-      summary: 'Every instance of a template: the rows of that name, and the replicas of its originals.',
+      summary: 'List the templates with a given name and their replicas.',
       parameters: [nameParameter, ...describeQuery(clusterParameters)],
       response: 'Templates',
     }),
     '/api/templates/nodes': describeRead({
       operationId: 'showTemplateNodes',
-      summary: 'The nodes that have the original with a VMID, or a replica of it.',
+      summary: 'List the nodes that hold an original or its replicas.',
       parameters: describeQuery(nodesParameters, ['vmid']),
       response: 'NodeMap',
       others: {
@@ -80,20 +80,19 @@ function describePaths(): OpenApiDocument['paths'] {
     }),
     '/api/templates/stats': describeRead({
       operationId: 'showTemplateStats',
-      summary: 'How many templates there are.',
+      summary: 'Get template counts.',
       parameters: describeQuery(clusterParameters),
       response: 'Stats',
     }),
   };
 }
 
-/** What differs between the routes. */
 interface RouteDescription {
   readonly operationId: string;
   readonly summary: string;
   readonly parameters: readonly JsonObject[];
   readonly response: SchemaName;
-  /** Answers that only this route gives, by status. */
+  /** Route-specific responses, by status code. */
   readonly others?: JsonObject;
   readonly headers?: JsonObject;
 }
@@ -105,15 +104,15 @@ function describeRead({ response, others, headers: own, ...route }: RouteDescrip
       ...route,
       responses: {
         200: { ...describeResponse(response, route.summary), headers: tagged },
-        304: { description: 'The answer whose ETag If-None-Match names is still true.' },
-        400: describeResponse('Error', 'A parameter does not fit its type, or is missing.'),
-        401: describeResponse('Error', 'The server asks for a token.'),
+        304: { description: 'Not modified: the ETag in If-None-Match is still current.' },
+        400: describeResponse('Error', 'A parameter is missing or invalid.'),
+        401: describeResponse('Error', 'A valid API token is required.'),
         429: describeResponse(
           'Error',
-          'Too many requests of one caller; Retry-After says when to ask again.',
+          'Rate limit exceeded. Retry after the delay in the Retry-After header.',
         ),
         ...others,
-        500: describeResponse('Error', 'A fault of the server; its log tells more under the X-Request-Id.'),
+        500: describeResponse('Error', 'Internal server error. Search the server log for the X-Request-Id value.'),
       },
     },
   };
@@ -124,7 +123,7 @@ function describeResponse(name: SchemaName, description: string): JsonObject {
   return { description, content: { 'application/json': { schema } } };
 }
 
-/** The parameters of a query string, by the types that they are read as. */
+/** Converts a zod schema into OpenAPI query parameters. */
 function describeQuery(parameters: z.ZodObject, required: readonly string[] = []): JsonObject[] {
   return Object.entries(parameters.shape).map(([name, type]) => {
     const { description, $schema: _dialect, ...schema } = z.toJSONSchema(type, jsonSchemaOptions);
@@ -135,12 +134,12 @@ function describeQuery(parameters: z.ZodObject, required: readonly string[] = []
 function describeSchemas(): Record<SchemaName, JsonObject> {
   const registry = z.registry<{ id: SchemaName }>();
   for (const name of schemaNames) registry.add(schemas[name], { id: name });
-  const made = z.toJSONSchema(registry, {
+  const generated = z.toJSONSchema(registry, {
     ...jsonSchemaOptions,
     uri: (id) => `#/components/schemas/${id}`,
   }).schemas;
   const describe = (name: SchemaName): JsonObject => {
-    const { $schema: _dialect, $id: _id, ...schema } = made[name] ?? {};
+    const { $schema: _dialect, $id: _id, ...schema } = generated[name] ?? {};
     return schema;
   };
   return {
@@ -155,7 +154,7 @@ function describeSchemas(): Record<SchemaName, JsonObject> {
 
 const schemaNames = ['Template', 'Templates', 'NodeMap', 'Channel', 'Stats', 'Error'] as const;
 
-/** The safe range of JavaScript's numbers says nothing about the values: it is left out. */
+/** Omits the safe integer bounds that zod adds, which are not meaningful API limits. */
 const jsonSchemaOptions = {
   override: ({ jsonSchema }: { jsonSchema: z.core.JSONSchema.BaseSchema }) => {
     if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum;
@@ -171,27 +170,27 @@ const nameParameter = {
   name: 'name',
   in: 'path',
   required: true,
-  description: 'The exact name, percent-encoded once; it may contain any character, a slash as %2F.',
+  description: 'The exact template name, percent-encoded once. Encode a slash as %2F.',
   schema: { type: 'string', minLength: 1 },
 } as const;
 
 const securitySchemes = {
-  bearer: { type: 'http', scheme: 'bearer', description: 'A token of the server, where it has any.' },
+  bearer: { type: 'http', scheme: 'bearer', description: 'An API token. Required if authentication is enabled.' },
   basic: {
     type: 'http',
     scheme: 'basic',
-    description: 'The same token as the password, with any user name.',
+    description: 'An API token as the password, with any user name.',
   },
 } as const;
 
 const headers = {
   ETag: {
-    description: 'Names this very answer; send it as If-None-Match to be told when it is still true.',
+    description: 'Identifies this version of the response. Send it in If-None-Match for a conditional request.',
     schema: { type: 'string' },
   },
   Warning: {
     description:
-      'Names the other clusters that have an original with that VMID, when the request named none.',
+      'Lists other clusters that have an original with this VMID, if the request did not specify a cluster.',
     schema: { type: 'string' },
   },
 } as const;

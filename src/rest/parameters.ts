@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { isStorable } from '../lib/validation.ts';
 
-/** Greatest number of GraphQL's Int; greater than any VMID, so what is cut to it finds nothing. */
+/** The largest GraphQL Int. It exceeds every VMID, so clamped values match nothing. */
 const maxInt = 2_147_483_647;
 
-/** Blanks around, a sign and ASCII digits. */
+/** Accepts ASCII digits with an optional sign and surrounding whitespace. */
 const integer = z
   .string()
   .regex(/^\s*[+-]?[0-9]+\s*$/, 'must be an integer')
@@ -19,31 +19,30 @@ const booleanFlag = z
 
 const text = z.string().refine(isStorable, 'must not have NUL characters');
 
-/** Parameters by which a cluster is named. */
 export const clusterParameters = z.object({
-  cluster_ip: text.optional().describe('Only in the cluster with this address.'),
+  cluster_ip: text.optional().describe('Filter by cluster address.'),
   cluster_id: text
     .optional()
     .describe(
-      'Only in this cluster of the clusters file; wins over cluster_ip. An unknown one finds nothing.',
+      'Filter by cluster ID. Takes precedence over cluster_ip. An unknown ID matches nothing.',
     ),
 });
 
 /** Parameters of GET /api/templates. */
 export const listParameters = clusterParameters.extend({
-  node: text.optional().describe('Only on the node of this name.'),
-  vmid: integer.optional().describe('Only with this VMID.'),
-  is_replica: booleanFlag.optional().describe('Only replicas, or only others.'),
-  is_class_template: booleanFlag.optional().describe('Only class templates, or only others.'),
-  class_id: integer.optional().describe('Only of the class with this number.'),
+  node: text.optional().describe('Filter by node name.'),
+  vmid: integer.optional().describe('Filter by VMID.'),
+  is_replica: booleanFlag.optional().describe('True returns only replicas; false excludes them.'),
+  is_class_template: booleanFlag.optional().describe('True returns only class templates; false excludes them.'),
+  class_id: integer.optional().describe('Filter by class ID.'),
 });
 
 /** Parameters of GET /api/families/{family}/channels/{channel}. */
 export const channelParameters = z.object({
-  node: text.optional().describe('Name of the node where the clone is to be.'),
+  node: text.optional().describe('Node on which the clone will be created.'),
   cluster_id: text
     .optional()
-    .describe('Id of its cluster; needed without a node, and where several clusters have one of that name.'),
+    .describe('Cluster ID. Required if the node is omitted or its name exists in several clusters.'),
 });
 
 /** Parameters of GET /api/templates/nodes. */
@@ -51,45 +50,43 @@ export const nodesParameters = clusterParameters.extend({
   vmid: integer.optional().describe('VMID of the original.'),
 });
 
-/** A parameter has a value that does not fit: the answer is 400 with this message. */
+/** An invalid request parameter. The message is returned with HTTP 400. */
 export class ParameterError extends Error {}
 
 /**
- * Reads the parameters of a route from a query string. The first of repeated ones counts, unknown ones are ignored;
- * one that is absent or blank is undefined.
- *
- * @throws {ParameterError} when a value does not fit.
+ * Parses a query string. Blank and unknown parameters are ignored, and the first value of a repeated
+ * parameter is used.
+ * @throws {ParameterError} If a value is invalid.
  */
 export function readParameters<Shape extends z.ZodRawShape>(
-  known: z.ZodObject<Shape>,
+  schema: z.ZodObject<Shape>,
   query: URLSearchParams,
 ): z.output<z.ZodObject<Shape>> {
-  const given = Object.keys(known.shape).map((name) => [name, readText(name, query)]);
-  return readValues(known, Object.fromEntries(given));
+  const values = Object.keys(schema.shape).map((name) => [name, readText(name, query)]);
+  return readValues(schema, Object.fromEntries(values));
 }
 
 const pathParameters = z.object({ name: text });
 
 /**
- * Reads a name that stands in a path, decoded.
- *
- * @throws {ParameterError} when nothing can have it.
+ * Validates a decoded path parameter.
+ * @throws {ParameterError} If it contains characters that the database cannot store.
  */
 export function readName(name: string): string {
   return readValues(pathParameters, { name }).name;
 }
 
 function readValues<Shape extends z.ZodRawShape>(
-  known: z.ZodObject<Shape>,
-  given: Readonly<Record<string, string | undefined>>,
+  schema: z.ZodObject<Shape>,
+  values: Readonly<Record<string, string | undefined>>,
 ): z.output<z.ZodObject<Shape>> {
-  const parsed = known.safeParse(given);
+  const parsed = schema.safeParse(values);
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
   throw new ParameterError(`${issue?.path.join('.')} ${issue?.message}`);
 }
 
-/** The first value of a parameter; undefined when it is absent or blank. */
+/** Returns the first value of a parameter, or undefined if it is missing or blank. */
 export function readText(name: string, query: URLSearchParams): string | undefined {
   const value = query.get(name);
   return value === null || value.trim() === '' ? undefined : value;

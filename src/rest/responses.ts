@@ -1,36 +1,34 @@
 import { z } from 'zod';
 
-/** A time without a zone, with six digits of a second where they are not zero. */
 const legacyTime = z
   .string()
   .regex(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{6})?$/)
   .describe(
-    'UTC without a zone, 2024-01-15T10:30:00; a fraction has six digits and is left out when it is zero.',
+    'UTC timestamp without a time zone, such as 2024-01-15T10:30:00. Fractional seconds have six digits and are omitted if zero.',
   );
 
-/** A time as GraphQL answers it, written as the contract wants it. */
+/** Converts a GraphQL timestamp to the legacy format. */
 const formattedTime = z.string().transform(formatLegacyTime).nullable();
 
-/** A template as a row of a list. */
 export const templateRow = z.object({
-  id: z.int().describe('Number of the row.'),
+  id: z.int().describe('Database ID.'),
   name: z.string(),
-  proxmox_vmid: z.int().describe('Its VMID.'),
-  cluster_ip: z.string().nullable().describe('Address of its cluster.'),
-  node: z.string().nullable().describe('Name of the node it is on.'),
+  proxmox_vmid: z.int().describe('Proxmox VMID.'),
+  cluster_ip: z.string().nullable().describe('Cluster address.'),
+  node: z.string().nullable().describe('Node that hosts the guest.'),
   is_replica: z.boolean(),
-  source_vmid: z.int().nullable().describe('VMID of the original it was made from.'),
-  source_node: z.string().nullable().describe('Node of that original.'),
+  source_vmid: z.int().nullable().describe('VMID of the original.'),
+  source_node: z.string().nullable().describe('Node of the original.'),
   is_class_template: z.boolean(),
-  class_id: z.int().nullable().describe('Number of the class it belongs to.'),
+  class_id: z.int().nullable().describe('Database ID of the associated class.'),
   source_cluster_id: z
     .string()
     .optional()
-    .describe('Only of copies that came from another cluster: its id. There `source_vmid` is the original.'),
-  last_verified_at: legacyTime.nullable().describe('When a scan last saw it.'),
+    .describe('ID of the cluster that `source_vmid` refers to. Present only on copies from another cluster.'),
+  last_verified_at: legacyTime.nullable().describe('When a scan last found the template.'),
 });
 
-/** The answer of /api/templates/nodes. */
+/** Response body of /api/templates/nodes. */
 export const nodesResponse = z.object({
   template_vmid: z.int(),
   template_name: z.string(),
@@ -46,7 +44,7 @@ export const nodesResponse = z.object({
   ),
 });
 
-/** The answer of /api/templates/stats. */
+/** Response body of /api/templates/stats. */
 export const statsResponse = z.object({
   total_templates: z.int(),
   original_templates: z.int(),
@@ -55,16 +53,15 @@ export const statsResponse = z.object({
   templates_by_node: z.record(z.string(), z.int()),
 });
 
-/** The answer to a request that can not be served. */
 export const errorResponse = z.object({
   error: z.string(),
-  code: z.string().optional().describe('The same as a word for programs, where there is one.'),
+  code: z.string().optional().describe('Machine-readable error code, if available.'),
 });
 
-/** Name under which rows without a node are counted. */
+/** The key used for templates without a node. */
 const unknownNode = 'unknown';
 
-/** What the nodes document answers. */
+/** GraphQL result of `documents.nodes`. */
 export const nodesResult = z.object({
   data: z.object({
     nodeDistribution: z
@@ -87,10 +84,9 @@ export const nodesResult = z.object({
   }),
 });
 
-/** An original and its replicas, as the nodes document answers them. */
 export type DistributionResult = NonNullable<z.output<typeof nodesResult>['data']['nodeDistribution']>;
 
-/** What the stats document answers, as the contract wants it. */
+/** Converts the GraphQL result of `documents.stats` to the legacy response. */
 export const statsResult = z
   .object({
     data: z.object({
@@ -104,7 +100,6 @@ export const statsResult = z
     return { ...counts, templates_by_node: sumByNode(templatesByNode) };
   });
 
-/** The counts where there is nothing to count. */
 export const emptyStats: z.output<typeof statsResponse> = {
   total_templates: 0,
   original_templates: 0,
@@ -113,7 +108,10 @@ export const emptyStats: z.output<typeof statsResponse> = {
   templates_by_node: {},
 };
 
-/** Writes the map of nodes. On one node the original goes before a replica, and a lower id before a higher. */
+/**
+ * Builds the node map. If a node has several instances, the original wins, then the replica with the lowest
+ * ID.
+ */
 export function toNodesResponse({
   nodes,
   ...distribution
@@ -141,7 +139,10 @@ function sumByNode(counts: readonly { node: string | null; count: number }[]): R
   return Object.fromEntries(byNode);
 }
 
-/** Writes a time of GraphQL as the predecessor did: UTC, no zone, six digits of a second where they are not zero. */
+/**
+ * Converts an ISO timestamp to the legacy format: UTC, no time zone, and six fractional digits unless they
+ * are zero.
+ */
 function formatLegacyTime(at: string): string {
   const [seconds, fraction] = at.slice(0, -1).split('.');
   return fraction === '000' ? `${seconds}` : `${seconds}.${fraction}000`;
@@ -149,38 +150,38 @@ function formatLegacyTime(at: string): string {
 
 const pageInfoSchema = z.object({ hasNextPage: z.boolean(), endCursor: z.string().nullable() });
 
-/** Rows as the contract has them, in JSON, with commas between them. */
+/** Comma-separated JSON rows in the legacy format. */
 export interface SerializedRows {
   readonly text: string;
-  /** Where the next rows begin; null behind the last one. */
+  /** Cursor of the next page, or null on the last page. */
   readonly next: string | null;
 }
 
 /**
- * Cuts the rows out of what the list document answers, as JSON. The aliases of the document give them their keys and
- * their order, so that hardly anything has to be written anew.
+ * Extracts the rows from the JSON result of `documents.list`. Aliases already provide the legacy keys and
+ * order, so the rows need not be parsed.
  */
-export function extractPage(answer: string): SerializedRows {
+export function extractPage(json: string): SerializedRows {
   const [head, pageInfo = '{}'] =
-    /^\{"data":\{"templates":\{"pageInfo":(\{[^}]*\}),"nodes":\[/.exec(answer) ?? [];
-  if (head === undefined) throw new TypeError('the list document answers something else');
+    /^\{"data":\{"templates":\{"pageInfo":(\{[^}]*\}),"nodes":\[/.exec(json) ?? [];
+  if (head === undefined) throw new TypeError('Unexpected GraphQL response format for the template list');
   const { hasNextPage, endCursor } = pageInfoSchema.parse(JSON.parse(pageInfo));
   return {
-    text: rewriteRows(answer.slice(head.length, -']}}}'.length)),
+    text: rewriteRows(json.slice(head.length, -']}}}'.length)),
     next: hasNextPage ? endCursor : null,
   };
 }
 
-/** The same for what the by-name document answers: all rows at once. */
-export function extractList(answer: string): string {
+/** Extracts the rows from the JSON result of `documents.byName`. */
+export function extractList(json: string): string {
   const head = '{"data":{"templatesByName":[';
-  if (!answer.startsWith(head)) throw new TypeError('the by-name document answers something else');
-  return rewriteRows(answer.slice(head.length, -']}}'.length));
+  if (!json.startsWith(head)) throw new TypeError('Unexpected GraphQL response format for the by-name query');
+  return rewriteRows(json.slice(head.length, -']}}'.length));
 }
 
 /**
- * The times as the predecessor wrote them, and the cluster that a copy came from only where there is one: it knew of
- * none. In a text the quotes of such keys would have backslashes before them.
+ * Converts timestamps to the legacy format and drops a null `source_cluster_id`, which the legacy API did not
+ * have. The patterns cannot match inside JSON strings, where quotes are escaped.
  */
 function rewriteRows(rows: string): string {
   return rows
@@ -191,22 +192,22 @@ function rewriteRows(rows: string): string {
     );
 }
 
-/** The answer of /api/families/{family}/channels/{channel}: the template to clone from. */
+/** Response body of /api/families/{family}/channels/{channel}. */
 export const channelResponse = z.object({
   family: z.string(),
   version: z.string().describe('The version that the channel points to.'),
   vmid: z.int().describe('VMID of the template to clone from.'),
   name: z.string(),
-  node: z.string().describe('Name of the node it is on.'),
-  cluster_id: z.string().describe('Id of its cluster.'),
+  node: z.string().describe('Node that hosts the guest.'),
+  cluster_id: z.string().describe('Cluster ID.'),
   is_replica: z.boolean(),
   linked_clones: z
     .boolean()
     .nullable()
-    .describe('Whether linked clones of it are possible; null: not known.'),
+    .describe('Whether the template supports linked clones. Null if unknown.'),
 });
 
-/** What the channel document answers. */
+/** GraphQL result of `documents.channel`. */
 const channelResult = z.object({
   data: z.object({
     resolveTemplate: z.object({
@@ -228,28 +229,28 @@ const channelResult = z.object({
   }),
 });
 
-/** The template to clone from, or the status and the words that say why there is none. */
+/** The resolved template, or an HTTP status and error. */
 export type ChannelLookup =
   | { readonly found: z.output<typeof channelResponse> }
   | { readonly status: number; readonly error: string; readonly code: string };
 
-/** What was revoked was there; everything else is not found, unless the request does not say enough. */
+/** HTTP status by reason code. All other reasons map to 404. */
 const statusByReason: Readonly<Record<string, number>> = { REVOKED: 410, NODE_AMBIGUOUS: 400 };
 
-/** Reads what the channel document answers. */
-export function readChannel(answer: string): ChannelLookup {
-  const { family, version, template, reason, reasonCode } = channelResult.parse(JSON.parse(answer)).data
+/** Parses the JSON result of `documents.channel`. */
+export function readChannel(json: string): ChannelLookup {
+  const { family, version, template, reason, reasonCode } = channelResult.parse(JSON.parse(json)).data
     .resolveTemplate;
   if (template && version !== null) return { found: { family, version, ...template } };
   const code = reasonCode ?? 'NOT_ON_NODE';
   return {
     status: statusByReason[code] ?? 404,
-    error: reason ?? 'It is not there any more; ask again.',
+    error: reason ?? 'The template no longer exists. Retry the request.',
     code,
   };
 }
 
-/** Whether a client would rather have the VMID alone than JSON. */
+/** Returns whether the Accept header lists text/plain ahead of any application/json. */
 export function prefersText(accept: string | undefined): boolean {
   const types = (accept ?? '').split(',').map((type) => type.split(';')[0]?.trim().toLowerCase());
   const text = types.indexOf('text/plain');

@@ -25,39 +25,36 @@ import {
   type SerializedRows,
 } from './responses.ts';
 
-/** What a route answers. */
 export interface RestResponse {
   readonly status: number;
-  /** The answer as JSON: whole, or where it is large in pieces, each read when the one before was taken. */
+  /** The JSON body. Large bodies are streamed in chunks that are loaded on demand. */
   readonly json: string | AsyncIterable<string>;
   readonly headers?: Readonly<Record<string, string>>;
-  /** To be sent in place of `json`, as plain text. */
+  /** If set, sent as plain text instead of `json`. */
   readonly text?: string;
 }
 
-/** A request to one of the routes. */
 export interface RestRequest {
-  /** As it was sent, without the query; not decoded. */
+  /** The undecoded path, without the query string. */
   readonly path: string;
   readonly query: URLSearchParams;
-  /** The types that the client takes. */
+  /** The Accept header. */
   readonly accept?: string;
   readonly context: GraphqlContext;
   readonly signal?: AbortSignal;
 }
 
-/** One of the routes. */
 export interface RestRoute {
-  /** The tables that it reads, by Prisma's names. */
+  /** Prisma models that the route reads. */
   readonly models: readonly string[];
-  /** Answers a request. Faults of the server are thrown. */
+  /** Handles a request. Client errors become responses; server errors are thrown. */
   handle(request: RestRequest): Promise<RestResponse>;
 }
 
-/** The four routes of the predecessor, and that of channels. */
+/** The four legacy routes and the channel route. */
 export type RestRoutes = Readonly<Record<'list' | 'nodes' | 'stats' | 'byName' | 'channel', RestRoute>>;
 
-/** Makes the routes, which execute documents against the schema. */
+/** Creates the REST routes, each backed by a GraphQL document. */
 export function createRestRoutes(executor: Executor): RestRoutes {
   return {
     list: createRoute(executor, documents.list, listTemplates),
@@ -68,10 +65,10 @@ export function createRestRoutes(executor: Executor): RestRoutes {
   };
 }
 
-/** A document that names a cluster which is not there, where GraphQL takes that for a mistake. */
+/** Thrown if the GraphQL query fails with `CLUSTER_NOT_FOUND`. */
 class UnknownClusterError extends Error {}
 
-/** Executes one document: its answer as JSON. */
+/** Executes the route's GraphQL document and returns the result as JSON. */
 type RunDocument = (variables: Record<string, unknown>, request: RestRequest) => Promise<string>;
 
 function createRoute(
@@ -81,7 +78,7 @@ function createRoute(
 ): RestRoute {
   const operation = executor.prepare(source);
   if ('errors' in operation)
-    throw new AggregateError(operation.errors, 'a REST document does not fit the schema');
+    throw new AggregateError(operation.errors, 'The GraphQL document of a REST route failed validation');
   const run: RunDocument = async (variables, { context, signal }) =>
     serializeResult(await executor.execute(operation, { variables, context, signal }));
   return {
@@ -90,13 +87,13 @@ function createRoute(
   };
 }
 
-function serializeResult(answer: OperationResult): string {
-  if ('json' in answer) return answer.json;
-  const { errors } = answer.result;
+function serializeResult(result: OperationResult): string {
+  if ('json' in result) return result.json;
+  const { errors } = result.result;
   if (errors?.some(({ extensions }) => extensions['code'] === 'CLUSTER_NOT_FOUND'))
     throw new UnknownClusterError();
   if (errors) throw new AggregateError(errors, errors[0]?.message);
-  return JSON.stringify(answer.result);
+  return JSON.stringify(result.result);
 }
 
 function jsonResponse(
@@ -107,7 +104,7 @@ function jsonResponse(
   return { status, json: JSON.stringify(value), ...(headers && { headers }) };
 }
 
-/** Rows that are read and written at once. More of them are sent in pieces, so that nobody else has to wait for them. */
+/** Rows per chunk. Longer lists are streamed to avoid blocking other requests. */
 const batchSize = 1000;
 
 async function listTemplates(run: RunDocument, request: RestRequest): Promise<RestResponse> {
@@ -134,7 +131,7 @@ async function* writePages(
 ): AsyncGenerator<string> {
   yield `[${first.text}`;
   for (let { next } = first; next !== null;) {
-    // Who reads as fast as it is written would else hold up all others until the end of the list.
+    // Without yielding, a fast client would block all other requests until the list ends.
     await yieldToEventLoop();
     const page = await read(next);
     if (page.text !== '') yield `,${page.text}`;
@@ -145,20 +142,20 @@ async function* writePages(
 
 async function listByName(run: RunDocument, request: RestRequest): Promise<RestResponse> {
   const name = decodeName(request.path.slice(request.path.lastIndexOf('/') + 1));
-  if (name === '') return jsonResponse(404, { error: 'there is nothing at this path' });
+  if (name === '') return jsonResponse(404, { error: 'No route matches this path.' });
   return { status: 200, json: `[${extractList(await run({ name, ...readCluster(request) }, request))}]` };
 }
 
 async function showNodes(run: RunDocument, request: RestRequest): Promise<RestResponse> {
   if (readText('vmid', request.query) === undefined) throw new ParameterError('vmid parameter required');
   const { vmid } = readParameters(nodesParameters, request.query);
-  const answer = await run({ vmid, ...readCluster(request) }, request);
-  const { nodeDistribution: found } = nodesResult.parse(JSON.parse(answer)).data;
+  const result = await run({ vmid, ...readCluster(request) }, request);
+  const { nodeDistribution: found } = nodesResult.parse(JSON.parse(result)).data;
   if (!found) return jsonResponse(404, { error: 'Original template not found' });
   return jsonResponse(200, toNodesResponse(found), ambiguityWarning(found));
 }
 
-/** Of an unknown cluster nothing is counted: the contract refuses no name that GraphQL refuses. */
+/** Returns template counts. Unlike GraphQL, the legacy contract returns zeros for an unknown cluster. */
 async function showStats(run: RunDocument, request: RestRequest): Promise<RestResponse> {
   try {
     return jsonResponse(200, statsResult.parse(JSON.parse(await run(readCluster(request), request))));
@@ -168,19 +165,19 @@ async function showStats(run: RunDocument, request: RestRequest): Promise<RestRe
   }
 }
 
-/** Who wants plain text is sent the VMID and nothing else, or the words that say why there is none. */
+/** Resolves a channel. Plain text responses contain only the VMID or the error message. */
 async function showChannel(run: RunDocument, request: RestRequest): Promise<RestResponse> {
   const { node, cluster_id: clusterId } = readParameters(channelParameters, request.query);
   if (node === undefined && clusterId === undefined) throw new ParameterError('node or cluster_id required');
   const [, family = '', channel = ''] =
     /^\/api\/families\/([^/]*)\/channels\/([^/]*)$/.exec(request.path) ?? [];
   const names = { family: decodeName(family), channel: decodeName(channel) };
-  const answer = readChannel(await run({ ...names, node, clusterId }, request));
-  const isFound = 'found' in answer;
+  const result = readChannel(await run({ ...names, node, clusterId }, request));
+  const isFound = 'found' in result;
   const json = isFound
-    ? jsonResponse(200, answer.found)
-    : jsonResponse(answer.status, { error: answer.error, code: answer.code });
-  const text = isFound ? String(answer.found.vmid) : answer.error;
+    ? jsonResponse(200, result.found)
+    : jsonResponse(result.status, { error: result.error, code: result.code });
+  const text = isFound ? String(result.found.vmid) : result.error;
   return prefersText(request.accept) ? { ...json, text } : json;
 }
 
@@ -189,7 +186,7 @@ function readCluster({ query }: RestRequest) {
   return { clusterIp, clusterId };
 }
 
-/** The path is decoded once; what is no percent-encoded UTF-8 can not be a name. */
+/** Percent-decodes a path segment once. @throws {ParameterError} If it is not valid UTF-8. */
 function decodeName(encoded: string): string {
   try {
     return readName(decodeURIComponent(encoded));
@@ -199,7 +196,7 @@ function decodeName(encoded: string): string {
   }
 }
 
-/** Names the other clusters that have an original of the vmid, when the request named none. */
+/** Builds a Warning header that lists other clusters with an original of the same VMID. */
 function ambiguityWarning({
   templateVmid,
   otherClusters,

@@ -37,20 +37,19 @@ import { openapiRoute, restRoutes } from './routes/rest.ts';
 import { traceRequests } from './tracing.ts';
 
 const defaultCacheBytes = 8_000_000;
-/** Largest body, bytes. */
+/** Maximum request body size, in bytes. */
 const bodyLimit = 100_000;
-/** Longest parameter in a path, characters, before it is decoded: a name, percent-encoded. */
+/** Maximum length of a percent-encoded path parameter. */
 const maxParamLength = 8000;
 
-/** What listens, and what it keeps. */
 export interface HttpApp {
   readonly app: FastifyInstance;
   readonly cache: ResponseCache;
 }
 
 /**
- * Makes the application: what every request goes through, in this order, and the routes. `closing` ends streams when the
- * server closes.
+ * Creates the Fastify application. Hooks run in the order they are installed. Aborting `closing` ends all
+ * streams.
  */
 export function createHttpApp(options: HubServerOptions, closing: AbortSignal): HttpApp {
   const { settings, store, services, logger, clock } = options;
@@ -98,9 +97,9 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   const server = createServerState({ store, clock, graphiql, settings: settings.shown });
   const storeFor = createScopedStoreCache(store);
   const createContextFor = (unlimited: boolean) => (request: FastifyRequest, signal: AbortSignal) => {
-    const { caller, id: requestId, ip: origin } = request;
-    const asked = { caller, origin, audit, unlimited, trigger: 'MUTATION', requestId, signal } as const;
-    return createContext({ ...asked, store: storeFor(caller), services, clock, server });
+    const { caller, id: requestId, ip: clientAddress } = request;
+    const requestInfo = { caller, clientAddress, audit, unlimited, trigger: 'MUTATION', requestId, signal } as const;
+    return createContext({ ...requestInfo, store: storeFor(caller), services, clock, server });
   };
   const shared = { cache, clock };
   const yoga = createHubYoga({
@@ -131,21 +130,20 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   return { app, cache };
 }
 
-/** Fastify with the limits of this server; it has no routes yet. */
 function createFastify(settings: HubServerOptions['settings']): FastifyInstance {
   const app = fastify({
     bodyLimit,
     requestTimeout: 30_000,
     keepAliveTimeout: 10_000,
-    // A connection without a byte in either direction: who does not read an answer that was sent whole is dropped. Nothing
-    // that is asked takes as long, and streams have signs of life.
+    // Drops clients that stop reading a buffered response. No request takes this long, and streams send
+    // keep-alives.
     connectionTimeout: 120_000,
     forceCloseConnections: 'idle',
-    // Node looks at its connections every 30 s unless told.
+    // By default, Node checks connection timeouts only every 30 s.
     ...transportOptions(settings.certificate, { headersTimeout: 10_000, connectionsCheckingInterval: 1000 }),
     trustProxy: settings.trustProxy?.length ? [...settings.trustProxy] : false,
     genReqId: createRequestIdGenerator(),
-    // Routes read their queries themselves: a known answer needs none of it.
+    // Routes parse the query string themselves, so that cache hits skip the work.
     routerOptions: { maxParamLength, querystringParser: () => ({}) },
     frameworkErrors: handleFrameworkError,
     clientErrorHandler: handleClientError,
@@ -154,49 +152,48 @@ function createFastify(settings: HubServerOptions['settings']): FastifyInstance 
   return app;
 }
 
-/** Names requests: a number of this server's life, which is named at random. */
+/** Returns a generator of request IDs, each consisting of a random server prefix and a counter. */
 function createRequestIdGenerator(): () => string {
-  const life = randomUUID().slice(0, 8);
+  const prefix = randomUUID().slice(0, 8);
   let count = 0;
-  return () => `${life}-${(count += 1)}`;
+  return () => `${prefix}-${(count += 1)}`;
 }
 
-/** Bodies are read whole and left as they are: what they mean is the route's business. */
+/** Buffers request bodies and leaves parsing to the routes. */
 function installRawBodyParser(app: FastifyInstance): void {
   app.removeAllContentTypeParsers();
-  // What is named is found faster than what falls under the star.
+  // Fastify matches an explicit content type faster than the wildcard.
   const types = ['application/json', '*'];
   app.addContentTypeParser(types, { parseAs: 'buffer' }, (_request, body, done) => done(null, body));
 }
 
-/** Node's options for a server: plain HTTP, or HTTPS with a certificate. */
+/** Returns HTTPS options if a certificate is configured, and HTTP options otherwise. */
 function transportOptions(
   certificate: ServerTlsConfig | undefined,
-  times: ServerOptions,
+  timeouts: ServerOptions,
 ): { http: ServerOptions } | { https: ServerOptions & { cert: string; key: string } } {
-  if (!certificate) return { http: times };
+  if (!certificate) return { http: timeouts };
   const { cert, key } = certificate;
-  return { https: { ...times, cert, key: key.reveal() } };
+  return { https: { ...timeouts, cert, key: key.reveal() } };
 }
 
-/** Has a listening server show another certificate; connections that are open go on. */
+/** Replaces the TLS certificate without closing open connections. */
 export function replaceCertificate({ server }: FastifyInstance, { cert, key }: ServerTlsConfig): void {
   const listening: Server | SecureServer = server;
   if (listening instanceof SecureServer) listening.setSecureContext({ cert, key: key.reveal() });
 }
 
-/** Stores that are kept for callers who see different things. */
 const maxScopedStores = 100;
 
-/** Makes the function that gives each caller the store as it is for them. */
+/** Returns a function that provides a cached store restricted to the caller's access scope. */
 function createScopedStoreCache(store: Store): (caller: Caller) => Store {
-  const cut = new LRUCache<string, Store>({ max: maxScopedStores });
+  const cache = new LRUCache<string, Store>({ max: maxScopedStores });
   return (caller) => {
     if (isHubAdmin(caller)) return store;
     const scope = getAccessScope(caller);
     const key = JSON.stringify(scope);
-    let known = cut.get(key);
-    if (!known) cut.set(key, (known = createScopedStore(store, scope)));
-    return known;
+    let scoped = cache.get(key);
+    if (!scoped) cache.set(key, (scoped = createScopedStore(store, scope)));
+    return scoped;
   };
 }

@@ -6,12 +6,12 @@ import { replyError } from './response/reply.ts';
 import { sendReply } from './response/writer.ts';
 
 /**
- * One place for what goes wrong outside GraphQL: `{"error": "…"}`. What is thrown is a fault of the server, told in full
- * in the log only, unless the client has gone: then nobody waits for an answer and nothing is wrong.
+ * Installs handlers that format non-GraphQL errors as `{"error": "…"}`. Details of unexpected errors go only
+ * to the log. Errors after a client disconnects are ignored.
  */
 export function installErrorHandlers(app: FastifyInstance, logger: Logger): void {
   app.setNotFoundHandler((_request, reply) =>
-    sendReply(reply, replyError(404, 'there is nothing at this path')),
+    sendReply(reply, replyError(404, 'No route matches this path.')),
   );
   app.setErrorHandler((error: FastifyError, request, reply) => {
     if (isRequestError(error)) handleFrameworkError(error, request, reply);
@@ -25,11 +25,11 @@ function handleInternalError(
 ): void {
   const { id: requestId, method, url } = request;
   logger.error({ requestId, err: error, method, path: url.split('?')[0] }, 'Request failed');
-  const message = `this is a fault of the server; its log tells more under the request id ${requestId}`;
+  const message = `Internal server error. Search the server log for request ID ${requestId}.`;
   sendReply(reply, replyError(500, message));
 }
 
-/** What Fastify itself refuses before a route is asked. */
+/** Responds to a request that Fastify rejected before the route handler ran. */
 export function handleFrameworkError(
   error: FastifyError,
   _request: FastifyRequest,
@@ -44,27 +44,30 @@ function isRequestError({ statusCode = 500 }: FastifyError): boolean {
   return statusCode < 500;
 }
 
-/** Names of templates are all that a path can hold that is decoded. */
+/** Maps a Fastify error to a message. Names are the only path parameters, so a bad URL implies a bad name. */
 function describeFrameworkError({ code, message }: FastifyError): string {
-  if (code === 'FST_ERR_CTP_BODY_TOO_LARGE') return 'the body is too large';
+  if (code === 'FST_ERR_CTP_BODY_TOO_LARGE') return 'The request body is too large.';
   if (code === 'FST_ERR_BAD_URL') return 'name must be percent-encoded UTF-8';
-  if (code === 'FST_ERR_MAX_PARAM_LENGTH') return 'the path is too long';
+  if (code === 'FST_ERR_MAX_PARAM_LENGTH') return 'The request path is too long.';
   return message;
 }
 
-/** What Node could not read as a request, in words. */
+/** Responses by Node HTTP error code. */
 const clientErrorResponses: Readonly<Record<string, readonly [status: number, message: string]>> = {
-  HPE_HEADER_OVERFLOW: [431, 'the address and headers are too long: send a long query by POST'],
-  ERR_HTTP_REQUEST_TIMEOUT: [408, 'the request took too long to arrive'],
+  HPE_HEADER_OVERFLOW: [431, 'The URL and headers are too long. Send long queries with POST.'],
+  ERR_HTTP_REQUEST_TIMEOUT: [408, 'Timed out while receiving the request.'],
 };
 
-/** Refuses what never became a request, and says that the connection ends: clients would send their next request on it. */
+/**
+ * Responds to a request that Node could not read. Sends `Connection: close` so that the client does not reuse
+ * the socket.
+ */
 export function handleClientError(error: ConnectionError, socket: Socket): void {
   if (error.code === 'ECONNRESET' || !socket.writable) {
     socket.destroy();
     return;
   }
-  const [status, message] = clientErrorResponses[error.code] ?? [400, 'this is not HTTP'];
+  const [status, message] = clientErrorResponses[error.code] ?? [400, 'Malformed HTTP request.'];
   const body = `${JSON.stringify({ error: message })}\n`;
   const head = [
     `HTTP/1.1 ${status} ${STATUS_CODES[status]}`,

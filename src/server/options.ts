@@ -9,52 +9,50 @@ import type { Logger } from '../telemetry/logger.ts';
 import type { Tracing } from '../telemetry/tracing.ts';
 import type { RequestLimits, StreamLimits } from './limits.ts';
 
-/** How the server is set up. */
 export interface ServerSettings {
   readonly host: string;
-  /** 0 chooses a free one. */
+  /** Use 0 to pick a free port. */
   readonly port: number;
-  /** The token that every route asks for. */
+  /** A static token that grants the administrator role. */
   readonly apiToken?: string;
-  /** Takes the word of an issuer for who somebody is. */
+  /** Enables single sign-on through OIDC. */
   readonly signOn?: OidcConfig;
-  /** Speaks HTTPS with it; without one, HTTP. */
+  /** Enables HTTPS. */
   readonly certificate?: ServerTlsConfig;
-  /** Streams at once. Default 1000 of one caller, 2000 of all. */
+  /** Maximum concurrent streams. Default 1000 per caller and 2000 in total. */
   readonly streams?: StreamLimits;
-  /** Connections at once; further ones are closed. Default 10,000. */
+  /** Maximum concurrent connections. Excess connections are closed. Default 10,000. */
   readonly connections?: number;
-  /** What one caller may ask for in a minute. Default 6000 requests, 120 mutations. */
+  /** Rate limits per caller. Default 6000 requests and 120 mutations per minute. */
   readonly perMinute?: RequestLimits;
-  /** Addresses and networks of proxies, which say who their clients are. Default none. */
+  /** Addresses and networks of proxies whose forwarding headers are trusted. Default none. */
   readonly trustProxy?: readonly string[];
-  /** Whether the dashboard is served, where it was built. Default true. */
+  /** Whether to serve the dashboard, if it has been built. Default true. */
   readonly dashboard?: boolean;
   /** Whether GraphiQL is served. Default true. */
   readonly graphiql?: boolean;
-  /** Whether clients may ask for the schema. Default true. */
+  /** Whether schema introspection is allowed. Default true. */
   readonly introspection?: boolean;
   /** Whether eligible queries are compiled to SQL. If false, resolvers execute every query. Default true. */
   readonly sqlPlanner?: boolean;
-  /** Documents that clients may name, and whether only those are executed. */
+  /** Operations that clients can execute by ID. */
   readonly persistedOperations?: PersistedOperations;
-  /** Bytes of answers that are kept in memory; 0 keeps none. Default 8 MB. */
+  /** Response cache size. 0 disables the cache. Default 8 MB. */
   readonly cacheBytes?: number;
-  /** The configuration as administrators are shown it, without secrets. */
+  /** The configuration shown to administrators, with secrets redacted. */
   readonly shown?: readonly SettingView[];
-  /** Between two scans of a cluster, milliseconds; 0 (the default) = none. */
+  /** Scan interval in milliseconds. Default 0, meaning no periodic scans. */
   readonly scanInterval?: number;
 }
 
-/** What the server is made of. */
 export interface HubServerOptions {
   readonly settings: ServerSettings;
   readonly store: Store;
   readonly services: Services;
   readonly logger: Logger;
   readonly clock: Clock;
-  /** Where the parts of this process count what they do; default: one of the server's own. */
+  /** Shared Prometheus registry. Defaults to a new registry. */
   readonly registry?: Registry;
-  /** Follows requests. Default: nothing. */
+  /** Request tracing. Disabled by default. */
   readonly tracing?: Tracing;
 }

@@ -1,10 +1,10 @@
-/** Asks nothing of the store. */
+/** Liveness probe; does not query the database. */
 export const livePath = '/livez';
 
 /** Readiness probe; checks the database. */
 export const readyPath = '/readyz';
 
-/** Routes that need no token: orchestrators are told the state and nothing else, and people sign in. */
+/** Probes and login routes, which require no authentication. */
 const publicPaths: ReadonlySet<string> = new Set([
   livePath,
   readyPath,
@@ -13,15 +13,15 @@ const publicPaths: ReadonlySet<string> = new Set([
   '/auth/logout',
 ]);
 
-/** Whether a request is answered whoever sends it. */
+/** Checks whether a URL is served without authentication. */
 export function isPublicPath(url: string): boolean {
   return isDashboardUrl(url) || publicPaths.has(url.startsWith('/auth/') ? url.replace(/\?.*$/s, '') : url);
 }
 
-/** Where the dashboard's files are. */
+/** URL prefix of the dashboard's static files. */
 export const assetsPath = '/assets/';
 
-/** The first parts of its pages' paths: each is sent the same file, which shows what belongs there. */
+/** Top-level client-side routes of the dashboard. Each serves `index.html`. */
 export const dashboardPages = [
   'templates',
   'runs',
@@ -34,15 +34,18 @@ export const dashboardPages = [
 
 const dashboardPagePattern = new RegExp(`^/(?:(?:${dashboardPages.join('|')})(?:/[^?]*)?)?(?:\\?.*)?$`, 's');
 
-/** Whether a URL is a page or file of the dashboard. They hold no data: what they show, they ask for like any client. */
+/**
+ * Checks whether a URL is a dashboard page or asset. These are public because they load all data through the
+ * API.
+ */
 function isDashboardUrl(url: string): boolean {
   return url.startsWith(assetsPath) || dashboardPagePattern.test(url);
 }
 
-/** What a route is for: few words, so that figures can be added up by them. */
+/** A low-cardinality route label for metrics and traces. */
 export type RouteClass = 'graphql' | 'rest' | 'probe' | 'metrics' | 'page' | 'none';
 
-/** The class of a route by its pattern; `none` where there is no such route. Pure. */
+/** Classifies a route pattern. Returns `none` if no route matched. */
 export function classifyRoute(route: string | undefined): RouteClass {
   if (route === undefined) return 'none';
   if (route === '/graphql') return 'graphql';
@@ -51,7 +54,7 @@ export function classifyRoute(route: string | undefined): RouteClass {
   return /^\/(?:livez|readyz|health)(?:\/|$)/.test(route) ? 'probe' : 'page';
 }
 
-/** The path of a request, not decoded, and what it asks for behind the question mark. */
+/** Splits a request URL into its undecoded path and its query parameters. */
 export function splitUrl(url: string): { readonly path: string; readonly query: URLSearchParams } {
   const at = url.indexOf('?');
   if (at < 0) return { path: url, query: new URLSearchParams() };

@@ -9,32 +9,36 @@ import type { HubServerOptions } from './options.ts';
 
 /** The HTTP server: GraphQL, the REST routes, health and metrics. */
 export interface HubServer {
-  /** Starts to listen. @throws OpenServerError without any token, where other machines reach it */
+  /**
+   * Starts listening. @throws {AuthNotConfiguredError} if the host is not loopback and authentication is not
+   * configured.
+   */
   listen(): Promise<{ readonly url: string; readonly host: string; readonly port: number }>;
-  /** Where it listens; empty before. */
+  /** The base URL. Empty until `listen` resolves. */
   readonly url: string;
-  /** Shows another certificate from now on. Nothing happens where the server speaks HTTP. */
+  /** Replaces the TLS certificate. Does nothing on a plain HTTP server. */
   useCertificate(certificate: ServerTlsConfig): void;
-  /** Answers nothing more from memory that it was asked before: what is configured has changed, and some answers tell it. */
+  /**
+   * Discards cached responses. Call this after a configuration change, because some responses depend on the
+   * configuration.
+   */
   clearResponseCache(): void;
-  /** Ends streams, waits for requests under way, and closes. */
+  /** Ends streams, waits up to 5 seconds for active requests, and closes the server. */
   close(): Promise<void>;
 }
 
-/** A server that would let everybody in from other machines. */
 class AuthNotConfiguredError extends HubError {
   constructor(host: string) {
     super(
-      'SERVER_OPEN',
-      `HOST=${host} is reachable from other machines, and there is no token yet: make one with hub token create <name> --role admin, or set API_TOKEN (openssl rand -hex 32), or HOST to 127.0.0.1`,
+      'AUTH_NOT_CONFIGURED',
+      `HOST=${host} is reachable from the network, but authentication is not configured. Run "hub token create <name> --role admin", set API_TOKEN (openssl rand -hex 32), or set HOST=127.0.0.1.`,
     );
   }
 }
 
-/** Requests under way get this long to end when the server closes, milliseconds. */
 const shutdownTimeoutMs = 5000;
 
-/** Makes the server; nothing listens yet. */
+/** Creates the HTTP server. Call `listen` to start it. */
 export function createHubServer(options: HubServerOptions): HubServer {
   const closing = new AbortController();
   const { app, cache } = createHttpApp(options, closing.signal);
@@ -44,10 +48,10 @@ export function createHubServer(options: HubServerOptions): HubServer {
       return url;
     },
     listen: async () => {
-      const { host, port: wanted } = options.settings;
+      const { host, port: requestedPort } = options.settings;
       if (!isLoopback(host) && (await isAuthUnconfigured(options.settings, options.store)))
         throw new AuthNotConfiguredError(host);
-      await app.listen({ host, port: wanted });
+      await app.listen({ host, port: requestedPort });
       const port = getListeningPort(app.server.address());
       url = `${options.settings.certificate ? 'https' : 'http'}://${formatEndpoint({ host, port })}`;
       return { url, host, port };
@@ -61,7 +65,7 @@ export function createHubServer(options: HubServerOptions): HubServer {
   };
 }
 
-/** Whether nobody is asked who they are: no token was ever made, and there is no single sign-on. */
+/** Returns true if neither `API_TOKEN` nor OIDC is configured and no token has ever been created. */
 export async function isAuthUnconfigured(
   { apiToken, signOn }: { readonly apiToken?: unknown; readonly signOn?: unknown },
   { prisma }: Pick<HubServerOptions['store'], 'prisma'>,
@@ -69,22 +73,21 @@ export async function isAuthUnconfigured(
   return apiToken === undefined && signOn === undefined && (await prisma.apiToken.count()) === 0;
 }
 
-/** The port of a server that listens on one. */
 export function getListeningPort(address: AddressInfo | string | null): number {
-  if (address === null || typeof address === 'string') throw new TypeError('the server listens on no port');
+  if (address === null || typeof address === 'string') throw new TypeError('The server is not listening on a TCP port');
   return address.port;
 }
 
 async function closeGracefully(app: HttpApp['app'], clock: Clock): Promise<void> {
   const done = new AbortController();
-  const tooLong = clock.sleep(shutdownTimeoutMs, done.signal).then(
+  const deadline = clock.sleep(shutdownTimeoutMs, done.signal).then(
     () => app.server.closeAllConnections(),
     (error: unknown) => {
       if (!done.signal.aborted) throw error;
     },
   );
   const closed = app.close();
-  await Promise.race([closed, tooLong]);
+  await Promise.race([closed, deadline]);
   await closed;
   done.abort();
 }

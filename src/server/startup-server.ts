@@ -7,26 +7,24 @@ import { replyError, replyJson, type Reply } from './response/reply.ts';
 import { serializeReply, writeSerializedReply } from './response/writer.ts';
 import { getListeningPort } from './server.ts';
 
-/** Answers in place of a server whose database does not answer yet. */
+/** A temporary server that handles requests until the database is available. */
 export interface StartupServer {
   readonly port: number;
-  /** Gives the port free. */
   close(): Promise<void>;
 }
 
-/** Seconds until a client should ask again. */
 const retryAfterSeconds = '5';
 
-/** Starts it where the server is to listen: the process lives, and is not ready. Nobody is asked for a token. */
+/** Starts an unauthenticated server that responds to /livez with 200 and to everything else with 503. */
 export async function openStartupServer(
   settings: Pick<ServerSettings, 'host' | 'port' | 'certificate'>,
 ): Promise<StartupServer> {
   const { host, port, certificate } = settings;
-  const answer = ({ url }: IncomingMessage, response: ServerResponse) =>
+  const handler = ({ url }: IncomingMessage, response: ServerResponse) =>
     writeSerializedReply(response, serializeReply(startupReply(url)));
   const server = certificate
-    ? createSecureServer({ cert: certificate.cert, key: certificate.key.reveal() }, answer)
-    : createServer(answer);
+    ? createSecureServer({ cert: certificate.cert, key: certificate.key.reveal() }, handler)
+    : createServer(handler);
   server.listen({ host, port });
   await once(server, 'listening');
   return {
@@ -43,8 +41,8 @@ export async function openStartupServer(
 function startupReply(url: string | undefined): Reply {
   const headers = { 'cache-control': 'no-store', connection: 'close' };
   if (url === livePath) return replyJson(200, { status: 'ok' }, headers);
-  const reason = 'the database does not answer yet';
-  const later = { ...headers, 'retry-after': retryAfterSeconds };
-  if (url === '/readyz') return replyJson(503, { status: 'unavailable', reason }, later);
-  return replyError(503, `${reason}: ask again later`, later);
+  const reason = 'The database is not available yet.';
+  const retryHeaders = { ...headers, 'retry-after': retryAfterSeconds };
+  if (url === '/readyz') return replyJson(503, { status: 'unavailable', reason }, retryHeaders);
+  return replyError(503, `${reason} Try again later.`, retryHeaders);
 }

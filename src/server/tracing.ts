@@ -3,37 +3,37 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { AnnotateSpan, Tracing } from '../telemetry/tracing.ts';
 import { classifyRoute } from './paths.ts';
 
-/** Classes of routes whose requests are followed: probes and pages would only hide them. */
+/** Probes and pages are not traced because they would only add noise. */
 const tracedRouteClasses = new Set(['graphql', 'rest']);
 
-/** Follows requests from their headers to the end of their answers. Who does not trace pays nothing. */
+/** Creates a span for each API request. Installs no hooks if tracing is disabled. */
 export function traceRequests(app: FastifyInstance, tracing: Tracing): void {
   if (!tracing.isEnabled) return;
-  /** Calls something within a request's span: Node reads bodies outside of it. */
-  const within = new WeakMap<FastifyRequest, (work: () => void) => void>();
+  /** Restores a request's span context, which is lost while Node reads the body. */
+  const spanContexts = new WeakMap<FastifyRequest, (work: () => void) => void>();
   app.addHook('onRequest', (request, reply, next) => {
     const { method, headers } = request;
     const route = request.routeOptions.url;
     const kind = classifyRoute(route);
     if (!tracedRouteClasses.has(kind)) return next();
     const details = { 'http.request.method': method, 'http.route': route, 'template_hub.route_class': kind };
-    void tracing.withSpan({ name: `${method} ${route}`, kind: 'SERVER', headers, details }, async (tell) => {
-      within.set(request, AsyncLocalStorage.snapshot());
+    void tracing.withSpan({ name: `${method} ${route}`, kind: 'SERVER', headers, details }, async (annotate) => {
+      spanContexts.set(request, AsyncLocalStorage.snapshot());
       next();
-      await waitForEnd(reply, tell);
+      await waitForEnd(reply, annotate);
     });
   });
   app.addHook('preHandler', (request, _reply, next) => {
-    const enter = within.get(request);
+    const enter = spanContexts.get(request);
     if (enter) enter(() => next());
     else next();
   });
 }
 
-function waitForEnd({ raw }: FastifyReply, tell: AnnotateSpan): Promise<void> {
+function waitForEnd({ raw }: FastifyReply, annotate: AnnotateSpan): Promise<void> {
   return new Promise((resolve) => {
     raw.once('close', () => {
-      tell({ details: { 'http.response.status_code': raw.statusCode } });
+      annotate({ details: { 'http.response.status_code': raw.statusCode } });
       resolve();
     });
   });

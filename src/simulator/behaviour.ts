@@ -1,29 +1,28 @@
-/** What an installation of a version does differently from others. Figures from the facts sheet, sections 1–3 and 8. */
+/** The behaviour that differs between Proxmox VE versions. */
 export interface Behaviour {
-  /** Full version: `8.4.21`. */
+  /** The full version, such as `8.4.21`. */
   readonly version: string;
-  /** `8.4`. */
+  /** The major and minor version, such as `8.4`. */
   readonly release: string;
   readonly major: number;
-  /** Which column of the schema applies. */
   readonly schema: SchemaVersion;
-  /** Error texts stand in the JSON body, not only in the reason phrase. */
+  /** Error messages appear in the JSON body as well as in the reason phrase. */
   readonly messageInBody: boolean;
-  /** Status of an unreadable JSON body, and the line the parser's complaint names. */
+  /** The HTTP status for a malformed JSON body, and the Perl source line cited in the error. */
   readonly brokenJson: { readonly status: 500 | 501; readonly line: number };
   readonly bodyLimit: number;
-  /** A bad ticket or token is refused with its own reason instead of `Authentication failed!`. */
+  /** An invalid ticket or token yields a specific reason instead of `Authentication failed!`. */
   readonly specificAuthErrors: boolean;
   readonly sdn: boolean;
   readonly memoryAsText: boolean;
   readonly lxcVmidAsText: boolean;
   readonly nestedPools: boolean;
-  /** Cloning to a storage without images is refused in the request. */
+  /** Cloning to a storage without `images` content is rejected before the task starts. */
   readonly checksCloneContent: boolean;
-  /** `for '<volid>' (<drive>)` instead of `for drive '<drive>'`. */
+  /** Clone errors say `for '<volid>' (<drive>)` instead of `for drive '<drive>'`. */
   readonly namesVolume: boolean;
   readonly logsCloneIds: boolean;
-  /** How the log of a mirrored drive names KiB. */
+  /** The label for KiB in the drive mirror log. */
   readonly limitUnit: 'KB' | 'KiB';
   /** Tags are sorted when a guest is created. */
   readonly sortsNewTags: boolean;
@@ -32,20 +31,22 @@ export interface Behaviour {
   /** A disk that cannot be removed makes a destroy end with warnings. */
   readonly destroyWarns: boolean;
   /**
-   * PUT and POST config look at the digest and the lock in the guest's configuration before they wait for its lock file,
-   * which POST does in its task.
+   * Configuration updates check the digest and configuration lock before waiting for the lock file. POST
+   * waits inside its task.
    */
   readonly configLockInTask: boolean;
   readonly networkResources: boolean;
-  /** `missing property required by 'x'` instead of `missing property - 'x' requires this property`. */
+  /**
+   * Errors say `missing property required by 'x'` instead of `missing property - 'x' requires this property`.
+   */
   readonly clarifiesRequirements: boolean;
-  /** The MTU of a virtio card comes from its bridge, which is read while the start's command is composed. */
+  /** A virtio NIC inherits the bridge MTU, so the bridge is read while the QEMU command is built. */
   readonly readsBridgeSize: boolean;
-  /** The log of a task that never was is a list, of one line; before it was the bare line. */
+  /** The log of an unknown task is an array with one line instead of a bare line. */
   readonly listsNoLog: boolean;
-  /** The progress of an image that is sent has a log line each second; before it was one line with carriage returns. */
+  /** Image transfers log one progress line per second instead of a single line with carriage returns. */
   readonly logsProgressInLines: boolean;
-  /** The status of high availability tells of the watchdogs. */
+  /** The HA status includes the watchdog state. */
   readonly reportsWatchdogs: boolean;
 }
 
@@ -54,8 +55,8 @@ export type SchemaVersion = '7.4' | '8.4' | '9.1' | '9.2';
 /** Derives the behaviour of a version such as `7.4-17`, `8.4.21`, `9.2`. */
 export function describeVersion(version: string): Behaviour {
   const [major = 8, minor = 0, patch = 99] = version.split(/[.-]/).map(Number);
-  const at = (...wanted: readonly [number, number, number?]): boolean =>
-    compare([major, minor, patch], [wanted[0], wanted[1], wanted[2] ?? 0]) >= 0;
+  const at = (...minimum: readonly [number, number, number?]): boolean =>
+    compare([major, minor, patch], [minimum[0], minimum[1], minimum[2] ?? 0]) >= 0;
   return {
     version,
     release: `${major}.${minor}`,
@@ -94,6 +95,6 @@ function chooseSchema(at: (major: number, minor: number) => boolean): SchemaVers
 }
 
 function compare(left: readonly number[], right: readonly number[]): number {
-  const index = left.findIndex((value, place) => value !== right[place]);
+  const index = left.findIndex((value, position) => value !== right[position]);
   return index < 0 ? 0 : (left[index] ?? 0) - (right[index] ?? 0);
 }

@@ -1,6 +1,6 @@
 import type { ManualClock } from '../lib/manual-clock.ts';
 
-/** Advances a driven clock until the promise settles; for calls whose answer takes time (401s, locks, workers). */
+/** Advances a manual clock until the promise settles. Needed for delayed 401s, lock waits and workers. */
 export async function drive<T>(clock: ManualClock, promise: Promise<T>): Promise<T> {
   const progress = { isSettled: false };
   const settle = (): void => {
@@ -9,8 +9,8 @@ export async function drive<T>(clock: ManualClock, promise: Promise<T>): Promise
   promise.then(settle, settle);
   while (!progress.isSettled) {
     const before = clock.now();
-    // What was woken runs on first, and where drives are nested only one of them moves the time.
-    for (let turn = 0; turn < 3; turn += 1) await nextTick();
+    // Let pending continuations run first. If calls are nested, only one of them advances the clock.
+    for (let tick = 0; tick < 3; tick += 1) await nextTick();
     if (!progress.isSettled && clock.now() === before) await clock.advanceToNext();
   }
   return promise;

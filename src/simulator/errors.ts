@@ -1,9 +1,9 @@
 import { HubError } from '../lib/hub-error.ts';
 
-/** A refusal that a handler raises: it becomes the status, the reason phrase and, by version, the body. */
+/** An error thrown by a handler. Determines the status, reason phrase and, in newer versions, the body. */
 export class ApiError extends HubError {
   readonly status: number;
-  /** What is wrong with each parameter, for status 400. */
+  /** Validation errors by parameter name, for status 400. */
   readonly errors: Readonly<Record<string, string>> | undefined;
 
   constructor(status: number, message: string, errors?: Readonly<Record<string, string>>) {
@@ -13,17 +13,17 @@ export class ApiError extends HubError {
   }
 }
 
-/** The usual way a handler ends in failure: status 500 with the text. */
+/** Creates a 500 error, which Proxmox uses for most failures. */
 export function serverError(message: string): ApiError {
   return new ApiError(500, message);
 }
 
-/** Status 400 with one text a parameter. */
+/** Creates a 400 error with one message per parameter. */
 export function parameterError(errors: Readonly<Record<string, string>>): ApiError {
   return new ApiError(400, 'Parameter verification failed.', errors);
 }
 
-/** Status 403; without a detail the bare sentence. */
+/** Creates a 403 error. */
 export function permissionError(detail?: string): ApiError {
   return new ApiError(
     403,
@@ -31,7 +31,7 @@ export function permissionError(detail?: string): ApiError {
   );
 }
 
-/** A refusal of the HTTP layer itself: no JSON, and the body (if any) is plain text without a content type. */
+/** An error from the HTTP layer. The body, if any, is plain text without a content type. */
 export class HttpError extends HubError {
   readonly status: number;
   readonly body: string;
@@ -43,35 +43,35 @@ export class HttpError extends HubError {
   }
 }
 
-/** The connection ends without an answer: refused, or cut. */
+/** The connection was refused or reset before a response was sent. */
 export class ConnectionDropped extends HubError {
   constructor(code: 'ECONNREFUSED' | 'ECONNRESET') {
-    super(code, code === 'ECONNREFUSED' ? 'connection refused' : 'connection reset before the answer');
+    super(code, code === 'ECONNREFUSED' ? 'connection refused' : 'connection reset before a response was sent');
   }
 }
 
-/** A worker was killed (-9): nothing may be cleaned up behind it. */
+/** A worker received SIGKILL. Code that catches this error must not clean up. */
 export class WorkerKilled extends HubError {
   constructor() {
     super('WORKER_KILLED', 'the worker was killed');
   }
 }
 
-/** A worker was asked to stop (TERM): it cleans up and ends with an error. */
+/** A worker received SIGTERM. It cleans up and then fails. */
 export class WorkerStopped extends HubError {
   constructor() {
     super('WORKER_STOPPED', 'interrupted by signal');
   }
 }
 
-/** The other end of a remote migration is gone: its worker ended, or never answers. */
+/** The tunnel worker of a remote migration has exited or is unreachable. */
 export class TunnelClosed extends HubError {
   constructor() {
-    super('TUNNEL_CLOSED', 'the tunnel has ended');
+    super('TUNNEL_CLOSED', 'the migration tunnel is closed');
   }
 }
 
-/** A control step that makes no sense in the present world. */
+/** A control step or world definition refers to an object that does not exist. */
 export class ControlError extends HubError {
   constructor(message: string) {
     super('SIMULATOR_CONTROL', message);

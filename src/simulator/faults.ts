@@ -2,28 +2,31 @@ import { RE2JS, RE2JSSyntaxException } from 're2js';
 import { z } from 'zod';
 
 const times = z.int().positive().optional();
-/** Which requests a fault of the HTTP layer concerns; all when nothing is given. `path` is an RE2 pattern. */
+/** Selects the requests that an HTTP fault affects (all by default). `path` is an RE2 pattern. */
 const requests = {
   method: z.string().optional(),
   path: z.string().refine(isValidPattern, 'must be a regular expression in RE2 syntax').optional(),
   node: z.string().optional(),
   times,
 };
-/** Which tasks a fault concerns: `type` such as `qmclone`, `vmid` the guest in the UPID. */
+/** Selects the tasks that a fault affects, by type (such as `qmclone`) and the VMID in the UPID. */
 const tasks = { type: z.string(), vmid: z.int().optional(), times };
 
-/** What can be wrong with a cluster. A fault lasts until it is taken off or has struck `times` times. */
+/** The injectable faults. A fault stays active until it is disabled or has triggered `times` times. */
 export const faultSchema = z.discriminatedUnion('kind', [
-  /** Powered off: its listener refuses, others answer 595 for it, its guests become `unknown` after 300 s. */
+  /**
+   * The node is powered off. It refuses connections, proxied requests return 595, and its guests become
+   * `unknown` after 300 s.
+   */
   z.object({ kind: z.literal('node-off'), node: z.string() }),
-  /** Others cannot reach it: 595 `reason`, at once or after `afterMs`. The node itself goes on. */
+  /** The node keeps running, but requests proxied to it return 595 with `reason` after `afterMs`. */
   z.object({
     kind: z.literal('node-unreachable'),
     node: z.string(),
     reason: z.string().default('No route to host'),
     afterMs: z.int().default(0),
   }),
-  /** The node's daemon answers nothing: 596 after 30 s, and what was asked is done all the same. */
+  /** The node's daemon executes requests but never responds, so they return 596 after 30 s. */
   z.object({
     kind: z.literal('daemon-hung'),
     node: z.string(),
@@ -31,9 +34,11 @@ export const faultSchema = z.discriminatedUnion('kind', [
     path: z.string().optional(),
     times,
   }),
-  /** pvedaemon is down while pveproxy runs: what runs as root answers 595 with an empty body, logins among it. */
+  /**
+   * pvedaemon is down but pveproxy is up. Endpoints that run as root, including login, return an empty 595.
+   */
   z.object({ kind: z.literal('daemon-down'), node: z.string().optional() }),
-  /** These nodes are cut off from the others: each side has its own quorum and gets 595 from the other one. */
+  /** Isolates these nodes. Quorum is computed per side, and requests across the partition return 595. */
   z.object({
     kind: z.literal('partition'),
     nodes: z.array(z.string()).min(1),
@@ -41,17 +46,17 @@ export const faultSchema = z.discriminatedUnion('kind', [
     afterMs: z.int().default(0),
   }),
   z.object({ kind: z.literal('no-quorum') }),
-  /** No byte fits any more: allocations and copies fail. */
+  /** The storage has no free space, so allocations and copies fail. */
   z.object({ kind: z.literal('storage-full'), storage: z.string(), node: z.string().optional() }),
-  /** Unreachable: `active` 0, refused by everything that needs it. */
+  /** The storage reports `active: 0`, and operations that need it fail. */
   z.object({ kind: z.literal('storage-offline'), storage: z.string(), node: z.string().optional() }),
-  /** Someone else holds the storage's lock: who needs it waits 10 s and fails. */
+  /** Another process holds the storage lock, so operations time out after 10 s. */
   z.object({ kind: z.literal('storage-locked'), storage: z.string(), node: z.string().optional() }),
-  /** Copying an image fails with ENOSPC; making an empty volume still works. */
+  /** Image copies fail with ENOSPC, but allocating an empty volume still succeeds. */
   z.object({
     kind: z.literal('copy-fails'),
     node: z.string().optional(),
-    message: z.string().default('No space left on device'),
+    message: z.string().default('No space remaining on device'),
   }),
   /** Each volume creation takes `ms` longer while the storage's lock is held. */
   z.object({
@@ -60,16 +65,21 @@ export const faultSchema = z.discriminatedUnion('kind', [
     node: z.string().optional(),
     storage: z.string().optional(),
   }),
-  /** Tasks end with the error `message`, without effect (`when: start`) or after the work is done (`end`). */
+  /** Tasks fail with `message`, either before (`start`) or after (`end`) doing their work. */
   z.object({
     kind: z.literal('task-fails'),
     ...tasks,
     message: z.string(),
     when: z.enum(['start', 'end']).default('start'),
   }),
-  /** The worker is killed (-9) `afterMs` after its start: `unexpected status`, its lock stays. */
+  /**
+   * The worker receives SIGKILL after `afterMs`. The task ends with `unexpected status` and leaves its lock.
+   */
   z.object({ kind: z.literal('worker-killed'), ...tasks, afterMs: z.int().default(1000) }),
-  /** A migration breaks: `early` = `migration aborted`, source intact; `late` = config moved, `migration problems`. */
+  /**
+   * A migration fails, either `early` with the source intact (`migration aborted`) or `late`, after the
+   * configuration has moved (`migration problems`).
+   */
   z.object({
     kind: z.literal('migration-breaks'),
     when: z.enum(['early', 'late']),
@@ -80,9 +90,10 @@ export const faultSchema = z.discriminatedUnion('kind', [
       .default("storage migration failed - Can't connect to destination address using public key"),
   }),
   /**
-   * Breaks a migration to another cluster at a place on its way: once the target's tunnel is `opened`, halfway through the
-   * `sending` of each disk, with a disk `imported`, the guest `configured` over there, `unlocked`, before the source is
-   * removed (`deleting`) or after that (`deleted`). `vmid` is the source's; a cut network or a full storage lasts `ms`.
+   * Interrupts a cross-cluster migration at one stage: after the tunnel is `opened`, halfway through
+   * `sending` a disk, after a disk is `imported`, after the target is `configured` or `unlocked`, or before
+   * (`deleting`) or after (`deleted`) the source is removed. `vmid` is the source VMID. A network outage or
+   * full storage lasts for `ms`.
    */
   z.object({
     kind: z.literal('transfer-breaks'),
@@ -99,15 +110,17 @@ export const faultSchema = z.discriminatedUnion('kind', [
     ms: z.int().positive().default(60_000),
     times,
   }),
-  /** Nothing passes between this cluster and another one of the world (`other`: its id), or all of them. */
+  /** Blocks traffic between this cluster and the cluster `other`, or all other clusters by default. */
   z.object({ kind: z.literal('clusters-apart'), other: z.string().optional() }),
-  /** The body of a 200 answer ends in the middle. */
+  /** Truncates the body of a 200 response. */
   z.object({ kind: z.literal('broken-json'), ...requests }),
-  /** The connection is cut before anything was done, or after all was done but before the answer. */
+  /**
+   * Resets the connection before the request is executed, or after it is executed but before the response.
+   */
   z.object({ kind: z.literal('cut-connection'), when: z.enum(['before', 'after']), ...requests }),
-  /** Answers come `ms` later (the work is done at once). */
+  /** Executes requests immediately but delays the responses by `ms`. */
   z.object({ kind: z.literal('slow-answers'), ms: z.int(), ...requests }),
-  /** Every matching request gets this answer and nothing is done. */
+  /** Rejects matching requests with this response, without executing them. */
   z.object({
     kind: z.literal('refuse'),
     status: z.int(),
@@ -115,15 +128,15 @@ export const faultSchema = z.discriminatedUnion('kind', [
     message: z.string().optional(),
     ...requests,
   }),
-  /** The statistics daemon of the node (or of all) stops broadcasting. */
+  /** One node, or every node by default, stops broadcasting statistics. */
   z.object({ kind: z.literal('stale-resources'), node: z.string().optional() }),
-  /** Somebody creates a guest with the wanted id just before a clone: `where` this node or another one. */
+  /** Another client takes the requested VMID just before a clone, on the same node or another node. */
   z.object({
     kind: z.literal('vmid-taken'),
     where: z.enum(['same-node', 'other-node']).default('other-node'),
     times,
   }),
-  /** The guest is locked (by a backup, say); taking the fault off unlocks it. */
+  /** Locks the guest, as a backup would, until the fault is disabled. */
   z.object({ kind: z.literal('guest-locked'), vmid: z.int(), lock: z.string().default('backup') }),
 ]);
 
@@ -146,65 +159,65 @@ type FaultByKind<K extends FaultKind> = Extract<Fault, { kind: K }>;
 interface Entry {
   readonly id: string;
   readonly fault: Fault;
-  left: number;
+  remaining: number;
 }
 
-/** What is wrong with a cluster at present. */
+/** The active faults of a cluster. */
 export class FaultRegistry {
   #entries: readonly Entry[] = [];
   #created = 0;
 
-  /** Turns a fault on and names it; another one of the same name is replaced. */
+  /** Enables a fault and returns its ID. Replaces any fault with the same ID. */
   enable(fault: Fault, id?: string): string {
     this.#created += 1;
     const name = id ?? `fault-${this.#created}`;
     const times = 'times' in fault ? fault.times : undefined;
     this.disable({ id: name });
-    this.#entries = [...this.#entries, { id: name, fault, left: times ?? Number.POSITIVE_INFINITY }];
+    this.#entries = [...this.#entries, { id: name, fault, remaining: times ?? Number.POSITIVE_INFINITY }];
     return name;
   }
 
-  /** Turns off by name, by kind, or everything; returns what was turned off. */
-  disable(which: { readonly id?: string | undefined; readonly kind?: string | undefined } = {}): Fault[] {
-    const isMeant = (entry: Entry): boolean =>
-      (which.id === undefined || entry.id === which.id) &&
-      (which.kind === undefined || entry.fault.kind === which.kind);
-    const gone = this.#entries.filter(isMeant);
-    this.#entries = this.#entries.filter((entry) => !isMeant(entry));
-    return gone.map((entry) => entry.fault);
+  /** Disables and returns the faults that match the filter (all by default). */
+  disable(filter: { readonly id?: string | undefined; readonly kind?: string | undefined } = {}): Fault[] {
+    const matches = (entry: Entry): boolean =>
+      (filter.id === undefined || entry.id === filter.id) &&
+      (filter.kind === undefined || entry.fault.kind === filter.kind);
+    const removed = this.#entries.filter(matches);
+    this.#entries = this.#entries.filter((entry) => !matches(entry));
+    return removed.map((entry) => entry.fault);
   }
 
   list(): { readonly id: string; readonly fault: Fault }[] {
     return this.#entries.map(({ id, fault }) => ({ id, fault }));
   }
 
-  /** The first fault of the kind that fits, without using it up. */
+  /** Returns the first matching fault without counting it as triggered. */
   find<K extends FaultKind>(
     kind: K,
-    fits: (fault: FaultByKind<K>) => boolean = () => true,
+    matches: (fault: FaultByKind<K>) => boolean = () => true,
   ): FaultByKind<K> | undefined {
-    return this.#findEntry(kind, fits)?.fault;
+    return this.#findEntry(kind, matches)?.fault;
   }
 
-  /** Like `find`, and counts: a fault that has struck `times` times is over. */
+  /** Returns the first matching fault and disables it once it has triggered `times` times. */
   trigger<K extends FaultKind>(
     kind: K,
-    fits: (fault: FaultByKind<K>) => boolean = () => true,
+    matches: (fault: FaultByKind<K>) => boolean = () => true,
   ): FaultByKind<K> | undefined {
-    const found = this.#findEntry(kind, fits);
+    const found = this.#findEntry(kind, matches);
     if (!found) return undefined;
-    found.entry.left -= 1;
-    if (found.entry.left <= 0) this.disable({ id: found.entry.id });
+    found.entry.remaining -= 1;
+    if (found.entry.remaining <= 0) this.disable({ id: found.entry.id });
     return found.fault;
   }
 
   #findEntry<K extends FaultKind>(
     kind: K,
-    fits: (fault: FaultByKind<K>) => boolean,
+    matches: (fault: FaultByKind<K>) => boolean,
   ): { readonly entry: Entry; readonly fault: FaultByKind<K> } | undefined {
     for (const entry of this.#entries) {
       const { fault } = entry;
-      if (isKind(fault, kind) && fits(fault)) return { entry, fault };
+      if (isKind(fault, kind) && matches(fault)) return { entry, fault };
     }
     return undefined;
   }
@@ -214,13 +227,13 @@ function isKind<K extends FaultKind>(fault: Fault, kind: K): fault is FaultByKin
   return fault.kind === kind;
 }
 
-/** A fault that keeps two nodes apart: the reason of a 595, and after how many milliseconds it comes. */
+/** The reason phrase and delay of the 595 response caused by a network partition. */
 export interface Partition {
   readonly reason: string;
   readonly afterMs: number;
 }
 
-/** The partition of the network between two nodes; undefined when there is none. */
+/** Returns the network partition that separates two nodes, if any. */
 export function findPartition(faults: FaultRegistry, from: string, to: string): Partition | undefined {
   return faults.find('partition', ({ nodes }) => nodes.includes(from) !== nodes.includes(to));
 }

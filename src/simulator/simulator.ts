@@ -31,37 +31,41 @@ export type { SimulatorAddress } from './http/listener.ts';
 export type { SimulatorRequest, SimulatorResponse } from './http/message.ts';
 
 export interface SimulatorOptions {
-  /** What is there at the start; checked here. */
+  /** The initial state, which is validated on creation. */
   readonly world: WorldInput;
-  /** All time comes from it: a DrivenClock stands still until it is driven. */
+  /** The source of all simulated time. Use `drive` to advance a ManualClock. */
   readonly clock: Clock;
   readonly random: Random;
-  /** Told of every request that was answered. */
+  /** Called for each request that produced a response. */
   readonly onRequest?: (request: SimulatorRequest, response: SimulatorResponse) => void;
 }
 
-/** One or more Proxmox VE installations that answer like real ones. */
+/** Simulates the API of one or more Proxmox VE clusters. */
 export interface Simulator extends SimulatorBackend {
-  /** Serves over HTTPS: one listener a cluster, and one a node that has an address of its own. */
+  /** Starts one HTTPS listener per cluster, plus one for each node that has its own `host`. */
   listen(options?: ListenOptions): Promise<readonly SimulatorAddress[]>;
   close(): Promise<void>;
 }
 
-/** Builds a simulator. Raises a ZodError when the world is not valid. */
+/**
+ * Creates a simulator without opening any sockets.
+ *
+ * @ src/simulator/throws {ZodError} If the world is invalid..ts
+ */
 export function createSimulator({ world, clock, random, onRequest }: SimulatorOptions): Simulator {
-  const clusters = worldSchema.parse(world).clusters.map((one) => buildCluster(one, { clock, random }));
+  const clusters = worldSchema.parse(world).clusters.map((definition) => buildCluster(definition, { clock, random }));
   const network = new Network(clusters, respond);
   const servers = new Map(clusters.map((cluster) => [cluster.id, createServer(cluster, network)]));
   const closers: (() => Promise<void>)[] = [];
 
   async function handle(request: SimulatorRequest): Promise<SimulatorResponse> {
-    const heard = listenToBody(request);
-    const response = await respond(heard.request);
-    onRequest?.({ ...request, body: heard.body() }, response);
+    const captured = listenToBody(request);
+    const response = await respond(captured.request);
+    onRequest?.({ ...request, body: captured.body() }, response);
     return response;
   }
 
-  /** Requests of other clusters come in here too, and are not told. */
+  /** Serves a request without calling `onRequest`. Cross-cluster requests use this directly. */
   async function respond(request: SimulatorRequest): Promise<SimulatorResponse> {
     const server = servers.get(request.cluster ?? clusters[0]?.id ?? '');
     if (!server) throw new ControlError(describeUnknownCluster(request.cluster ?? '', [...servers.keys()]));
@@ -90,7 +94,7 @@ export function createSimulator({ world, clock, random, onRequest }: SimulatorOp
   return simulator;
 }
 
-/** The request, and its body as far as it has been received in the end. */
+/** Wraps a request to capture its body when it is read. */
 function listenToBody(request: SimulatorRequest): {
   readonly request: SimulatorRequest;
   body(): string | undefined;
@@ -129,7 +133,6 @@ export interface StartOptions {
   readonly onRequest?: SimulatorOptions['onRequest'];
 }
 
-/** A simulator that is being served. */
 export interface StartedSimulator {
   readonly simulator: Simulator;
   readonly addresses: readonly SimulatorAddress[];

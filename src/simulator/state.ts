@@ -4,7 +4,7 @@ import { describeGuestName } from './engine/statistics.ts';
 import { describeVolume } from './engine/volumes.ts';
 import type { Fault } from './faults.ts';
 
-/** The books of a simulator, as they are and not as the API shows them. */
+/** The simulator's internal state, without the delays and permission filtering of the API. */
 export interface SimulatorState {
   readonly clusters: readonly ClusterState[];
 }
@@ -16,7 +16,6 @@ export interface ClusterState {
   readonly guests: readonly GuestState[];
   readonly volumes: readonly VolumeState[];
   readonly tasks: readonly TaskState[];
-  /** What was done since the start. */
   readonly counts: Counts;
   readonly faults: readonly { readonly id: string; readonly fault: Fault }[];
 }
@@ -50,7 +49,6 @@ export interface TaskState {
   readonly exitStatus: string | undefined;
 }
 
-/** Describes one cluster. */
 export function describeCluster(cluster: Cluster): ClusterState {
   return {
     id: cluster.id,

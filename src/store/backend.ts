@@ -2,61 +2,68 @@ import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
 import type { ChangeFeed } from './change-feed.ts';
 import type { Revision } from './revision.ts';
 
-/** What differs between SQLite and PostgreSQL behind an open store. */
+/** The parts of a store that differ between SQLite and PostgreSQL. */
 export interface StoreBackend {
   readonly prisma: PrismaClient;
-  /** Absent where no standby answers queries. */
+  /** Set if a standby is configured. */
   readonly queries?: StandbyReader & { close(): Promise<void> };
   readonly revision: Revision;
   readonly changes: ChangeFeed;
-  /** Absent where the database has none. */
+  /** PostgreSQL only. */
   readonly notifications?: Notifications;
-  /** Names of the migrations that were applied at this start. */
+  /** Names of the migrations applied when the database was opened. */
   readonly appliedMigrations: readonly string[];
-  /** Of SQLite: whether a write was refused. A full PostgreSQL tells its own administrator. */
-  readonly writes?: { isRefused: boolean };
+  /** SQLite only: whether a write has failed because the file is unwritable. */
+  readonly writes?: { hasFailed: boolean };
 }
 
-/**
- * Tells other processes on the same database that there is something to be looked at. A signal may be lost: whoever waits
- * for one looks by itself now and then.
- */
+/** Notifications between processes that share a database. They can be lost, so listeners must also poll. */
 export interface Notifications {
-  /** Tells everybody who listens, this process included. Never rejects. */
-  send(word: string): Promise<void>;
-  /** Adds a listener and returns the function that takes it away. An empty word: others may have been lost. */
-  listen(listener: (word: string) => void): () => void;
+  /** Notifies all listeners, including those in this process. Never rejects. */
+  send(payload: string): Promise<void>;
+  /**
+   * Adds a listener and returns a function that removes it. An empty payload means that notifications may
+   * have been lost.
+   */
+  listen(listener: (payload: string) => void): () => void;
 }
 
-/** Of a database that cannot tell. */
+/** No-op implementation for SQLite. */
 export const noNotifications: Notifications = {
   send: async () => undefined,
   listen: () => () => undefined,
 };
 
-/** A standby of the database, which answers queries. */
+/** Options for serving queries from a PostgreSQL standby. */
 export interface StandbyOptions {
-  /** Its DATABASE_READ_URL, of PostgreSQL. */
+  /** Value of DATABASE_READ_URL. */
   readonly standbyUrl: string;
-  /** Told once when queries are read there, and once when they cannot be: why, and what to do. */
-  onStatusChange(fault: string | undefined): void;
+  /**
+   * Called with an error message when the standby becomes unusable, and with undefined when it becomes
+   * usable.
+   */
+  onStatusChange(error: string | undefined): void;
 }
 
-/** How queries are read where a standby answers them. */
 export interface StandbyReader {
-  /** Finds no less than what made kept answers old; where the standby cannot tell that, the database itself answers. */
+  /**
+   * Reads from the standby if it has replayed every write known to this process, and from the primary
+   * otherwise.
+   */
   readonly prisma: PrismaClient;
   /** False while the standby cannot be used. */
   isHealthy(): boolean;
 }
 
-/** A store, as far as it is read. */
 interface ReadableStore {
   readonly prisma: PrismaClient;
   readonly queries?: StandbyReader;
 }
 
-/** The store for a query. Whoever decides, writes, or tells what was just written has to read from the store itself. */
+/**
+ * Returns a store that reads from the standby, if any. Do not use it for writes, for decisions, or to read
+ * back a write.
+ */
 export function preferStandby<Store extends ReadableStore>(store: Store): Store {
   return store.queries ? { ...store, prisma: store.queries.prisma } : store;
 }

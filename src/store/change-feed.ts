@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
 /**
- * What a noted write is about: a row of the model with this name, a family with its versions and channels, or all
- * placements of a cluster.
+ * Entry kinds, named after models. `Family` includes versions and channels; `Placements` covers a whole
+ * cluster.
  */
 export const feedEntryKinds = [
   'Cluster',
@@ -15,12 +15,12 @@ export const feedEntryKinds = [
 ] as const;
 export type FeedEntryKind = (typeof feedEntryKinds)[number];
 
-/** Something that was written or deleted. */
+/** Identifies an entity that was inserted, updated or deleted. */
 export interface FeedEntry {
   readonly kind: FeedEntryKind;
-  /** The row's id as a text; of placements the cluster's. */
+  /** The row ID as a string, or the cluster ID for `Placements`. */
   readonly key: string;
-  /** Null where it belongs to no cluster. */
+  /** Null if the entity belongs to no cluster. */
   readonly clusterId: string | null;
 }
 
@@ -29,34 +29,37 @@ export const feedEntriesSchema = z.array(
   z.object({ kind: z.enum(feedEntryKinds), key: z.string(), clusterId: z.string().nullable() }),
 );
 
-/** A part of the feed: what was noted after one place, up to another. */
+/** A range between two cursors. `after` is exclusive and `until` is inclusive. */
 export interface FeedRange {
   readonly after: string;
   readonly until: string;
-  /** More things than this are not told. */
+  /** Maximum number of entries. */
   readonly limit: number;
 }
 
 /**
- * What is written to the store, by whichever process, in the order in which it is committed. The database notes it
- * itself (see `feedTriggers`), of each thing only the last write. Places in the feed are texts that outlive the process.
+ * A feed of committed writes from all processes. Triggers record the latest write to each entity (see
+ * `feedTriggers`). Cursors are strings that remain valid across restarts.
  */
 export interface ChangeFeed {
-  /** Where it ends now: the same text as `known` as long as nothing was noted since. */
-  findEnd(known?: string): Promise<string>;
-  /** Each thing once; undefined where nobody can tell: there is too much, or the place is of another database. */
-  read(part: FeedRange): Promise<readonly FeedEntry[] | undefined>;
+  /** Returns the cursor at the end of the feed. It equals `previous` if nothing has changed. */
+  findEnd(previous?: string): Promise<string>;
+  /**
+   * Returns each changed entity once, or undefined if the limit is exceeded or a cursor is not from this
+   * feed.
+   */
+  read(range: FeedRange): Promise<readonly FeedEntry[] | undefined>;
 }
 
-/** Writes to a table that the database notes for the change feed. Names are those of the database. */
+/** Defines the writes to a table that enter the change feed. Uses SQL names, not Prisma names. */
 export interface FeedTrigger {
   readonly kind: FeedEntryKind;
   readonly table: string;
-  /** Column with the key of what is noted. */
+  /** Column that holds the entry's key. */
   readonly key: string;
-  /** Column with its cluster; undefined where it belongs to none. */
+  /** Column that holds the cluster ID, if any. */
   readonly cluster?: string;
-  /** Updates count that change one of the columns `only`, or any but those of `allBut`. */
+  /** An update is recorded if it changes a column in `only`, or any column not in `allBut`. */
   readonly columns: { readonly only: readonly string[] } | { readonly allBut: readonly string[] };
 }
 
@@ -65,7 +68,7 @@ const keyedByCluster = { key: 'cluster_id', cluster: 'cluster_id' } as const;
 const clustersTable = { table: 'clusters', key: 'id', cluster: 'id' } as const;
 const exceptTimestamps = { allBut: ['updated_at'] } as const;
 
-/** What each scan writes anew though nothing happened is left out. */
+/** The tracked writes. Timestamps that every scan refreshes are ignored. */
 export const feedTriggers: readonly FeedTrigger[] = [
   {
     kind: 'Template',
@@ -73,7 +76,7 @@ export const feedTriggers: readonly FeedTrigger[] = [
     ...keyedByRow,
     columns: { allBut: ['updated_at', 'last_verified_at'] },
   },
-  // Its link to a row that is gone is no news.
+  // Updates only clear references to deleted rows, so they are ignored.
   { kind: 'TemplateChange', table: 'template_changes', ...keyedByRow, columns: { only: [] } },
   { kind: 'ReplicationRun', table: 'replication_runs', ...keyedByRow, columns: exceptTimestamps },
   { kind: 'ReplicationStep', table: 'replication_steps', ...keyedByRow, columns: exceptTimestamps },
@@ -95,19 +98,19 @@ export const feedTriggers: readonly FeedTrigger[] = [
   { kind: 'Placements', table: 'plan_verdicts', ...keyedByCluster, columns: { allBut: [] } },
 ];
 
-/** The name that triggers and functions of a noted write begin with. */
+/** Returns the name prefix of the SQL triggers and functions for a definition. */
 export function feedTriggerName({ table, kind }: FeedTrigger): string {
   return `noted_${table}_${kind.toLowerCase()}`;
 }
 
-/** The condition under which an update counts; undefined when none does. */
+/** Builds the WHEN condition of an update trigger. Returns undefined if no column is tracked. */
 export function buildUpdateCondition(
   { columns }: Pick<FeedTrigger, 'columns'>,
   columnsOfTable: readonly string[],
 ): string | undefined {
-  const counted = columnsOfTable.filter((column) =>
+  const tracked = columnsOfTable.filter((column) =>
     'only' in columns ? columns.only.includes(column) : !columns.allBut.includes(column),
   );
-  if (counted.length === 0) return undefined;
-  return counted.map((column) => `OLD."${column}" IS DISTINCT FROM NEW."${column}"`).join(' OR ');
+  if (tracked.length === 0) return undefined;
+  return tracked.map((column) => `OLD."${column}" IS DISTINCT FROM NEW."${column}"`).join(' OR ');
 }

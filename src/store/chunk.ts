@@ -1,7 +1,7 @@
-/** Prisma makes a plan for each number of rows and keeps it: a thousand at once cost it a hundred megabytes. */
+/** Prisma caches a query plan for each batch size, and a batch of 1000 rows costs about 100 MB. */
 const maxBatchRows = 100;
 
-/** Rows in the portions that they are inserted in. */
+/** Splits rows into batches for bulk statements. */
 export function chunk<Row>(rows: readonly Row[]): Row[][] {
   return Array.from({ length: Math.ceil(rows.length / maxBatchRows) }, (_, index) =>
     rows.slice(index * maxBatchRows, (index + 1) * maxBatchRows),

@@ -5,16 +5,18 @@ import { isUniqueViolation } from './errors.ts';
 import { sql, type Sql } from './sql/sql.ts';
 import type { Store } from './store.ts';
 
-/** What the store keeps of a configured cluster: never its credentials. */
+/** The stored part of a cluster's configuration. Credentials are never stored. */
 export interface ConfiguredCluster extends ClusterEndpoints {
   readonly id: string;
   readonly name: string;
 }
 
 /**
- * Writes which clusters are configured: those of this process's clusters file, and `others`, ids that the files of other
- * servers name. Clusters that no longer are keep their rows and are marked; template rows of a host that belonged to no
- * cluster (imported ones) get the cluster that now has this host. What is known already is not written again.
+ * Synchronizes the cluster table with the configuration. Removed clusters keep their rows but are marked as
+ * unconfigured. Imported templates without a cluster are assigned to the cluster with a matching host.
+ * Unchanged rows are not written.
+ *
+ * @param others - IDs of clusters configured on other servers, which stay configured.
  */
 export async function recordConfiguredClusters(
   store: Store,
@@ -22,10 +24,10 @@ export async function recordConfiguredClusters(
   others: ReadonlySet<string> = new Set(),
 ): Promise<void> {
   await insertNewClusters(store, clusters);
-  const named = [...clusters.map(({ id }) => id), ...others];
+  const configuredIds = [...clusters.map(({ id }) => id), ...others];
   await store.transaction(async (database) => {
     await database.cluster.updateMany({
-      where: { id: { notIn: named }, configured: true },
+      where: { id: { notIn: configuredIds }, configured: true },
       data: { configured: false },
     });
     await updateChangedClusters(database, clusters);
@@ -33,20 +35,20 @@ export async function recordConfiguredClusters(
   });
 }
 
-/** By one statement, however many there are: servers that start together on an empty database would wait for each other. */
+/** Inserts new clusters in one statement, so that servers starting together do not block each other. */
 async function insertNewClusters(
   { prisma }: Pick<Store, 'prisma'>,
   clusters: readonly ConfiguredCluster[],
 ): Promise<void> {
   const where = { id: { in: clusters.map(({ id }) => id) } };
-  const known = new Set((await prisma.cluster.findMany({ where, select: { id: true } })).map(({ id }) => id));
+  const existing = new Set((await prisma.cluster.findMany({ where, select: { id: true } })).map(({ id }) => id));
   const data = clusters.flatMap(({ id, name, host, port }) =>
-    known.has(id) ? [] : { id, name, host, port },
+    existing.has(id) ? [] : { id, name, host, port },
   );
   try {
     if (data.length > 0) await prisma.cluster.createMany({ data });
   } catch (error) {
-    // Another server makes them at this moment; what it does not know is written with what has changed.
+    // Another server inserted clusters concurrently. `updateChangedClusters` adds any that are still missing.
     if (!isUniqueViolation(error)) throw error;
   }
 }
@@ -56,18 +58,17 @@ async function updateChangedClusters(
   clusters: readonly ConfiguredCluster[],
 ): Promise<void> {
   const rows = await database.cluster.findMany({ where: { configured: true } });
-  const known = new Map(rows.map((row) => [row.id, row]));
+  const existing = new Map(rows.map((row) => [row.id, row]));
   for (const { id, name, host, port } of clusters) {
-    const row = known.get(id);
+    const row = existing.get(id);
     if (row?.name === name && row.host === host && row.port === port) continue;
-    // Another one may be there now.
-    const facts = { name, host, port, configured: true, identity: null };
-    await database.cluster.upsert({ where: { id }, create: { id, ...facts }, update: facts });
+    // Reset the identity, because the endpoint may now belong to a different cluster.
+    const data = { name, host, port, configured: true, identity: null };
+    await database.cluster.upsert({ where: { id }, create: { id, ...data }, update: data });
     await updateTemplateHosts(database, { id, host });
   }
 }
 
-/** Gives a cluster's rows its host. */
 async function updateTemplateHosts(
   database: Database,
   { id, host }: Pick<ConfiguredCluster, 'id' | 'host'>,
@@ -77,34 +78,35 @@ async function updateTemplateHosts(
 }
 
 async function adoptTemplates(database: Database, clusters: readonly ConfiguredCluster[]): Promise<void> {
-  const loose = await database.template.groupBy({ by: ['clusterIp'], where: { clusterId: null } });
-  const hosts = new Set(loose.map(({ clusterIp }) => clusterIp));
+  const unassigned = await database.template.groupBy({ by: ['clusterIp'], where: { clusterId: null } });
+  const hosts = new Set(unassigned.map(({ clusterIp }) => clusterIp));
   for (const cluster of clusters) {
     const { id, host } = cluster;
-    for (const place of listEndpointAliases(cluster)) {
-      // Of several clusters on one host the first one gets them.
-      if (!hosts.delete(place)) continue;
+    for (const alias of listEndpointAliases(cluster)) {
+      // If several clusters share a host, the first cluster adopts its templates.
+      if (!hosts.delete(alias)) continue;
       await database.$executeRaw(sql`UPDATE templates SET cluster_id = ${id}, cluster_ip = ${host}
-        WHERE cluster_id IS NULL AND cluster_ip = ${place} AND NOT EXISTS (${selectDuplicate(id)})`);
+        WHERE cluster_id IS NULL AND cluster_ip = ${alias} AND NOT EXISTS (${selectDuplicate(id)})`);
     }
   }
 }
 
 /**
- * Another row of the cluster for the same guest, as the predecessor left some: a scan settles which of them lives. It is looked
- * for by its VMID: SQLite, which knows of no statistics here, would go through all of the cluster.
+ * Selects other rows for the same guest. The legacy application left such duplicates, and the next scan
+ * resolves them. `coalesce` forces a lookup by VMID; without statistics, SQLite would scan all of the
+ * cluster's rows.
  */
 function selectDuplicate(clusterId: string): Sql {
   return sql`SELECT 1 FROM templates other WHERE coalesce(other.cluster_id, '') = ${clusterId}
     AND other.node = templates.node AND other.proxmox_vmid = templates.proxmox_vmid AND other.id <> templates.id`;
 }
 
-/** The words about a cluster that the store does not have. */
+/** Builds the error message for an unknown cluster ID. */
 export async function explainUnknownCluster(
   { cluster }: Pick<Database, 'cluster'>,
   clusterId: string,
 ): Promise<string> {
-  const known = await cluster.findMany({ select: { id: true }, orderBy: { id: 'asc' } });
-  const ids = known.map(({ id }) => id);
+  const existing = await cluster.findMany({ select: { id: true }, orderBy: { id: 'asc' } });
+  const ids = existing.map(({ id }) => id);
   return describeUnknownCluster(clusterId, ids);
 }

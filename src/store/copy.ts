@@ -9,13 +9,12 @@ import type { Store } from './store.ts';
 export interface StoreCopyOptions {
   readonly from: Store;
   readonly to: Store;
-  /** Replace what is there already. */
+  /** Whether to overwrite existing data in the target. */
   readonly force: boolean;
-  /** Called when all is read and compared, before it is committed. Where it rejects nothing is changed. */
+  /** Called after verification and before the commit. Rejecting rolls back the copy. */
   confirm(): Promise<void>;
 }
 
-/** What was copied. */
 export interface StoreCopyResult {
   readonly tables: number;
   readonly rows: number;
@@ -25,15 +24,15 @@ export interface StoreCopyResult {
 const transactionLimits = { maxWait: 30_000, timeout: 3_600_000 };
 
 /**
- * Copies all that a store holds into another one, which may be on the other kind of database, and compares every row. With a
- * fault of any kind the other one stays as it was. Each of the two is silent while the other one works: a PostgreSQL is to be
- * opened without limits.
+ * Copies a database to another, possibly of a different provider, and verifies every row. On failure, the
+ * target is unchanged. Each connection idles while the other works, so open PostgreSQL with
+ * `withoutTimeouts`.
  *
- * @throws {DatabaseError} DATABASE_NOT_EMPTY, COPY_DIFFERS
+ * @throws {DatabaseError} `DATABASE_NOT_EMPTY` or `COPY_DIFFERS`.
  */
 export function copyStore({ from, to, force, confirm }: StoreCopyOptions): Promise<StoreCopyResult> {
   const models = listModels(from.tables);
-  // What is read is of one moment.
+  // Read from a consistent snapshot.
   const reading = { ...transactionLimits, isolationLevel: 'Serializable' } as const;
   return to.prisma.$transaction(async (target) => {
     await lockTables(target, to, models);
@@ -50,7 +49,7 @@ export function copyStore({ from, to, force, confirm }: StoreCopyOptions): Promi
   }, transactionLimits);
 }
 
-/** Lets others only read until the transaction is over. One of SQLite does so from its beginning. */
+/** Blocks other writers until the transaction ends. SQLite transactions already hold the write lock. */
 async function lockTables(
   database: Database,
   { provider, tables }: Store,
@@ -74,9 +73,9 @@ async function ensureEmpty(target: Database, models: readonly CopiedModel[], for
 }
 
 const notEmptyMessage =
-  'There is something in the database that is to be copied to; nothing was changed.\nName another one, or replace what it holds: --force';
+  'The target database is not empty; nothing was changed.\nChoose another database, or pass --force to overwrite it.';
 
-/** @returns how many rows there are. */
+/** Copies and verifies a table. Returns its row count. */
 async function copyTable(model: CopiedModel, source: Database, target: Database): Promise<number> {
   const [read, written] = [new TableDigest(), new TableDigest()];
   for await (const rows of readBatches(source, model)) {
@@ -85,11 +84,11 @@ async function copyTable(model: CopiedModel, source: Database, target: Database)
   }
   for await (const rows of readBatches(target, model)) written.add(rows);
   if (String(read) === String(written)) return read.count;
-  const message = `What was written of ${model.model} is not what was read; nothing was changed.`;
+  const message = `Verification failed: the copied ${model.model} rows differ from the source. Nothing was changed.`;
   throw new DatabaseError('COPY_DIFFERS', message);
 }
 
-/** PostgreSQL does not look at numbers that it was given: the next row gets one after them. */
+/** Advances ID sequences past the copied rows. PostgreSQL does not do this for explicitly inserted IDs. */
 async function resetSequences(
   target: Database,
   { tables }: Store,
@@ -104,14 +103,13 @@ async function resetSequences(
   }
 }
 
-/** A table that is copied, by Prisma's names. */
 export interface CopiedModel {
   readonly model: string;
-  /** The columns that a row is known by. */
+  /** Prisma names of the primary key fields. */
   readonly key: readonly string[];
 }
 
-/** Who works at the moment is nothing to be kept. */
+/** These models describe running processes and are not copied. */
 const transientModels: ReadonlySet<string> = new Set(['Lease', 'Server']);
 
 const modelKeysSchema = z.record(
@@ -122,7 +120,7 @@ const modelKeysSchema = z.record(
   }),
 );
 
-/** The tables of a store in the order in which they can be filled: a row comes after those that it leads to. */
+/** Lists the models in foreign key order, with referenced models first. */
 function listModels(tables: Tables): CopiedModel[] {
   const described = modelKeysSchema.parse(getDatamodel().datamodel.models);
   const ordered = new Set<string>();
@@ -142,10 +140,9 @@ function listModels(tables: Tables): CopiedModel[] {
     });
 }
 
-/** A row by Prisma's names. */
+/** A row keyed by Prisma field names. */
 export type Row = Readonly<Record<string, unknown>>;
 
-/** What a copy needs of a table, whichever it is. */
 interface ModelDelegate {
   findMany(query: object): Promise<Row[]>;
   createMany(query: { data: readonly Row[] }): Promise<unknown>;
@@ -153,17 +150,15 @@ interface ModelDelegate {
   count(): Promise<number>;
 }
 
-/** Finds a table in a Prisma client or in one of its transactions. */
 function getDelegate(database: object, { model }: CopiedModel): ModelDelegate {
   const delegate: unknown = Reflect.get(database, model.charAt(0).toLowerCase() + model.slice(1));
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Prisma has no common type for its model delegates.
   return delegate as ModelDelegate;
 }
 
-/** Rows that are read, and written, at once. */
 const batchSize = 500;
 
-/** Reads a table from its beginning to its end, in the order of its key. */
+/** Reads a whole table in batches, ordered by primary key. */
 async function* readBatches(database: object, copied: CopiedModel): AsyncGenerator<Row[]> {
   const orderBy = copied.key.map((name) => ({ [name]: 'asc' }));
   let last: Row | undefined;
@@ -175,7 +170,7 @@ async function* readBatches(database: object, copied: CopiedModel): AsyncGenerat
   } while (last);
 }
 
-/** A condition for the rows that come after one. Its first part lets the database begin there in its index. */
+/** Builds a keyset pagination filter. The redundant `gte` condition enables an index seek. */
 function whereAfter(row: Row, key: readonly string[]): object {
   const [first = ''] = key;
   const later = key.map((name, index) => ({
@@ -185,7 +180,7 @@ function whereAfter(row: Row, key: readonly string[]): object {
   return { AND: [{ [first]: { gte: row[first] } }, { OR: later }] };
 }
 
-/** Tells whether two tables have the same rows, whatever the order in which a database gives them. */
+/** An order-independent hash of a table's rows. */
 class TableDigest {
   readonly #rows: string[] = [];
 
@@ -207,7 +202,9 @@ class TableDigest {
   }
 }
 
-/** Values as JSON has them. PostgreSQL gives the keys of stored JSON in an order of its own. */
+/**
+ * Makes a value JSON-serializable and sorts its keys, because PostgreSQL reorders the keys of stored JSON.
+ */
 function canonicalize(value: unknown): unknown {
   if (typeof value === 'bigint') return String(value);
   if (typeof value !== 'object' || value === null || value instanceof Date) return value;

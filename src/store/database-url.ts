@@ -1,17 +1,16 @@
 import { isAbsolute, resolve } from 'node:path';
 import { HubError } from '../lib/hub-error.ts';
 
-/** Where the store lies: a SQLite file, or a PostgreSQL server. */
 export type DatabaseLocation =
   | { readonly provider: 'sqlite'; readonly file: string }
   | { readonly provider: 'postgresql'; readonly url: string };
 
-/** DATABASE_URL is of no known form. */
 class DatabaseUrlError extends HubError {}
 
 /**
- * Reads a DATABASE_URL: `file:./data/hub.db`, `file:/abs/hub.db`, `postgres://…` or `postgresql://…`. Relative files
- * count from `folder`.
+ * Parses a `file:`, `postgres://` or `postgresql://` URL. Relative paths are resolved against `folder`.
+ *
+ * @throws {DatabaseUrlError} `DATABASE_URL_INVALID` for any other URL.
  */
 export function parseDatabaseUrl(url: string, folder = process.cwd()): DatabaseLocation {
   if (/^postgres(ql)?:\/\//.test(url)) return { provider: 'postgresql', url };

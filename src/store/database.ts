@@ -1,6 +1,6 @@
 import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
 
-/** A Prisma client or the client of an interactive transaction: what single queries need. */
+/** The query interface shared by the Prisma client and its interactive transactions. */
 export type Database = Pick<
   PrismaClient,
   | 'cluster'
@@ -11,8 +11,8 @@ export type Database = Pick<
   | 'replicationRun'
   | 'replicationStep'
   | 'replicationPolicy'
-  | 'planVerdict'
-  | 'givenTags'
+  | 'placementDecision'
+  | 'appliedTags'
   | 'lease'
   | 'server'
   | 'idempotentResult'
@@ -21,12 +21,12 @@ export type Database = Pick<
   | 'familyVersion'
   | 'familyChannel'
   | 'channelMove'
-  | 'leavingOriginal'
+  | 'pendingOriginalRemoval'
   | 'versionClone'
   | 'classMachine'
   | 'hubEvent'
   | 'linkState'
-  | 'looseGuest'
+  | 'leftoverGuest'
   | 'webhook'
   | 'webhookDelivery'
   | 'apiToken'

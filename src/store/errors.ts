@@ -4,27 +4,26 @@ import { describeError, HubError } from '../lib/hub-error.ts';
 import { parseUnambiguousUrl } from '../lib/url-redaction.ts';
 import { parseDatabaseUrl } from './database-url.ts';
 
-/** What cannot be done with a database. */
+/** Completes the message "The database cannot be …". */
 export type DatabaseAction = 'opened' | 'used';
 
-/** The database cannot be opened or used; the message says which, why, and what to do. */
+/** A database failure. The message names the database, the cause and the remedy. */
 export class DatabaseError extends HubError {}
 
-/** The `code` of an error of the system, of SQLite or of PostgreSQL; empty where it has none. */
+/** Returns the `code` of a system, SQLite or PostgreSQL error, or an empty string. */
 export function readErrorCode(error: unknown): string {
   return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : '';
 }
 
-/** Whether a row was refused because another one has its key. */
 export function isUniqueViolation(error: unknown): boolean {
   return error instanceof Error && 'code' in error && error.code === 'P2002';
 }
 
-/** Says why a SQLite file cannot be opened (or used), and what to do about it. Errors that say so themselves stay as they are. */
-export function explainSqliteError(file: string, error: unknown, deed: DatabaseAction = 'opened'): HubError {
+/** Wraps a SQLite error with its cause and remedy. A `HubError` is returned unchanged. */
+export function explainSqliteError(file: string, error: unknown, action: DatabaseAction = 'opened'): HubError {
   if (error instanceof HubError) return error;
   const { code, reason, advice } = diagnoseSqlite(file, error);
-  return new DatabaseError(code, `The database ${file} cannot be ${deed}: ${reason}.\n${advice}`, {
+  return new DatabaseError(code, `The database ${file} cannot be ${action}: ${reason}.\n${advice}`, {
     cause: error,
   });
 }
@@ -36,25 +35,25 @@ interface Diagnosis {
 }
 
 const chooseFileAdvice =
-  'Give DATABASE_URL or --database the path of a file that may be written: file:./data/template-hub.db';
-const restoreAdvice = 'Restore a backup, or name another file with DATABASE_URL or --database.';
+  'Set DATABASE_URL or --database to a writable file, for example file:./data/template-hub.db';
+const restoreAdvice = 'Restore a backup, or choose another file with DATABASE_URL or --database.';
 
 function diagnoseSqlite(file: string, error: unknown): Diagnosis {
-  const cannot = (reason: string): Diagnosis => ({ code: 'DATABASE_PATH', reason, advice: chooseFileAdvice });
+  const pathProblem = (reason: string): Diagnosis => ({ code: 'DATABASE_PATH', reason, advice: chooseFileAdvice });
   const code = readErrorCode(error);
-  if (isFolder(file)) return cannot('it is a folder');
-  if (code === 'EEXIST' || code === 'ENOTDIR') return cannot('a part of its path is no folder');
-  if (code === 'SQLITE_NOTADB') return cannot('it is a file of another kind');
-  if (/^(EACCES|EPERM|SQLITE_PERM)$/.test(code)) return cannot('this user may not write there');
-  if (code === 'EROFS') return cannot('its file system can only be read');
-  if (/^SQLITE_(CANTOPEN|READONLY)/.test(code)) return cannot('it, or its folder, cannot be written');
+  if (isFolder(file)) return pathProblem('the path is a directory');
+  if (code === 'EEXIST' || code === 'ENOTDIR') return pathProblem('a component of the path is not a directory');
+  if (code === 'SQLITE_NOTADB') return pathProblem('the file is not a SQLite database');
+  if (/^(EACCES|EPERM|SQLITE_PERM)$/.test(code)) return pathProblem('permission denied');
+  if (code === 'EROFS') return pathProblem('the file system is read-only');
+  if (/^SQLITE_(CANTOPEN|READONLY)/.test(code)) return pathProblem('the file or its directory is not writable');
   if (/^(ENOSPC|SQLITE_FULL)$/.test(code))
-    return { code: 'DATABASE_FULL', reason: 'no space is left', advice: 'Make room on its file system.' };
+    return { code: 'DATABASE_FULL', reason: 'the disk is full', advice: 'Free some disk space.' };
   if (/^SQLITE_(BUSY|LOCKED)/.test(code))
     return {
       code: 'DATABASE_BUSY',
-      reason: 'another program keeps it locked',
-      advice: 'End that program, or wait until it has finished.',
+      reason: 'it is locked by another process',
+      advice: 'Stop that process or wait for it to finish.',
     };
   if (/^SQLITE_(CORRUPT|IOERR)/.test(code))
     return {
@@ -64,11 +63,11 @@ function diagnoseSqlite(file: string, error: unknown): Diagnosis {
     };
   if (code === 'SQLITE_ERROR')
     return {
-      code: 'DATABASE_FOREIGN',
+      code: 'DATABASE_UNRECOGNIZED',
       reason: `it belongs to another program (${describeError(error)})`,
-      advice: 'Name another file. Of the Python system: hub import <file> takes it over.',
+      advice: 'Choose another file. To migrate a database from the legacy Python application, run: hub import <file>',
     };
-  return cannot(describeError(error));
+  return pathProblem(describeError(error));
 }
 
 function isFolder(path: string): boolean {
@@ -78,7 +77,7 @@ function isFolder(path: string): boolean {
 /** SQLite error codes for a database that stays unwritable until an operator repairs it. */
 export const unwritableSqliteCodes = /^SQLITE_(FULL|READONLY|IOERR|CANTOPEN|CORRUPT|NOTADB|PERM)/;
 
-/** What Prisma says of an error of the database itself. */
+/** The shape in which Prisma wraps driver errors. */
 const driverErrorSchema = z.object({
   meta: z.object({
     driverAdapterError: z.object({
@@ -91,26 +90,28 @@ const driverErrorSchema = z.object({
   }),
 });
 
-/** Whether a code of SQLite is the weather's, not the program's: no space, no right, no lock, a broken disk. */
+/**
+ * Checks whether a SQLite code indicates an environment problem (space, permissions, locks, I/O) rather than
+ * a bug.
+ */
 const isOperationalSqliteError = (code: string) =>
   unwritableSqliteCodes.test(code) || code.startsWith('SQLITE_BUSY');
 
-/** Kinds of Prisma's for a PostgreSQL that does not answer, as codes of the network. */
+/** Maps Prisma's connection error kinds to system error codes. */
 const networkCodesByKind = new Map([
   ['DatabaseNotReachable', 'ECONNREFUSED'],
   ['ConnectionClosed', 'ECONNRESET'],
   ['SocketTimeout', 'ETIMEDOUT'],
 ]);
 
-/** Where the database is. */
 interface DatabaseAddress {
   /** A DATABASE_URL. */
   readonly url: string;
-  /** Folder that a relative file counts from. */
+  /** Base directory for a relative SQLite path. */
   readonly folder?: string;
 }
 
-/** Says why an open database cannot be used, and what to do; undefined where the error is another one. */
+/** Explains a connection or storage failure of an open database. Returns undefined for other errors. */
 export function explainStoreError({ url, folder }: DatabaseAddress, error: unknown): HubError | undefined {
   const parsed = driverErrorSchema.safeParse(error);
   if (!parsed.success) return undefined;
@@ -125,92 +126,95 @@ export function explainStoreError({ url, folder }: DatabaseAddress, error: unkno
   return code === undefined ? undefined : explainPostgresqlError(url, withCode(code), 'used');
 }
 
-/** Says why a database of PostgreSQL cannot be opened (or used), and what to do about it; the password is never shown. */
+/** Wraps a PostgreSQL error with its cause and remedy. The message never contains the password. */
 export function explainPostgresqlError(
   url: string,
   error: unknown,
-  deed: DatabaseAction = 'opened',
+  action: DatabaseAction = 'opened',
 ): HubError {
   if (error instanceof HubError) return error;
   const { code, reason, advice } = diagnosePostgresql(unwrapAggregateError(error));
-  const message = `The database ${describeDatabase(url)} cannot be ${deed}: ${reason}.\n${advice}`;
+  const message = `The database ${describeDatabase(url)} cannot be ${action}: ${reason}.\n${advice}`;
   return new DatabaseError(code, message, { cause: error });
 }
 
-const correctUrlAdvice = 'Correct DATABASE_URL: postgresql://user:password@host:5432/database';
+const correctUrlAdvice = 'Check DATABASE_URL. Expected format: postgresql://user:password@host:5432/database';
 
-/** SQLSTATEs and codes of the network, by what they mean here. */
-const postgresqlDiagnoses: readonly (readonly [RegExp, Diagnosis | ((words: string) => Diagnosis)])[] = [
+/** Diagnoses by SQLSTATE or system error code. */
+const postgresqlDiagnoses: readonly (readonly [RegExp, Diagnosis | ((detail: string) => Diagnosis)])[] = [
   [
     /^(ECONNREFUSED|ETIMEDOUT|ECONNRESET|EHOSTUNREACH|ENETUNREACH|57P03)$/,
-    (words) => ({
+    (detail) => ({
       code: 'DATABASE_UNREACHABLE',
-      reason: `PostgreSQL does not answer there (${words})`,
-      advice: 'Start it, or correct DATABASE_URL.',
+      reason: `PostgreSQL is unreachable (${detail})`,
+      advice: 'Start PostgreSQL or check DATABASE_URL.',
     }),
   ],
   [
     /^(ENOTFOUND|EAI_AGAIN)$/,
-    { code: 'DATABASE_UNREACHABLE', reason: 'the host has no address', advice: correctUrlAdvice },
+    { code: 'DATABASE_UNREACHABLE', reason: 'the host name cannot be resolved', advice: correctUrlAdvice },
   ],
   [
     /^28/,
-    { code: 'DATABASE_LOGIN', reason: 'it refuses the user or the password', advice: correctUrlAdvice },
+    { code: 'DATABASE_LOGIN', reason: 'the user name or password was rejected', advice: correctUrlAdvice },
   ],
   [
     /^3D000$/,
     {
       code: 'DATABASE_MISSING',
-      reason: 'the server has no database of this name',
-      advice: 'Make it with createdb, or correct DATABASE_URL.',
+      reason: 'it does not exist on the server',
+      advice: 'Create it with createdb, or check DATABASE_URL.',
     },
   ],
   [
     /^42501$/,
-    (words) => ({
-      code: 'DATABASE_RIGHTS',
-      reason: words,
+    (detail) => ({
+      code: 'DATABASE_PERMISSION_DENIED',
+      reason: detail,
       advice: 'Make the user the owner of the database: ALTER DATABASE … OWNER TO …',
     }),
   ],
   [
     /^08P01$/,
-    (words) =>
-      words.includes('startup parameter')
+    (detail) =>
+      detail.includes('startup parameter')
         ? {
             code: 'DATABASE_POOLER',
-            reason: `a pgbouncer stands before it and refuses a setting (${words})`,
+            reason: `PgBouncer rejected a connection setting (${detail})`,
             advice:
-              'Add pgbouncer=true to the parameters of DATABASE_URL, and take settings such as statement_timeout out of them.',
+              'Add the parameter pgbouncer=true to DATABASE_URL, and remove settings such as statement_timeout.',
           }
-        : rejectedDiagnosis(words),
+        : rejectedDiagnosis(detail),
   ],
 ];
 
-function rejectedDiagnosis(words: string): Diagnosis {
-  return { code: 'DATABASE_REFUSED', reason: words, advice: correctUrlAdvice };
+function rejectedDiagnosis(detail: string): Diagnosis {
+  return { code: 'DATABASE_REFUSED', reason: detail, advice: correctUrlAdvice };
 }
 
 function diagnosePostgresql(error: unknown): Diagnosis {
-  const words = describeError(error);
+  const detail = describeError(error);
   const code = readErrorCode(error);
   const found = postgresqlDiagnoses.find(([pattern]) => pattern.test(code))?.[1];
-  if (found) return typeof found === 'function' ? found(words) : found;
-  if (/timeout/i.test(words))
+  if (found) return typeof found === 'function' ? found(detail) : found;
+  if (/timeout/i.test(detail))
     return {
       code: 'DATABASE_UNREACHABLE',
-      reason: 'it does not answer',
-      advice: 'Start it, or correct DATABASE_URL.',
+      reason: 'the connection timed out',
+      advice: 'Start PostgreSQL or check DATABASE_URL.',
     };
-  return rejectedDiagnosis(words);
+  return rejectedDiagnosis(detail);
 }
 
-/** Of a host with several addresses the reason of the first one: the error that gathers them says nothing. */
+/**
+ * Returns the first inner error. Connecting to a host with several addresses fails with an `AggregateError`
+ * that has no message.
+ */
 function unwrapAggregateError(error: unknown): unknown {
   return error instanceof AggregateError && error.errors.length > 0 ? error.errors[0] : error;
 }
 
 function describeDatabase(url: string): string {
   const address = parseUnambiguousUrl(url);
-  return address ? `${address.pathname.slice(1)} at ${address.host}` : 'of DATABASE_URL';
+  return address ? `${address.pathname.slice(1)} at ${address.host}` : 'at DATABASE_URL';
 }

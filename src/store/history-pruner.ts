@@ -101,7 +101,7 @@ async function findPrunableRuns(database: Database, clusterId: string, cutoff: D
       status: 'FINISHED',
       finishedAt: { lt: cutoff },
       // A class derives its state and the ownership of its guests from its runs.
-      OR: [{ classId: null }, { class: { state: 'DELETED', looseGuests: { none: {} } } }],
+      OR: [{ classId: null }, { class: { state: 'DELETED', leftoverGuests: { none: {} } } }],
     },
     select: { id: true },
     orderBy: { id: 'asc' },
@@ -133,7 +133,7 @@ async function readRecordedGuests(database: Database, clusterIds: string[]): Pro
   const guests = await Promise.all([
     database.template.findMany(query),
     database.classMachine.findMany(query),
-    database.looseGuest.findMany(query),
+    database.leftoverGuest.findMany(query),
   ]);
   return new Set(
     guests.flat().flatMap(({ clusterId, vmid }) => (vmid === null ? [] : guestKey(clusterId, vmid))),

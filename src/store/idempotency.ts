@@ -2,20 +2,17 @@ import { createHash } from 'node:crypto';
 import { HubError } from '../lib/hub-error.ts';
 import type { Database } from './database.ts';
 
-/** Characters of the longest key. */
 const maxKeyLength = 200;
 
-/** How long a key is remembered, milliseconds: nobody repeats a request later. */
 const retentionMs = 30 * 24 * 60 * 60 * 1000;
 
-/** A key that is not taken. */
+/** The idempotency key is empty or too long. */
 export class IdempotencyKeyError extends HubError {
   constructor() {
     super('INVALID_INPUT', `An idempotency key must have 1 to ${maxKeyLength} characters.`);
   }
 }
 
-/** What is asked for, and what it was asked under. */
 export interface IdempotentRequest {
   readonly key: string;
   readonly mutation: string;
@@ -24,7 +21,7 @@ export interface IdempotentRequest {
   readonly now: number;
 }
 
-/** What a key gave before: its result, or that it was used for something else. */
+/** The stored result, or a conflict if the key was used with different input. */
 export type IdempotencyLookup = { readonly result: string } | { readonly conflict: true };
 
 /** Returns whether a key has a permitted length. */
@@ -32,12 +29,12 @@ export function isValidIdempotencyKey(key: string): boolean {
   return key.length > 0 && key.length <= maxKeyLength;
 }
 
-/** @throws {IdempotencyKeyError} */
+/** @throws {IdempotencyKeyError} `INVALID_INPUT` if the key is empty or too long. */
 export function validateIdempotencyKey(key: string): void {
   if (!isValidIdempotencyKey(key)) throw new IdempotencyKeyError();
 }
 
-/** What the key gave before; undefined when it is new. */
+/** Looks up an idempotency key. Returns undefined if it has not been used. */
 export async function findIdempotentResult(
   database: Pick<Database, 'idempotentResult'>,
   { key, input }: IdempotentRequest,
@@ -47,7 +44,7 @@ export async function findIdempotentResult(
   return first.inputHash === hash(input) ? { result: first.result } : { conflict: true };
 }
 
-/** Remembers what a key gave, and forgets what was remembered long enough. */
+/** Stores the result for an idempotency key and deletes expired results. */
 export async function saveIdempotentResult(
   database: Pick<Database, 'idempotentResult'>,
   { key, mutation, input, now }: IdempotentRequest,

@@ -6,24 +6,24 @@ import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
 import { HubError } from '../lib/hub-error.ts';
 import type { DatabaseLocation } from './database-url.ts';
 
-/** One migration as it lies in `prisma/<provider>/migrations/<name>/migration.sql`. */
+/** A migration from `prisma/<provider>/migrations/<name>/migration.sql`. */
 export interface Migration {
   readonly name: string;
   readonly sql: string;
-  /** SHA-256 of the file, hex, as Prisma records it. */
+  /** Hex-encoded SHA-256 hash of the file, as recorded by Prisma. */
   readonly checksum: string;
 }
 
-/** A row of `_prisma_migrations`, Prisma's own book of what was applied. */
+/** A row of the `_prisma_migrations` table. */
 export interface AppliedMigration {
   readonly name: string;
   readonly checksum: string;
 }
 
-/** The database does not fit this version of Template Hub. */
+/** The database schema is incompatible with this version of Template Hub. */
 class MigrationError extends HubError {}
 
-/** Layout of Prisma's book, so that `prisma migrate` understands a database that this runner made. */
+/** Matches Prisma's table layout, so that `prisma migrate` works on databases created here. */
 export const createMigrationsTableSql = `CREATE TABLE IF NOT EXISTS "_prisma_migrations" (
   "id" TEXT PRIMARY KEY NOT NULL,
   "checksum" TEXT NOT NULL,
@@ -35,12 +35,12 @@ export const createMigrationsTableSql = `CREATE TABLE IF NOT EXISTS "_prisma_mig
   "applied_steps_count" INTEGER NOT NULL DEFAULT 0
 )`;
 
-/** The migrations that this version has for a provider. */
+/** Reads the migrations shipped with this version. */
 export function readBundledMigrations(provider: 'sqlite' | 'postgresql'): Migration[] {
   return readMigrations(join(import.meta.dirname, '..', '..', 'prisma', provider, 'migrations'));
 }
 
-/** Reads the migrations of a folder in the order of their names. */
+/** Reads the migrations in a directory, sorted by name. */
 export function readMigrations(folder: string): Migration[] {
   return readdirSync(folder, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
@@ -53,28 +53,28 @@ export function readMigrations(folder: string): Migration[] {
 }
 
 /**
- * What is still to be applied.
+ * Returns the migrations that have not been applied.
  *
- * @throws {MigrationError} MIGRATION_UNKNOWN when the database was made by a newer version,
- *   MIGRATION_CHANGED when an applied migration is not the one that this version has.
+ * @throws {MigrationError} `MIGRATION_UNKNOWN` if a newer version migrated the database, or
+ * `MIGRATION_CHANGED` if a checksum differs.
  */
 export function selectPendingMigrations(
   migrations: readonly Migration[],
   applied: readonly AppliedMigration[],
 ): Migration[] {
-  const known = new Map(migrations.map((migration) => [migration.name, migration]));
+  const byName = new Map(migrations.map((migration) => [migration.name, migration]));
   for (const { name, checksum } of applied) {
-    const migration = known.get(name);
+    const migration = byName.get(name);
     if (!migration) {
       throw new MigrationError(
         'MIGRATION_UNKNOWN',
-        `the database has the migration ${name}, which this version does not know: run the newer version, or restore a backup`,
+        `The database contains the unknown migration ${name}. Run a newer version of Template Hub, or restore a backup.`,
       );
     }
     if (migration.checksum !== checksum) {
       throw new MigrationError(
         'MIGRATION_CHANGED',
-        `the migration ${name} was applied in another form: this database belongs to another build`,
+        `The checksum of applied migration ${name} does not match this build. Run the build that migrated the database, or restore a backup.`,
       );
     }
   }
@@ -82,9 +82,9 @@ export function selectPendingMigrations(
   return migrations.filter((migration) => !done.has(migration.name));
 }
 
-/** How an open database has come to differ from this version since it was opened. */
+/** A schema mismatch that arose after the database was opened. */
 export interface MigrationMismatch {
-  /** `newer`: a newer version has migrated it. `wrong`: it was replaced by one that this version cannot work with. */
+  /** `newer` if a newer version migrated the database; `wrong` if an incompatible database replaced it. */
   readonly kind: 'newer' | 'wrong';
   readonly reason: string;
 }
@@ -96,7 +96,10 @@ export const selectAppliedMigrationsSql =
 /** Validates the rows of `selectAppliedMigrationsSql`. */
 export const appliedMigrationsSchema = z.array(z.object({ name: z.string(), checksum: z.string() }));
 
-/** Makes a look into the database's book of migrations; undefined when all are applied, and no others. */
+/**
+ * Returns a check that resolves to undefined if exactly the bundled migrations are applied, and to the
+ * mismatch otherwise.
+ */
 export function createMigrationCheck({
   prisma,
   provider,
@@ -111,7 +114,6 @@ export function createMigrationCheck({
   };
 }
 
-/** Compares what is applied with what this version has. Pure. */
 function compareMigrations(
   migrations: readonly Migration[],
   applied: readonly AppliedMigration[],
@@ -119,7 +121,7 @@ function compareMigrations(
   try {
     const [first] = selectPendingMigrations(migrations, applied);
     if (first === undefined) return undefined;
-    return { kind: 'wrong', reason: `the migration ${first.name} is not applied: start this server anew` };
+    return { kind: 'wrong', reason: `Migration ${first.name} is not applied. Restart the server.` };
   } catch (error) {
     if (!(error instanceof MigrationError)) throw error;
     return { kind: error.code === 'MIGRATION_UNKNOWN' ? 'newer' : 'wrong', reason: error.message };

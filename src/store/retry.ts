@@ -2,54 +2,52 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
 import { describeError } from '../lib/hub-error.ts';
 
-/** So often a transaction is tried when others write the same rows first. */
 const maxTransactionAttempts = 5;
-/** After a connection broke, milliseconds. */
 const reconnectDelayMs = 50;
 
 /**
- * What the driver says where a transaction lost against another one: a deadlock, an order that PostgreSQL cannot keep, or a
- * unique row that the other wrote in between.
+ * Driver errors caused by a concurrent transaction: deadlocks, serialization failures and unique violations.
  */
 const conflictCauseSchema = z.object({
   kind: z.enum(['TransactionWriteConflict', 'UniqueConstraintViolation']),
 });
 
-/** Prisma wraps it where a statement failed, raw ones under another code; where the commit did, it comes as it is. */
+/** Prisma wraps the driver error if a statement fails, but not if the commit fails. */
 const conflictErrorSchema = z.union([
   z.object({ meta: z.object({ driverAdapterError: z.object({ cause: conflictCauseSchema }) }) }),
   z.object({ cause: conflictCauseSchema }),
 ]);
 
-/** A try of a transaction; it calls `onWorked` when nothing is left to be done but to commit it. */
-type TransactionAttempt<Result> = (onWorked: () => void) => Promise<Result>;
+/** Runs a transaction once, calling `beforeCommit` when only the commit remains. */
+type TransactionAttempt<Result> = (beforeCommit: () => void) => Promise<Result>;
 
 /**
- * Does a transaction again that was rolled back: for a conflict (then it reads what the other one wrote), or because its
- * connection broke under a statement. Where that broke while it was committed, it may have been, and is not repeated; nor where
- * it broke between two statements: PostgreSQL ends what stands still, and much may have changed since.
+ * Retries a transaction after a conflict, or after losing the connection during a statement.
+ *
+ * A connection lost during the commit is not retried, because the commit may have succeeded. Neither is one
+ * lost between statements: PostgreSQL terminates stalled transactions, whose inputs may be stale by then.
  */
 export async function retryTransaction<Result>(transact: TransactionAttempt<Result>): Promise<Result> {
   for (let attempt = 1; ; attempt += 1) {
-    let isWorked = false;
+    let isCommitting = false;
     try {
       return await transact(() => {
-        isWorked = true;
+        isCommitting = true;
       });
     } catch (error) {
-      const isCut = !isWorked && isBrokenConnection(error);
-      if (attempt === maxTransactionAttempts || !(isCut || conflictErrorSchema.safeParse(error).success))
+      const isDisconnected = !isCommitting && isBrokenConnection(error);
+      if (attempt === maxTransactionAttempts || !(isDisconnected || conflictErrorSchema.safeParse(error).success))
         throw error;
-      // The pool may hold several connections that were broken at once.
-      if (isCut) await delay(reconnectDelayMs);
+      // Other pooled connections may have broken at the same time.
+      if (isDisconnected) await delay(reconnectDelayMs);
     }
   }
 }
 
-/** Tries of one read, and milliseconds between two: the pool may hold several connections that were broken at once. */
+/** Several attempts are needed because multiple pooled connections can break at once. */
 const [maxReadAttempts, readRetryDelayMs] = [4, 50];
 
-/** Reads once more where the connection broke. What writes is not repeated here: it may have been done. */
+/** Retries a read after a lost connection. Do not use it for writes, which may already have been applied. */
 export async function retryRead<Result>(read: () => Promise<Result>): Promise<Result> {
   for (let attempt = 1; ; attempt += 1) {
     try {
@@ -63,7 +61,6 @@ export async function retryRead<Result>(read: () => Promise<Result>): Promise<Re
 
 const brokenConnectionPattern = /57P01|connection terminated|closed the connection|ECONNRESET/i;
 
-/** Whether a statement failed because its connection broke. */
 function isBrokenConnection(error: unknown): boolean {
   return brokenConnectionPattern.test(describeError(error));
 }

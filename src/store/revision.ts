@@ -1,29 +1,29 @@
 import { buildUpdateCondition } from './change-feed.ts';
 
 /**
- * How often each table was written, as of one moment. Equal numbers mean that the table's rows are the same; as long as
- * nothing at all was written it is the same object.
+ * A snapshot of write counters. An equal counter means an unchanged table. The same object is reused until
+ * any table changes.
  */
 export interface TableVersions {
-  /** By the table's name in the database. */
+  /** Returns the counter for a SQL table name. */
   get(table: string): number | undefined;
 }
 
-/** Tells whether the database has changed, and what of it. */
+/** Detects which tables have changed. */
 export interface Revision {
-  /** What is written and committed by now, by this process or by another. */
+  /** Returns versions that reflect the committed writes of all processes. */
   current(): TableVersions;
-  /** To be called after a write of this process where the database cannot be asked at once. */
+  /** Signals a local write, for backends that detect writes asynchronously. */
   bump(): void;
   close(): Promise<void>;
 }
 
-/** Whether nothing was written to the tables between two moments. */
+/** Checks that none of the tables changed between two snapshots. */
 export function isUnchanged(tables: readonly string[], before: TableVersions, now: TableVersions): boolean {
   return before === now || tables.every((table) => before.get(table) === now.get(table));
 }
 
-/** Columns that change all the time while copies are made, by Prisma's names and by their own. */
+/** Columns that change constantly during a copy, mapped from Prisma names to SQL names. */
 const progressColumns: ReadonlyMap<string, string> = new Map([
   ['bytesDone', 'bytes_done'],
   ['bytesPerSecond', 'bytes_per_second'],
@@ -31,37 +31,39 @@ const progressColumns: ReadonlyMap<string, string> = new Map([
   ['updatedAt', 'updated_at'],
 ]);
 
-/** Tables with such columns, by Prisma's names and by their own. */
+/** Tables with progress columns, mapped from Prisma names to SQL names. */
 const progressTables: ReadonlyMap<string, string> = new Map([
   ['ReplicationRun', 'replication_runs'],
   ['ReplicationStep', 'replication_steps'],
 ]);
 
-/** What stands behind the name of a table, or of its model, where only writes count that changed more than progress. */
 const nonProgressSuffix = '/still';
 
-/** The name under which a table's writes are counted that changed more than progress. */
+/** Returns the key of the table's write counter that ignores progress updates. */
 export function nonProgressKey<Name extends string>(name: Name): `${Name}${typeof nonProgressSuffix}` {
   return `${name}${nonProgressSuffix}`;
 }
 
-/** A table's model, and whether only writes count that changed more than progress. */
-export function parseVersionKey(name: string): { model: string; isStill: boolean } {
-  const isStill = name.endsWith(nonProgressSuffix);
-  return { model: isStill ? name.slice(0, -nonProgressSuffix.length) : name, isStill };
+/** Splits a version key into its model name and whether it ignores progress updates. */
+export function parseVersionKey(name: string): { model: string; ignoresProgress: boolean } {
+  const ignoresProgress = name.endsWith(nonProgressSuffix);
+  return { model: ignoresProgress ? name.slice(0, -nonProgressSuffix.length) : name, ignoresProgress };
 }
 
-/** Whether a table, by Prisma's name, is written all the time while copies are made. */
+/** Checks whether a Prisma model receives frequent progress updates. */
 export function isProgressModel(model: string): boolean {
   return progressTables.has(model);
 }
 
-/** Whether one of these columns, by Prisma's names, changes all the time while copies are made. */
+/** Checks whether any of the Prisma fields receives frequent progress updates. */
 export function includesProgressColumn(columns: readonly string[]): boolean {
   return columns.some((column) => progressColumns.has(column));
 }
 
-/** Each such table with the condition under which an update of it changed more than progress; undefined where it is not there. */
+/**
+ * Builds a trigger condition for each progress table that matches updates to other columns. The condition is
+ * undefined if the table does not exist.
+ */
 export function buildNonProgressConditions(
   columnsOf: (table: string) => readonly string[],
 ): { table: string; condition: string | undefined }[] {

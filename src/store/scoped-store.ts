@@ -4,7 +4,6 @@ import { getTableScope, type TableScope, type AccessScope } from './sql/access-s
 import type { Relation, Tables } from './sql/tables.ts';
 import type { Store } from './store.ts';
 
-/** Operations of Prisma that read, and the ways in which they are told which rows. */
 const readOperations: ReadonlySet<string> = new Set([
   'aggregate',
   'count',
@@ -16,42 +15,43 @@ const readOperations: ReadonlySet<string> = new Set([
   'groupBy',
 ]);
 
-/** A store for somebody, to be read: statements that are written for it, and Prisma's, find what there is for them. */
+/**
+ * Creates a read-only store whose Prisma queries and generated SQL return only rows within the access scope.
+ */
 export function createScopedStore(store: Store, scope: AccessScope): Store {
   const { prisma, queries, tables } = store;
-  const cutting = { tables, scope };
+  const context = { tables, scope };
   return {
     ...store,
     scope,
-    prisma: createScopedClient(prisma, cutting),
-    queries: queries && { ...queries, prisma: createScopedClient(queries.prisma, cutting) },
+    prisma: createScopedClient(prisma, context),
+    queries: queries && { ...queries, prisma: createScopedClient(queries.prisma, context) },
   };
 }
 
-function createScopedClient(prisma: PrismaClient, cutting: ScopeContext): PrismaClient {
-  const cut = prisma.$extends({
+function createScopedClient(prisma: PrismaClient, context: ScopeContext): PrismaClient {
+  const scoped = prisma.$extends({
     query: {
       $allModels: {
         $allOperations: async ({ model, operation, args, query }) => {
           if (!readOperations.has(operation))
-            throw new TypeError(`a cut store is only read, not asked for ${operation}`);
-          const narrowed = applyRowFilter(args, getRowFilter(model, cutting));
-          // Who sees every cluster sees all that a relation leads to.
-          if (cutting.scope.clusters === null) return query(narrowed);
+            throw new TypeError(`Cannot run ${operation} on a read-only scoped store`);
+          const narrowed = applyRowFilter(args, getRowFilter(model, context));
+          // A caller with access to all clusters may read every related row.
+          if (context.scope.clusters === null) return query(narrowed);
           return hideInaccessibleRelations(
-            await query(scopeRelations(narrowed, model, cutting)),
+            await query(scopeRelations(narrowed, model, context)),
             model,
-            cutting,
+            context,
           );
         },
       },
     },
   });
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- An extended client lacks only `$on`, which is unused.
-  return cut as unknown as PrismaClient;
+  return scoped as unknown as PrismaClient;
 }
 
-/** What Prisma is told of one operation, or of a relation in it. */
 const selectionSchema = z.looseObject({
   select: z.record(z.string(), z.unknown()).nullish(),
   include: z.record(z.string(), z.unknown()).nullish(),
@@ -59,7 +59,6 @@ const selectionSchema = z.looseObject({
 type SelectionArgs = z.output<typeof selectionSchema>;
 const rowSchema = z.record(z.string(), z.unknown());
 
-/** What is cut, and for whom. */
 export interface ScopeContext {
   readonly tables: Tables;
   readonly scope: AccessScope;
@@ -70,54 +69,57 @@ function getRowFilter(model: string, { tables, scope }: ScopeContext): RowFilter
   const table = tables.get(model);
   const [column] = table?.columns.keys() ?? [];
   if (!table || column === undefined) throw new TypeError(`Unknown model ${model}`);
-  const cut = getTableScope(table, scope);
+  const filter = getTableScope(table, scope);
   // An empty `in` on any column matches nothing. An empty `OR` is unsafe: Prisma ignores it inside `AND`.
-  return cut === 'none' ? { column, values: [] } : cut;
+  return filter === 'none' ? { column, values: [] } : filter;
 }
 
-/** Narrows the relations that an operation reads as well: lists by what Prisma is told, of others the key is read. */
-function scopeRelations<Args extends object>(args: Args, model: string, cutting: ScopeContext): Args {
+/**
+ * Applies the scope to nested selections. Filters list relations, and selects the scope column of to-one
+ * relations.
+ */
+function scopeRelations<Args extends object>(args: Args, model: string, context: ScopeContext): Args {
   const { select, include } = selectionSchema.parse(args);
-  const relations = cutting.tables.get(model)?.relations;
-  const cutAll = (wanted: Readonly<Record<string, unknown>>) =>
+  const relations = context.tables.get(model)?.relations;
+  const scopeAll = (selection: Readonly<Record<string, unknown>>) =>
     Object.fromEntries(
-      Object.entries(wanted).map(([name, given]) => {
+      Object.entries(selection).map(([name, requested]) => {
         const relation = relations?.get(name);
-        if (!given) return [name, given];
-        if (name === '_count') return [name, scopeRelations(selectionSchema.parse(given), model, cutting)];
-        return [name, relation ? scopeRelation(relation, given, cutting) : given];
+        if (!requested) return [name, requested];
+        if (name === '_count') return [name, scopeRelations(selectionSchema.parse(requested), model, context)];
+        return [name, relation ? scopeRelation(relation, requested, context) : requested];
       }),
     );
-  return { ...args, ...(select && { select: cutAll(select) }), ...(include && { include: cutAll(include) }) };
+  return { ...args, ...(select && { select: scopeAll(select) }), ...(include && { include: scopeAll(include) }) };
 }
 
-function scopeRelation({ model, isList }: Relation, given: unknown, cutting: ScopeContext): SelectionArgs {
-  const inner = scopeRelations(given === true ? {} : selectionSchema.parse(given), model, cutting);
-  const cut = getRowFilter(model, cutting);
-  if (isList) return applyRowFilter(inner, cut);
-  // Prisma narrows no relation to one row: whether it is there is seen by its column.
-  if (cut === 'all' || !inner.select) return inner;
-  return { ...inner, select: { ...inner.select, [cut.column]: true } };
+function scopeRelation({ model, isList }: Relation, requested: unknown, context: ScopeContext): SelectionArgs {
+  const inner = scopeRelations(requested === true ? {} : selectionSchema.parse(requested), model, context);
+  const filter = getRowFilter(model, context);
+  if (isList) return applyRowFilter(inner, filter);
+  // Prisma cannot filter to-one relations, so select the column that `hideInaccessibleRelations` checks.
+  if (filter === 'all' || !inner.select) return inner;
+  return { ...inner, select: { ...inner.select, [filter.column]: true } };
 }
 
-/** What was found, without the rows that relations to one row lead to though they are not there for the caller. */
-function hideInaccessibleRelations(found: unknown, model: string, cutting: ScopeContext): unknown {
-  if (Array.isArray(found)) return found.map((one) => hideInaccessibleRelations(one, model, cutting));
-  const relations = cutting.tables.get(model)?.relations;
+/** Replaces to-one relations outside the access scope with null. */
+function hideInaccessibleRelations(found: unknown, model: string, context: ScopeContext): unknown {
+  if (Array.isArray(found)) return found.map((row) => hideInaccessibleRelations(row, model, context));
+  const relations = context.tables.get(model)?.relations;
   if (typeof found !== 'object' || found === null || !relations) return found;
-  const shown = Object.entries(found).map(([name, value]: [string, unknown]) => {
+  const visible = Object.entries(found).map(([name, value]: [string, unknown]) => {
     const relation = relations.get(name);
     if (!relation || value === null) return [name, value];
-    const isThere =
-      relation.isList || matchesFilter(rowSchema.parse(value), getRowFilter(relation.model, cutting));
-    return [name, isThere ? hideInaccessibleRelations(value, relation.model, cutting) : null];
+    const isVisible =
+      relation.isList || matchesFilter(rowSchema.parse(value), getRowFilter(relation.model, context));
+    return [name, isVisible ? hideInaccessibleRelations(value, relation.model, context) : null];
   });
-  return Object.fromEntries(shown);
+  return Object.fromEntries(visible);
 }
 
-function matchesFilter(one: Readonly<Record<string, unknown>>, cut: RowFilter): boolean {
-  if (cut === 'all') return true;
-  return cut.values.some((value) => value === one[cut.column]);
+function matchesFilter(row: Readonly<Record<string, unknown>>, filter: RowFilter): boolean {
+  if (filter === 'all') return true;
+  return filter.values.some((value) => value === row[filter.column]);
 }
 
 const whereSchema = z.looseObject({ AND: z.unknown().optional() });
@@ -126,10 +128,10 @@ const whereSchema = z.looseObject({ AND: z.unknown().optional() });
 export type RowFilter = Exclude<TableScope, 'none'>;
 
 /** Adds a restriction to the `where` of a Prisma operation. */
-function applyRowFilter<Args extends object>(args: Args, cut: RowFilter): Args {
-  if (cut === 'all') return args;
-  const given = whereSchema.parse(Reflect.get(args, 'where') ?? {});
-  const also = { [cut.column]: { in: [...cut.values] } };
-  const before = given.AND === undefined ? [] : [given.AND].flat();
-  return { ...args, where: { ...given, AND: [...before, also] } };
+function applyRowFilter<Args extends object>(args: Args, filter: RowFilter): Args {
+  if (filter === 'all') return args;
+  const requested = whereSchema.parse(Reflect.get(args, 'where') ?? {});
+  const restriction = { [filter.column]: { in: [...filter.values] } };
+  const before = requested.AND === undefined ? [] : [requested.AND].flat();
+  return { ...args, where: { ...requested, AND: [...before, restriction] } };
 }

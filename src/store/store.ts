@@ -18,37 +18,40 @@ import type { Revision } from './revision.ts';
 import type { AccessScope } from './sql/access-scope.ts';
 import { readTables, type Tables } from './sql/tables.ts';
 
-/** The open database of Template Hub. */
+/** An open Template Hub database. */
 export interface Store {
   readonly prisma: PrismaClient;
-  /** Absent where no standby answers queries; see `preferStandby`. */
+  /** Set if a standby is configured. See `preferStandby`. */
   readonly queries?: StandbyReader;
   readonly provider: DatabaseLocation['provider'];
-  /** What statements of one's own are written with. */
+  /** Table metadata for generating SQL. */
   readonly tables: Tables;
-  /** For whom it is read; absent where there is everything. */
+  /** The caller's access scope. Unrestricted if omitted. */
   readonly scope?: AccessScope;
-  /** Names of the migrations that were applied at this start. */
+  /** Names of the migrations applied when the database was opened. */
   readonly appliedMigrations: readonly string[];
-  /** Tells whether anything was written since a moment: what cached answers are keyed by. */
+  /** Table versions, used for cache invalidation. */
   readonly revision: Pick<Revision, 'current'>;
-  /** What is written, thing by thing: what streams are told by. */
+  /** Row-level changes, used by subscriptions. */
   readonly changes: ChangeFeed;
-  /** Between the processes on a PostgreSQL; SQLite has none. */
+  /** Cross-process notifications. A no-op on SQLite. */
   readonly notifications: Notifications;
   /**
-   * One short transaction: reads and writes only, never a call to Proxmox inside. Where it conflicts with another one it is
-   * done again, so `work` changes nothing but the database.
+   * Runs a short transaction and retries it on conflict. `work` must not call Proxmox or have other side
+   * effects.
    *
-   * `work` must use only the client it is given. On SQLite, `store.prisma` waits for the open transaction, so awaiting it
-   * inside `work` blocks the store until the transaction times out.
+   * `work` must use only the client it is given. On SQLite, `store.prisma` waits for the open transaction, so
+   * awaiting it inside `work` blocks the store until the transaction times out.
    */
   transaction<T>(work: (database: Database) => Promise<T>): Promise<T>;
-  /** Whether it can be written, as far as that is known. While it could not, it is tried anew. */
+  /** Returns whether the database is writable. Performs a test write only after an earlier write failed. */
   canWrite(): Promise<boolean>;
-  /** Seals and opens the secrets in it. */
+  /** Encrypts and decrypts stored secrets. */
   readonly vault: Vault;
-  /** Overwrites what was deleted or replaced, in its file and its journal. PostgreSQL's own vacuum does so by itself. */
+  /**
+   * Erases deleted data from the SQLite file and its WAL. Does nothing on PostgreSQL, which relies on
+   * autovacuum.
+   */
   wipe(): Promise<void>;
   close(): Promise<void>;
 }
@@ -56,30 +59,34 @@ export interface Store {
 export interface OpenStoreOptions {
   /** A DATABASE_URL. */
   readonly url: string;
-  /** Folder that a relative file counts from; default: the working directory. */
+  /** Base directory for a relative SQLite path. Defaults to the working directory. */
   readonly folder?: string;
-  /** Where there is nothing to read a new database would only hide a mistake: a file that is not there is refused. */
+  /** Fails if the SQLite file is missing, instead of creating an empty database. */
   readonly mustExist?: boolean;
   /**
-   * Keys for the secrets in it, the current one first. Without any, SQLite has a file with one beside the database, made
-   * when a secret is stored first, and PostgreSQL takes no secret.
+   * Encryption keys, current key first. If omitted, SQLite uses a key file created on demand next to the
+   * database, and PostgreSQL cannot store secrets.
    */
   readonly secretKeys?: readonly string[];
-  /** Of PostgreSQL only. Nobody waits for it. */
+  /** PostgreSQL only. The standby is connected in the background. */
   readonly standby?: StandbyOptions;
-  /** Aborted: a PostgreSQL that does not answer is waited for no longer. */
+  /** Cancels the initial connection to PostgreSQL. */
   readonly signal?: AbortSignal;
   /** Receives warnings about the database's setup. */
   readonly warn?: (message: string) => void;
 }
 
-/** Milliseconds. A transaction may wait until another process gives SQLite's lock back, which is longer than it may take. */
+/**
+ * In milliseconds. `maxWait` exceeds `timeout` so that a transaction can outwait another process's SQLite
+ * lock.
+ */
 const transactionLimits = { maxWait: 30_000, timeout: 15_000 };
 
 /**
- * Opens the store at a DATABASE_URL, creating and migrating it first.
+ * Opens a database and applies pending migrations. Creates a missing SQLite file unless `mustExist` is set.
  *
- * @throws {DatabaseUrlError | DatabaseError | MigrationError} when the URL or the database does not fit.
+ * @throws {DatabaseUrlError | DatabaseError | MigrationError} if the URL is invalid, or the database is
+ * unavailable or incompatible.
  */
 export async function openStore(options: OpenStoreOptions): Promise<Store> {
   const location = parseDatabaseUrl(options.url, options.folder);
@@ -96,20 +103,20 @@ export async function openStore(options: OpenStoreOptions): Promise<Store> {
     changes,
     notifications: notifications ?? noNotifications,
     transaction: async (work) => {
-      const result = await retryTransaction((onWorked) =>
+      const result = await retryTransaction((beforeCommit) =>
         prisma.$transaction(async (database) => {
-          const worked = await work(database);
-          onWorked();
-          return worked;
+          const value = await work(database);
+          beforeCommit();
+          return value;
         }, transactionLimits),
       );
       revision.bump();
       return result;
     },
     canWrite: async () => {
-      if (!writes?.isRefused) return true;
-      writes.isRefused = !(await probeWrite(prisma));
-      return !writes.isRefused;
+      if (!writes?.hasFailed) return true;
+      writes.hasFailed = !(await probeWrite(prisma));
+      return !writes.hasFailed;
     },
     vault: createVault(selectKeySource(location, options.secretKeys)),
     wipe: async () => {
@@ -123,7 +130,7 @@ export async function openStore(options: OpenStoreOptions): Promise<Store> {
   };
 }
 
-/** Writes a row that needs room, and takes it away: what is small finds a place in a full database as well. */
+/** Inserts and deletes a large row. A small row could fit into an existing page even if the disk is full. */
 async function probeWrite(prisma: PrismaClient): Promise<boolean> {
   const name = 'can it be written';
   const where = { name };
@@ -138,7 +145,7 @@ async function probeWrite(prisma: PrismaClient): Promise<boolean> {
   }
 }
 
-/** Only the code of the database that is used is loaded: each Prisma client takes megabytes. */
+/** Imports and opens only the selected backend, because each Prisma client uses megabytes of memory. */
 async function openBackend(
   location: DatabaseLocation,
   { signal, standby, warn }: Pick<OpenStoreOptions, 'signal' | 'standby' | 'warn'>,
@@ -156,12 +163,12 @@ async function openBackend(
   });
 }
 
-function selectKeySource(location: DatabaseLocation, given: readonly string[] = []): KeySource | undefined {
-  if (given.length > 0) return { read: () => given };
+function selectKeySource(location: DatabaseLocation, keys: readonly string[] = []): KeySource | undefined {
+  if (keys.length > 0) return { read: () => keys };
   return location.provider === 'sqlite' ? openKeyFile(location.file) : undefined;
 }
 
-/** All pages are written anew, and the WAL is emptied. */
+/** Rewrites all pages and truncates the WAL. */
 async function wipeSqlite(prisma: PrismaClient): Promise<void> {
   await prisma.$executeRawUnsafe('VACUUM');
   await prisma.$queryRawUnsafe('PRAGMA wal_checkpoint(TRUNCATE)');
@@ -169,6 +176,6 @@ async function wipeSqlite(prisma: PrismaClient): Promise<void> {
 
 function requireFile(location: DatabaseLocation): void {
   if (location.provider !== 'sqlite' || existsSync(location.file)) return;
-  const message = `There is no database ${location.file}.\nCorrect DATABASE_URL or --database, or make it: hub scan`;
+  const message = `The database ${location.file} does not exist.\nCheck DATABASE_URL or --database, or create it with: hub scan`;
   throw new DatabaseError('DATABASE_MISSING', message);
 }

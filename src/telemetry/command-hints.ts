@@ -1,4 +1,4 @@
-/** The commands of the program, as texts name them after `hub`. */
+/** Top-level command names, used to recognize hints such as `hub scan` in messages. */
 export const cliCommandNames = [
   'serve',
   'demo',
@@ -26,7 +26,7 @@ export const cliCommandNames = [
   'completion',
 ] as const;
 
-/** Somewhere to write to, whose reader starts the program by this name; `hub` unless told. */
+/** `ownCommand` is the command that the user types to run the CLI. Defaults to `hub`. */
 export interface CommandHintOptions {
   readonly ownCommand?: string;
 }
@@ -34,8 +34,8 @@ export interface CommandHintOptions {
 const hints = new RegExp(`(?<![\\w./-])hub(?=\\s+(?:${cliCommandNames.join('|')})\\b)`, 'g');
 
 /**
- * Names commands as the reader has to write them. Everywhere in the program, in the store and between servers a hint says
- * `hub scan`; only where it is shown is it known whether that is `template-hub scan` or `npm run -s hub -- scan`.
+ * Rewrites hints such as `hub scan` to match how the CLI was invoked, for example `template-hub scan`.
+ * Messages are stored and transmitted with `hub`, because the invocation is known only at display time.
  */
 export function rewriteCommandHints(text: string, { ownCommand = 'hub' }: CommandHintOptions): string {
   return ownCommand === 'hub' ? text : text.replaceAll(hints, ownCommand);

@@ -16,22 +16,22 @@ export type { Logger } from 'pino';
 
 export interface LoggerOptions {
   readonly level: LevelWithSilent;
-  /** `auto` is pretty on a terminal and JSON elsewhere. */
+  /** `auto` selects `pretty` on a terminal and `json` otherwise. */
   readonly format: 'auto' | 'json' | 'pretty';
-  /** Where the lines go; default: standard output. */
+  /** Defaults to stdout. */
   readonly output?: LogOutput;
-  /** What an error means that is nobody's mistake: it is told in these words, without its stack. */
+  /** Maps an expected operational error to a `HubError`, which is logged without a stack trace. */
   readonly explain?: (error: unknown) => HubError | undefined;
 }
 
 /** A stream that may be a terminal. */
 export interface LogOutput extends NodeJS.WritableStream, CommandHintOptions {
   readonly isTTY?: boolean;
-  /** Of a terminal: whether colours are shown, which NO_COLOR forbids. */
+  /** Returns whether the terminal supports color, respecting NO_COLOR. */
   hasColors?(): boolean;
 }
 
-/** Keys whose values never reach a log, at the top and up to two levels below. */
+/** Keys whose values are redacted, at the top level and up to two levels deep. */
 const secretKeys = [
   'password',
   'token',
@@ -45,8 +45,8 @@ const secretKeys = [
 const redactedPaths = secretKeys.flatMap((key) => [key, `*.${key}`, `*.*.${key}`]);
 
 /**
- * Makes the logger of a process: one line an event, secrets replaced by `***`, texts without control characters. What
- * cannot be written is lost, and nothing else: the disk may be full, or the reader gone.
+ * Creates a logger that redacts secrets and strips control characters. Write errors, such as a full disk or a
+ * broken pipe, drop the line without affecting the process.
  */
 export function createLogger(options: LoggerOptions): Logger {
   const output = options.output ?? process.stdout;
@@ -70,19 +70,19 @@ function createSerializer(explain: LoggerOptions['explain']) {
   };
 }
 
-/** A logger that says nothing, for commands whose output is data. */
+/** Creates a logger that discards all output. */
 export function createSilentLogger(): Logger {
   return pino({ level: 'silent' });
 }
 
 function prettify(output: LogOutput): DestinationStream {
-  const shown = pretty({
+  const stream = pretty({
     colorize: output.isTTY === true && output.hasColors?.() !== false,
     translateTime: 'SYS:HH:MM:ss',
     singleLine: true,
     destination: createTolerantStream(output),
   });
-  return { write: (line) => void shown.write(rewriteCommandHints(sanitizeLine(line), output)) };
+  return { write: (line) => void stream.write(rewriteCommandHints(sanitizeLine(line), output)) };
 }
 
 function writeTo(output: LogOutput): DestinationStream {
@@ -90,7 +90,7 @@ function writeTo(output: LogOutput): DestinationStream {
   return { write: (line) => void output.write(rewriteCommandHints(sanitizeLine(line), output)) };
 }
 
-/** An output for pino-pretty, which would end with the first line that cannot be written. */
+/** Wraps a stream to ignore write errors, because pino-pretty stops after the first one. */
 function createTolerantStream(output: LogOutput): Writable {
   ignoreWriteErrors(output);
   return new Writable({
@@ -108,10 +108,10 @@ function ignoreError(): void {
   // The logger cannot report its own write failure. The next line is written as usual.
 }
 
-/** What a line of JSON has in it where a text holds a control character, escaped or not. */
+/** Matches escaped and unescaped control characters in JSON. */
 const controlCharacters = /\\[bfnrtu]|[\u007F-\u009F\u061C\u200E\u200F\u2028-\u202E\u2066-\u2069\uFEFF]/;
 
-/** A line of the log, whose texts may come from anywhere, without control characters in them; stacks keep their lines. */
+/** Strips control characters from the strings in a JSON log line. Stack traces keep their newlines. */
 function sanitizeLine(line: string): string {
   if (!controlCharacters.test(line)) return line;
   const cleaned: unknown = JSON.parse(line, sanitizeValue);

@@ -21,23 +21,23 @@ import { BasicTracerProvider, BatchSpanProcessor, type SpanExporter } from '@ope
 import manifest from '../../package.json' with { type: 'json' };
 import type { SpanOptions, SpanSubject, Tracing, TracingLogger } from './tracing.ts';
 
-/** A receiver gets so long for a batch unless told otherwise: the process ends within 10 s. Milliseconds. */
+/** Default export timeout, short enough for the process to shut down within 10 seconds. */
 const exportTimeoutMs = 3000;
 
-/** Where in a trace something is done, and what that is about. */
+/** The active trace context and the attributes that child spans inherit. */
 interface SpanScope {
   readonly context: Context;
   readonly about: Attributes;
 }
 
-/** Sends spans by OTLP over HTTP, as the standard variables of this process say. Nothing of it is global. */
+/** Creates an OTLP/HTTP tracer configured by the standard `OTEL_*` variables, without registering globals. */
 export function createTracing(
   environment: Readonly<Record<string, string | undefined>>,
   logger: TracingLogger,
 ): Tracing {
-  const isTold =
+  const configuredTimeout =
     environment['OTEL_EXPORTER_OTLP_TIMEOUT'] ?? environment['OTEL_EXPORTER_OTLP_TRACES_TIMEOUT'];
-  const exporter = new OTLPTraceExporter(isTold ? {} : { timeoutMillis: exportTimeoutMs });
+  const exporter = new OTLPTraceExporter(configuredTimeout ? {} : { timeoutMillis: exportTimeoutMs });
   const named = resourceFromAttributes({
     'service.name': 'template-hub',
     'service.version': manifest.version,
@@ -52,30 +52,30 @@ export function createTracing(
   return {
     isEnabled: true,
     withSpan: createWithSpan(tracer),
-    // What could not be sent was told.
+    // Export failures have already been logged.
     close: () => provider.shutdown().catch(() => undefined),
   };
 }
 
 function createWithSpan(tracer: Tracer): Tracing['withSpan'] {
-  const places = new AsyncLocalStorage<SpanScope>();
+  const scopes = new AsyncLocalStorage<SpanScope>();
   return async (span, work) => {
-    const above = findParentScope(span, places.getStore());
-    const about = { ...above.about, ...toAttributes(span.about) };
+    const parent = findParentScope(span, scopes.getStore());
+    const about = { ...parent.about, ...toAttributes(span.about) };
     const started = tracer.startSpan(
       span.name,
       { kind: SpanKind[span.kind ?? 'INTERNAL'], attributes: { ...about, ...span.details } },
-      above.context,
+      parent.context,
     );
-    const place = { context: trace.setSpan(above.context, started), about };
+    const scope = { context: trace.setSpan(parent.context, started), about };
     try {
-      return await places.run(place, () =>
+      return await scopes.run(scope, () =>
         work(({ about: more, details }) => {
           started.setAttributes({ ...toAttributes(more), ...details });
         }),
       );
     } catch (error) {
-      // Messages may repeat what somebody sent.
+      // Omit the error message, which may contain user input.
       started.setAttribute('error.type', getErrorType(error)).setStatus({ code: SpanStatusCode.ERROR });
       throw error;
     } finally {
@@ -97,13 +97,13 @@ function toAttributes(about: SpanSubject = {}): Attributes {
   return Object.fromEntries(named.map(([name, value]) => [`template_hub.${name}`, value]));
 }
 
-/** The word for programs, where an error has one. */
+/** Returns the error's code, falling back to its name. */
 function getErrorType(error: unknown): string {
   if (!(error instanceof Error)) return 'unknown';
   return 'code' in error && typeof error.code === 'string' ? error.code : error.name;
 }
 
-/** Tells once that traces cannot be sent, and once that they are sent again: OpenTelemetry itself says nothing. */
+/** Logs export failures once, and again on recovery. OpenTelemetry does not report them by default. */
 function logExportFailures(exporter: SpanExporter, logger: TracingLogger): SpanExporter {
   let isFailing = false;
   return {
@@ -111,8 +111,8 @@ function logExportFailures(exporter: SpanExporter, logger: TracingLogger): SpanE
       exporter.export(spans, (result) => {
         const failed = result.code !== ExportResultCode.SUCCESS;
         if (failed && !isFailing)
-          logger.warn({ reason: result.error?.message }, 'Traces cannot be sent: some are lost');
-        if (!failed && isFailing) logger.info({}, 'Traces are sent again');
+          logger.warn({ reason: result.error?.message }, 'Trace export failed; spans are being dropped');
+        if (!failed && isFailing) logger.info({}, 'Trace export recovered');
         isFailing = failed;
         done(result);
       }),

@@ -1,9 +1,8 @@
 import { noTracing, type Tracing, type TracingLogger } from './tracing.ts';
 
-/** What decides whether there is tracing; the rest of the standard variables is read by OpenTelemetry itself. */
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Follows what the hub does where the standard variables of OpenTelemetry name a receiver; else nothing of it is loaded. */
+/** Loads OpenTelemetry if an OTLP endpoint is configured. Otherwise returns a no-op tracer. */
 export async function loadTracing(environment: Environment, logger: TracingLogger): Promise<Tracing> {
   if (!isTracingConfigured(environment)) return noTracing;
   const { createTracing } = await import('./open-telemetry.ts');

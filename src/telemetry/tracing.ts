@@ -1,59 +1,57 @@
-/** What a span is about. Spans below it are about the same, unless they say otherwise. */
+/** The resources that a span concerns. Child spans inherit these values unless they override them. */
 export interface SpanSubject {
-  /** Number of a run. */
+  /** Run ID. */
   readonly run?: number;
-  /** Number of a step. */
+  /** Step ID. */
   readonly step?: number;
-  /** Id of a cluster. */
+  /** Cluster ID. */
   readonly cluster?: string;
   readonly vmid?: number | null;
-  /** Of a task in Proxmox. */
+  /** Proxmox task ID. */
   readonly upid?: string | null;
 }
 
-/** What a span tells besides, by the names of OpenTelemetry's conventions. Never a secret, never an input. */
+/** Attributes that follow OpenTelemetry semantic conventions. Must not contain secrets or user input. */
 export type SpanAttributes = Readonly<Record<string, string | number | undefined>>;
 
-/** A piece of work that is followed. */
 export interface SpanOptions {
-  /** What is done, without the names of single things. */
+  /** A low-cardinality operation name, without resource IDs. */
   readonly name: string;
-  /** SERVER: a request to this server; CLIENT: one of its own to another. Default INTERNAL. */
+  /** SERVER for incoming requests, CLIENT for outgoing requests. Defaults to INTERNAL. */
   readonly kind?: 'SERVER' | 'CLIENT' | 'INTERNAL';
   readonly about?: SpanSubject;
   readonly details?: SpanAttributes;
-  /** Headers that name the span above it, where that is another program's. */
+  /** HTTP headers that carry the trace context of a remote parent span. */
   readonly headers?: Readonly<Record<string, unknown>>;
-  /** It belongs to nothing above, whoever gave the occasion. */
+  /** Starts a new trace instead of continuing the active one. */
   readonly isRoot?: boolean;
 }
 
-/** Adds what is only known once the work is under way. */
+/** Adds attributes to a span after it has started. */
 export type AnnotateSpan = (more: {
   readonly about?: SpanSubject;
   readonly details?: SpanAttributes;
 }) => void;
 
-/** Follows what the hub does, for OpenTelemetry. */
+/** A minimal tracing interface, implemented with OpenTelemetry. */
 export interface Tracing {
-  /** False: nobody looks, and what would only prepare a span need not be done. */
+  /** If false, callers can skip computing span attributes. */
   readonly isEnabled: boolean;
-  /** Does the work within a span: what it does itself, also later, is below it. */
-  withSpan<Result>(span: SpanOptions, work: (tell: AnnotateSpan) => Promise<Result>): Promise<Result>;
-  /** Sends what was not sent yet, as far as that is soon done. */
+  /** Runs `work` in a span. Spans that it starts, including asynchronously, become children. */
+  withSpan<Result>(span: SpanOptions, work: (annotate: AnnotateSpan) => Promise<Result>): Promise<Result>;
+  /** Flushes pending spans, subject to the export timeout. */
   close(): Promise<void>;
 }
 
 const ignoreAnnotation: AnnotateSpan = () => {};
 
-/** Follows nothing. */
 export const noTracing: Tracing = {
   isEnabled: false,
   withSpan: (_span, work) => work(ignoreAnnotation),
   close: () => Promise.resolve(),
 };
 
-/** What tracing tells; a pino logger fits. */
+/** The subset of a pino logger that tracing uses. */
 export interface TracingLogger {
   info(fields: object, message: string): void;
   warn(fields: object, message: string): void;

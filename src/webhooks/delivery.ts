@@ -15,13 +15,12 @@ import {
 } from './outbox.ts';
 import type { WebhookTransport } from './transport.ts';
 
-/** What the sender tells; a pino logger fits. */
+/** The subset of a pino logger that the sender uses. */
 export interface WebhookLogger {
   debug(fields: object, message: string): void;
   warn(fields: object, message: string): void;
 }
 
-/** What sending needs. */
 export interface DeliveryContext {
   readonly store: Store;
   readonly clock: Clock;
@@ -29,24 +28,24 @@ export interface DeliveryContext {
   readonly retry: WebhookRetryPolicy;
   readonly send: WebhookTransport;
   readonly logger: WebhookLogger;
-  /** For one try, milliseconds. */
+  /** Timeout per attempt. */
   readonly timeLimitMs: number;
-  /** How long a try is nobody else's, milliseconds. */
+  /** How long a claim prevents other servers from sending a delivery. */
   readonly claimMs: number;
 }
 
-/** Sends what is due for one webhook, one after the other in the order of the changes. */
+/** Sends a webhook's due deliveries one at a time, oldest first. */
 export async function deliverInOrder(
-  tools: DeliveryContext,
+  context: DeliveryContext,
   webhookId: number,
   signal: AbortSignal,
 ): Promise<void> {
-  const { store, clock, claimMs } = tools;
+  const { store, clock, claimMs } = context;
   while (!signal.aborted) {
     const delivery = await claimNextDelivery(store, { webhookId, now: clock.now(), claimMs });
     if (delivery === undefined) return;
     try {
-      await deliver(tools, delivery, signal);
+      await deliver(context, delivery, signal);
     } catch (error) {
       if (!signal.aborted) throw error;
       await releaseClaim(store, delivery);
@@ -55,14 +54,14 @@ export async function deliverInOrder(
 }
 
 async function deliver(
-  tools: DeliveryContext,
+  context: DeliveryContext,
   delivery: ClaimedDelivery,
   signal: AbortSignal,
 ): Promise<void> {
-  const { store, clock, send, timeLimitMs, logger } = tools;
+  const { store, clock, send, timeLimitMs, logger } = context;
   const { id, webhookId, attempts, webhook } = delivery;
   const message = await readMessage(store, delivery);
-  if (message === undefined) return failOrphanedDelivery(tools, delivery);
+  if (message === undefined) return failOrphanedDelivery(context, delivery);
   const now = clock.now();
   const outcome = await attemptDelivery({
     webhook,
@@ -73,12 +72,12 @@ async function deliver(
     timeLimitMs,
     signal,
   });
-  const verdict = await recordOutcome(tools, delivery, outcome);
+  const decision = await recordOutcome(context, delivery, outcome);
   const { status, error } = outcome;
-  logDelivery(logger, verdict, { webhookId, deliveryId: id, attempts, status, error });
+  logDelivery(logger, decision, { webhookId, deliveryId: id, attempts, status, error });
 }
 
-/** Undefined when what it tells of is no longer in the store. */
+/** Builds the message for a delivery. Returns undefined if its change or event has been deleted. */
 async function readMessage(
   { prisma }: Store,
   delivery: ClaimedDelivery,
@@ -96,29 +95,28 @@ async function failOrphanedDelivery(
   { store, clock }: DeliveryContext,
   { id }: ClaimedDelivery,
 ): Promise<void> {
-  const data = { failedAt: new Date(clock.now()), lastError: 'What it tells of is no longer in the store.' };
+  const data = { failedAt: new Date(clock.now()), lastError: 'The change or event no longer exists in the database.' };
   await store.prisma.webhookDelivery.updateMany({ where: { id, deliveredAt: null }, data });
 }
 
-function logDelivery(logger: WebhookLogger, verdict: DeliveryDecision, fields: object): void {
-  if (verdict === 'DELIVERED') logger.debug(fields, 'Webhook delivered');
-  if (verdict === 'RETRY') logger.debug(fields, 'Webhook will be tried again');
-  if (verdict === 'GIVEN_UP') logger.warn(fields, 'Webhook given up for this change');
-  if (verdict === 'GONE') logger.warn(fields, 'Webhook deactivated: its receiver is gone');
+function logDelivery(logger: WebhookLogger, decision: DeliveryDecision, fields: object): void {
+  if (decision === 'DELIVERED') logger.debug(fields, 'Webhook delivered');
+  if (decision === 'RETRY') logger.debug(fields, 'Webhook delivery failed; will retry');
+  if (decision === 'FAILED') logger.warn(fields, 'Webhook delivery failed permanently');
+  if (decision === 'GONE') logger.warn(fields, 'Webhook deactivated because the receiver returned 410 Gone');
 }
 
-/** What came of one try. */
+/** The result of one delivery attempt. */
 export interface DeliveryOutcome {
   readonly delivered: boolean;
-  /** The receiver's status; null when it gave no answer. */
+  /** HTTP status, or null if no response was received. */
   readonly status: number | null;
-  /** Why it was not delivered, in words; null when it was. */
+  /** Error message, or null on success. */
   readonly error: string | null;
 }
 
-/** One try of a message. */
 export interface DeliveryAttempt {
-  /** Its secret as it is in the store. */
+  /** `secret` is the stored, encrypted value. */
   readonly webhook: { readonly url: string; readonly secret: string };
   readonly vault: Pick<Vault, 'decrypt'>;
   readonly message: WebhookMessage;
@@ -129,7 +127,7 @@ export interface DeliveryAttempt {
   readonly signal: AbortSignal;
 }
 
-/** The receiver's word for "never again". */
+/** Receivers return 410 Gone to unsubscribe. */
 const goneStatus = 410;
 
 /**
@@ -163,54 +161,52 @@ function outcomeFromStatus(status: number): DeliveryOutcome {
 }
 
 function describeStatus(status: number): string {
-  if (status === goneStatus) return 'The receiver answered 410: it is gone, and the webhook was deactivated.';
+  if (status === goneStatus) return 'The receiver returned HTTP 410 Gone, so the webhook was deactivated.';
   if (status >= 300 && status < 400) {
-    return `The receiver answered ${status}: redirects are not followed, give the webhook the final URL.`;
+    return `The receiver returned HTTP ${status}. Redirects are not followed; set the webhook to the final URL.`;
   }
-  return `The receiver answered ${status}.`;
+  return `The receiver returned HTTP ${status}.`;
 }
 
-/** How failures are answered. */
 export interface WebhookRetryPolicy extends Backoff {
-  /** Tries before a delivery is given up. */
+  /** Maximum number of attempts per delivery. */
   readonly attempts: number;
 }
 
-/** What a try made of its delivery. */
-export type DeliveryDecision = 'DELIVERED' | 'RETRY' | 'GIVEN_UP' | 'GONE';
+export type DeliveryDecision = 'DELIVERED' | 'RETRY' | 'FAILED' | 'GONE';
 
 /**
- * Writes down what came of a try. One whose claim ran out meanwhile, or whose webhook was moved, can still tell of its
- * success, of nothing else.
+ * Records the result of an attempt. If the claim was lost or the webhook's URL or secret changed, only a
+ * success is recorded.
  */
 async function recordOutcome(
-  tools: DeliveryContext,
+  context: DeliveryContext,
   delivery: ClaimedDelivery,
   outcome: DeliveryOutcome,
 ): Promise<DeliveryDecision> {
-  const { store, clock } = tools;
+  const { store, clock } = context;
   const now = new Date(clock.now());
-  const told = { lastStatus: outcome.status, lastError: outcome.error };
+  const lastResult = { lastStatus: outcome.status, lastError: outcome.error };
   if (outcome.delivered) {
     await store.prisma.webhookDelivery.updateMany({
       where: { id: delivery.id, deliveredAt: null },
-      data: { ...told, deliveredAt: now, failedAt: null, notBefore: null },
+      data: { ...lastResult, deliveredAt: now, failedAt: null, notBefore: null },
     });
     return 'DELIVERED';
   }
   const where = whereClaimed(delivery);
   if (outcome.status === goneStatus) {
     return store.transaction(async (database) => {
-      const data = { ...told, failedAt: now, notBefore: null };
+      const data = { ...lastResult, failedAt: now, notBefore: null };
       const { count } = await database.webhookDelivery.updateMany({ where, data });
       if (count === 0) return 'RETRY';
       await deactivateWebhook(database, delivery.webhookId, now);
       return 'GONE';
     });
   }
-  const next = scheduleRetry(tools, delivery.attempts);
-  await store.prisma.webhookDelivery.updateMany({ where, data: { ...told, ...next } });
-  return next.failedAt === null ? 'RETRY' : 'GIVEN_UP';
+  const next = scheduleRetry(context, delivery.attempts);
+  await store.prisma.webhookDelivery.updateMany({ where, data: { ...lastResult, ...next } });
+  return next.failedAt === null ? 'RETRY' : 'FAILED';
 }
 
 function scheduleRetry({ clock, random, retry }: DeliveryContext, attempts: number) {

@@ -9,9 +9,12 @@ interface EnqueueContext {
   readonly clock: Clock;
 }
 
-/** Queues a delivery for all that an active webhook wants and that was not queued yet. Writes only if there is any. */
-export async function enqueueDeliveries(tools: EnqueueContext): Promise<void> {
-  const { prisma } = tools.store;
+/**
+ * Queues deliveries of new changes and events for each matching active webhook. Writes nothing if none are
+ * new.
+ */
+export async function enqueueDeliveries(context: EnqueueContext): Promise<void> {
+  const { prisma } = context.store;
   const active = await prisma.webhook.findMany({
     where: { active: true },
     select: { id: true, cursor: true, eventCursor: true },
@@ -19,9 +22,9 @@ export async function enqueueDeliveries(tools: EnqueueContext): Promise<void> {
   if (active.length === 0) return;
   const last = await readLatestCursors(prisma);
   for (const webhook of active) {
-    for (const queue of deliverySources) {
-      for (let seen = webhook[queue.cursor]; seen < last[queue.cursor];) {
-        const next = await enqueueBatch(tools, webhook.id, queue);
+    for (const source of deliverySources) {
+      for (let seen = webhook[source.cursor]; seen < last[source.cursor];) {
+        const next = await enqueueBatch(context, webhook.id, source);
         if (next === undefined) break;
         seen = next;
       }
@@ -30,57 +33,55 @@ export async function enqueueDeliveries(tools: EnqueueContext): Promise<void> {
 }
 
 /**
- * Queues what is next for one webhook and moves its cursor, in one transaction: each row is queued once, whoever does it.
- * Returns the new cursor, undefined when there is nothing to be done or another server does it.
+ * Queues a batch and advances the webhook's cursor in one transaction, so that each row is queued exactly
+ * once. Returns the new cursor, or undefined if nothing is left or another server queued the batch.
  */
 function enqueueBatch(
   { store, clock }: EnqueueContext,
   webhookId: number,
-  queue: DeliverySource,
+  source: DeliverySource,
 ): Promise<number | undefined> {
   return store.transaction(async (database) => {
     await lockEventTables(database, store.provider);
     const webhook = await database.webhook.findUnique({ where: { id: webhookId } });
     if (!webhook?.active) return undefined;
-    const rows = await queue.readNext(database, webhook);
+    const rows = await source.readNext(database, webhook);
     const last = rows.at(-1);
     if (!last) return undefined;
-    const { updatedAt, [queue.cursor]: seen } = webhook;
+    const { updatedAt, [source.cursor]: seen } = webhook;
     const { count } = await database.webhook.updateMany({
-      where: { id: webhookId, active: true, [queue.cursor]: seen },
-      // Nobody changed the webhook itself.
-      data: { [queue.cursor]: last.id, updatedAt },
+      where: { id: webhookId, active: true, [source.cursor]: seen },
+      // Preserve `updatedAt`, because the webhook's settings did not change.
+      data: { [source.cursor]: last.id, updatedAt },
     });
     if (count === 0) return undefined;
     const createdAt = new Date(clock.now());
-    const wanted = rows.filter((row) => row.wanted);
+    const matches = rows.filter((row) => row.matches);
     await database.webhookDelivery.createMany({
-      data: wanted.map(({ id }) => ({ webhookId, createdAt, ...queue.toDeliveryKeys(id) })),
+      data: matches.map(({ id }) => ({ webhookId, createdAt, ...source.toDeliveryKeys(id) })),
     });
     return last.id;
   });
 }
 
-/** What decides whether a webhook is told of something. */
 interface WebhookFilter {
-  /** Of changes and of events, comma-separated as stored; all of both when both are empty. */
+  /** Comma-separated change kinds. If `kinds` and `events` are both empty, every kind matches. */
   readonly kinds: string;
   readonly events: string;
   readonly clusterId: string | null;
 }
 
-/** Kinds of changes, or of events, as they are stored: sorted, each once, comma-separated. */
+/** Serializes change or event kinds as a sorted, comma-separated list without duplicates. */
 export function serializeKinds(kinds: readonly (ChangeKind | HubEventKind)[]): string {
   return [...new Set(kinds)].sort().join(',');
 }
 
-/** Something that a webhook may be told of. */
 interface FilterSubject<Kind> {
   readonly kind: Kind;
   readonly clusterId: string | null;
 }
 
-/** Whether a webhook wants to be told of a change to a template. */
+/** Checks whether a webhook subscribes to a template change. */
 export function matchesChange(
   webhook: WebhookFilter,
   { kind, clusterId }: FilterSubject<ChangeKind>,
@@ -88,7 +89,7 @@ export function matchesChange(
   return matchesCluster(webhook, clusterId) && (matchesAllKinds(webhook) || isListed(webhook.kinds, kind));
 }
 
-/** Whether a webhook wants to be told of an event. */
+/** Checks whether a webhook subscribes to an event. */
 export function matchesEvent(
   webhook: WebhookFilter,
   { kind, clusterId }: FilterSubject<HubEventKind>,
@@ -108,29 +109,27 @@ function isListed(list: string, kind: string): boolean {
   return list.split(',').includes(kind);
 }
 
-/** Something that is waiting to be looked at: its number, and whether the webhook wants it. */
+/** A change or event, and whether it matches the webhook's filter. */
 interface SourceRow {
   readonly id: number;
-  readonly wanted: boolean;
+  readonly matches: boolean;
 }
 
-/** A table that webhooks are told of, row after row by `id`. */
+/** A table whose rows are delivered to webhooks in ID order. */
 export interface DeliverySource {
-  /** The column of a webhook that holds the last row it was queued. */
+  /** The webhook column that holds the ID of the last processed row. */
   readonly cursor: 'cursor' | 'eventCursor';
-  /** The next rows after its cursor. */
+  /** Reads the next batch after the webhook's cursor. */
   readNext(database: Database, webhook: Webhook): Promise<readonly SourceRow[]>;
-  /** What a delivery holds of a row. */
+  /** Returns the delivery columns that reference a row. */
   toDeliveryKeys(id: number): { readonly changeId: number; readonly eventId: number };
 }
 
-/** Rows that one transaction looks at. */
 const batchSize = 500;
 
 const select = { id: true, clusterId: true } as const;
 const batchQuery = { orderBy: { id: 'asc' }, take: batchSize } as const;
 
-/** Changes to templates. */
 const changeSource: DeliverySource = {
   cursor: 'cursor',
   readNext: async (database, webhook) => {
@@ -140,12 +139,11 @@ const changeSource: DeliverySource = {
       ...batchQuery,
       select: { ...select, kind: true },
     });
-    return rows.map((row) => ({ id: row.id, wanted: matchesChange(webhook, row) }));
+    return rows.map((row) => ({ id: row.id, matches: matchesChange(webhook, row) }));
   },
   toDeliveryKeys: (changeId) => ({ changeId, eventId: 0 }),
 };
 
-/** Events of clusters and runs. */
 const eventSource: DeliverySource = {
   cursor: 'eventCursor',
   readNext: async (database, webhook) => {
@@ -155,32 +153,32 @@ const eventSource: DeliverySource = {
       ...batchQuery,
       select: { ...select, kind: true },
     });
-    return rows.map((row) => ({ id: row.id, wanted: matchesEvent(webhook, row) }));
+    return rows.map((row) => ({ id: row.id, matches: matchesEvent(webhook, row) }));
   },
   toDeliveryKeys: (eventId) => ({ changeId: 0, eventId }),
 };
 
-/** What a run made is told before that the run is over. */
+/** Changes are queued first, so that they arrive before the event that reports their run as finished. */
 const deliverySources: readonly DeliverySource[] = [changeSource, eventSource];
 
 /**
- * Part of a transaction, first of all: waits until changes and events that others are writing are committed. PostgreSQL gives
- * out ids before they commit; without this a cursor could pass one that shows up later. Such transactions also wait for each other. SQLite has one
- * writer anyway.
+ * Waits for concurrent writers of changes and events to commit. Call it first in a transaction. PostgreSQL
+ * assigns IDs before the commit, so a cursor could otherwise skip a row. The lock also serializes its
+ * callers. SQLite has a single writer and needs no lock.
  */
 export async function lockEventTables(database: Database, provider: Store['provider']): Promise<void> {
   if (provider === 'postgresql')
     await database.$executeRawUnsafe('LOCK TABLE template_changes, hub_events IN SHARE ROW EXCLUSIVE MODE');
 }
 
-/** Id of the newest change of a template; 0 where there is none. */
+/** Returns the ID of the latest template change, or 0 if none exists. */
 export async function readLatestChangeId({
   templateChange,
 }: Pick<Database, 'templateChange'>): Promise<number> {
   return (await templateChange.aggregate({ _max: { id: true } }))._max.id ?? 0;
 }
 
-/** Where a webhook stands that is to be told of what happens from now on: at the newest change and the newest event. */
+/** Returns the cursors for a webhook that should receive only future changes and events. */
 export async function readLatestCursors(
   database: Pick<Database, 'templateChange' | 'hubEvent'>,
 ): Promise<{ readonly cursor: number; readonly eventCursor: number }> {

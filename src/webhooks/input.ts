@@ -3,7 +3,6 @@ import { ChangeKind, HubEventKind } from '../../prisma/generated/sqlite/enums.ts
 import { parseInput } from '../lib/validation.ts';
 import { WebhookError } from './errors.ts';
 
-/** The shortest secret that is taken, characters. */
 const minSecretLength = 16;
 
 const standardPrefix = 'whsec_';
@@ -19,15 +18,15 @@ export function decodeStandardSecret(text: string): Buffer | undefined {
 
 const url = z
   .string()
-  .max(2000, 'must have 2000 characters at most')
+  .max(2000, 'must be at most 2000 characters long')
   .superRefine((text, context) => {
-    const fault = findUrlIssue(text);
-    if (fault !== undefined) context.addIssue({ code: 'custom', message: fault });
+    const issue = findUrlIssue(text);
+    if (issue !== undefined) context.addIssue({ code: 'custom', message: issue });
   });
 const secret = z
   .string()
-  .min(minSecretLength, `must have ${minSecretLength} characters at least: take 32 random ones`)
-  .max(200, 'must have 200 characters at most')
+  .min(minSecretLength, `must be at least ${minSecretLength} characters long; 32 random characters are recommended`)
+  .max(200, 'must be at most 200 characters long')
   .refine(
     (text) => !text.startsWith(standardPrefix) || (decodeStandardSecret(text)?.length ?? 0) >= minKeyBytes,
     `must contain at least ${minKeyBytes} base64-encoded bytes after "${standardPrefix}"`,
@@ -36,18 +35,17 @@ const kinds = z.array(z.enum(ChangeKind)).max(100);
 const events = z.array(z.enum(HubEventKind)).max(100);
 const clusterId = z.string().min(1).max(200);
 
-/** What a new webhook is to be like. */
 export const createWebhookSchema = z.strictObject({
   url,
   secret,
-  /** Kinds of changes and of events it wants; all of both when there are none of either. */
+  /** Change kinds to deliver. If `kinds` and `events` are both empty, everything is delivered. */
   kinds: kinds.default([]),
   events: events.default([]),
-  /** Only changes of this cluster; all clusters when null. */
+  /** Restricts deliveries to one cluster. Null means all clusters. */
   clusterId: clusterId.nullable().default(null),
 });
 
-/** What of a webhook is to change; what is absent stays. */
+/** Omitted fields are left unchanged. */
 export const updateWebhookSchema = z.strictObject({
   url: url.optional(),
   secret: secret.optional(),
@@ -60,7 +58,7 @@ export const updateWebhookSchema = z.strictObject({
 export type CreateWebhookInput = z.input<typeof createWebhookSchema>;
 export type UpdateWebhookInput = z.input<typeof updateWebhookSchema>;
 
-/** @throws WebhookError INVALID_INPUT with the first fault and its field; values are not repeated. */
+/** @throws {WebhookError} `INVALID_INPUT` with the first validation issue. The message omits input values. */
 export function parseWebhookInput<Schema extends z.ZodType>(
   schema: Schema,
   input: z.input<Schema>,
@@ -69,14 +67,14 @@ export function parseWebhookInput<Schema extends z.ZodType>(
 }
 
 function findUrlIssue(text: string): string | undefined {
-  if (/[\p{C}\p{Z}]/u.test(text)) return 'must hold no blanks and no control characters';
+  if (/[\p{C}\p{Z}]/u.test(text)) return 'must not contain whitespace or control characters';
   const address = URL.parse(text);
-  if (address === null) return 'must be a whole URL, for example https://example.org/hook';
+  if (address === null) return 'must be an absolute URL, for example https://example.org/hook';
   if (address.protocol !== 'https:' && address.protocol !== 'http:')
     return 'must begin with https:// or http://';
   if (address.username !== '' || address.password !== '') {
-    return 'must hold no user and password: URLs are shown, and deliveries are signed anyway';
+    return 'must not contain a user name or password, because webhook URLs are displayed; verify the signature instead';
   }
-  if (address.hash !== '') return 'must have no fragment (#…): it is never sent';
+  if (address.hash !== '') return 'must not contain a fragment (#…), because fragments are never sent';
   return undefined;
 }

@@ -1,22 +1,24 @@
 import type { HubEvent, TemplateChange } from '../../prisma/generated/sqlite/client.ts';
 
-/** What a webhook is told. */
 export interface WebhookMessage {
-  /** `webhook-id`: the same for every try of a delivery. */
+  /** The `webhook-id` header, identical across retries. */
   readonly id: string;
-  /** `X-Template-Hub-Event`: kind of the change or of the event, or TEST. */
+  /** The `X-Template-Hub-Event` header: the change or event kind, or TEST. */
   readonly event: string;
-  /** JSON, the same for every try. */
+  /** The JSON payload, identical across retries. */
   readonly body: string;
 }
 
-/** The message of a delivery. Only what never changes again is in it, so that each try says the same. */
+/**
+ * Builds the message for a template change. Includes only immutable fields, so that retries send the same
+ * body.
+ */
 export function createChangeMessage(
   delivery: { readonly id: number; readonly webhookId: number },
   change: TemplateChange,
 ): WebhookMessage {
   const { id: databaseId, at, kind, clusterId, vmid, name, node, fromNode, runId, detail } = change;
-  const told = {
+  const details = {
     databaseId,
     at: at.toISOString(),
     kind,
@@ -28,15 +30,15 @@ export function createChangeMessage(
     runId,
     detail,
   };
-  return createMessage({ id: String(delivery.id), webhookId: delivery.webhookId, event: kind, change: told });
+  return createMessage({ id: String(delivery.id), webhookId: delivery.webhookId, event: kind, change: details });
 }
 
-/** The message of a delivery that tells of an event. */
+/** Builds the message for a cluster, run or family event. */
 export function createEventMessage(
   delivery: { readonly id: number; readonly webhookId: number },
   { id: databaseId, at, kind, clusterId, runId, outcome, code, message, family, version, channel }: HubEvent,
 ): WebhookMessage {
-  const happened = {
+  const data = {
     databaseId,
     at: at.toISOString(),
     kind,
@@ -52,11 +54,11 @@ export function createEventMessage(
     webhookId: delivery.webhookId,
     event: kind,
     change: null,
-    happened,
+    data,
   });
 }
 
-/** A message that tells of nothing, to see whether a receiver answers. */
+/** Builds an empty message for testing a receiver. */
 export function createTestMessage(webhookId: number, now: number): WebhookMessage {
   return createMessage({ id: `test-${webhookId}-${now}`, webhookId, event: 'TEST', change: null });
 }
@@ -66,10 +68,10 @@ interface MessageParts {
   readonly webhookId: number;
   readonly event: string;
   readonly change: object | null;
-  /** Of events alone: messages about changes stay what they were. */
-  readonly happened?: object;
+  /** Event details. Omitted from change and test messages. */
+  readonly data?: object;
 }
 
-function createMessage({ id, webhookId: webhook, event, change, happened }: MessageParts): WebhookMessage {
-  return { id, event, body: JSON.stringify({ delivery: id, webhook, event, change, happened }) };
+function createMessage({ id, webhookId: webhook, event, change, data }: MessageParts): WebhookMessage {
+  return { id, event, body: JSON.stringify({ delivery: id, webhook, event, change, data }) };
 }

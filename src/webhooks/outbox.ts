@@ -2,12 +2,11 @@ import type { Prisma, Webhook, WebhookDelivery } from '../../prisma/generated/sq
 import type { Database } from '../store/database.ts';
 import type { Store } from '../store/store.ts';
 
-/** A delivery with the webhook that it goes to. */
 export type ClaimedDelivery = WebhookDelivery & { readonly webhook: Webhook };
 
 const pendingDeliveries = { deliveredAt: null, failedAt: null, webhook: { active: true } };
 
-/** Webhooks whose first undelivered change may be sent now. */
+/** Returns the IDs of webhooks whose oldest pending delivery is due at `now` (epoch milliseconds). */
 export async function findDueWebhooks({ prisma }: Store, now: number): Promise<number[]> {
   const heads = await prisma.webhookDelivery.groupBy({
     by: ['webhookId'],
@@ -24,19 +23,18 @@ export async function findDueWebhooks({ prisma }: Store, now: number): Promise<n
   return due.map(({ webhookId }) => webhookId);
 }
 
-/** What a claim is made with. */
 export interface ClaimOptions {
   readonly webhookId: number;
   /** Epoch milliseconds. */
   readonly now: number;
-  /** How long nobody else sends it, milliseconds: longer than a try can take. */
+  /** Duration of the claim. Must exceed the timeout of an attempt. */
   readonly claimMs: number;
 }
 
 /**
- * Takes the first undelivered change of a webhook for one try. Undefined when there is none, when it is not due, and
- * when another server has it: later changes wait for it, so that they arrive in order. Who dies with a claim leaves
- * the delivery to others once the claim is over.
+ * Claims a webhook's oldest pending delivery for one attempt. Returns undefined if none exists, it is not
+ * due, or another server holds it; later deliveries wait to preserve the order. A crashed server's claim
+ * expires after `claimMs`.
  */
 export async function claimNextDelivery(
   { prisma }: Store,
@@ -59,22 +57,22 @@ export async function claimNextDelivery(
 }
 
 /**
- * Finds the row of a claim for as long as what came of its try counts: nobody took the delivery since, and the webhook
- * is still where it was tried, and as it was signed.
+ * Builds a filter that matches a delivery only if it has not been reclaimed and the webhook's URL and secret
+ * are unchanged.
  */
 export function whereClaimed({ id, attempts, webhook }: ClaimedDelivery): Prisma.WebhookDeliveryWhereInput {
   const { url, secret } = webhook;
   return { id, attempts, deliveredAt: null, failedAt: null, webhook: { url, secret } };
 }
 
-/** Gives a claim back, so that nobody waits for its end. */
+/** Releases a claim, so that the delivery can be retried immediately. */
 export async function releaseClaim({ prisma }: Store, delivery: ClaimedDelivery): Promise<void> {
   await prisma.webhookDelivery.updateMany({ where: whereClaimed(delivery), data: { notBefore: null } });
 }
 
 /**
- * Part of a transaction that changes where a webhook is or how it is signed: what failed before says nothing any more, so
- * what waits is due now, with all tries before it.
+ * Makes pending deliveries due and resets their attempt counts. Call it in the transaction that changes the
+ * URL or secret.
  */
 export async function resetPendingDeliveries(database: Database, webhookId: number): Promise<void> {
   await database.webhookDelivery.updateMany({
@@ -83,19 +81,18 @@ export async function resetPendingDeliveries(database: Database, webhookId: numb
   });
 }
 
-/** Switches a webhook off, as part of a transaction: what was waiting is given up, and nothing is queued from now on. */
+/** Deactivates a webhook and marks its pending deliveries as failed. Call it in a transaction. */
 export async function deactivateWebhook(database: Database, id: number, now: Date): Promise<void> {
   await database.webhook.updateMany({ where: { id }, data: { active: false } });
   await database.webhookDelivery.updateMany({
     where: { webhookId: id, deliveredAt: null, failedAt: null },
-    data: { failedAt: now, notBefore: null, lastError: 'Given up: the webhook was deactivated.' },
+    data: { failedAt: now, notBefore: null, lastError: 'Cancelled because the webhook was deactivated.' },
   });
 }
 
-/** How long deliveries that are over are kept, milliseconds. */
 const deliveryRetentionMs = 30 * 24 * 60 * 60 * 1000;
 
-/** Deletes deliveries that were delivered or given up long ago, and events of that time. Returns how many deliveries. */
+/** Deletes finished deliveries and events older than 30 days. Returns the number of deleted deliveries. */
 export async function pruneDeliveries({ prisma }: Store, now: number): Promise<number> {
   const before = { lt: new Date(now - deliveryRetentionMs) };
   const { count } = await prisma.webhookDelivery.deleteMany({

@@ -1,15 +1,17 @@
 import { SecretKeyError } from '../lib/vault.ts';
 import type { Store } from '../store/store.ts';
 
-/** What became of the secrets in the store. */
 export interface SecretEncryptionResult {
-  /** How many were sealed now: they were in the clear, or sealed with a former key. */
+  /** Number of secrets that were encrypted or re-encrypted. */
   readonly sealed: number;
-  /** Ids of the webhooks whose secret cannot be opened. */
+  /** IDs of the webhooks whose secrets cannot be decrypted. */
   readonly unreadable: readonly number[];
 }
 
-/** Seals the secrets of webhooks that are in the clear or sealed with a former key. The clear text is wiped out. */
+/**
+ * Encrypts webhook secrets that are in plaintext or use a previous key, then erases the old values from the
+ * file.
+ */
 export async function encryptWebhookSecrets(store: Store): Promise<SecretEncryptionResult> {
   const { prisma, vault } = store;
   const unreadable: number[] = [];
@@ -18,15 +20,15 @@ export async function encryptWebhookSecrets(store: Store): Promise<SecretEncrypt
   let sealed = 0;
   for (const { id, secret } of webhooks) {
     if (vault.isCurrent(secret)) continue;
-    const clear = tryDecrypt(() => vault.decrypt(secret));
-    if (clear === undefined) {
+    const plaintext = tryDecrypt(() => vault.decrypt(secret));
+    if (plaintext === undefined) {
       unreadable.push(id);
       continue;
     }
-    // Whoever gave it another secret meanwhile has sealed that.
+    // Skip a secret that was replaced concurrently, because the new one is already encrypted.
     const changed = await prisma.webhook.updateMany({
       where: { id, secret },
-      data: { secret: vault.encrypt(clear) },
+      data: { secret: vault.encrypt(plaintext) },
     });
     sealed += changed.count;
   }
@@ -34,28 +36,27 @@ export async function encryptWebhookSecrets(store: Store): Promise<SecretEncrypt
   return { sealed, unreadable };
 }
 
-/** The same, telling what is not as it should be. */
+/** Encrypts webhook secrets and warns about any that remain unreadable or in plaintext. */
 export async function encryptWebhookSecretsAtStartup(store: Store, logger: EncryptionLogger): Promise<void> {
   const { sealed, unreadable } = await encryptWebhookSecrets(store);
-  if (sealed > 0) logger.info({ webhooks: sealed }, 'Secrets of webhooks are sealed now');
+  if (sealed > 0) logger.info({ webhooks: sealed }, 'Encrypted webhook secrets with the current key');
   if (unreadable.length > 0) logger.warn({ webhooks: unreadable }, unreadableWarning);
   if (!store.vault.canEncrypt && (await store.prisma.webhook.count()) > 0) logger.warn({}, plaintextWarning);
 }
 
-/** What is told at the start; a pino logger fits. */
 interface EncryptionLogger {
   info(fields: object, message: string): void;
   warn(fields: object, message: string): void;
 }
 
 const unreadableWarning =
-  'Secrets of webhooks are sealed with another key: set SECRET_KEY_FORMER to it, or give the webhooks other secrets';
+  'Cannot decrypt webhook secrets that were encrypted with a different key. Set SECRET_KEY_PREVIOUS to that key, or set new secrets on the webhooks';
 const plaintextWarning =
-  'Secrets of webhooks were stored in the clear by an older version: set SECRET_KEY (openssl rand -hex 32), the same for each server';
+  'An older version stored webhook secrets in plaintext. To encrypt them, set the same SECRET_KEY (openssl rand -hex 32) on every server';
 
-function tryDecrypt(open: () => string): string | undefined {
+function tryDecrypt(decrypt: () => string): string | undefined {
   try {
-    return open();
+    return decrypt();
   } catch (error) {
     if (error instanceof SecretKeyError) return undefined;
     throw error;

@@ -11,13 +11,12 @@ import { enqueueDeliveries } from './fan-out.ts';
 import { findDueWebhooks, pruneDeliveries } from './outbox.ts';
 import type { WebhookTransport } from './transport.ts';
 
-/** Milliseconds, all optional. */
 export interface WebhookIntervals {
-  /** Between two looks for changes and due deliveries. Default 2 s. */
+  /** Interval between polls for changes and due deliveries. Default 2 s. */
   readonly pollMs?: number;
-  /** For one try, the whole answer included. Default 10 s. */
+  /** Timeout per attempt, including the response body. Default 10 s. */
   readonly timeLimitMs?: number;
-  /** How long a try is nobody else's; more than its time limit. Default 30 s. */
+  /** Duration of a delivery claim. Must exceed `timeLimitMs`. Default 30 s. */
   readonly claimMs?: number;
 }
 
@@ -26,90 +25,87 @@ export interface WebhookSenderOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: WebhookLogger;
-  /** `createWebhookTransport` makes one. */
   readonly send: WebhookTransport;
-  /** Default: 12 tries within about three hours, 5 s to 1 h apart. */
+  /** Defaults to 12 attempts over about three hours, 5 s to 1 h apart. */
   readonly retry?: WebhookRetryPolicy;
   readonly intervals?: WebhookIntervals;
 }
 
 /**
- * Tells webhooks of changes to templates: each change once per webhook that wants it, in order, at least once. All
- * state is in the store; any number of servers may run one on the same store.
+ * Delivers changes and events to matching webhooks, in order and at least once. All state is in the database,
+ * so several servers can run senders concurrently.
  */
 export interface WebhookSender {
-  /** Goes on where the last one stopped. */
+  /** Starts polling and resumes pending deliveries. */
   start(): void;
-  /** Breaks off tries under way; they are done again at the next start. */
+  /** Aborts attempts in progress. They are retried at the next start. */
   stop(): Promise<void>;
-  /** There may be new changes: look now. */
+  /** Triggers an immediate poll. */
   wake(): void;
 }
 
 const defaultRetry: WebhookRetryPolicy = { attempts: 12, firstMs: 5000, maxMs: 60 * 60 * 1000 };
 
-/** Webhooks that are sent to at once. */
 const maxConcurrency = 8;
 
-/** Between two prunings, milliseconds. */
 const pruneIntervalMs = 60 * 60 * 1000;
 
-/** Makes a sender. Nothing happens before it is started. */
+/** Creates a webhook sender. Call `start` to begin delivering. */
 export function createWebhookSender(options: WebhookSenderOptions): WebhookSender {
   const { store, clock, random, logger, send, retry = defaultRetry, intervals = {} } = options;
   const { pollMs = 2000, timeLimitMs = 10_000, claimMs = 30_000 } = intervals;
-  const tools: DeliveryContext = { store, clock, random, logger, send, retry, timeLimitMs, claimMs };
-  const bell = createWakeSignal(clock);
-  let run: { readonly end: AbortController; readonly over: Promise<void> } | undefined;
+  const context: DeliveryContext = { store, clock, random, logger, send, retry, timeLimitMs, claimMs };
+  const wakeSignal = createWakeSignal(clock);
+  let run: { readonly end: AbortController; readonly done: Promise<void> } | undefined;
   return {
     start: () => {
       if (run) return;
       const end = new AbortController();
-      run = { end, over: watch(new Dispatcher(tools, end.signal, bell.notify), pollMs, end.signal) };
+      run = { end, done: watch(new Dispatcher(context, end.signal, wakeSignal.notify), pollMs, end.signal) };
     },
     stop: async () => {
       run?.end.abort();
-      await run?.over;
+      await run?.done;
       run = undefined;
     },
-    wake: bell.notify,
+    wake: wakeSignal.notify,
   };
 
-  async function watch(rounds: Dispatcher, waitMs: number, signal: AbortSignal): Promise<void> {
+  async function watch(dispatcher: Dispatcher, waitMs: number, signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      await rounds.poll();
-      await bell.wait(waitMs, signal).catch((error: unknown) => {
+      await dispatcher.poll();
+      await wakeSignal.wait(waitMs, signal).catch((error: unknown) => {
         if (!signal.aborted) throw error;
       });
     }
-    await rounds.finish();
+    await dispatcher.finish();
   }
 }
 
-/** What is done at each look. A failure (the store is away) is told, and the next look tries again. */
+/** Queues and dispatches deliveries. Failures are logged and retried at the next poll. */
 class Dispatcher {
-  readonly #tools: DeliveryContext;
+  readonly #context: DeliveryContext;
   readonly #signal: AbortSignal;
-  /** Called when a webhook has nothing due any more, for those that waited for a place. */
+  /** Called when a concurrency slot becomes free. */
   readonly #onFree: () => void;
-  /** By webhook: the work under way. */
+  /** Active delivery loops by webhook ID. */
   readonly #inFlight = new Map<number, Promise<void>>();
   #nextPrune = 0;
 
-  constructor(tools: DeliveryContext, signal: AbortSignal, onFree: () => void) {
-    this.#tools = tools;
+  constructor(context: DeliveryContext, signal: AbortSignal, onFree: () => void) {
+    this.#context = context;
     this.#signal = signal;
     this.#onFree = onFree;
   }
 
   async poll(): Promise<void> {
-    const { store, clock, logger } = this.#tools;
+    const { store, clock, logger } = this.#context;
     try {
       await this.#prune();
       await enqueueDeliveries({ store, clock });
       for (const webhookId of await findDueWebhooks(store, clock.now())) this.#dispatch(webhookId);
     } catch (error) {
-      logger.warn({ err: error }, 'Webhooks could not be looked after; trying again');
+      logger.warn({ err: error }, 'Failed to poll for webhook deliveries; will retry');
     }
   }
 
@@ -125,17 +121,17 @@ class Dispatcher {
 
   async #deliver(webhookId: number): Promise<void> {
     try {
-      await deliverInOrder(this.#tools, webhookId, this.#signal);
+      await deliverInOrder(this.#context, webhookId, this.#signal);
       this.#onFree();
     } catch (error) {
-      this.#tools.logger.warn({ err: error, webhookId }, 'Webhook could not be served; trying again');
+      this.#context.logger.warn({ err: error, webhookId }, 'Failed to process webhook deliveries; will retry');
     } finally {
       this.#inFlight.delete(webhookId);
     }
   }
 
   async #prune(): Promise<void> {
-    const { store, clock } = this.#tools;
+    const { store, clock } = this.#context;
     if (clock.now() < this.#nextPrune) return;
     await pruneDeliveries(store, clock.now());
     this.#nextPrune = clock.now() + pruneIntervalMs;

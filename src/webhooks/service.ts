@@ -23,53 +23,49 @@ import { createTestMessage } from './message.ts';
 import { deactivateWebhook, resetPendingDeliveries } from './outbox.ts';
 import type { WebhookTransport } from './transport.ts';
 
-/** What the service's functions need. */
 export interface WebhookServiceOptions {
   readonly store: Store;
   readonly clock: Clock;
   readonly send: WebhookTransport;
 }
 
-/** What administrators do with webhooks. Every refusal is a WebhookError. */
+/** Manages webhooks. Methods throw `WebhookError` for invalid requests. */
 export interface WebhookService {
-  /** A webhook for changes from now on. @throws WebhookError */
+  /** Creates a webhook that receives future changes and events. */
   create(request: CreateWebhookRequest): Promise<Webhook>;
-  /** Changes what is given. Switched off, it misses what happens; switched on, it is told of what happens then. */
+  /** Updates the given fields. Events that occur while a webhook is inactive are never delivered. */
   update(id: number, changes: UpdateWebhookInput): Promise<Webhook>;
-  /** Deletes it with its deliveries. @throws WebhookError WEBHOOK_NOT_FOUND */
+  /** Deletes a webhook and its deliveries. @throws {WebhookError} `WEBHOOK_NOT_FOUND` */
   remove(id: number): Promise<void>;
-  /** Sends a signed test message at once, and says what came of it. @throws WebhookError WEBHOOK_NOT_FOUND */
+  /** Sends a signed test message and returns the result. @throws {WebhookError} `WEBHOOK_NOT_FOUND` */
   test(id: number, signal?: AbortSignal): Promise<DeliveryOutcome>;
 }
 
-/** Makes the service. */
-export function createWebhookService(tools: WebhookServiceOptions): WebhookService {
-  const { store } = tools;
+export function createWebhookService(options: WebhookServiceOptions): WebhookService {
+  const { store } = options;
   return {
-    create: (request) => createWebhook(tools, request),
-    update: (id, changes) => updateWebhook(tools, id, changes),
+    create: (request) => createWebhook(options, request),
+    update: (id, changes) => updateWebhook(options, id, changes),
     remove: async (id) => {
       const { count } = await store.prisma.webhook.deleteMany({ where: { id } });
       if (count === 0) throw webhookNotFoundError(id);
     },
-    test: (id, signal) => testWebhook(tools, id, signal),
+    test: (id, signal) => testWebhook(options, id, signal),
   };
 }
 
-/** What is asked for. */
 export interface CreateWebhookRequest extends CreateWebhookInput {
-  /** The same key with the same input gives the first webhook again. */
+  /** Repeating a request with the same key and input returns the existing webhook. */
   readonly idempotencyKey?: string;
 }
 
-/** Makes a webhook that is told of what happens from now on. */
-async function createWebhook(tools: WebhookServiceOptions, request: CreateWebhookRequest): Promise<Webhook> {
+async function createWebhook(options: WebhookServiceOptions, request: CreateWebhookRequest): Promise<Webhook> {
   const { idempotencyKey, ...input } = request;
   const { url, secret, kinds, events, clusterId } = parseWebhookInput(createWebhookSchema, input);
-  const asked = { url, secret, kinds: serializeKinds(kinds), clusterId };
-  // Without events the same as before there were any, so that older keys are known again.
-  const data = events.length === 0 ? asked : { ...asked, events: serializeKinds(events) };
-  const { store, clock } = tools;
+  const fields = { url, secret, kinds: serializeKinds(kinds), clusterId };
+  // Omit empty `events`, so that the input hash matches idempotency keys stored by older versions.
+  const data = events.length === 0 ? fields : { ...fields, events: serializeKinds(events) };
+  const { store, clock } = options;
   if (idempotencyKey !== undefined) validateIdempotencyKey(idempotencyKey);
   return store.transaction(async (database) => {
     await lockEventTables(database, store.provider);
@@ -92,23 +88,26 @@ async function createOnce(
   request: IdempotentRequest,
   create: () => Promise<Webhook>,
 ): Promise<Webhook> {
-  const known = await findIdempotentResult(database, request);
-  if (known && 'conflict' in known) {
-    const message = 'The idempotency key was used for another webhook; take a new one.';
+  const previous = await findIdempotentResult(database, request);
+  if (previous && 'conflict' in previous) {
+    const message = 'The idempotency key was already used with different input. Use a new key.';
     throw new WebhookError('IDEMPOTENCY_CONFLICT', message, ['idempotencyKey']);
   }
-  if (known === undefined) {
+  if (previous === undefined) {
     const webhook = await create();
     await saveIdempotentResult(database, request, String(webhook.id));
     return webhook;
   }
-  const id = Number(known.result);
+  const id = Number(previous.result);
   const webhook = await database.webhook.findUnique({ where: { id } });
   if (webhook === null) throw webhookNotFoundError(id);
   return webhook;
 }
 
-/** Changes a webhook. What is queued already goes to its new URL, signed with its new secret, and does so at once. */
+/**
+ * Updates a webhook. If the URL or secret changes, pending deliveries are retried immediately with the new
+ * values.
+ */
 async function updateWebhook(
   { store, clock }: WebhookServiceOptions,
   id: number,
@@ -120,10 +119,10 @@ async function updateWebhook(
     const webhook = await database.webhook.findUnique({ where: { id } });
     if (webhook === null) throw webhookNotFoundError(id);
     await requireCluster(database, others.clusterId);
-    const starts = active === true && !webhook.active;
+    const isActivating = active === true && !webhook.active;
     if (active === false && webhook.active) await deactivateWebhook(database, id, new Date(clock.now()));
-    const moves = others.url !== undefined && others.url !== webhook.url;
-    if (moves || secret !== undefined) await resetPendingDeliveries(database, id);
+    const isUrlChanged = others.url !== undefined && others.url !== webhook.url;
+    if (isUrlChanged || secret !== undefined) await resetPendingDeliveries(database, id);
     return database.webhook.update({
       where: { id },
       data: {
@@ -132,16 +131,16 @@ async function updateWebhook(
         active,
         kinds: kinds && serializeKinds(kinds),
         events: events && serializeKinds(events),
-        ...(starts && (await readLatestCursors(database))),
+        ...(isActivating && (await readLatestCursors(database))),
       },
     });
   });
 }
 
-/** For a test, milliseconds: somebody waits for the answer. */
+/** Shorter than the delivery timeout, because a user is waiting. */
 const testTimeoutMs = 5000;
 
-/** Sends a test message to a webhook, active or not; it is not tried again. */
+/** Sends one test message without retries, even if the webhook is inactive. */
 async function testWebhook(
   { store, clock, send }: WebhookServiceOptions,
   id: number,
@@ -162,7 +161,7 @@ async function testWebhook(
   });
 }
 
-/** @throws WebhookError CLUSTER_NOT_FOUND when a cluster is named that is not there. */
+/** @throws {WebhookError} `CLUSTER_NOT_FOUND` if the given cluster does not exist. */
 async function requireCluster(
   database: Pick<Database, 'cluster'>,
   clusterId: string | null | undefined,

@@ -7,44 +7,42 @@ import got, { RequestError } from 'got';
 import type { AddressRule } from '../lib/address-rule.ts';
 import { describeError, HubError } from '../lib/hub-error.ts';
 
-/** One POST to a receiver. */
 export interface WebhookRequest {
   readonly url: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
-  /** For the whole exchange, milliseconds. */
+  /** Timeout for the request and the complete response. */
   readonly timeLimitMs: number;
   readonly signal: AbortSignal;
 }
 
 /**
- * Sends, and answers the receiver's status whatever it is. Rejects with an Error when there was no whole answer in
- * time, and with the signal's reason when it was aborted.
+ * Sends a POST request and returns the HTTP status, including error statuses. Rejects on a network error or
+ * timeout, or with the signal's reason if aborted.
  */
 export type WebhookTransport = (request: WebhookRequest) => Promise<{ readonly status: number }>;
 
-/** How much of an answer is read before the connection is closed: nothing in it matters. Bytes. */
+/** The response body is unused, so the connection is closed after this many bytes. */
 const maxResponseBytes = 64 * 1024;
 
-/** All addresses that a name stands for. */
+/** Resolves a host name to all of its addresses. */
 export type HostResolver = (host: string) => Promise<readonly LookupAddress[]>;
 
 const systemResolver: HostResolver = (host) => lookup(host, { all: true });
 
-/** The address that a webhook leads to is not for webhooks. */
 class AddressNotAllowedError extends HubError {
   constructor(address: string, host: string) {
-    const subject = address === host ? address : `${host} stands for ${address}, which`;
+    const subject = address === host ? address : `${host} resolves to ${address}, which`;
     super(
       'ADDRESS_NOT_ALLOWED',
-      `${subject} is a private, loopback or link-local address, or reserved: nothing was sent. To allow it, name it in WEBHOOK_ALLOW.`,
+      `${subject} is a private, loopback, link-local or reserved address, so nothing was sent. To allow it, add it to WEBHOOK_ALLOWED_HOSTS.`,
     );
   }
 }
 
 /**
- * Sends by got: no redirects, no repeats. Each time a connection of its own is made, to an address that was looked up and
- * judged for it: nobody can put another one behind the name in between.
+ * Creates a transport without redirects or retries. Each request opens a new connection to the address that
+ * was just validated, which prevents DNS rebinding.
  */
 export function createWebhookTransport(
   rule: AddressRule,
@@ -53,13 +51,13 @@ export function createWebhookTransport(
   const dnsLookup = createLookup(rule, lookUp);
   return async (request) => {
     const host = new URL(request.url).hostname.replace(/^\[|\]$/g, '');
-    // An address is connected to without a look-up.
+    // IP literals bypass the DNS lookup, so check them here.
     if (isIP(host) !== 0) checkAddress(rule, host, host);
     return post(request, dnsLookup);
   };
 }
 
-/** The look-up of a connection: answers only addresses that were judged. */
+/** Creates a DNS lookup that fails if any resolved address is not allowed. */
 function createLookup(rule: AddressRule, lookUp: HostResolver): LookupFunction {
   const find = async (host: string) => {
     try {
@@ -70,13 +68,13 @@ function createLookup(rule: AddressRule, lookUp: HostResolver): LookupFunction {
       return error instanceof Error ? error : new Error(describeError(error));
     }
   };
-  const answer = async (...[host, { all }, done]: Parameters<LookupFunction>) => {
+  const resolve = async (...[host, { all }, done]: Parameters<LookupFunction>) => {
     const found = await find(host);
     if (found instanceof Error) return done(found, '');
     const [first = { address: '', family: 0 }] = found;
     return all ? done(null, found) : done(null, first.address, first.family);
   };
-  return (...question) => void answer(...question);
+  return (...args) => void resolve(...args);
 }
 
 function checkAddress(rule: AddressRule, address: string, host: string): void {
@@ -91,7 +89,7 @@ async function post(
     headers: { 'user-agent': 'template-hub', 'content-type': 'application/json', ...headers },
     body,
     dnsLookup,
-    // Nobody else's connection is taken: it may lead where webhooks must not go.
+    // Use new agents, because a pooled connection would bypass the address check.
     agent: { http: new HttpAgent(), https: new HttpsAgent() },
     followRedirect: false,
     retry: { limit: 0 },
@@ -110,13 +108,13 @@ async function post(
     throw new Error(describeFailure(error, timeLimitMs), { cause: error });
   }
   const status = stream.response?.statusCode;
-  if (status === undefined) throw new Error('The receiver closed the connection without an answer.');
+  if (status === undefined) throw new Error('The receiver closed the connection without responding.');
   return { status };
 }
 
 function describeFailure(error: unknown, timeLimitMs: number): string {
   if (!(error instanceof RequestError)) return describeError(error);
   if (error.cause instanceof AddressNotAllowedError) return error.cause.message;
-  if (error.code === 'ETIMEDOUT') return `The receiver gave no whole answer within ${timeLimitMs / 1000} s.`;
-  return `No whole answer from the receiver: ${error.message}`;
+  if (error.code === 'ETIMEDOUT') return `The receiver did not send a complete response within ${timeLimitMs / 1000} s.`;
+  return `The webhook request failed: ${error.message}`;
 }

@@ -23,47 +23,47 @@ afterEach(async () => {
   rmSync(folder, { recursive: true });
 });
 
-const asked = { caller: systemCaller, origin: null, what: 'scanCluster', input: {} };
+const request = { caller: systemCaller, clientAddress: null, action: 'scanCluster', input: {} };
 
-it('refusals are counted anew after a minute, and what is not counted yet is written at the end', async () => {
-  const book = createAuditLog({ store, clock, logger });
-  const refusal = { origin: '10.0.0.9', what: 'GET /', code: 'UNAUTHENTICATED' };
-  const refuse = (times: number) => {
-    for (let time = 0; time < times; time += 1) book.recordDenial(refusal);
+it('aggregates repeated denials per minute and writes pending counts on flush', async () => {
+  const audit = createAuditLog({ store, clock, logger });
+  const denial = { clientAddress: '10.0.0.9', action: 'GET /', code: 'UNAUTHENTICATED' };
+  const deny = (times: number) => {
+    for (let time = 0; time < times; time += 1) audit.recordDenial(denial);
   };
-  refuse(3);
-  await book.flush();
+  deny(3);
+  await audit.flush();
   now += minute - 1;
-  refuse(1);
-  await book.flush();
+  deny(1);
+  await audit.flush();
   now += 1;
-  refuse(2);
-  await book.flush();
+  deny(2);
+  await audit.flush();
   const rows = await store.prisma.auditEvent.findMany({ orderBy: { id: 'asc' } });
   expect(rows.map((row) => row.count)).toEqual([4, 2]);
 });
 
-it('a mutation that throws is FAILED, and throws', async () => {
-  const book = createAuditLog({ store, clock, logger });
+it('records a mutation that throws as FAILED and rethrows the error', async () => {
+  const audit = createAuditLog({ store, clock, logger });
   const work = () => Promise.reject(new Error('a bug'));
-  const judge = (ended: object) => ({ outcome: 'error' in ended ? ('FAILED' as const) : ('DONE' as const) });
-  await expect(book.record(asked, work, judge)).rejects.toThrow('a bug');
-  expect(await store.prisma.auditEvent.findFirst()).toMatchObject({ outcome: 'FAILED', who: 'command line' });
+  const toOutcome = (result: object) => ({ outcome: 'error' in result ? ('FAILED' as const) : ('DONE' as const) });
+  await expect(audit.record(request, work, toOutcome)).rejects.toThrow('a bug');
+  expect(await store.prisma.auditEvent.findFirst()).toMatchObject({ outcome: 'FAILED', actor: 'command line' });
 });
 
 it.each([
   ['unknown', undefined],
   ['nobody', anonymousCaller],
   ['noisy', { ...anonymousCaller, name: 'noisy', tokenId: 1 }],
-])('records other callers in full during a flood of denials for %s', async (who, caller) => {
+])('records other callers in full during a flood of denials for %s', async (actor, caller) => {
   const audit = createAuditLog({ store, clock, logger });
   for (let index = 0; index < 110; index += 1)
-    audit.recordDenial({ caller, origin: `10.0.0.${index}`, what: `GET /${index}`, code: 'FORBIDDEN' });
-  const denial = { origin: '10.0.1.1', what: 'removeReplicas', code: 'FORBIDDEN' };
+    audit.recordDenial({ caller, clientAddress: `10.0.0.${index}`, action: `GET /${index}`, code: 'FORBIDDEN' });
+  const denial = { clientAddress: '10.0.1.1', action: 'removeReplicas', code: 'FORBIDDEN' };
   audit.recordDenial({ ...denial, caller: { ...anonymousCaller, name: 'ci', tokenId: 2 } });
   await audit.flush();
   expect(await store.prisma.auditEvent.findMany({ orderBy: { id: 'asc' }, skip: 100 })).toMatchObject([
-    { who, what: 'requests', count: 10 },
-    { who: 'ci', tokenId: 2, ...denial },
+    { actor, action: 'requests', count: 10 },
+    { actor: 'ci', tokenId: 2, ...denial },
   ]);
 });

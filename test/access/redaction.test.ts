@@ -6,14 +6,14 @@ it.each([
   [{ clusterId: 'lab', vmids: [1], bytes: 5n }, '{"clusterId":"lab","vmids":[1],"bytes":"5"}'],
   [{ secret: 'x', deep: [{ apiToken: 'y' }] }, '{"secret":"***","deep":[{"apiToken":"***"}]}'],
   [{ note: 'https://me:pass@example.org/a' }, '{"note":"https://***@example.org/a"}'],
-  // Nobody knows whether the password ends at the first "@".
+  // The password may itself contain "@", so everything up to the last "@" is redacted.
   [{ note: 'https://me:pass@example.org/a@b' }, '{"note":"https://***@b"}'],
   [{ name: 'root@pam', url: 'https://example.org/a' }, '{"name":"root@pam","url":"https://example.org/***"}'],
   [{ expiresAt: new Date(0) }, '{"expiresAt":"1970-01-01T00:00:00.000Z"}'],
   [undefined, 'null'],
-])('%o is written as %s', (input, written) => expect(redactInput(input)).toBe(written));
+])('serializes %o as %s', (input, written) => expect(redactInput(input)).toBe(written));
 
-it('an input of any size is JSON, and short', () => {
+it('produces valid JSON of bounded length for input of any size', () => {
   fc.assert(
     fc.property(fc.array(fc.dictionary(fc.string(), fc.string({ maxLength: 2000 }))), (input) => {
       const written = redactInput(input);
@@ -24,27 +24,27 @@ it('an input of any size is JSON, and short', () => {
   expect(redactInput(Array.from({ length: 10_000 }, () => 'abc')).length).toBeLessThan(10_000);
 });
 
-it('an input is written whole up to 4,000 characters', () => {
+it('truncates input only above 4,000 characters', () => {
   const lines = (count: number) => Array.from({ length: count }, () => 'x'.repeat(497));
   expect(redactInput([...lines(7), 'y'.repeat(496)])).toHaveLength(4000);
   expect(redactInput([...lines(7), 'y'.repeat(497)])).toMatch(/…"$/);
 });
 
-it('what a secret is under is never written, however deep', () => {
+it('redacts secret keys at any depth', () => {
   const key = fc.constantFrom('secret', 'newSecret', 'password', 'token', 'PASSPHRASE');
   fc.assert(
     fc.property(key, fc.array(fc.constantFrom('a', 'b'), { maxLength: 4 }), (name, path) => {
-      const input = path.reduce<unknown>((inner, one) => ({ [one]: [inner] }), { [name]: 'hunter2' });
+      const input = path.reduce<unknown>((inner, segment) => ({ [segment]: [inner] }), { [name]: 'hunter2' });
       expect(redactInput(input)).not.toContain('hunter2');
     }),
   );
 });
 
-it('a password in a URL is never written, whatever it holds and however the URL is misspelt', () => {
-  const odd = fc.string({ unit: fc.constantFrom('@', '/', '?', '#', ':', '\\', ' ', 'x'), maxLength: 600 });
+it('redacts a URL password even if it has special characters or the URL is malformed', () => {
+  const special = fc.string({ unit: fc.constantFrom('@', '/', '?', '#', ':', '\\', ' ', 'x'), maxLength: 600 });
   const scheme = fc.constantFrom('https://', ' https://', 'https:', 'https:/', 'HTTPS://', '<https://', '');
   fc.assert(
-    fc.property(scheme, odd, odd, (beginning, before, after) => {
+    fc.property(scheme, special, special, (beginning, before, after) => {
       const url = `${beginning}hook:${before}hunter2${after}@portal.example.org/hook`;
       expect(redactInput({ input: { url } })).not.toContain('hunter2');
     }),

@@ -20,8 +20,8 @@ import {
 } from '../../src/access/token.ts';
 import { getTableScope } from '../../src/store/sql/access-scope.ts';
 
-describe('the text of a token', () => {
-  it('is read as it was written', () => {
+describe('token format', () => {
+  it('parses a formatted token back into its ID and secret', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 999_999_999 }), (id) => {
         const secret = generateTokenSecret();
@@ -38,14 +38,14 @@ describe('the text of a token', () => {
     `thub_1_${secret}0`,
     `thub_1_${'A'.repeat(64)}`,
     ` thub_1_${secret}`,
-  ])('is not %j', (text) => expect(parseToken(text)).toBeUndefined());
+  ])('rejects the malformed token %j', (text) => expect(parseToken(text)).toBeUndefined());
 
-  it('has another secret each time', () => {
+  it('generates a different secret each time', () => {
     expect(generateTokenSecret()).not.toBe(generateTokenSecret());
   });
 });
 
-describe('a token', () => {
+describe('validateToken', () => {
   const secret = 'b'.repeat(64);
   const token: StoredToken = {
     id: 7,
@@ -59,22 +59,22 @@ describe('a token', () => {
   const caller = { name: 'ci', role: 'OPERATOR', clusters: ['lab'], tokenId: 7 };
 
   test.each<[string, Partial<StoredToken>, [string, number], object]>([
-    ['is good before its expiry', {}, [secret, 999], { caller }],
-    ['is no longer good at the moment of its expiry', {}, [secret, 1000], { refused: 'EXPIRED' }],
-    ['is not good once it was revoked', { revokedAt: new Date(5) }, [secret, 10], { refused: 'REVOKED' }],
-    ['is not good with another secret', {}, ['c'.repeat(64), 10], { refused: 'UNKNOWN' }],
-    ['tells its state to nobody else', { revokedAt: new Date(5) }, ['c', 10], { refused: 'UNKNOWN' }],
-  ])('%s', (_name, changes, [given, now], expected) => {
-    expect(validateToken({ ...token, ...changes }, hashSecret(given), now)).toEqual(expected);
+    ['accepts a token before it expires', {}, [secret, 999], { caller }],
+    ['rejects a token at its exact expiry time', {}, [secret, 1000], { denied: 'EXPIRED' }],
+    ['rejects a revoked token', { revokedAt: new Date(5) }, [secret, 10], { denied: 'REVOKED' }],
+    ['rejects a wrong secret', {}, ['c'.repeat(64), 10], { denied: 'UNKNOWN' }],
+    ['does not reveal revocation if the secret is wrong', { revokedAt: new Date(5) }, ['c', 10], { denied: 'UNKNOWN' }],
+  ])('%s', (_name, changes, [candidate, now], expected) => {
+    expect(validateToken({ ...token, ...changes }, hashSecret(candidate), now)).toEqual(expected);
   });
 
-  it('that is not known lets nobody in', () => {
-    expect(validateToken(undefined, hashSecret(secret), 0)).toEqual({ refused: 'UNKNOWN' });
+  it('rejects an unknown token', () => {
+    expect(validateToken(undefined, hashSecret(secret), 0)).toEqual({ denied: 'UNKNOWN' });
   });
 });
 
 describe('roles', () => {
-  it('may do what the ones before them may, and no more', () => {
+  it('each role includes the lower roles but not the higher ones', () => {
     const table = roles.map((role) => roles.map((needed) => hasRole({ role }, needed)));
     expect(table).toEqual([
       [true, false, false],
@@ -83,23 +83,23 @@ describe('roles', () => {
     ]);
   });
 
-  it('of some clusters concern nothing of the whole hub', () => {
+  it('only an ADMIN without a cluster restriction is a hub administrator', () => {
     expect(isHubAdmin({ role: 'ADMIN', clusters: null })).toBe(true);
     expect(isHubAdmin({ role: 'ADMIN', clusters: ['lab'] })).toBe(false);
     expect(isHubAdmin({ role: 'OPERATOR', clusters: null })).toBe(false);
   });
 
-  it('and clusters are the same text for callers who are answered the same, and for no others', () => {
-    const right = fc.record({
+  it('two callers share a scope key only if their role and clusters are equal', () => {
+    const scope = fc.record({
       role: fc.constantFrom(...roles),
       clusters: fc.option(fc.uniqueArray(fc.constantFrom('a', 'b', 'a,b', '"', 'c'))),
     });
     fc.assert(
-      fc.property(right, right, (one, other) => {
+      fc.property(scope, scope, (first, second) => {
         const isSame =
-          one.role === other.role &&
-          JSON.stringify(one.clusters?.toSorted()) === JSON.stringify(other.clusters?.toSorted());
-        expect(accessScopeKey(one) === accessScopeKey(other)).toBe(isSame);
+          first.role === second.role &&
+          JSON.stringify(first.clusters?.toSorted()) === JSON.stringify(second.clusters?.toSorted());
+        expect(accessScopeKey(first) === accessScopeKey(second)).toBe(isSame);
       }),
     );
   });
@@ -110,13 +110,13 @@ test.each([
   ['Cluster', ['id'], { column: 'id', values: ['lab'] }],
   ['Webhook', ['clusterId'], 'none'],
   ['Lease', ['name'], 'none'],
-])('of %s there is for a caller of one cluster what has it', (model, names, expected) => {
+])('scopes the %s table for a caller restricted to one cluster', (model, names, expected) => {
   const column = { name: '', type: 'String', isEnum: false, nullable: false };
   const table = { model, columns: new Map(names.map((name) => [name, column])) };
   expect(getTableScope(table, getAccessScope({ role: 'ADMIN', clusters: ['lab'] }))).toEqual(expected);
   expect(getTableScope(table, getAccessScope({ role: 'ADMIN', clusters: null }))).toBe('all');
 });
 
-it('what was done without a token has no author', () => {
+it('reports no actor name for a local caller without a token', () => {
   expect([localAdmin, bootstrapAdmin].map(getActorName)).toEqual([undefined, 'API_TOKEN']);
 });

@@ -10,7 +10,7 @@ import { openStore, type Store } from '../../src/store/store.ts';
 let folder: string;
 let store: Store;
 let other: Store;
-let book: TokenCache;
+let cache: TokenCache;
 const warnings: object[] = [];
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'hub-book-'));
@@ -18,7 +18,7 @@ beforeEach(async () => {
   store = await openStore({ url });
   other = await openStore({ url });
   const logger = { warn: (fields: object) => void warnings.push(fields) };
-  book = createTokenCache({ store, revision: store.revision, clock: systemClock, logger });
+  cache = createTokenCache({ store, revision: store.revision, clock: systemClock, logger });
 });
 afterEach(async () => {
   await store.close();
@@ -26,34 +26,34 @@ afterEach(async () => {
   rmSync(folder, { recursive: true });
 });
 
-const make = () =>
+const createToken = () =>
   createTokenService({ store: other, clock: systemClock }).create({
     name: 'x',
     role: 'ADMIN',
     expiresAt: new Date(Date.now() + 60_000),
   });
 
-it('knows its tokens until another process writes one, and through writes of other tables', async () => {
-  expect(book.getIfFresh()).toBeUndefined();
-  expect((await book.read()).size).toBe(0);
-  expect(book.getIfFresh()?.size).toBe(0);
+it('invalidates the cache when another process writes a token, but not on writes to other tables', async () => {
+  expect(cache.getIfFresh()).toBeUndefined();
+  expect((await cache.read()).size).toBe(0);
+  expect(cache.getIfFresh()?.size).toBe(0);
   await other.prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: '10.0.0.1' } });
-  expect(book.getIfFresh()?.size).toBe(0);
-  await make();
-  expect(book.getIfFresh()).toBeUndefined();
-  expect((await book.read()).size).toBe(1);
+  expect(cache.getIfFresh()?.size).toBe(0);
+  await createToken();
+  expect(cache.getIfFresh()).toBeUndefined();
+  expect((await cache.read()).size).toBe(1);
 });
 
-it('a read is never older than the call: what is revoked during another read is known to be', async () => {
-  const { row } = await make();
-  const under = book.read();
+it('sees a revocation that happened while an earlier read was in progress', async () => {
+  const { row } = await createToken();
+  const pending = cache.read();
   await createTokenService({ store: other, clock: systemClock }).revoke(row.id);
-  const [, later] = await Promise.all([under, book.read(), book.read()]);
+  const [, later] = await Promise.all([pending, cache.read(), cache.read()]);
   expect(later.get(row.id)?.revokedAt).toBeInstanceOf(Date);
 });
 
-it('the last use is written at most once a minute, and again once a clock was set back', async () => {
-  const { row } = await make();
+it('records the last use at most once a minute, and again if the clock moves backwards', async () => {
+  const { row } = await createToken();
   const logger = { warn: () => undefined };
   let now = 0;
   const clock = { now: () => now, sleep: () => Promise.resolve() };
@@ -72,9 +72,9 @@ it('the last use is written at most once a minute, and again once a clock was se
   expect(await useAt(0)).toBe(0);
 });
 
-it('a use that cannot be written is told in the log and hurts nobody', async () => {
+it('logs a warning instead of throwing if the last use cannot be recorded', async () => {
   await store.prisma.$executeRawUnsafe('DROP TABLE api_tokens');
-  book.recordUse(1);
-  await book.flush();
+  cache.recordUse(1);
+  await cache.flush();
   expect(warnings).toEqual([expect.objectContaining({ token: 1 })]);
 });

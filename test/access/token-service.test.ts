@@ -25,7 +25,7 @@ afterEach(async () => {
 
 const later = () => new Date(clock.now() + 1000);
 
-it('a token is stored with its role and clusters, and its secret is in no file', async () => {
+it('stores the role and clusters of a token but never its secret', async () => {
   const clusterIds = ['lab'];
   const { row, text } = await tokens.create({
     name: ' ci ',
@@ -42,7 +42,7 @@ it('a token is stored with its role and clusters, and its secret is in no file',
   }
 });
 
-it('another secret takes the place of the former, and a revoked token gets none', async () => {
+it('rotates the secret of a token unless the token is revoked', async () => {
   const { row, text } = await tokens.create({ name: 'ci', role: 'ADMIN', expiresAt: later() });
   const rotated = await tokens.rotate(row.id);
   expect(parseToken(rotated.text)?.id).toBe(row.id);
@@ -55,7 +55,7 @@ it('another secret takes the place of the former, and a revoked token gets none'
   expect((await tokens.revoke(row.id)).revokedAt).toEqual(revoked.revokedAt);
 });
 
-it('an expired token is rotated with another expiry only', async () => {
+it('requires a new expiry time to rotate an expired token', async () => {
   const { row } = await tokens.create({ name: 'ci', role: 'VIEWER', expiresAt: later() });
   await store.prisma.apiToken.update({ where: { id: row.id }, data: { expiresAt: new Date(clock.now()) } });
   await expect(tokens.rotate(row.id)).rejects.toMatchObject({ code: 'INVALID_INPUT', field: ['expiresAt'] });
@@ -67,12 +67,12 @@ it.each([
   [{ clusterIds: [] }, 'INVALID_INPUT', ['clusterIds']],
   [{ clusterIds: ['lba'] }, 'CLUSTER_NOT_FOUND', ['clusterIds']],
   [{ expiresAt: new Date(0) }, 'INVALID_INPUT', ['expiresAt']],
-])('%j is refused', async (changes, code, field) => {
+])('rejects the token input %j', async (changes, code, field) => {
   const input = { name: 'ci', role: 'ADMIN' as const, expiresAt: later(), ...changes };
   await expect(tokens.create(input)).rejects.toMatchObject({ code, field });
   expect(await store.prisma.apiToken.count()).toBe(0);
 });
 
-it('a token that is not there is said so', async () => {
+it('throws TOKEN_NOT_FOUND when revoking an unknown token', async () => {
   await expect(tokens.revoke(4711)).rejects.toMatchObject({ code: 'TOKEN_NOT_FOUND' });
 });

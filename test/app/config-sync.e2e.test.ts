@@ -1,4 +1,7 @@
-/** Several servers whose clusters files are not the same: what any of them names is there, and nothing that people did is lost. */
+/**
+ * Servers with different clusters files share the union of their clusters and families without losing user
+ * changes.
+ */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { z } from 'zod';
 import { runConfigSync, recordConfigured } from '../../src/app/config-sync.ts';
@@ -45,7 +48,7 @@ const family = {
   version: { pattern: '(?<version>.+)' },
 };
 
-/** What a file says that names these clusters, and the family where it names the new one. */
+/** Builds a configuration for the clusters. Includes the family only if the cluster "new" is listed. */
 function configure(...ids: string[]): Config {
   const addresses = simulator.addresses.filter(({ cluster }) => ids.includes(cluster));
   return createTestConfig({
@@ -72,7 +75,7 @@ async function stop(hub: TemplateHub): Promise<void> {
   await hub.stop();
 }
 
-const answer = z.object({
+const responseSchema = z.object({
   data: z.object({
     clusters: z.array(z.object({ clusterId: z.string(), configured: z.boolean() })),
     families: z.array(
@@ -84,8 +87,8 @@ const answer = z.object({
   }),
 });
 
-/** What a server answers: the clusters that are configured, and the families. */
-async function look(hub: TemplateHub) {
+/** Queries a server for its configured clusters and families. */
+async function readState(hub: TemplateHub) {
   const query =
     '{ clusters { clusterId configured } families { channels { name version } versions { name state } } }';
   const response = await fetch(`${servers.get(hub)}/graphql`, {
@@ -93,19 +96,19 @@ async function look(hub: TemplateHub) {
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ query }),
   });
-  const { clusters, families } = answer.parse(await response.json()).data;
-  const named = clusters.filter(({ configured }) => configured).map(({ clusterId }) => clusterId);
-  return { clusters: named.toSorted(), families };
+  const { clusters, families } = responseSchema.parse(await response.json()).data;
+  const configuredClusters = clusters.filter(({ configured }) => configured).map(({ clusterId }) => clusterId);
+  return { clusters: configuredClusters.toSorted(), families };
 }
 
-/** Somebody lets a channel point to the only version there is, and revokes that. */
-async function decide(hub: TemplateHub) {
-  const version = await vi.waitUntil(async () => (await look(hub)).families[0]?.versions[0]?.name, 20_000);
+/** Promotes the only version to stable, revokes it, and returns the expected family state. */
+async function promoteAndRevoke(hub: TemplateHub) {
+  const version = await vi.waitUntil(async () => (await readState(hub)).families[0]?.versions[0]?.name, 20_000);
   const { families } = hub.services;
   if (!families) throw new Error('no families');
-  const about = { family: family.name, version, who: 'somebody' };
-  await families.promote({ ...about, channel: 'stable', force: true });
-  await families.revoke({ ...about, reason: 'a hole' });
+  const target = { family: family.name, version, actor: 'somebody' };
+  await families.promote({ ...target, channel: 'stable', force: true });
+  await families.revoke({ ...target, reason: 'vulnerability' });
   return {
     channels: [
       { name: 'latest', version: null },
@@ -115,34 +118,34 @@ async function decide(hub: TemplateHub) {
   };
 }
 
-it('a server that starts with an older file takes nothing from the others', async () => {
+it('starting a server with an outdated clusters file removes no clusters or families', async () => {
   const first = await start('new', 'old');
-  const decided = await decide(first);
+  const expected = await promoteAndRevoke(first);
   const late = await start('old');
   for (const hub of [first, late])
-    expect(await look(hub)).toEqual({ clusters: ['new', 'old'], families: [decided] });
+    expect(await readState(hub)).toEqual({ clusters: ['new', 'old'], families: [expected] });
 });
 
-it('a family that is taken out of all files is gone, and comes back with what people decided', async () => {
+it('hides a family that no file defines, and restores its channels and revocations when it is added back', async () => {
   const first = await start('new', 'old');
-  const decided = await decide(first);
+  const expected = await promoteAndRevoke(first);
   await first.reload(configure('old'));
-  expect(await look(first)).toEqual({ clusters: ['old'], families: [] });
+  expect(await readState(first)).toEqual({ clusters: ['old'], families: [] });
   expect(await first.store.prisma.template.count({ where: { versionId: { not: null } } })).toBe(0);
   await first.reload(configure('new', 'old'));
-  expect(await look(first)).toEqual({ clusters: ['new', 'old'], families: [decided] });
+  expect(await readState(first)).toEqual({ clusters: ['new', 'old'], families: [expected] });
 });
 
-it('a reload writes what the file says, also where this server sees no change', async () => {
+it('a reload writes the configuration to the database even if the file is unchanged', async () => {
   const hub = await start('new', 'old');
-  const before = await look(hub);
+  const before = await readState(hub);
   await hub.store.prisma.cluster.updateMany({ data: { configured: false } });
   await hub.store.prisma.family.updateMany({ data: { dormant: true } });
   expect(await hub.reload(configure('new', 'old'))).toEqual([]);
-  expect(await look(hub)).toMatchObject({ clusters: before.clusters, families: [{}] });
+  expect(await readState(hub)).toMatchObject({ clusters: before.clusters, families: [{}] });
 });
 
-it('what only servers named that have ended goes ten minutes later, and what is named comes back', async () => {
+it('removes entries ten minutes after the last server that defined them stops, and restores configured entries', async () => {
   const store = await openStore({ url: databaseUrl });
   const minute = 60_000;
   const now = Date.now();
@@ -152,24 +155,24 @@ it('what only servers named that have ended goes ten minutes later, and what is 
   await store.prisma.server.create({
     data: { ...row, startedAt: new Date(0), expiresAt: new Date(now) },
   });
-  /** Looks once, so many minutes later, and tells what is there then. */
-  const lookAfter = async (minutes: number) => {
-    const ending = new AbortController();
-    const clock = { now: () => now + minutes * minute, sleep: async () => ending.abort() };
+  /** Runs one sync after the given number of minutes and returns the resulting state. */
+  const syncAfter = async (minutes: number) => {
+    const controller = new AbortController();
+    const clock = { now: () => now + minutes * minute, sleep: async () => controller.abort() };
     const onChange = vi.fn<() => void>();
     const tools = { store, clock, logger: createSilentLogger() };
-    await runConfigSync(tools, fresh, { signal: ending.signal, onChange });
-    const named = await store.prisma.cluster.findMany({
+    await runConfigSync(tools, fresh, { signal: controller.signal, onChange });
+    const configuredClusters = await store.prisma.cluster.findMany({
       where: { configured: true },
       orderBy: { id: 'asc' },
     });
     const families = await store.prisma.family.count({ where: { dormant: false } });
-    return { changes: onChange.mock.calls.length, clusters: named.map(({ id }) => id), families };
+    return { changes: onChange.mock.calls.length, clusters: configuredClusters.map(({ id }) => id), families };
   };
-  expect(await lookAfter(9)).toEqual({ changes: 0, clusters: ['new', 'old'], families: 1 });
-  expect(await lookAfter(11)).toEqual({ changes: 1, clusters: ['old'], families: 0 });
+  expect(await syncAfter(9)).toEqual({ changes: 0, clusters: ['new', 'old'], families: 1 });
+  expect(await syncAfter(11)).toEqual({ changes: 1, clusters: ['old'], families: 0 });
   await store.prisma.cluster.updateMany({ data: { configured: false } });
-  expect(await lookAfter(12)).toEqual({ changes: 1, clusters: ['old'], families: 0 });
-  expect(await lookAfter(13)).toEqual({ changes: 0, clusters: ['old'], families: 0 });
+  expect(await syncAfter(12)).toEqual({ changes: 1, clusters: ['old'], families: 0 });
+  expect(await syncAfter(13)).toEqual({ changes: 0, clusters: ['old'], families: 0 });
   await store.close();
 });

@@ -1,4 +1,4 @@
-/** Entries of the clusters file that lead to one real cluster, and such that only look like it: in a whole hub. */
+/** Detection of configuration entries that point to the same Proxmox cluster. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -38,14 +38,14 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Starts another cluster of the same names and addresses; its port. */
+/** Starts a cluster and returns its port. All clusters have identical node names and addresses. */
 async function startCluster(): Promise<number> {
   const simulator = await startSimulator({ world });
   simulators.push(simulator);
   return simulator.addresses[0]?.port ?? 0;
 }
 
-/** Starts a hub for the clusters `a`, `b`, … at these ports, which replicates. */
+/** Starts a replicating server with one cluster (`a`, `b`, …) per port. */
 async function boot(...ports: readonly number[]): Promise<TemplateHub> {
   const clusters = ports.map((port, index): ClusterConfig => {
     const id = String.fromCodePoint(97 + index);
@@ -69,7 +69,7 @@ async function boot(...ports: readonly number[]): Promise<TemplateHub> {
   return hub;
 }
 
-/** Waits until each cluster has been scanned or refused, and nothing is left to be done where one can be reached. */
+/** Waits until every cluster has had a scan attempt and replication is idle. */
 async function settle({ store, replicator }: TemplateHub): Promise<void> {
   const waiting = () => store.prisma.cluster.count({ where: { configured: true, status: 'NEVER_SCANNED' } });
   await expect.poll(waiting, { timeout: 30_000 }).toBe(0);
@@ -90,42 +90,42 @@ const read = ({ store }: TemplateHub, id: string) =>
     },
   });
 
-it('one cluster under two entries is worked on by the first one alone, and the second one says why', async () => {
+it('uses only the first of two entries for the same cluster and reports the second as a duplicate', async () => {
   const port = await startCluster();
-  const road: TcpProxy = await startTcpProxy(port);
-  const first = await boot(road.port, port);
+  const proxy: TcpProxy = await startTcpProxy(port);
+  const first = await boot(proxy.port, port);
   await settle(first);
 
   expect(countClones()).toEqual([2]);
   expect(await read(first, 'a')).toMatchObject({ status: 'ONLINE', _count: { templates: 4 } });
-  const held = {
+  const duplicate = {
     status: 'UNREACHABLE',
     lastErrorCode: 'SAME_CLUSTER',
     lastErrorMessage: expect.stringContaining(
-      `it is the same cluster as "a". Put both addresses into one entry: host: [${host}:${road.port}, ${host}:${port}]`,
+      `points to the same cluster as "a". Put both addresses into one entry: host: [${host}:${proxy.port}, ${host}:${port}]`,
     ),
     _count: { templates: 0 },
   };
-  expect(await read(first, 'b')).toMatchObject(held);
+  expect(await read(first, 'b')).toMatchObject(duplicate);
   const findings = await first.services.doctor?.diagnose('b');
-  expect(findings?.[0]).toMatchObject({ level: 'fail', message: held.lastErrorMessage });
+  expect(findings?.[0]).toMatchObject({ level: 'fail', message: duplicate.lastErrorMessage });
 
   await first.replicator?.scan('b');
   await first.replicator?.scan('b');
-  const told = log.split('\n').filter((line) => line.includes('"Cluster is the same as'));
-  expect(told).toHaveLength(1);
-  expect(told[0]).toContain('Put both addresses into one entry');
+  const logged = log.split('\n').filter((line) => line.includes('"Cluster is configured twice'));
+  expect(logged).toHaveLength(1);
+  expect(logged[0]).toContain('Put both addresses into one entry');
 
-  // Whoever starts while the first address is away comes to the same answer.
+  // The duplicate is still detected after a restart while the first address is unreachable.
   await first.stop();
-  await road.die();
-  const second = await boot(road.port, port);
+  await proxy.die();
+  const second = await boot(proxy.port, port);
   await second.replicator?.scan('b');
-  expect(await read(second, 'b')).toMatchObject(held);
+  expect(await read(second, 'b')).toMatchObject(duplicate);
   expect(countClones()).toEqual([2]);
 });
 
-it('two clusters with equal names and addresses behind two ports are both worked on', async () => {
+it('replicates on two distinct clusters that have identical node names and addresses', async () => {
   const both = await boot(await startCluster(), await startCluster());
   await settle(both);
   expect(countClones()).toEqual([2, 2]);

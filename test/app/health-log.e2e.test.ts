@@ -1,4 +1,4 @@
-/** What goes wrong with a cluster, and that it is over: in the log of a whole hub, and for webhooks. */
+/** Log entries and webhook events for cluster failures and recoveries. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,9 +17,9 @@ import { startReceiver, type Receiver } from '../webhooks/support/receiver.ts';
 vi.setConfig({ testTimeout: 60_000 });
 
 const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
-/** A server looks some seconds apart for what is due. */
+/** Shortens the server's polling interval of several seconds. */
 const fastClock = createScaledClock(10);
-const secret = 'a secret of the tests that nobody else knows';
+const secret = 'a webhook secret that is used only in tests';
 
 let folder: string;
 let receiver: Receiver;
@@ -47,7 +47,7 @@ function address() {
   return first;
 }
 
-async function boot(given: Partial<ClusterConfig> = {}, clock = fastClock): Promise<void> {
+async function boot(overrides: Partial<ClusterConfig> = {}, clock = fastClock): Promise<void> {
   const { host, port } = address();
   const cluster: ClusterConfig = {
     id: 'lab',
@@ -57,7 +57,7 @@ async function boot(given: Partial<ClusterConfig> = {}, clock = fastClock): Prom
     user,
     password: new Secret(password),
     tls: { mode: 'insecure' },
-    ...given,
+    ...overrides,
   };
   const config: Config = {
     databaseUrl: `file:${join(folder, 'hub.db')}`,
@@ -90,8 +90,8 @@ async function boot(given: Partial<ClusterConfig> = {}, clock = fastClock): Prom
   const events = [
     'CLUSTER_UNREACHABLE',
     'CLUSTER_CERTIFICATE_CHANGED',
-    'CLUSTER_LOGIN_REFUSED',
-    'CLUSTER_RETURNED',
+    'CLUSTER_AUTH_FAILED',
+    'CLUSTER_RECOVERED',
   ] as const;
   await hub.services.webhooks?.create({ url: receiver.url, secret, events: [...events] });
   await hub.start();
@@ -99,8 +99,8 @@ async function boot(given: Partial<ClusterConfig> = {}, clock = fastClock): Prom
 
 const lineSchema = z.looseObject({ level: z.union([z.string(), z.number()]), msg: z.string() });
 
-/** Lines of the log about the cluster's troubles. */
-function told(): string[] {
+/** Returns the log entries about cluster health. */
+function readHealthLog(): string[] {
   const lines = log
     .trim()
     .split('\n')
@@ -113,22 +113,22 @@ const events = () => receiver.requests.map(({ event }) => event);
 const status = async () =>
   (await hub.store.prisma.cluster.findUniqueOrThrow({ where: { id: 'lab' } })).status;
 
-const patient = { timeout: 30_000 };
+const longTimeout = { timeout: 30_000 };
 
-/** Waits until a few more scans of the cluster have ended. */
+/** Waits for three more scans to finish. */
 async function scanMore(): Promise<void> {
   let scans = 0;
   const off = hub.replicator?.events.on('scan', () => (scans += 1));
-  await expect.poll(() => scans, patient).toBeGreaterThan(2);
+  await expect.poll(() => scans, longTimeout).toBeGreaterThan(2);
   off?.();
 }
 
-it('a cluster that stops answering is told once, and once that it is back', async () => {
+it('reports a cluster outage and its recovery once each', async () => {
   await boot();
-  await expect.poll(status, patient).toBe('ONLINE');
+  await expect.poll(status, longTimeout).toBe('ONLINE');
   const { host, port } = address();
   await simulator.close();
-  await expect.poll(events, patient).toEqual(['CLUSTER_UNREACHABLE']);
+  await expect.poll(events, longTimeout).toEqual(['CLUSTER_UNREACHABLE']);
   expect(await status()).toBe('UNREACHABLE');
   const { nodes } = await hub.store.prisma.cluster.findUniqueOrThrow({
     where: { id: 'lab' },
@@ -137,44 +137,44 @@ it('a cluster that stops answering is told once, and once that it is back', asyn
   expect(nodes.map(({ state }) => state)).toEqual(['UNKNOWN', 'UNKNOWN']);
   await scanMore();
   simulator = await startSimulator({ world, host, port });
-  await expect.poll(events, patient).toEqual(['CLUSTER_UNREACHABLE', 'CLUSTER_RETURNED']);
+  await expect.poll(events, longTimeout).toEqual(['CLUSTER_UNREACHABLE', 'CLUSTER_RECOVERED']);
   await scanMore();
   expect(events()).toHaveLength(2);
-  expect(told()).toEqual([
-    'warn Cluster cannot be scanned: its rows stay as they were',
-    'info Cluster is scanned again',
+  expect(readHealthLog()).toEqual([
+    'warn Cluster scan failed; keeping the last known state',
+    'info Cluster recovered',
   ]);
   expect(JSON.parse(receiver.requests[0]?.body ?? '')).toMatchObject({
     event: 'CLUSTER_UNREACHABLE',
     change: null,
-    happened: { kind: 'CLUSTER_UNREACHABLE', clusterId: 'lab', code: 'UNREACHABLE', runId: null },
+    data: { kind: 'CLUSTER_UNREACHABLE', clusterId: 'lab', code: 'UNREACHABLE', runId: null },
   });
 });
 
-it('a changed certificate is told once', async () => {
+it('reports a changed certificate once', async () => {
   await boot({ tls: { mode: 'fingerprint', sha256: 'ab'.repeat(32) } });
-  await expect.poll(events, patient).toEqual(['CLUSTER_CERTIFICATE_CHANGED']);
+  await expect.poll(events, longTimeout).toEqual(['CLUSTER_CERTIFICATE_CHANGED']);
   await scanMore();
   expect(events()).toHaveLength(1);
-  expect(told()).toEqual(['warn Cluster shows another certificate: nothing is sent to it']);
+  expect(readHealthLog()).toEqual(['warn Cluster certificate is not trusted; no requests will be sent']);
   expect(await status()).toBe('UNREACHABLE');
 });
 
-it('a refused login is told once, without the password', async () => {
+it('reports an authentication failure once without leaking the password', async () => {
   await boot({ password: new Secret('swordfish') });
-  await expect.poll(events, patient).toEqual(['CLUSTER_LOGIN_REFUSED']);
-  expect(told()).toEqual(['warn Cluster refuses the login']);
+  await expect.poll(events, longTimeout).toEqual(['CLUSTER_AUTH_FAILED']);
+  expect(readHealthLog()).toEqual(['warn Cluster authentication failed']);
   expect(log + JSON.stringify(receiver.requests)).not.toContain('swordfish');
 });
 
-it('a clock that is set back by a day stops no scan and makes no trouble', async () => {
+it('keeps scanning without warnings after the clock is set back by a day', async () => {
   let behind = 0;
   await boot({}, { ...fastClock, now: () => fastClock.now() - behind });
-  await expect.poll(status, patient).toBe('ONLINE');
+  await expect.poll(status, longTimeout).toBe('ONLINE');
   behind = 86_400_000;
   await scanMore();
   const { lastScanAt } = await hub.store.prisma.cluster.findUniqueOrThrow({ where: { id: 'lab' } });
   expect(lastScanAt?.getTime()).toBeLessThan(fastClock.now() - behind / 2);
   expect(await status()).toBe('ONLINE');
-  expect(told()).toEqual([]);
+  expect(readHealthLog()).toEqual([]);
 });

@@ -4,16 +4,16 @@ import { JobEvents } from '../../src/jobs/events.ts';
 import type { RunRow } from '../../src/jobs/rows.ts';
 import { ManualClock } from '../../src/lib/manual-clock.ts';
 
-let told: string[];
+let logged: string[];
 let events: JobEvents;
 let clock: ManualClock;
 
 beforeEach(() => {
-  told = [];
+  logged = [];
   clock = new ManualClock(0);
   events = new JobEvents();
   const write = (level: string) => (fields: object, message: string) =>
-    void told.push(`${level} ${JSON.stringify(fields)} ${message}`);
+    void logged.push(`${level} ${JSON.stringify(fields)} ${message}`);
   new HealthLog({ info: write('info'), warn: write('warn') }, clock).listen(events);
 });
 
@@ -48,12 +48,12 @@ const run: RunRow = {
   updatedAt: at,
 };
 
-describe('a trouble is told once, and once that it is over', () => {
+describe('HealthLog', () => {
   it.each([
-    ['UNREACHABLE', 'Cluster cannot be scanned: its rows stay as they were'],
-    ['TLS_UNTRUSTED', 'Cluster shows another certificate: nothing is sent to it'],
-    ['UNAUTHENTICATED', 'Cluster refuses the login'],
-  ])('a scan that ends as %s', async (code, words) => {
+    ['UNREACHABLE', 'Cluster scan failed; keeping the last known state'],
+    ['TLS_UNTRUSTED', 'Cluster certificate is not trusted; no requests will be sent'],
+    ['UNAUTHENTICATED', 'Cluster authentication failed'],
+  ])('logs a repeated %s scan failure and its recovery once each', async (code, message) => {
     scan();
     for (let times = 0; times < 3; times += 1) {
       scan(code);
@@ -61,38 +61,38 @@ describe('a trouble is told once, and once that it is over', () => {
     }
     scan();
     scan();
-    expect(told).toEqual([
-      `warn {"clusterId":"lab","code":"${code}"} ${words}`,
-      `info {"clusterId":"lab","code":"${code}","seconds":180} Cluster is scanned again`,
+    expect(logged).toEqual([
+      `warn {"clusterId":"lab","code":"${code}"} ${message}`,
+      `info {"clusterId":"lab","code":"${code}","seconds":180} Cluster recovered`,
     ]);
   });
 
-  it('another trouble of the same cluster is told as well', () => {
+  it("logs again when a cluster's error code changes", () => {
     scan('UNREACHABLE');
     scan('UNAUTHENTICATED');
     scan();
-    expect(told).toHaveLength(3);
+    expect(logged).toHaveLength(3);
   });
 
-  it('a cluster that answers in part', () => {
+  it('logs a cluster as degraded after an incomplete scan', () => {
     scan('FORBIDDEN', true);
-    expect(told).toEqual(['warn {"clusterId":"lab","code":"FORBIDDEN"} Cluster answers in part only']);
+    expect(logged).toEqual(['warn {"clusterId":"lab","code":"FORBIDDEN"} Cluster is degraded; the scan was incomplete']);
   });
 
-  it('runs that fail', () => {
+  it('logs repeated run failures and their recovery once each', () => {
     events.emit('run', { ...run, status: 'RUNNING', outcome: null });
     events.emit('run', { ...run, outcome: 'PARTIAL' });
     events.emit('run', { ...run, outcome: 'PARTIAL' });
     events.emit('run', run);
-    expect(told).toEqual([
-      'warn {"clusterId":"lab","code":"PARTIAL"} Run 7 failed, or a part of it',
-      'info {"clusterId":"lab","code":"PARTIAL","seconds":0} Runs of the cluster succeed again',
+    expect(logged).toEqual([
+      'warn {"clusterId":"lab","code":"PARTIAL"} Run 7 failed or partially failed',
+      'info {"clusterId":"lab","code":"PARTIAL","seconds":0} Cluster runs are succeeding again',
     ]);
   });
 
-  it('a run that failed because the cluster does not answer is the cluster’s trouble, which is told already', () => {
+  it('does not log a run failure caused by a cluster outage that was already logged', () => {
     scan('UNREACHABLE');
     events.emit('run', { ...run, outcome: 'FAILED', errorCode: 'UNREACHABLE' });
-    expect(told).toHaveLength(1);
+    expect(logged).toHaveLength(1);
   });
 });

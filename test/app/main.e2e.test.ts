@@ -42,8 +42,8 @@ const databases = [
   { provider: 'PostgreSQL', createUrl: () => postgres.createDatabase('hub') },
 ];
 
-describe.each(databases)('a whole hub on $provider', { timeout: 120_000 }, ({ createUrl }) => {
-  it('serves and replicates what it can reach, and leaves the rest as it was', async () => {
+describe.each(databases)('the application on $provider', { timeout: 120_000 }, ({ createUrl }) => {
+  it('replicates on reachable clusters and preserves the data of unreachable clusters', async () => {
     const databaseUrl = await createUrl();
     const dead = await describeDeadCluster();
     const first = await boot({ databaseUrl, clusters: [...describeClusters(), dead] });
@@ -77,7 +77,7 @@ describe.each(databases)('a whole hub on $provider', { timeout: 120_000 }, ({ cr
   });
 });
 
-it('a stream that was opened before the clusters file changed tells what holds now', async () => {
+it('an open subscription reflects a reloaded configuration', async () => {
   const databaseUrl = `file:${join(folder, 'hub.db')}`;
   const clusters = describeClusters();
   const { hub, url } = await boot({ databaseUrl, clusters });
@@ -92,14 +92,14 @@ it('a stream that was opened before the clusters file changed tells what holds n
   await stream.end();
 });
 
-/** Opens an event stream; `read` gives what came by now. */
+/** Opens a subscription. `read` returns the text received so far. */
 async function openStream(url: string, selection: string) {
-  const leaving = new AbortController();
+  const controller = new AbortController();
   const { body } = await fetch(`${url}/graphql`, {
     method: 'POST',
     headers: { 'content-type': 'application/json', accept: 'text/event-stream' },
     body: JSON.stringify({ query: `subscription ${selection}` }),
-    signal: leaving.signal,
+    signal: controller.signal,
   });
   let text = '';
   const collect = async () => {
@@ -109,13 +109,13 @@ async function openStream(url: string, selection: string) {
   return {
     read: () => text,
     end: async () => {
-      leaving.abort();
+      controller.abort();
       await collected;
     },
   };
 }
 
-const answerSchema = z.object({
+const responseSchema = z.object({
   data: z.object({
     templates: z.object({
       nodes: z.array(
@@ -144,7 +144,7 @@ async function summarise(url: string) {
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ query }),
   });
-  const { data } = answerSchema.parse(await response.json());
+  const { data } = responseSchema.parse(await response.json());
   return { templates: data.templates.nodes, clusters: data.clusters };
 }
 
@@ -160,7 +160,7 @@ function describeClusters(): ClusterConfig[] {
   }));
 }
 
-/** A cluster whose port nobody listens on. */
+/** Returns a cluster configuration that points to a closed port. */
 async function describeDeadCluster(): Promise<ClusterConfig> {
   const port = await reservePort();
   return {

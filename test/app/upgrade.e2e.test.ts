@@ -63,7 +63,7 @@ test('finishes the runs that version 0.1.0 started without repeating a copy', as
     { id: 'unacknowledged', ...replicated, migrations: 1 },
     { id: 'migrating', ...replicated },
     { id: 'converting', ...replicated, conversions: 0 },
-    // The machines of the teacher and of two students had not been cloned yet.
+    // The teacher VM and two student VMs had not been cloned yet.
     { id: 'class', ...idle, templates: ['pve1/10000', 'pve1/9000'], machines: 3, clones: 3 },
     { id: 'source', ...idle, templates: ['pve1/9000'] },
     { id: 'target', ...idle, templates: ['pve1/100'] },

@@ -1,7 +1,7 @@
 import { chromium, type Browser } from 'playwright-core';
 import { findProgram } from '../support/find-program.ts';
 
-/** What keeps a browser from looking for its maker's servers. */
+/** Flags that stop Chromium from contacting external servers. */
 const switches = [
   '--disable-gpu',
   '--disable-quic',
@@ -11,12 +11,12 @@ const switches = [
   '--no-first-run',
 ];
 
-/** Where Chromium is: CHROMIUM, or on the PATH; undefined where this machine has none. */
+/** Path from `CHROMIUM` or `PATH`. Undefined if Chromium is not installed. */
 const chromiumPath = findProgram(['chromium', 'chromium-browser', 'google-chrome'], {
   setting: process.env['CHROMIUM'],
 });
 
-/** Starts Chromium without a window. */
+/** Launches headless Chromium. */
 export async function openBrowser(): Promise<Browser> {
   if (chromiumPath === undefined)
     throw new Error('Chromium was not found. Install chromium, or set CHROMIUM to its executable.');

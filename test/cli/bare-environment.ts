@@ -1,6 +1,6 @@
 /**
- * What a command gets of this process's environment: the little that Node needs, and what it has compiled already, which
- * is a third of a command's start.
+ * Returns a minimal environment for a child process. Includes Node's compile cache, which cuts startup time
+ * by a third.
  */
 export function bareEnvironment(folder: string): Record<string, string> {
   const compiled = process.env['NODE_COMPILE_CACHE'];

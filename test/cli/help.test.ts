@@ -1,26 +1,25 @@
-/** The help of every command there is, in this process. */
 import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
 import { createProcessContext } from '../../src/cli/context.ts';
 import { createProgram } from '../../src/cli/program.ts';
 import { runHubInProcess } from './support.ts';
 
-/** The words of a command and of all below it. */
-function listWords(command: Command, before: readonly string[] = []): string[][] {
-  return [[...before], ...command.commands.flatMap((one) => listWords(one, [...before, one.name()]))];
+/** Lists the argument paths of a command and all its subcommands. */
+function listCommandPaths(command: Command, before: readonly string[] = []): string[][] {
+  return [[...before], ...command.commands.flatMap((child) => listCommandPaths(child, [...before, child.name()]))];
 }
 
-const all = listWords(createProgram(createProcessContext()));
+const all = listCommandPaths(createProgram(createProcessContext()));
 
 describe('help', () => {
-  it('is there for as many commands as there are', () => {
+  it('is checked for more than 40 commands', () => {
     expect(all.length).toBeGreaterThan(40);
   });
 
-  it.each(all.map((words) => [words.join(' '), words] as const))(
-    'of "hub %s" fits 80 columns',
-    async (name, words) => {
-      const { code, stdout, stderr } = await runHubInProcess([...words, '--help'], { folder: '/' });
+  it.each(all.map((args) => [args.join(' '), args] as const))(
+    'for "hub %s" fits in 80 columns',
+    async (name, args) => {
+      const { code, stdout, stderr } = await runHubInProcess([...args, '--help'], { folder: '/' });
       expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
       expect(stdout).toMatch(new RegExp(`^Usage: hub${name === '' ? '' : ` ${name}`}\\b`));
       expect(stdout.split('\n').filter((line) => line.length > 80 || line !== line.trimEnd())).toEqual([]);

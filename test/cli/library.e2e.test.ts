@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-/** Runs the examples of docs/library.md as they stand, on a store with the sample database's rows. */
+/** Runs the examples of docs/library.md against the imported sample database. */
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -7,25 +7,25 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { findSample, legacyClusters, createTempFolder, runHub } from './support.ts';
 
 const root = join(import.meta.dirname, '..', '..');
-const place = createTempFolder();
+const temp = createTempFolder();
 const examples = [
   ...readFileSync(join(root, 'docs', 'library.md'), 'utf8').matchAll(/```ts\n([\s\S]*?)```/g),
 ].map(([, code = '']) => code);
 
 beforeAll(async () => {
-  writeFileSync(join(place.folder, 'clusters.json'), JSON.stringify(legacyClusters));
-  copyFileSync(findSample('lab_portal'), join(place.folder, 'lab_portal.db'));
-  await runHub(['import', 'lab_portal.db'], place);
+  writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify(legacyClusters));
+  copyFileSync(findSample('lab_portal'), join(temp.folder, 'lab_portal.db'));
+  await runHub(['import', 'lab_portal.db'], temp);
 });
 
-afterAll(() => place.remove());
+afterAll(() => temp.remove());
 
-/** Runs one example in the folder of the store, and gives what it printed. */
+/** Runs an example in the test directory and returns its output. */
 function runExample(index: number): Promise<string> {
   const entry = pathToFileURL(join(root, 'src', 'index.ts')).href;
-  const file = join(place.folder, `example-${index}.ts`);
+  const file = join(temp.folder, `example-${index}.ts`);
   writeFileSync(file, (examples[index] ?? '').replaceAll("'template-hub'", `'${entry}'`));
-  const child = spawn(process.execPath, [file], { cwd: place.folder, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(process.execPath, [file], { cwd: temp.folder, stdio: ['ignore', 'pipe', 'pipe'] });
   let printed = '';
   child.stdout.on('data', (text: Buffer) => (printed += text.toString()));
   child.stderr.on('data', (text: Buffer) => (printed += text.toString()));
@@ -35,24 +35,24 @@ function runExample(index: number): Promise<string> {
   });
 }
 
-it('the queries of the original description give its rows', async () => {
-  // On pve1; originals; replicas of 111 in cluster1, a class's base among them; templates of class 1.
+it('the query example returns the expected row counts', async () => {
+  // Templates on pve1; originals; replicas of 111 in cluster1 (including a class base); templates of class 1.
   expect(await runExample(0)).toBe('12 25 3 2');
 });
 
-it('the server runs inside another program', async () => {
+it('the embedded server example serves statistics', async () => {
   expect(await runExample(1)).toMatch(/total_templates: 36/);
 });
 
-it('an import is a function', async () => {
+it('the import example imports the legacy database', async () => {
   expect(await runExample(2)).toBe('{ clusters: 1, templates: 36, classes: 2, machines: 3 }');
 });
 
-it('there are no other examples', () => {
+it('every example is covered by a test', () => {
   expect(examples).toHaveLength(3);
 });
 
-it('nobody is told to install template-hub from the registry: that is the package of another author', () => {
+it('the docs never suggest installing the unrelated template-hub package from npm', () => {
   const documents = ['README.md', ...readdirSync(join(root, 'docs')).map((name) => join('docs', name))];
   const commands = documents
     .filter((name) => name.endsWith('.md'))

@@ -10,7 +10,6 @@ import { bareEnvironment } from './bare-environment.ts';
 /** A link to the launcher, as npm installs it. */
 const program = join(import.meta.dirname, 'hub');
 
-/** What a command came to. */
 export interface Outcome {
   readonly code: number | null;
   readonly stdout: string;
@@ -20,30 +19,30 @@ export interface Outcome {
 export interface RunOptions {
   readonly folder: string;
   readonly environment?: Record<string, string>;
-  /** Where the standard output goes instead of to the test: a file descriptor. */
+  /** A file descriptor that receives stdout instead of the test. */
   readonly stdout?: number;
 }
 
-/** A running command, on the real binary. */
+/** A CLI child process. */
 export interface RunningHub {
-  /** Resolves with the first line of the output that fits; rejects when the command ends without it. */
+  /** Resolves with the first matching stdout line. Rejects if the process exits without a match. */
   waitFor(pattern: RegExp): Promise<RegExpExecArray>;
   kill(signal?: NodeJS.Signals): void;
-  /** Closes the reading end of its standard output, as `| head` does. */
+  /** Closes the read end of the stdout pipe, as `| head` does. */
   stopReading(): void;
   readonly ended: Promise<Outcome>;
 }
 
-/** Starts the real binary in a folder, with nothing of this process's environment but what Node needs. */
+/** Spawns the CLI with a minimal environment. */
 export function startHub(
-  words: readonly string[],
-  { folder, environment = {}, stdout: place }: RunOptions,
+  args: readonly string[],
+  { folder, environment = {}, stdout: stdoutFd }: RunOptions,
 ): RunningHub {
   const env = { ...bareEnvironment(folder), ...environment };
-  const child = spawn(process.execPath, [program, ...words], {
+  const child = spawn(process.execPath, [program, ...args], {
     cwd: folder,
     env,
-    stdio: ['ignore', place ?? 'pipe', 'pipe'],
+    stdio: ['ignore', stdoutFd ?? 'pipe', 'pipe'],
   });
   let stdout = '';
   let stderr = '';
@@ -59,36 +58,36 @@ export function startHub(
     stopReading: () => void child.stdout?.destroy(),
     waitFor: (pattern) =>
       new Promise((resolve, reject) => {
-        const look = () => {
+        const check = () => {
           const found = stdout
             .split('\n')
             .map((line) => pattern.exec(line))
             .find((match) => match !== null);
           if (found) resolve(found);
         };
-        child.stdout?.on('data', look);
-        look();
+        child.stdout?.on('data', check);
+        check();
         void ended.then(() => reject(new Error(`the command ended before ${pattern}: ${stdout}${stderr}`)));
       }),
   };
 }
 
-/** Runs the real binary to its end. */
-export function runHub(words: readonly string[], options: RunOptions): Promise<Outcome> {
-  return startHub(words, options).ended;
+/** Spawns the CLI and waits for it to exit. */
+export function runHub(args: readonly string[], options: RunOptions): Promise<Outcome> {
+  return startHub(args, options).ended;
 }
 
 export interface InProcessOptions extends RunOptions {
   readonly clock?: Clock;
 }
 
-/** Runs one command line in this process, which is faster; time passes for it by `clock`. */
-export async function runHubInProcess(words: readonly string[], options: InProcessOptions): Promise<Outcome> {
+/** Runs the CLI in this process, which is faster than spawning and allows injecting a clock. */
+export async function runHubInProcess(args: readonly string[], options: InProcessOptions): Promise<Outcome> {
   const { folder, environment = {}, clock = systemClock } = options;
   const [stdout, stderr] = [collect(), collect()];
   const signal = new AbortController().signal;
-  const surroundings = { environment, folder, stdout, stderr, clock, random: Math.random, signal };
-  const code = await runCli(words, surroundings);
+  const context = { environment, folder, stdout, stderr, clock, random: Math.random, signal };
+  const code = await runCli(args, context);
   return { code, stdout: stdout.text(), stderr: stderr.text() };
 }
 
@@ -103,18 +102,17 @@ function collect(): Writable & { text(): string } {
   return Object.assign(stream, { text: () => parts.join('') });
 }
 
-/** A folder for one test. */
 export function createTempFolder(): { folder: string; remove(): void } {
   const folder = mkdtempSync(join(tmpdir(), 'hub-cli-'));
   return { folder, remove: () => rmSync(folder, { recursive: true, force: true }) };
 }
 
-/** A sample database. */
+/** Returns the path of a sample legacy database. */
 export function findSample(name: string): string {
   return join(import.meta.dirname, '..', 'data', `${name}.db`);
 }
 
-/** The clusters of the sample databases, as the Python system wrote them. */
+/** The clusters of the sample databases, in the legacy application's format. */
 export const legacyClusters = [
   {
     id: 'cluster1',

@@ -6,17 +6,17 @@ const program = join(import.meta.dirname, '..', '..', 'src', 'cli', 'main.ts');
 
 interface TerminalOptions {
   readonly folder: string;
-  /** Typed when the command asks to go on. */
+  /** The response to the confirmation prompt. */
   readonly typed?: string;
   readonly columns?: number;
   readonly environment?: Readonly<Record<string, string>>;
 }
 
-/** Runs the real binary on a terminal of its own. Gives what the terminal showed. */
-export function runOnTerminal(words: readonly string[], options: TerminalOptions): Promise<string> {
+/** Runs the CLI in a pseudo-terminal and returns its output. */
+export function runOnTerminal(args: readonly string[], options: TerminalOptions): Promise<string> {
   const { folder, typed, columns = 80, environment = {} } = options;
   const env = { ...bareEnvironment(folder), TERM: 'xterm-256color', ...environment };
-  const command = [process.execPath, program, ...words].map((word) => `'${word}'`).join(' ');
+  const command = [process.execPath, program, ...args].map((word) => `'${word}'`).join(' ');
   const child = spawn('script', ['-qec', `stty rows 24 cols ${columns}; ${command}`, '/dev/null'], {
     cwd: folder,
     env,
@@ -24,7 +24,7 @@ export function runOnTerminal(words: readonly string[], options: TerminalOptions
   let shown = '';
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     shown += text;
-    if (shown.includes(' to go on: ') && !child.stdin.writableEnded) child.stdin.end(`${typed ?? ''}\n`);
+    if (shown.includes(' to confirm: ') && !child.stdin.writableEnded) child.stdin.end(`${typed ?? ''}\n`);
   });
   return new Promise((resolve, reject) => {
     child.once('error', reject);
@@ -32,10 +32,3 @@ export function runOnTerminal(words: readonly string[], options: TerminalOptions
   });
 }
 
-/** The same, with a line that is typed when asked. */
-export function typeOnTerminal(
-  words: readonly string[],
-  options: { folder: string; typed: string },
-): Promise<string> {
-  return runOnTerminal(words, options);
-}

@@ -44,7 +44,7 @@ afterAll(async () => {
   await hub.close();
 });
 
-/** Apollo's way to graphql-sse, as the documentation of graphql-sse has it. */
+/** Creates an Apollo link for subscriptions, as described in the graphql-sse documentation. */
 function createEventsLink(url: string): ApolloLink {
   const events = createClient({ url, retryAttempts: 0 });
   return new ApolloLink(
@@ -62,12 +62,12 @@ function createEventsLink(url: string): ApolloLink {
   );
 }
 
-test('a query', async () => {
+test('Apollo Client runs a query', async () => {
   const { data } = await client.query<StatsData>({ query: gql(statsDocument) });
   expect(data?.stats).toMatchObject({ totalTemplates: 36, originalTemplates: 25 });
 });
 
-test('Relay paging to the end, pages merged by the cache', async () => {
+test('Apollo Client fetches all Relay pages and merges them in its cache', async () => {
   const pages = client.watchQuery({ query: pageQuery, variables: { first: 7 } });
   const shown: PageData['templates'][] = [];
   const complete = new Promise<void>((resolve, reject) => {
@@ -85,7 +85,7 @@ test('Relay paging to the end, pages merged by the cache', async () => {
   expect(new Set(shown.at(-1)?.edges.map(({ node }) => node.id)).size).toBe(36);
 });
 
-test('a mutation with user errors', async () => {
+test('Apollo Client receives the user errors of a mutation as data', async () => {
   const { data, error } = await client.mutate<PauseData>({
     mutation: gql(pauseDocument),
     variables: { input: { clusterId: 'nowhere' } },
@@ -97,7 +97,7 @@ test('a mutation with user errors', async () => {
   });
 });
 
-test('a subscription', async () => {
+test('Apollo Client receives subscription updates until the run finishes', async () => {
   const { databaseId, id } = await hub.startRun();
   const states: (ProgressData['replicationRun'] | undefined)[] = [];
   await new Promise<void>((resolve, reject) => {

@@ -1,4 +1,4 @@
-/** The same questions to a server with the answer cache and to one without, on one store: the answers are the same. */
+/** Compares two servers on one database, one with the response cache and one without. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSchema } from 'graphql';
@@ -19,13 +19,13 @@ const cases = z
   .parse(JSON.parse(readFileSync(join(root, 'test', 'data', 'rest-cases.json'), 'utf8')));
 const schema = buildSchema(readFileSync(join(root, 'schema.graphql'), 'utf8'));
 const generated = Array.from({ length: 150 }, (_, seed) =>
-  writeOperation({ schema, kind: 'query', depth: 3, wrongness: 0.01 }, createChoice(seed)),
+  writeOperation({ schema, kind: 'query', depth: 3, invalidRate: 0.01 }, createChoice(seed)),
 );
-const written = createGraphiqlTabs({ vmid: 9000, node: 'pve1' })
+const examples = createGraphiqlTabs({ vmid: 9000, node: 'pve1' })
   .filter((tab) => /^query /m.test(tab))
   .map((query) => ({ query, variables: {} }));
 
-/** Both tell when they were started, and what time it is. */
+/** The clock is fixed because responses include the server start time and the current time. */
 const clock = { ...systemClock, now: () => Date.UTC(2026, 0, 1) };
 
 let cached: StartedHub;
@@ -46,7 +46,7 @@ afterAll(async () => {
   await cached.close();
 });
 
-/** Asks both servers, the one with the cache twice; answers whether the answer is one that is kept. */
+/** Asserts that both servers respond identically, and returns whether the response is cacheable. */
 async function compare(path: string, init?: RequestInit): Promise<boolean> {
   const [first, again, plain] = await Promise.all([
     sendRequest(cached.url + path, init),
@@ -65,7 +65,7 @@ async function sendRequest(url: string, init?: RequestInit) {
   return { status, type, warning, etag: etag ?? null, body: hideRequestIds(await response.text()) };
 }
 
-/** Each answer with a fault of the request names the request. */
+/** Masks the request IDs in error responses, which differ for every request. */
 function hideRequestIds(body: string): string {
   return body.replaceAll(/[\da-f]{8}-[\da-f]{4}-[\da-f]{4}-[\da-f]{4}-[\da-f]{12}/g, '<id>');
 }
@@ -75,30 +75,30 @@ function post(body: unknown): RequestInit {
 }
 
 async function compareAll(): Promise<number> {
-  let kept = 0;
-  for (const { path } of cases) kept += Number(await compare(path));
-  for (const operation of [...written, ...generated]) {
-    kept += Number(await compare('/graphql', post(operation)));
+  let cacheable = 0;
+  for (const { path } of cases) cacheable += Number(await compare(path));
+  for (const operation of [...examples, ...generated]) {
+    cacheable += Number(await compare('/graphql', post(operation)));
     const search = new URLSearchParams({
       query: operation.query,
       variables: JSON.stringify(operation.variables),
     });
-    kept += Number(await compare(`/graphql?${search}`));
+    cacheable += Number(await compare(`/graphql?${search}`));
   }
-  return kept;
+  return cacheable;
 }
 
-describe('with the cache and without, answers are the same', () => {
-  test('REST and GraphQL, by POST and by GET', { timeout: 120_000 }, async () => {
+describe('response cache transparency', () => {
+  test('returns the same REST and GraphQL responses with and without the cache', { timeout: 120_000 }, async () => {
     expect(await compareAll()).toBeGreaterThan(150);
   });
 
-  test('after each write', { timeout: 120_000 }, async () => {
-    for (let turn = 0; turn < 10; turn += 1) {
-      await cached.store.prisma.template.update({ where: { id: 1 }, data: { name: `turn ${turn}` } });
+  test('returns the same responses with and without the cache after each write', { timeout: 120_000 }, async () => {
+    for (let round = 0; round < 10; round += 1) {
+      await cached.store.prisma.template.update({ where: { id: 1 }, data: { name: `turn ${round}` } });
       await compare('/api/templates');
       await compare('/api/templates/by-name/ubuntu-22.04-template');
-      for (const operation of [...written, ...generated.slice(turn * 10, turn * 10 + 10)])
+      for (const operation of [...examples, ...generated.slice(round * 10, round * 10 + 10)])
         await compare('/graphql', post(operation));
     }
   });

@@ -1,4 +1,4 @@
-/** What a front end asks for, written as front ends write it. */
+/** A typical paginated front-end query. */
 export const pageDocument = `query Page($first: Int!, $after: String) {
   templates(first: $first, after: $after, orderBy: [{ field: NAME, direction: ASC }]) {
     totalCount
@@ -9,7 +9,7 @@ export const pageDocument = `query Page($first: Int!, $after: String) {
 
 export const statsDocument = `query Stats { stats { totalTemplates originalTemplates replicaTemplates } }`;
 
-/** Pausing a cluster that is not there: the answer is an error as data. */
+/** Tests send this mutation with an unknown cluster ID to get a user error. */
 export const pauseDocument = `mutation Pause($input: PauseReplicationInput!) {
   pauseReplication(input: $input) { cluster { clusterId } userErrors { code field message } }
 }`;
@@ -18,7 +18,7 @@ export const progressDocument = `subscription Progress($id: ID!) {
   replicationRun(id: $id) { id status outcome stepsDone stepsTotal }
 }`;
 
-/** A page of templates, as `pageDocument` answers it. */
+/** Result of `pageDocument`. */
 export interface PageData {
   templates: {
     totalCount: number;
@@ -27,12 +27,12 @@ export interface PageData {
   };
 }
 
-/** What `statsDocument` answers. */
+/** Result of `statsDocument`. */
 export interface StatsData {
   stats: { totalTemplates: number; originalTemplates: number; replicaTemplates: number };
 }
 
-/** What `pauseDocument` answers. */
+/** Result of `pauseDocument`. */
 export interface PauseData {
   pauseReplication: {
     cluster: { clusterId: string } | null;
@@ -40,7 +40,7 @@ export interface PauseData {
   };
 }
 
-/** What `progressDocument` answers, each time. */
+/** One event of `progressDocument`. */
 export interface ProgressData {
   replicationRun: { status: string; outcome: string | null; stepsDone: number } | null;
 }

@@ -11,16 +11,16 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-describe('in Chromium', () => {
+describe('GraphiQL in Chromium', () => {
   let browser: Browser;
   let page: Page;
   const origins = new Set<string>();
-  const refused: string[] = [];
+  const violations: string[] = [];
   beforeAll(async () => {
     browser = await openBrowser();
     page = await browser.newPage();
     page.on('console', (message) => {
-      if (/content security policy/i.test(message.text())) refused.push(message.text());
+      if (/content security policy/i.test(message.text())) violations.push(message.text());
     });
     page.on('request', (request) => origins.add(new URL(request.url()).origin));
     await page.clock.install();
@@ -29,7 +29,7 @@ describe('in Chromium', () => {
   });
   afterAll(() => browser.close());
 
-  /** Executes what the tab of this name holds. */
+  /** Executes the operation in the named tab. */
   async function execute(tab: string): Promise<void> {
     await page.locator('.graphiql-tab-button', { hasText: tab }).click();
     const readDocument = () => page.locator('.graphiql-query-editor').innerText();
@@ -39,33 +39,33 @@ describe('in Chromium', () => {
     await page.locator('.graphiql-execute-button').click();
   }
 
-  /** Waits until the answer shows a text. */
-  async function seeAnswer(text: string): Promise<void> {
-    // The editor writes blanks that do not break.
-    const readAnswer = async () =>
+  /** Waits until the result pane contains the text. */
+  async function waitForResult(text: string): Promise<void> {
+    // The editor renders spaces as non-breaking spaces.
+    const readResult = async () =>
       (await page.locator('.result-window').innerText()).replaceAll('\u00a0', ' ');
-    await expect.poll(readAnswer, { timeout: 20_000 }).toContain(text);
+    await expect.poll(readResult, { timeout: 20_000 }).toContain(text);
   }
 
-  test('its first tab answers a query', { timeout: 60_000 }, async () => {
+  test('runs the query in the Templates tab', { timeout: 60_000 }, async () => {
     await execute('Templates');
-    await seeAnswer('"totalCount": 25');
+    await waitForResult('"totalCount": 25');
   });
 
-  test('its last tab shows a run as it goes', { timeout: 60_000 }, async () => {
-    // The tab watches the run whose number is 1.
+  test('streams run progress in the Progress tab', { timeout: 60_000 }, async () => {
+    // The tab subscribes to run 1.
     const { databaseId } = await hub.startRun();
     expect(databaseId).toBe(1);
     await execute('Progress');
-    await seeAnswer('"status": "QUEUED"');
+    await waitForResult('"status": "QUEUED"');
     await hub.replicator.advance(databaseId);
-    await seeAnswer('"status": "RUNNING"');
+    await waitForResult('"status": "RUNNING"');
     await hub.replicator.finish(databaseId, 'SUCCEEDED');
-    await seeAnswer('"outcome": "SUCCEEDED"');
+    await waitForResult('"outcome": "SUCCEEDED"');
   });
 
-  test('its browser executes no script but its own', async () => {
-    expect(refused).toEqual([]);
+  test('blocks injected scripts through the Content Security Policy', async () => {
+    expect(violations).toEqual([]);
     const executed = await page.evaluate(() => {
       const script = document.createElement('script');
       script.textContent = 'window.executed = true';
@@ -73,32 +73,32 @@ describe('in Chromium', () => {
       return 'executed' in window;
     });
     expect(executed).toBe(false);
-    expect(refused).toHaveLength(1);
+    expect(violations).toHaveLength(1);
   });
 
-  test('with a token it opens for who gives it as a password, and answers', { timeout: 60_000 }, async () => {
+  test('accepts the API token as a Basic authentication password', { timeout: 60_000 }, async () => {
     const apiToken = 'a-token-that-is-long-enough-for-this';
-    const closed = await startHub({ settings: { apiToken } });
+    const secured = await startHub({ settings: { apiToken } });
     try {
       const context = await browser.newContext({ httpCredentials: { username: 'any', password: apiToken } });
-      const behind = await context.newPage();
-      await behind.goto(`${closed.url}/graphiql`);
-      await behind.locator('.graphiql-execute-button').click();
-      const readAnswer = () => behind.locator('.result-window').innerText();
-      await expect.poll(readAnswer, { timeout: 20_000 }).toContain('"data"');
+      const securedPage = await context.newPage();
+      await securedPage.goto(`${secured.url}/graphiql`);
+      await securedPage.locator('.graphiql-execute-button').click();
+      const readResult = () => securedPage.locator('.result-window').innerText();
+      await expect.poll(readResult, { timeout: 20_000 }).toContain('"data"');
       await context.close();
     } finally {
-      await closed.close();
+      await secured.close();
     }
   });
 
-  test('it asks nothing of anyone else', () => {
-    // What a page holds itself (data: and workers of it) has the origin "null" or that of the page.
+  test('sends no requests to other origins', () => {
+    // Inline resources (data: URLs and workers) have the origin "null" or the origin of the page.
     expect(origins.difference(new Set(['null']))).toEqual(new Set([hub.url]));
   });
 });
 
-test('its page holds everything, and the tabs that tell the story', async () => {
+test('serves a self-contained GraphiQL page with the example tabs', async () => {
   const page = await fetch(`${hub.url}/graphql`, { headers: { accept: 'text/html' } });
   const html = await page.text();
   expect(html).not.toMatch(/<(?:script|link|img|iframe)\b[^>]*(?:src|href)="(?:https?:)?\/\//);

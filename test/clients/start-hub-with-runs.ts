@@ -1,10 +1,10 @@
 import { FakeReplicator } from '../graphql/fake-replicator.ts';
 import { startHub, type StartedHub, type StartOptions } from '../server/start-hub.ts';
 
-/** A server with the sample database, whose runs the test drives by hand. */
+/** A server with the sample database. Tests advance its runs manually. */
 export interface HubWithRuns extends StartedHub {
   readonly replicator: FakeReplicator;
-  /** Starts a run; answers its number and its global id. */
+  /** Starts a run and returns its database ID and global ID. */
   startRun(): Promise<{ databaseId: number; id: string }>;
 }
 

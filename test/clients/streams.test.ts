@@ -1,4 +1,4 @@
-/** What subscriptions promise to clients that are slow, and to those that come back. */
+/** Tests subscriptions with slow and reconnecting clients. */
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -15,19 +15,19 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-/** Subscribes, and ends the connection after so many states. */
-async function watchRun(id: string, most: number): Promise<ProgressData['replicationRun'][]> {
+/** Subscribes to a run and disconnects after at most `limit` events. */
+async function watchRun(id: string, limit: number): Promise<ProgressData['replicationRun'][]> {
   const client = createClient({ url: `${hub.url}/graphql`, retryAttempts: 0 });
   const states: ProgressData['replicationRun'][] = [];
   for await (const { data } of client.iterate<ProgressData>({ query: progressDocument, variables: { id } })) {
     states.push(data?.replicationRun ?? null);
-    if (states.length === most) break;
+    if (states.length === limit) break;
   }
   client.dispose();
   return states;
 }
 
-test('who connects again gets the present state first, not what was missed', async () => {
+test('sends a reconnecting client the current state instead of missed events', async () => {
   const { databaseId, id } = await hub.startRun();
   expect(await watchRun(id, 1)).toMatchObject([{ status: 'QUEUED', stepsDone: 0 }]);
   await hub.replicator.advance(databaseId);
@@ -37,12 +37,12 @@ test('who connects again gets the present state first, not what was missed', asy
   expect(await watchRun(id, 9)).toMatchObject([{ status: 'FINISHED', outcome: 'SUCCEEDED' }]);
 });
 
-/** Updates of the run: all of their events together are far more than what lies in the buffers of the sockets. */
+/** Enough run updates for their events to overflow the socket buffers. */
 const updates = 250;
 const steps = 200;
 const stepText = 'x'.repeat(1000);
 
-test('who does not read is dropped, and little is kept for them', async () => {
+test('disconnects a client that stops reading instead of buffering its events', async () => {
   const { databaseId, id } = await hub.startRun();
   await hub.store.prisma.replicationStep.createMany({
     data: Array.from({ length: steps }, (_, index) => ({
@@ -50,18 +50,18 @@ test('who does not read is dropped, and little is kept for them', async () => {
       clusterId: 'cluster1',
       sourceVmid: 111,
       targetNode: 'pve4',
-      way: 'SHARED_TARGET',
+      method: 'SHARED_TARGET',
       name: stepText,
       token: `slow-${index}`,
     })),
   });
-  const socket = await subscribeByHand(id);
+  const socket = await subscribeRaw(id);
   const closed = once(socket, 'close');
   await once(socket, 'data');
   socket.pause();
   for (let update = 0; update < updates; update += 1) {
     await hub.replicator.advance(databaseId);
-    // A run is told once a second.
+    // Run updates are emitted at most once per second.
     await clock.advance(1_000);
     await delay(5);
   }
@@ -72,18 +72,18 @@ test('who does not read is dropped, and little is kept for them', async () => {
     received += chunk.length;
     text = chunk.toString('latin1').slice(-200);
   });
-  // What the system had taken over already is read; then comes the end of the connection instead of the run's.
+  // The client drains the kernel buffers. The connection then closes without a "complete" event.
   socket.resume();
   await closed;
   expect(text).not.toContain('event: complete');
   expect(received).toBeLessThan((updates * steps * stepText.length) / 2);
 });
 
-async function subscribeByHand(id: string): Promise<Socket> {
+async function subscribeRaw(id: string): Promise<Socket> {
   const query = 'subscription ($id: ID!) { replicationRun(id: $id) { stepsDone steps { name } } }';
   const body = JSON.stringify({ query, variables: { id } });
   const socket = connect(Number(new URL(hub.url).port), '127.0.0.1');
-  // Being cut off is what is expected here.
+  // The server is expected to reset the connection.
   socket.on('error', () => undefined);
   socket.write(
     `POST /graphql HTTP/1.1\r\nHost: localhost\r\nAccept: text/event-stream\r\nContent-Type: application/json\r\nContent-Length: ${body.length}\r\n\r\n${body}`,

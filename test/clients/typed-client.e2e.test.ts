@@ -1,4 +1,4 @@
-/** The example client: its types follow from the schema, and it runs. */
+/** Type-checks and runs the example client, whose types are generated from the schema. */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-/** What the compiler says of a project; empty when everything fits. */
+/** Returns the compiler errors of a project, or an empty string if there are none. */
 async function checkTypes(project: string): Promise<string> {
   const checked = execute(process.execPath, [compiler, '-p', project]);
   return checked.then(
@@ -26,11 +26,11 @@ async function checkTypes(project: string): Promise<string> {
   );
 }
 
-test('fits the schema', async () => {
+test('the example client type-checks against the schema', async () => {
   expect(await checkTypes(example)).toBe('');
 });
 
-test('does not compile when it asks for, sends or reads what the schema does not have', async () => {
+test('fails to compile code with unknown fields or wrong variable and result types', async () => {
   const folder = mkdtempSync(join(example, 'generated', 'wrong-'));
   const program = `import { createHubClient, graphql } from '../../hub-client.ts';
 const client = createHubClient({ url: '' });
@@ -47,7 +47,7 @@ await client.request(stats, { clusterId: 5 });
   expect([...found.matchAll(/wrong\.ts\((\d+),/g)].map(([, line]) => line)).toEqual(['4', '5', '6']);
 });
 
-test('tells what a server has, what a replication would do, and how a run goes', async () => {
+test('prints the templates, the replication plan and the run progress', async () => {
   const { databaseId, id } = await hub.startRun();
   await hub.replicator.advance(databaseId);
   await hub.replicator.finish(databaseId, 'SUCCEEDED');
@@ -58,7 +58,7 @@ test('tells what a server has, what a replication would do, and how a run goes',
   expect(lines.at(-1)).toBe('FINISHED 1 of 2 SUCCEEDED');
 });
 
-test('says so where a replication can not be planned', async () => {
+test('prints the error if replication cannot be planned', async () => {
   const offline = await startHubWithRuns({ services: {} });
   const { stdout } = await execute(process.execPath, [join(example, 'main.ts'), offline.url]);
   await offline.close();

@@ -42,20 +42,20 @@ afterAll(() => hub.close());
 test.each([
   ['by POST', false],
   ['by GET', true],
-])('a query %s', async (_name, preferGetMethod) => {
+])('urql runs a query %s', async (_name, preferGetMethod) => {
   const { data, error } = await client.query<StatsData>(statsDocument, {}, { preferGetMethod });
   expect(error).toBeUndefined();
   expect(data?.stats).toMatchObject({ totalTemplates: 36, originalTemplates: 25 });
 });
 
-test('Relay paging to the end', async () => {
+test('urql fetches all Relay pages', async () => {
   const seen: string[] = [];
   let after: string | null = null;
   let total = 0;
   do {
-    const answer: OperationResult<PageData> = await client.query(pageDocument, { first: 10, after });
-    if (!answer.data) throw new Error('no page', { cause: answer.error });
-    const { edges, pageInfo, totalCount } = answer.data.templates;
+    const response: OperationResult<PageData> = await client.query(pageDocument, { first: 10, after });
+    if (!response.data) throw new Error('no page', { cause: response.error });
+    const { edges, pageInfo, totalCount } = response.data.templates;
     seen.push(...edges.map(({ node }) => node.id));
     total = totalCount;
     after = pageInfo.hasNextPage ? pageInfo.endCursor : null;
@@ -64,7 +64,7 @@ test('Relay paging to the end', async () => {
   expect(new Set(seen).size).toBe(total);
 });
 
-test('a mutation with user errors', async () => {
+test('urql receives the user errors of a mutation as data', async () => {
   const input = { clusterId: 'nowhere' };
   const { data, error } = await client.mutation<PauseData>(pauseDocument, { input });
   expect(error).toBeUndefined();
@@ -74,7 +74,7 @@ test('a mutation with user errors', async () => {
   });
 });
 
-test('a subscription', async () => {
+test('urql receives subscription updates until the run finishes', async () => {
   const { databaseId, id } = await hub.startRun();
   const states: unknown[] = [];
   const ended = Promise.withResolvers<void>();

@@ -1,4 +1,3 @@
-/** Names and places as people have them, in the clusters file and the environment. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -25,8 +24,8 @@ function write(content: unknown): void {
   writeFileSync(join(folder, 'clusters.json'), text);
 }
 
-/** The whole message, as `config check` prints it. */
-function findFaults(environment: Record<string, string> = {}): string {
+/** Returns the error message that `config check` would print, or an empty string. */
+function findIssues(environment: Record<string, string> = {}): string {
   try {
     load(environment);
   } catch (error) {
@@ -36,7 +35,7 @@ function findFaults(environment: Record<string, string> = {}): string {
   return '';
 }
 
-describe('a host', () => {
+describe('host settings', () => {
   it.each([
     [{ host: '[::1]' }, '::1', 8006],
     [{ host: '::1' }, '::1', 8006],
@@ -44,13 +43,13 @@ describe('a host', () => {
     [{ host: 'pve1:443' }, 'pve1', 443],
     [{ host: 'pve1', port: 443 }, 'pve1', 443],
     [{ host: 'pve1:443', port: '443' }, 'pve1', 443],
-  ])('as in %j is read, by those who connect and those who do not', (entry, host, port) => {
+  ])('parses %j identically in loadConfig and loadStoreConfig', (entry, host, port) => {
     write([{ id: 'lab', token, ...entry }]);
     expect(load().clusters).toMatchObject([{ host, port }]);
     expect(loadStoreConfig({ environment: {}, folder }).clusters).toMatchObject([{ host, port }]);
   });
 
-  it('may be a list: the first one names the cluster, the others are asked in turn', () => {
+  it('uses the first host in a list as the primary and the rest as fallbacks', () => {
     const alternatives = [
       { host: 'pve2', port: 443 },
       { host: '::1', port: 8006 },
@@ -63,7 +62,7 @@ describe('a host', () => {
     expect(clusters).toHaveLength(1);
   });
 
-  it('may be called "hosts", by those who connect and those who do not; both names are a fault', () => {
+  it('accepts "hosts" as an alias of "host" but rejects both together', () => {
     const hosts = ['pve1:443', 'pve2'];
     write([{ id: 'lab', token, hosts }]);
     expect(load()).toMatchObject({
@@ -75,27 +74,27 @@ describe('a host', () => {
       { id: 'lab', token, hosts, host: 'pve3' },
       { id: 'two', token, hosts: ['pve2'] },
     ]);
-    expect(findFaults()).toMatch(
-      /clusters\.json: \[0\]\.hosts: is another name of "host", which is there too/,
+    expect(findIssues()).toMatch(
+      /clusters\.json: \[0\]\.hosts: is an alias of "host", which is also set/,
     );
   });
 
-  it('with a port that contradicts "port" is a fault', () => {
+  it('rejects a host whose port conflicts with "port"', () => {
     write([{ id: 'lab', token, host: 'pve1:443', port: 8006 }]);
-    expect(findFaults()).toContain('[0].port: is 8006, but the host is written with port 443');
+    expect(findIssues()).toContain('[0].port: is 8006, but the host specifies port 443');
   });
 
-  it('of the environment is read the same way', () => {
+  it('parses a host list from PVE_HOST', () => {
     const clusters = load({ PVE_HOST: '[fd00::1]:443, pve2', PVE_TOKEN: token }).clusters;
     expect(clusters).toMatchObject([
       { host: 'fd00::1', port: 443, alternatives: [{ host: 'pve2', port: 8006 }] },
     ]);
   });
 
-  it('to listen on stands without brackets in the end, and has its port in PORT', () => {
+  it('strips IPv6 brackets from HOST and rejects a port in it', () => {
     expect(load({ HOST: '[::1]' }).host).toBe('::1');
     expect(load({ HOST: '[::1]' }).apiToken).toBeUndefined();
-    expect(findFaults({ HOST: '127.0.0.1:9000' })).toContain('HOST: must be an address alone: set PORT=9000');
+    expect(findIssues({ HOST: '127.0.0.1:9000' })).toContain('HOST: must not include a port; set PORT=9000');
   });
 });
 
@@ -108,21 +107,21 @@ describe('clusters', () => {
     expect(load().clusters.map(({ port }) => port)).toEqual([8006, 8007]);
   });
 
-  it('may not share a place, however it is written', () => {
+  it('may not share an endpoint, regardless of notation', () => {
     write([
       { id: 'one', token, host: 'PVE1' },
       { id: 'two', token, host: ['pve2', 'pve1:8006'] },
     ]);
-    expect(findFaults()).toContain('[1]: has the same host pve1:8006 as clusters.json: [0]');
+    expect(findIssues()).toContain('[1]: has the same host pve1:8006 as clusters.json: [0]');
   });
 });
 
-it('a token of a user with an @ in the name is one', () => {
+it('accepts a token whose user name contains an @', () => {
   write([{ id: 'lab', host: 'pve1', token: 'jane.doe@example.com@entra!hub=1-2' }]);
   expect(load().clusters[0]?.token?.reveal()).toBe('jane.doe@example.com@entra!hub=1-2');
 });
 
-it('fingerprints have one notation, and may be several', () => {
+it('normalizes a fingerprint or a list of fingerprints', () => {
   const [one, two] = ['AB', 'CD'].map((byte) => Array(32).fill(byte).join(':'));
   write([{ id: 'lab', token, host: 'pve1', fingerprint: [one?.toLowerCase(), two?.replaceAll(':', '')] }]);
   expect(load().clusters[0]?.tls).toEqual({ mode: 'fingerprint', sha256: [one, two] });
@@ -130,35 +129,35 @@ it('fingerprints have one notation, and may be several', () => {
   expect(load().clusters[0]?.tls).toEqual({ mode: 'fingerprint', sha256: one });
 });
 
-describe('what is wrong', () => {
-  it('comes in one go: unknown keys with what was meant, faults, contradictions and duplicates', () => {
+describe('validation', () => {
+  it('reports unknown keys, invalid values and duplicates together', () => {
     write([
       { id: 'lab', hots: 'pve1', host: 'https://pve1', token, fingerprnt: 'ab' },
       { id: 'lab', host: 'pve2', password: 'x', replication: { mod: 'ALL_NODES', limits: { perNode: 1 } } },
     ]);
-    const message = findFaults({ PORT: 'x', PVE_TOKN: 'x', DATABASE_URI: 'file:a.db' });
+    const message = findIssues({ PORT: 'x', PVE_TOKN: 'x', DATABASE_URI: 'file:a.db' });
     for (const expected of [
       /PORT: must be a port/,
-      /\[0\]\.host: must be a name or an address/,
+      /\[0\]\.host: must be host\[:port\]/,
       /\[1\]\.user: is missing/,
-      /\[1\]\.replication\.mod: is not known; did you mean "mode"\?/,
-      /\[1\]\.replication\.limits\.perNode: is not known/,
+      /\[1\]\.replication\.mod: is not recognized; did you mean "mode"\?/,
+      /\[1\]\.replication\.limits\.perNode: is not recognized/,
       /\[1\]: has the same id "lab" as clusters\.json: \[0\]/,
       /and \d+ warnings:\n/,
-      /\[0\]\.hots is not known and was ignored; did you mean "host"\?/,
-      /\[0\]\.fingerprnt is not known and was ignored; did you mean "fingerprint"\?/,
-      /PVE_TOKN is not known and was ignored; did you mean "PVE_TOKEN"\?/,
-      /DATABASE_URI is not known and was ignored; did you mean "DATABASE_URL"\?/,
+      /\[0\]\.hots is not recognized and was ignored; did you mean "host"\?/,
+      /\[0\]\.fingerprnt is not recognized and was ignored; did you mean "fingerprint"\?/,
+      /PVE_TOKN is not recognized and was ignored; did you mean "PVE_TOKEN"\?/,
+      /DATABASE_URI is not recognized and was ignored; did you mean "DATABASE_URL"\?/,
     ])
       expect(message).toMatch(expected);
   });
 
-  it('names a key that stands twice in one entry', () => {
+  it('reports a duplicate key in a cluster entry', () => {
     write('[{\n  "id": "lab",\n  "host": "pve1",\n  "host": "pve2",\n  "token": "hub@pve!hub=1"\n}]');
-    expect(findFaults()).toMatch(/clusters\.json: line 4: the key "host" stands there twice/);
+    expect(findIssues()).toMatch(/clusters\.json: line 4: the key "host" is duplicated/);
   });
 
-  it('are not the variables of other programs', () => {
+  it('does not warn about unrelated environment variables', () => {
     expect(
       load({ SSH_AUTH_SOCK: 'x', REPORT: 'x', HOSTNAME: 'x', LOG_DIR: 'x', SSL_CERT_FILE: 'x' }).warnings,
     ).toEqual([]);

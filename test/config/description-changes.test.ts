@@ -9,19 +9,19 @@ const certificate = { cert: 'a certificate', key: new Secret('a key'), files: []
 
 test.each<[string, Partial<Config>]>([
   ['HOST, PORT', { host: '0.0.0.0' }],
-  ['HTTPS by TLS_CERT_FILE', { certificate }],
+  ['HTTPS (TLS_CERT_FILE)', { certificate }],
   ['API_TOKEN', { apiToken: new Secret('a new token') }],
   ['SECRET_KEY', { secretKeys: [new Secret('a new token')] }],
   ['DATABASE_URL', { databaseUrl: 'postgresql://hub:hunter2@db/hub' }],
   ['DATABASE_READ_URL', { databaseReadUrl: 'postgresql://hub:hunter2@standby/hub' }],
-])('another %s needs a start, and no secret is told', (name, change) => {
-  const told = `${name}: another from the next start on`;
-  expect(describeRestartRequired(config, { ...config, ...change })).toEqual([told]);
-  expect(describeRestartRequired({ ...config, ...change }, config)).toEqual([told]);
+])('reports that changing %s requires a restart, without printing the value', (name, change) => {
+  const expected = `${name}: restart required to apply the change`;
+  expect(describeRestartRequired(config, { ...config, ...change })).toEqual([expected]);
+  expect(describeRestartRequired({ ...config, ...change }, config)).toEqual([expected]);
 });
 
-test('what can be read again, and what is the same, waits for nothing', () => {
-  const renewed = { ...config, certificate: { ...certificate, cert: 'a renewed one' } };
+test('requires no restart for reloadable or unchanged settings', () => {
+  const renewed = { ...config, certificate: { ...certificate, cert: 'a renewed certificate' } };
   expect(describeRestartRequired({ ...config, certificate }, renewed)).toEqual([]);
   expect(describeRestartRequired(config, { ...config, clusters: [] })).toEqual([]);
 });

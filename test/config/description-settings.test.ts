@@ -15,12 +15,12 @@ function describeWith(environment: Record<string, string>): Record<string, strin
   return Object.fromEntries(settings.map(({ name, value }) => [name, value]));
 }
 
-test('every setting is shown but the name of the clusters file', () => {
+test('lists every setting except CLUSTERS_FILE', () => {
   const shown = describeWith({});
   expect(Object.keys(shown)).toEqual(settingNames.filter((name) => name !== 'CLUSTERS_FILE').toSorted());
   expect(shown).toMatchObject({
     API_TOKEN: 'not set',
-    AUDIT_KEEP: '400d',
+    AUDIT_RETENTION: '400d',
     HISTORY_RETENTION: '90d',
     DATABASE_URL: 'file:./data/template-hub.db',
     GRAPHIQL: 'true',
@@ -34,14 +34,14 @@ test('every setting is shown but the name of the clusters file', () => {
   });
 });
 
-test('of secrets it is shown whether they are set, and nothing else', async () => {
+test('shows whether secrets are set without revealing their values', async () => {
   const { cert, key } = await createKeyPair();
   writeFileSync(join(folder, 'cert.pem'), cert);
   writeFileSync(join(folder, 'key.pem'), key, { mode: 0o600 });
   const secrets = {
     API_TOKEN: 'an-api-token-of-many-characters-0123',
     SECRET_KEY: 'a-secret-key-of-many-characters-4567',
-    SECRET_KEY_FORMER: 'the-one-before-of-many-characters-89',
+    SECRET_KEY_PREVIOUS: 'the-one-before-of-many-characters-89',
     OIDC_CLIENT_SECRET: 'what-only-the-issuer-knows',
   };
   const shown = describeWith({

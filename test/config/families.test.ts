@@ -16,18 +16,18 @@ function load(families: unknown) {
 
 const family = { name: 'x', originals: { names: ['x-*'] }, version: { pattern: 'x-(?<version>.+)' } };
 
-test('the clusters file names families beside its clusters', () => {
+test('reads families from the clusters file', () => {
   expect(load([family])).toEqual([family]);
   expect(load(undefined)).toEqual([]);
 });
 
 test.each([
   [{}, /clusters\.json: families: must be a list/],
-  [[{ ...family, keeps: {} }], /families\[0\]\.keeps: is not known; did you mean "keep"/],
-  [[{ ...family, version: { pattern: 'x' } }], /families\[0\]\.version\.pattern: must have one group/],
-  [[family, family], /families\[1\]\.name: another family is called x/],
-])('what is wrong with %j is said', (families, message) => {
-  const said = (() => {
+  [[{ ...family, keeps: {} }], /families\[0\]\.keeps: is not recognized; did you mean "keep"/],
+  [[{ ...family, version: { pattern: 'x' } }], /families\[0\]\.version\.pattern: must contain the named group/],
+  [[family, family], /families\[1\]\.name: duplicate family name x/],
+])('rejects the invalid families %j', (families, message) => {
+  const output = (() => {
     try {
       return JSON.stringify(load(families));
     } catch (error) {
@@ -35,5 +35,5 @@ test.each([
       throw error;
     }
   })();
-  expect(said).toMatch(message);
+  expect(output).toMatch(message);
 });

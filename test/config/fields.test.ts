@@ -13,15 +13,15 @@ it.each([
   ['0', 0],
   ['off', 0],
   ['Never', 0],
-])('reads the duration %s', (text, milliseconds) => {
+])('parses the duration %s', (text, milliseconds) => {
   expect(parseDuration(text)).toBe(milliseconds);
 });
 
-it.each(['', '-5', '5 m', 'm', '5x', '1.5h', '5m '])('refuses the duration "%s"', (text) => {
+it.each(['', '-5', '5 m', 'm', '5x', '1.5h', '5m '])('rejects the duration "%s"', (text) => {
   expect(parseDuration(text)).toBeUndefined();
 });
 
-it('reads every number of seconds, minutes and hours', () => {
+it('parses any combination of hours, minutes and seconds', () => {
   const part = fc.nat({ max: 1000 });
   fc.assert(
     fc.property(part, part, part, (hours, minutes, seconds) => {
@@ -43,6 +43,6 @@ it.each([
   ['postgresql://hub:1/pw@db/hub', 'postgresql://***'],
   ['postgresql://hub:1?pw@db/hub', 'postgresql://***'],
   ['postgresql://hub:1#pw@db/hub', 'postgresql://***'],
-])('hides the password of %s', (url, shown) => {
+])('redacts the password in %s', (url, shown) => {
   expect(redactUrl(url)).toBe(shown);
 });

@@ -29,30 +29,30 @@ function load(links: unknown, environment: Record<string, string> = {}) {
 
 const link = { from: 'lab', to: 'edge', token: 'link@pve!lab=top-secret' };
 
-test('a link takes what it does not say from the entry of its target', () => {
+test('a link inherits the endpoints and fingerprint of its target cluster', () => {
   const [read] = load([link]) ?? [];
   expect(read).toMatchObject({
     from: 'lab',
     to: 'edge',
     fingerprint,
-    entries: [
+    endpoints: [
       { host: 'edge1.test', port: 8006 },
       { host: 'edge2.test', port: 8007 },
     ],
-    rules: { templates: { exclude: { names: [] } }, storage: {}, atOnce: 2, outdated: 'replace' },
+    rules: { templates: { exclude: { names: [] } }, storage: {}, concurrency: 2, outdated: 'replace' },
   });
   expect(read?.token.reveal()).toBe(link.token);
   expect(JSON.stringify(read)).not.toContain('top-secret');
   expect(load(undefined)).toEqual([]);
 });
 
-test('one name stands for all, and the token may stand in the environment', () => {
+test('expands a single storage name to a wildcard mapping and reads the token from the environment', () => {
   const { token, ...bare } = link;
   const written = {
     ...bare,
     storage: 'data',
     bridge: { vmbr0: 'lan' },
-    entry: '10.0.0.1',
+    endpoints: '10.0.0.1',
     bandwidthLimit: 9,
   };
   const [read] = load([written], { PVE_LINK_TOKEN_LAB_EDGE: token }) ?? [];
@@ -62,27 +62,27 @@ test('one name stands for all, and the token may stand in the environment', () =
     bandwidthLimit: 9,
   });
   expect(read?.rules).not.toHaveProperty('token');
-  expect(read?.entries).toEqual([{ host: '10.0.0.1', port: 8006 }]);
+  expect(read?.endpoints).toEqual([{ host: '10.0.0.1', port: 8006 }]);
   expect(read?.token.reveal()).toBe(token);
 });
 
 test.each([
   [{}, /clusters\.json: links: must be a list/],
-  [[{ ...link, password: 'x' }], /links\[0\]\.password: is never used by a link.*Make an API token/],
-  [[{ ...link, user: 'root@pam' }], /links\[0\]\.user: is never used by a link/],
-  [[{ ...link, to: 'egde' }], /links\[0\]\.to: names no cluster of this file; did you mean "edge"/],
-  [[{ ...link, to: 'lab' }], /links\[0\]\.to: is the cluster that the link comes from/],
-  [[{ ...link, bandwith: 1 }], /links\[0\]\.bandwith: is not known/],
+  [[{ ...link, password: 'x' }], /links\[0\]\.password: is not supported.*Create an API token/],
+  [[{ ...link, user: 'root@pam' }], /links\[0\]\.user: is not supported/],
+  [[{ ...link, to: 'egde' }], /links\[0\]\.to: is not a configured cluster; did you mean "edge"/],
+  [[{ ...link, to: 'lab' }], /links\[0\]\.to: must differ from the source cluster/],
+  [[{ ...link, bandwith: 1 }], /links\[0\]\.bandwith: is not recognized/],
   [
     [{ ...link, templates: { includ: {} } }],
-    /links\[0\]\.templates\.includ: is not known; did you mean "include"/,
+    /links\[0\]\.templates\.includ: is not recognized; did you mean "include"/,
   ],
   [[{ ...link, schedule: 'at night' }], /links\[0\]\.schedule: must be a cron expression/],
-  [[{ ...link, to: 'several' }], /links\[0\]\.fingerprint: is needed: cluster several has several/],
-  [[{ from: 'lab', to: 'edge' }], /links\[0\]\.token: must be there/],
-  [[link, link], /links\[1\]: another link leads lab → edge/],
-])('what is wrong with %j is said, and no secret', (links, message) => {
-  const said = (() => {
+  [[{ ...link, to: 'several' }], /links\[0\]\.fingerprint: is required because cluster several has several/],
+  [[{ from: 'lab', to: 'edge' }], /links\[0\]\.token: is missing/],
+  [[link, link], /links\[1\]: duplicate link lab → edge/],
+])('rejects the invalid links %j without leaking the token', (links, message) => {
+  const output = (() => {
     try {
       return JSON.stringify(load(links));
     } catch (error) {
@@ -90,6 +90,6 @@ test.each([
       throw error;
     }
   })();
-  expect(said).toMatch(message);
-  expect(said).not.toContain('top-secret');
+  expect(output).toMatch(message);
+  expect(output).not.toContain('top-secret');
 });

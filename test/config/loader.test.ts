@@ -36,18 +36,18 @@ function writeClusters(content: unknown, name = 'clusters.json') {
   writeFileSync(join(folder, name), typeof content === 'string' ? content : JSON.stringify(content));
 }
 
-function findFaults(environment: Record<string, string>, options: Partial<LoadOptions> = {}): string[] {
+function findIssues(environment: Record<string, string>, options: Partial<LoadOptions> = {}): string[] {
   try {
     load(environment, options);
   } catch (error) {
-    if (error instanceof ConfigError) return error.faults.map((fault) => `${fault.where}: ${fault.message}`);
+    if (error instanceof ConfigError) return error.issues.map((issue) => `${issue.where}: ${issue.message}`);
     throw error;
   }
   return [];
 }
 
 describe('an empty environment', () => {
-  it('gives the documented defaults', () => {
+  it('produces the documented defaults', () => {
     expect(load({})).toEqual({
       families: [],
       links: [],
@@ -78,13 +78,13 @@ describe('an empty environment', () => {
     });
   });
 
-  it('counts blank variables as absent', () => {
+  it('treats blank variables as unset', () => {
     expect(load({ HOST: ' ', PORT: '', CLUSTERS_FILE: '', API_TOKEN: ' ' })).toEqual(load({}));
   });
 });
 
 describe('the clusters file', () => {
-  it('takes the Python system’s entries as they are', () => {
+  it('accepts entries in the legacy format', () => {
     writeClusters([legacy]);
     const config = load({});
     expect(config.clusters).toMatchObject([
@@ -95,7 +95,7 @@ describe('the clusters file', () => {
     expect(config.warnings[0]).toMatch(/cluster1.*NOT checked/);
   });
 
-  it('takes port, token, fingerprint, authority and YAML', async () => {
+  it('supports YAML with port, token, fingerprint and ca_file', async () => {
     const pem = await createPem();
     writeFileSync(join(folder, 'ca.pem'), pem);
     const sha256 = 'AB:'.repeat(31) + 'CD';
@@ -118,30 +118,30 @@ describe('the clusters file', () => {
     expect(warnings).toEqual([]);
   });
 
-  it('warns of keys that it does not know', () => {
+  it('warns about unknown keys', () => {
     writeClusters([{ ...legacy, verify_ssl: true, fingerprnt: 'ab' }]);
     expect(load({}).warnings).toEqual([
-      'clusters.json: [0].fingerprnt is not known and was ignored; did you mean "fingerprint"?',
+      'clusters.json: [0].fingerprnt is not recognized and was ignored; did you mean "fingerprint"?',
     ]);
   });
 
-  it('goes before PVE_HOST', () => {
+  it('takes precedence over PVE_HOST', () => {
     writeClusters([{ ...legacy, verify_ssl: true }]);
     const config = load({ PVE_HOST: '10.0.0.9', PVE_ADMIN_USER: 'root@pam', PVE_ADMIN_PASS: 'x' });
     expect(config.clusters.map((cluster) => cluster.host)).toEqual(['10.220.15.249']);
-    expect(config.warnings).toEqual(['PVE_HOST is ignored because clusters.json names the clusters']);
+    expect(config.warnings).toEqual(['PVE_HOST is ignored because clusters.json defines the clusters']);
   });
 
-  it('has its replication settings checked by the schema it is given', () => {
+  it('validates replication policies against the supplied schema', () => {
     const replication = z.object({ mode: z.enum(['all', 'none']) });
     writeClusters([{ ...legacy, replication: { mode: 'none' } }]);
     expect(load({}, { replication }).clusters[0]?.replication).toEqual({ mode: 'none' });
     writeClusters([{ ...legacy, replication: { mode: 'some' } }]);
-    expect(findFaults({}, { replication })[0]).toMatch(/^clusters\.json: \[0\]\.replication\.mode: /);
+    expect(findIssues({}, { replication })[0]).toMatch(/^clusters\.json: \[0\]\.replication\.mode: /);
   });
 });
 
-describe('one cluster by the environment', () => {
+describe('a cluster configured by environment variables', () => {
   const environment = { PVE_HOST: '10.0.0.9', PVE_ADMIN_USER: 'root@pam', PVE_ADMIN_PASS: 'pw' };
 
   it.each([
@@ -153,7 +153,7 @@ describe('one cluster by the environment', () => {
     expect(load({ ...environment, PVE_VERIFY }).clusters[0]?.tls.mode).toBe(mode);
   });
 
-  it('is named cluster1 and checks certificates unless told otherwise', () => {
+  it('defaults to the ID cluster1 with certificate verification enabled', () => {
     expect(load(environment).clusters).toMatchObject([
       {
         id: 'cluster1',
@@ -166,33 +166,33 @@ describe('one cluster by the environment', () => {
     ]);
   });
 
-  it('names the variable at fault', () => {
-    expect(findFaults({ PVE_HOST: 'https://10.0.0.9:8006', PVE_ADMIN_USER: 'root' })).toEqual([
-      expect.stringMatching(/^PVE_HOST: must be a name or an address, .* without https/),
-      expect.stringMatching(/^PVE_ADMIN_USER: must name its realm/),
+  it('identifies the invalid variable in errors', () => {
+    expect(findIssues({ PVE_HOST: 'https://10.0.0.9:8006', PVE_ADMIN_USER: 'root' })).toEqual([
+      expect.stringMatching(/^PVE_HOST: must be host\[:port\] .* without https/),
+      expect.stringMatching(/^PVE_ADMIN_USER: must include a realm/),
       expect.stringMatching(/^PVE_ADMIN_PASS: is missing/),
     ]);
-    expect(findFaults({ PVE_HOST: '10.0.0.9', PVE_ADMIN_USER: 'root@pam' })).toEqual([
-      'PVE_ADMIN_PASS: is missing: give "token", or "user" and "password"',
+    expect(findIssues({ PVE_HOST: '10.0.0.9', PVE_ADMIN_USER: 'root@pam' })).toEqual([
+      'PVE_ADMIN_PASS: is missing; set "token", or both "user" and "password"',
     ]);
   });
 });
 
-describe('faults', () => {
-  it('come all at once, of the environment and of every entry', () => {
+describe('validation', () => {
+  it('reports issues in the environment and all cluster entries together', () => {
     writeClusters([
       { id: 'a b', host: '10.0.0.1:/x', user: 'root@pam', password: 'x' },
       { id: 'two', host: '10.0.0.2' },
       { id: 'two', host: '10.0.0.2', token: 'abc', fingerprint: 'ab', ca_file: 'none.pem' },
       'three',
     ]);
-    const faults = findFaults({
+    const issues = findIssues({
       PORT: '80800',
       LOG_LEVEL: 'loud',
       SCAN_INTERVAL: 'often',
       OFFLINE: 'perhaps',
     });
-    const places = [
+    const locations = [
       'PORT',
       'OFFLINE',
       'SCAN_INTERVAL',
@@ -207,15 +207,15 @@ describe('faults', () => {
       'clusters.json: [2]',
       'clusters.json: [2]',
     ];
-    expect(faults).toEqual(places.map((place) => expect.stringMatching(`^${RE2JS.quote(place)}: `)));
+    expect(issues).toEqual(locations.map((location) => expect.stringMatching(`^${RE2JS.quote(location)}: `)));
   });
 
-  it('name an entry of WEBHOOK_ALLOW that is neither address nor network nor host', () => {
+  it('rejects a WEBHOOK_ALLOWED_HOSTS entry that is not an address, network or host name', () => {
     writeClusters([legacy]);
-    expect(findFaults({ WEBHOOK_ALLOW: '10.0.0.0/8, http://hooks.lan' })).toEqual([
-      'WEBHOOK_ALLOW: must name an address, a network (10.1.0.0/16) or a host name each, not "http://hooks.lan"',
+    expect(findIssues({ WEBHOOK_ALLOWED_HOSTS: '10.0.0.0/8, http://hooks.lan' })).toEqual([
+      'WEBHOOK_ALLOWED_HOSTS: each entry must be an address, a network (10.1.0.0/16) or a host name, not "http://hooks.lan"',
     ]);
-    expect(load({ WEBHOOK_ALLOW: '10.0.0.0/8, hooks.lan ::1' }).webhookAllow).toEqual([
+    expect(load({ WEBHOOK_ALLOWED_HOSTS: '10.0.0.0/8, hooks.lan ::1' }).webhookAllow).toEqual([
       '10.0.0.0/8',
       'hooks.lan',
       '::1',
@@ -223,69 +223,69 @@ describe('faults', () => {
   });
 
   it.each(['127.999.999.999', '127.0.0.1.1', '[::1', '[127.0.0.1]', '[::1]:80'])(
-    'name HOST=%s, which nobody can listen on',
+    'rejects the invalid listen address HOST=%s',
     (host) => {
       writeClusters([legacy]);
-      expect(findFaults({ HOST: host })).toEqual([expect.stringMatching(/^HOST: must be /)]);
+      expect(findIssues({ HOST: host })).toEqual([expect.stringMatching(/^HOST: must be /)]);
     },
   );
 
-  it('are not that there is no account where nobody connects', () => {
+  it('does not require credentials in offline mode', () => {
     writeClusters([{ id: 'lab', host: '10.0.0.1' }]);
-    expect(findFaults({})).toHaveLength(1);
+    expect(findIssues({})).toHaveLength(1);
     expect(load({ OFFLINE: 'true' }).clusters).toMatchObject([{ id: 'lab', host: '10.0.0.1' }]);
   });
 
-  it('name ids and hosts that are used twice', () => {
-    const one = { ...legacy, verify_ssl: true };
-    writeClusters([one, { ...one, id: 'other' }, { ...one, host: '10.0.0.7' }]);
-    expect(findFaults({})).toEqual([
+  it('rejects duplicate cluster IDs and hosts', () => {
+    const entry = { ...legacy, verify_ssl: true };
+    writeClusters([entry, { ...entry, id: 'other' }, { ...entry, host: '10.0.0.7' }]);
+    expect(findIssues({})).toEqual([
       'clusters.json: [1]: has the same host 10.220.15.249:8006 as clusters.json: [0]',
       'clusters.json: [2]: has the same id "cluster1" as clusters.json: [0]',
     ]);
   });
 
-  it('include a file that is named but missing, broken or of another form', () => {
-    expect(findFaults({ CLUSTERS_FILE: 'none.json' })[0]).toMatch(/none\.json: does not exist/);
+  it('rejects a clusters file that is missing, malformed or not a list', () => {
+    expect(findIssues({ CLUSTERS_FILE: 'none.json' })[0]).toMatch(/none\.json: does not exist/);
     writeClusters('[{');
-    expect(findFaults({})[0]).toMatch(/clusters\.json: is not JSON/);
+    expect(findIssues({})[0]).toMatch(/clusters\.json: is not valid JSON/);
     writeClusters('a: [', 'a.yaml');
-    expect(findFaults({ CLUSTERS_FILE: 'a.yaml' })[0]).toMatch(/a\.yaml: is not YAML/);
+    expect(findIssues({ CLUSTERS_FILE: 'a.yaml' })[0]).toMatch(/a\.yaml: is not valid YAML/);
     writeClusters({ cluster1: legacy });
-    expect(findFaults({})[0]).toMatch(/must be a list of clusters/);
+    expect(findIssues({})[0]).toMatch(/must be a list of clusters/);
   });
 
-  it('include an unreadable authority file', () => {
+  it('rejects a missing or invalid CA file', () => {
     writeClusters([{ ...legacy, ca_file: 'ca.pem' }]);
-    expect(findFaults({})[0]).toMatch(/\[0\]\.ca_file: ENOENT/);
+    expect(findIssues({})[0]).toMatch(/\[0\]\.ca_file: ENOENT/);
     for (const text of [
       'nothing',
       '-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----\n',
       '-----BEGIN CERTIFICATE-----\nbm90aGluZw==\n-----END CERTIFICATE-----\n',
     ]) {
       writeFileSync(join(folder, 'ca.pem'), text);
-      expect(findFaults({})[0]).toMatch(/holds no certificate/);
+      expect(findIssues({})[0]).toMatch(/does not contain a valid PEM certificate/);
     }
   });
 
-  it('include a standby of SQLite, and say what to do', () => {
+  it('accepts DATABASE_READ_URL only with PostgreSQL', () => {
     const standby = 'postgresql://hub:hunter2@standby/hub';
-    const [fault, ...others] = findFaults({ DATABASE_READ_URL: standby });
-    expect(fault).toMatch(
-      /^DATABASE_READ_URL: is for PostgreSQL.*leave it out, or set DATABASE_URL=postgresql/,
+    const [issue, ...others] = findIssues({ DATABASE_READ_URL: standby });
+    expect(issue).toMatch(
+      /^DATABASE_READ_URL: requires PostgreSQL.*unset it, or set DATABASE_URL=postgresql/,
     );
-    expect(fault).not.toContain('hunter2');
+    expect(issue).not.toContain('hunter2');
     expect(others).toEqual([]);
-    expect(findFaults({ DATABASE_READ_URL: 'mysql://a', DATABASE_URL: 'postgresql://db/hub' })).toEqual([
-      'DATABASE_READ_URL: must be postgresql://… of a standby',
+    expect(findIssues({ DATABASE_READ_URL: 'mysql://a', DATABASE_URL: 'postgresql://db/hub' })).toEqual([
+      'DATABASE_READ_URL: must be the postgresql://… URL of a standby',
     ]);
-    const given = { DATABASE_READ_URL: standby, DATABASE_URL: 'postgresql://db/hub' };
-    expect(load(given).databaseReadUrl).toBe(standby);
+    const environment = { DATABASE_READ_URL: standby, DATABASE_URL: 'postgresql://db/hub' };
+    expect(load(environment).databaseReadUrl).toBe(standby);
   });
 
-  it('read well in the error’s message', () => {
+  it('lists the issues in the error message', () => {
     expect(() => load({ PORT: 'x', DATABASE_URL: 'mysql://a' })).toThrow(
-      'The configuration has 2 faults:\n  PORT: must be a port from 0 to 65535, not "x"',
+      'The configuration has 2 errors:\n  PORT: must be a port from 0 to 65535, not "x"',
     );
     expect(() => load({ DATABASE_URL: 'mysql://a' })).toThrow(/DATABASE_URL: must be file:/);
   });
@@ -295,21 +295,21 @@ describe('the API token', () => {
   const token = '0123456789abcdef0123456789abcdef';
 
   it.each(['secret', token.slice(1), 'ab'.repeat(40)])(
-    '%j is too weak, and how to make another is said',
+    'rejects the weak token %j and explains how to generate a strong token',
     (weak) => {
-      const [fault] = findFaults({ API_TOKEN: weak });
-      expect(fault).toMatch(/^API_TOKEN: is too weak: .* 32 random characters .* openssl rand -hex 32$/);
-      expect(fault).not.toContain(weak);
+      const [issue] = findIssues({ API_TOKEN: weak });
+      expect(issue).toMatch(/^API_TOKEN: is too weak: .* 32 random characters\. .* openssl rand -hex 32$/);
+      expect(issue).not.toContain(weak);
     },
   );
 
-  it('may be absent: the store may have tokens', () => {
+  it('is optional because tokens can be stored in the database', () => {
     expect(load({ HOST: '0.0.0.0' }).apiToken).toBeUndefined();
     expect(load({ HOST: '0.0.0.0', API_TOKEN: token }).apiToken?.reveal()).toBe(token);
   });
 });
 
-it('never shows a secret in texts, JSON or logs of the configuration', () => {
+it('redacts secrets when the configuration is serialized or inspected', () => {
   writeClusters([{ ...legacy, password: 'hunter2', token: 'hub@pve!main=hunter3' }]);
   const config = load({ API_TOKEN: 'hunter4-and-as-long-as-it-has-to-be' });
   for (const shown of [JSON.stringify(config), inspect(config, { depth: 9 }), String(config.apiToken)]) {

@@ -3,27 +3,27 @@ import { ConfigError } from '../../src/config/errors.ts';
 import { loadConfig } from '../../src/config/loader.ts';
 
 const issuer = 'https://sso.example.org/realms/lab';
-const whole = { OIDC_ISSUER: issuer, OIDC_CLIENT_ID: 'hub', OIDC_ADMINS: 'hub-admins' };
+const validSettings = { OIDC_ISSUER: issuer, OIDC_CLIENT_ID: 'hub', OIDC_ADMINS: 'hub-admins' };
 const load = (environment: Record<string, string>) =>
   loadConfig({ environment, folder: import.meta.dirname });
 
-function findFaults(environment: Record<string, string>): string[] {
+function findIssues(environment: Record<string, string>): string[] {
   try {
     load(environment);
   } catch (error) {
-    if (error instanceof ConfigError) return error.faults.map(({ where, message }) => `${where}: ${message}`);
+    if (error instanceof ConfigError) return error.issues.map(({ where, message }) => `${where}: ${message}`);
     throw error;
   }
   return [];
 }
 
-it('is off unless an issuer is named', () => {
+it('disables OIDC if no issuer is set', () => {
   expect(load({}).signOn).toBeUndefined();
 });
 
-it('is read whole; names of groups may have blanks', () => {
+it('parses the OIDC settings, including group names with spaces', () => {
   const { signOn } = load({
-    ...whole,
+    ...validSettings,
     OIDC_AUDIENCE: 'urn:hub',
     OIDC_CLIENT_SECRET: 'hidden',
     OIDC_VIEWERS: 'Domain Users, guests,',
@@ -40,24 +40,24 @@ it('is read whole; names of groups may have blanks', () => {
   expect(JSON.stringify(signOn)).not.toContain('hidden');
 });
 
-it('closes a server that other machines reach', () => {
-  expect(findFaults({ ...whole, HOST: '0.0.0.0' })).toEqual([]);
+it('allows a non-loopback HOST with OIDC configured', () => {
+  expect(findIssues({ ...validSettings, HOST: '0.0.0.0' })).toEqual([]);
 });
 
 it.each([
-  [{ ...whole, OIDC_ISSUER: 'http://sso.example.org' }, /^OIDC_ISSUER: must be the address of the issuer/],
-  [{ ...whole, OIDC_ISSUER: 'sso.example.org' }, /^OIDC_ISSUER: must be/],
-  [{ ...whole, OIDC_ISSUER: '' }, /^OIDC_ISSUER: is needed as well/],
-  [{ ...whole, OIDC_CLIENT_ID: '' }, /^OIDC_CLIENT_ID: is needed .* or OIDC_AUDIENCE/],
-  [{ ...whole, OIDC_ADMINS: '' }, /^OIDC_ADMINS: names nobody/],
-  [{ ...whole, OIDC_SCOPE: 'profile' }, /^OIDC_SCOPE: must have "openid"/],
-])('%j is refused', (environment, fault) => {
-  expect(findFaults(environment)).toEqual([expect.stringMatching(fault)]);
+  [{ ...validSettings, OIDC_ISSUER: 'http://sso.example.org' }, /^OIDC_ISSUER: must be the issuer's https/],
+  [{ ...validSettings, OIDC_ISSUER: 'sso.example.org' }, /^OIDC_ISSUER: must be/],
+  [{ ...validSettings, OIDC_ISSUER: '' }, /^OIDC_ISSUER: is required/],
+  [{ ...validSettings, OIDC_CLIENT_ID: '' }, /^OIDC_CLIENT_ID: is required .* set OIDC_AUDIENCE/],
+  [{ ...validSettings, OIDC_ADMINS: '' }, /^OIDC_ADMINS: no roles are mapped/],
+  [{ ...validSettings, OIDC_SCOPE: 'profile' }, /^OIDC_SCOPE: must include "openid"/],
+])('rejects the OIDC settings %j', (environment, issue) => {
+  expect(findIssues(environment)).toEqual([expect.stringMatching(issue)]);
 });
 
 it.each(['http://localhost:8080/realms/lab', 'http://127.0.0.1:9', 'http://[::1]:9'])(
-  'takes %s, which never leaves this machine',
+  'accepts the HTTP loopback issuer %s',
   (url) => {
-    expect(findFaults({ ...whole, OIDC_ISSUER: url })).toEqual([]);
+    expect(findIssues({ ...validSettings, OIDC_ISSUER: url })).toEqual([]);
   },
 );

@@ -17,7 +17,7 @@ function load(environment: Record<string, string>) {
 }
 
 describe('PERSISTED_OPERATIONS', () => {
-  it('is a file of documents by name', () => {
+  it('loads a file that maps IDs to documents', () => {
     writeFileSync(join(folder, 'operations.json'), JSON.stringify({ Stats: '{ stats { totalTemplates } }' }));
     const config = load({ PERSISTED_OPERATIONS: 'operations.json', PERSISTED_ONLY: 'true' });
     expect(config.persistedOperations).toEqual({
@@ -26,19 +26,19 @@ describe('PERSISTED_OPERATIONS', () => {
     });
   });
 
-  it('is nothing unless it is set', () => {
+  it('is disabled by default', () => {
     expect(load({}).persistedOperations).toBeUndefined();
   });
 
-  it('says what is wrong with the file', () => {
+  it('rejects a malformed or missing file', () => {
     writeFileSync(join(folder, 'operations.json'), '["{ a }"]');
     expect(() => load({ PERSISTED_OPERATIONS: 'operations.json' })).toThrow(
-      /JSON object of documents by name/,
+      /JSON object that maps IDs to documents/,
     );
-    expect(() => load({ PERSISTED_OPERATIONS: 'missing.json' })).toThrow(/missing.json cannot be used/);
+    expect(() => load({ PERSISTED_OPERATIONS: 'missing.json' })).toThrow(/cannot load missing\.json/);
   });
 
-  it('is needed where nothing else is to be executed', () => {
-    expect(() => load({ PERSISTED_ONLY: 'true' })).toThrow(/needs PERSISTED_OPERATIONS/);
+  it('is required by PERSISTED_ONLY', () => {
+    expect(() => load({ PERSISTED_ONLY: 'true' })).toThrow(/requires PERSISTED_OPERATIONS/);
   });
 });

@@ -26,10 +26,10 @@ function load(environment: Record<string, string>) {
   return loadConfig({ environment, folder });
 }
 
-describe('a secret comes', () => {
+describe('secret sources', () => {
   it.each([
     ['from its variable', () => ({ API_TOKEN: token })],
-    ['from a file, without its line end', () => ({ API_TOKEN_FILE: write('token', `${token}\r\n`) })],
+    ['from a file, without the trailing newline', () => ({ API_TOKEN_FILE: write('token', `${token}\r\n`) })],
     [
       'from a systemd credential',
       () => {
@@ -37,19 +37,19 @@ describe('a secret comes', () => {
         return { CREDENTIALS_DIRECTORY: folder };
       },
     ],
-  ])('%s', (_where, makeEnvironment) => {
-    const config = load(makeEnvironment());
+  ])('reads a secret %s', (_name, createEnvironment) => {
+    const config = load(createEnvironment());
     expect(config.apiToken?.reveal()).toBe(token);
     expect(config.warnings).toEqual([]);
   });
 
-  it('from the variable before a credential', () => {
+  it('prefers an environment variable to a systemd credential', () => {
     write('api_token', 'another-token-of-0123456789-abcdefgh');
     expect(load({ API_TOKEN: token, CREDENTIALS_DIRECTORY: folder }).apiToken?.reveal()).toBe(token);
   });
 });
 
-it('the database’s URL comes from a file where only the store is needed, too; --database stands over it', async () => {
+it('database-only commands read DATABASE_URL_FILE, and --database overrides it', async () => {
   const environment = { DATABASE_URL_FILE: write('url', 'file:./from-file.db\n') };
   expect(loadStoreConfig({ environment, folder }).databaseUrl).toBe('file:./from-file.db');
   const { stdout } = await runHub(['config', 'print', '--database', 'file:./given.db'], {
@@ -59,7 +59,7 @@ it('the database’s URL comes from a file where only the store is needed, too; 
   expect(stdout).toMatch(/^databaseUrl +file:\.\/given\.db$/m);
 });
 
-it('the standby’s URL is shown without its password, and is none of another database', async () => {
+it('redacts the standby password and ignores the standby if --database is passed', async () => {
   const environment = {
     DATABASE_URL: 'postgresql://db/hub',
     DATABASE_READ_URL_FILE: write('standby', 'postgresql://hub:hunter2@standby/hub\n'),
@@ -70,7 +70,7 @@ it('the standby’s URL is shown without its password, and is none of another da
   expect(await print('--database', 'file:./given.db')).toMatch(/^(?![^]*databaseReadUrl)[^]*given\.db/);
 });
 
-it('a cluster of the file takes its token and its password by its id, from all three places', () => {
+it('looks up cluster credentials by ID in variables, files and systemd credentials', () => {
   const entries = ['lab-1', 'lab.2', 'three', 'own'].map((id, index) => ({
     id,
     host: `10.0.0.${index}`,
@@ -94,31 +94,31 @@ it('a cluster of the file takes its token and its password by its id, from all t
     'third',
     'mine',
   ]);
-  expect(warnings).toEqual(['PVE_TOKEN_GONE was ignored: no cluster has such an id']);
+  expect(warnings).toEqual(['PVE_TOKEN_GONE was ignored because it matches no cluster ID']);
 });
 
-it('the secret of a webhook, and the token that a command sends, come from files, too', () => {
+it('reads the webhook secret and the CLI API token from files', () => {
   const environment = {
-    WEBHOOK_SECRET_FILE: write('hook', 'known to both\n'),
+    WEBHOOK_SECRET_FILE: write('hook', 'shared secret'),
     API_TOKEN_FILE: write('token', token),
   };
   expect(requireSecrets({ environment, folder })).toMatchObject({
-    WEBHOOK_SECRET: 'known to both',
+    WEBHOOK_SECRET: 'shared secret',
     API_TOKEN: token,
   });
 });
 
 it.each([
-  ['a file that is not there', () => ({ API_TOKEN_FILE: 'nowhere' }), /API_TOKEN_FILE: ENOENT/],
+  ['a missing file', () => ({ API_TOKEN_FILE: 'nowhere' }), /API_TOKEN_FILE: ENOENT/],
   ['an empty file', () => ({ API_TOKEN_FILE: write('empty', '\n') }), /API_TOKEN_FILE: .*empty is empty/],
-  ['a folder', () => ({ API_TOKEN_FILE: '.' }), /API_TOKEN_FILE: .*is a folder/],
+  ['a directory', () => ({ API_TOKEN_FILE: '.' }), /API_TOKEN_FILE: .*is a directory/],
   [
-    'variable and file',
+    'both a variable and a file',
     () => ({ API_TOKEN: token, API_TOKEN_FILE: write('t', token) }),
-    /API_TOKEN_FILE: is set, and so is API_TOKEN/,
+    /API_TOKEN_FILE: conflicts with API_TOKEN/,
   ],
   [
-    'no folder of credentials',
+    'a missing credentials directory',
     () => ({ CREDENTIALS_DIRECTORY: '/nowhere' }),
     /CREDENTIALS_DIRECTORY: ENOENT/,
   ],
@@ -127,13 +127,13 @@ it.each([
     () => ({ API_TOKEN_FILE: write('weak', 'weak-secret') }),
     /API_TOKEN: is too weak/,
   ],
-])('%s is a fault that repeats no secret', (_what, makeEnvironment, words) => {
-  const environment = makeEnvironment();
-  expect(() => load(environment)).toThrow(words);
+])('rejects %s without leaking the secret', (_name, createEnvironment, message) => {
+  const environment = createEnvironment();
+  expect(() => load(environment)).toThrow(message);
   expect(() => load(environment)).not.toThrow(/weak-secret|a-token-of/);
 });
 
-it('a secret file that every user can read is warned of', () => {
+it('warns about a world-readable secret file', () => {
   mkdirSync(join(folder, 'open'));
   chmodSync(folder, 0o755);
   chmodSync(join(folder, 'open'), 0o755);
@@ -141,6 +141,6 @@ it('a secret file that every user can read is warned of', () => {
   chmodSync(file, 0o644);
   expect(load({ API_TOKEN_FILE: file })).toMatchObject({
     openFiles: [file],
-    warnings: [expect.stringContaining(`${file} holds secrets, and every user of this machine can read it`)],
+    warnings: [expect.stringContaining(`${file} contains secrets and is readable by all users`)],
   });
 });

@@ -23,18 +23,18 @@ function load(environment: Record<string, string>) {
   return loadConfig({ environment: { OFFLINE: 'true', ...environment }, folder });
 }
 
-function findFaults(environment: Record<string, string>): string[] {
+function findIssues(environment: Record<string, string>): string[] {
   try {
     load(environment);
   } catch (error) {
-    if (error instanceof ConfigError) return error.faults.map(({ where, message }) => `${where} ${message}`);
+    if (error instanceof ConfigError) return error.issues.map(({ where, message }) => `${where} ${message}`);
     throw error;
   }
   return [];
 }
 
-describe('the certificate of the server', () => {
-  it('is read with its key', () => {
+describe('server TLS', () => {
+  it('loads the certificate and private key', () => {
     const { certificate } = load({ TLS_CERT_FILE: 'cert.pem', TLS_KEY_FILE: 'key.pem' });
     expect(certificate?.cert).toContain('BEGIN CERTIFICATE');
     expect(certificate?.key.reveal()).toContain('PRIVATE KEY');
@@ -44,48 +44,48 @@ describe('the certificate of the server', () => {
   it.each([
     [0o600, []],
     [0o644, [join(folder, 'key.pem')]],
-  ])('whose key has the mode %o: what others can read is told', (mode, openFiles) => {
+  ])('warns about a key file only if it is world-readable (mode %o)', (mode, openFiles) => {
     chmodSync(join(folder, 'key.pem'), mode);
     const config = load({ TLS_CERT_FILE: 'cert.pem', TLS_KEY_FILE: 'key.pem' });
     expect(config.openFiles).toEqual(openFiles);
     expect(config.warnings).toHaveLength(openFiles.length);
   });
 
-  it('is not needed', () => {
+  it('is disabled by default', () => {
     expect(load({}).certificate).toBeUndefined();
   });
 
   it.each([
-    ['its key', { TLS_CERT_FILE: 'cert.pem' }, 'TLS_KEY_FILE is needed as well: TLS_CERT_FILE is set'],
-    ['itself', { TLS_KEY_FILE: 'key.pem' }, 'TLS_CERT_FILE is needed as well: TLS_KEY_FILE is set'],
+    ['a key', { TLS_CERT_FILE: 'cert.pem' }, 'TLS_KEY_FILE is required when TLS_CERT_FILE is set'],
+    ['a certificate', { TLS_KEY_FILE: 'key.pem' }, 'TLS_CERT_FILE is required when TLS_KEY_FILE is set'],
     [
-      'the right key',
+      'a matching key',
       { TLS_CERT_FILE: 'cert.pem', TLS_KEY_FILE: 'other-key.pem' },
-      'TLS_KEY_FILE other-key.pem is not the key of the certificate in cert.pem',
+      'TLS_KEY_FILE other-key.pem does not match the certificate in cert.pem',
     ],
     [
-      'a certificate in its file',
+      'a valid PEM certificate',
       { TLS_CERT_FILE: 'text.pem', TLS_KEY_FILE: 'key.pem' },
-      'TLS_CERT_FILE text.pem holds no certificate (PEM)',
+      'TLS_CERT_FILE text.pem does not contain a PEM certificate',
     ],
     [
-      'a key in its file',
+      'a valid PEM key',
       { TLS_CERT_FILE: 'cert.pem', TLS_KEY_FILE: 'text.pem' },
-      'TLS_KEY_FILE text.pem holds no private key without a passphrase (PEM)',
+      'TLS_KEY_FILE text.pem does not contain a PEM private key without a passphrase',
     ],
-    ['a file', { TLS_CERT_FILE: 'none.pem', TLS_KEY_FILE: 'key.pem' }, 'TLS_CERT_FILE ENOENT'],
-  ])('that lacks %s is refused with words', (_what, environment, fault) => {
-    const faults = findFaults(environment);
-    expect(faults).toEqual([expect.stringContaining(fault)]);
-    expect(faults.join()).not.toContain('secret-text');
+    ['an existing certificate file', { TLS_CERT_FILE: 'none.pem', TLS_KEY_FILE: 'key.pem' }, 'TLS_CERT_FILE ENOENT'],
+  ])('rejects a configuration without %s', (_name, environment, issue) => {
+    const issues = findIssues(environment);
+    expect(issues).toEqual([expect.stringContaining(issue)]);
+    expect(issues.join()).not.toContain('secret-text');
   });
 });
 
-it('a proxy that is trusted is an address or a network', () => {
+it('TRUST_PROXY accepts only IP addresses and networks', () => {
   expect(load({ TRUST_PROXY: '127.0.0.1, 10.1.0.0/16,::1' }).trustProxy).toEqual([
     '127.0.0.1',
     '10.1.0.0/16',
     '::1',
   ]);
-  expect(findFaults({ TRUST_PROXY: 'proxy.example' })).toEqual([expect.stringContaining('TRUST_PROXY')]);
+  expect(findIssues({ TRUST_PROXY: 'proxy.example' })).toEqual([expect.stringContaining('TRUST_PROXY')]);
 });

@@ -15,7 +15,7 @@ beforeEach(() => {
 
 afterEach(() => rmSync(folder, { recursive: true }));
 
-function loadFaults(environment: Record<string, string>): string {
+function loadErrors(environment: Record<string, string>): string {
   try {
     loadConfig({ environment, folder });
   } catch (error) {
@@ -27,8 +27,8 @@ function loadFaults(environment: Record<string, string>): string {
 
 const entry = { id: 'lab', name: 'Lab', host: 'pve1', token: 'a@pve!b=c', ca_file: 'named' };
 
-/** Each way to name the file `named` in the configuration. */
-const ways: readonly (readonly [string, () => Record<string, string>])[] = [
+/** Each setting that takes a path, with a function that points it to the file `named`. */
+const pathSettings: readonly (readonly [string, () => Record<string, string>])[] = [
   ['CLUSTERS_FILE', () => ({ CLUSTERS_FILE: 'named' })],
   ['PERSISTED_OPERATIONS', () => ({ PERSISTED_OPERATIONS: 'named' })],
   [
@@ -40,25 +40,25 @@ const ways: readonly (readonly [string, () => Record<string, string>])[] = [
   ],
 ];
 
-describe.each(ways)('a file named by %s', (_name, name) => {
-  it('that is a FIFO is a fault, and is not waited for', () => {
+describe.each(pathSettings)('the path in %s', (_name, name) => {
+  it('rejects a FIFO without blocking', () => {
     spawnSync('mkfifo', [join(folder, 'named')]);
-    expect(loadFaults(name())).toContain('is a pipe, a socket or a device');
+    expect(loadErrors(name())).toContain('is a pipe, socket or device');
   });
 
-  it('that is a folder is a fault', () => {
+  it('rejects a directory', () => {
     mkdirSync(join(folder, 'named'));
-    expect(loadFaults(name())).toContain('is a folder, not a file');
+    expect(loadErrors(name())).toContain('is a directory');
   });
 
-  it('that is far too large is a fault, and is not read', () => {
+  it('rejects an oversized file without reading it', () => {
     writeFileSync(join(folder, 'named'), '');
     truncateSync(join(folder, 'named'), 5_000_000_000);
-    expect(loadFaults(name())).toMatch(/named has 5000 MB; at most \d+ MB are read/);
+    expect(loadErrors(name())).toMatch(/named is 5000 MB, which exceeds the \d+ MB limit/);
   });
 });
 
-it('a byte order mark is no part of a clusters file', () => {
+it('ignores a byte order mark in the clusters file', () => {
   const entries = [
     { id: 'lab', name: 'Lab', host: 'pve1', password: 'a', user: 'root@pam', verify_ssl: true },
   ];
@@ -66,6 +66,6 @@ it('a byte order mark is no part of a clusters file', () => {
   expect(loadConfig({ environment: {}, folder }).clusters).toMatchObject([{ id: 'lab' }]);
 });
 
-it('a device without end is refused', () => {
-  expect(() => readTextFile('/dev/zero')).toThrow('a pipe, a socket or a device');
+it('rejects a device file such as /dev/zero', () => {
+  expect(() => readTextFile('/dev/zero')).toThrow('a pipe, socket or device');
 });

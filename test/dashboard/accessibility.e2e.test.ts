@@ -1,4 +1,4 @@
-/** Every page as it is for everyone: what axe finds, in both schemes and on narrow and wide screens. */
+/** Checks every page with axe, in both color schemes and at several viewport widths. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
@@ -38,7 +38,7 @@ const family = {
   version: { pattern: 'debian-(?<version>.+)' },
 };
 
-describe('axe finds nothing', { timeout: 120_000 }, () => {
+describe('dashboard accessibility', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   beforeAll(async () => {
     dashboard = await openDashboard({ speed: 200, config: { families: [family] } });
@@ -49,29 +49,29 @@ describe('axe finds nothing', { timeout: 120_000 }, () => {
   });
   afterAll(() => dashboard.close());
 
-  test.each([390, 768, 1400])('at %d px, light and dark', async (width) => {
+  test.each([390, 768, 1400])('pages have no axe violations at %d px in light and dark mode', async (width) => {
     const page = await dashboard.open('/', { viewport: { width, height: 900 } });
     for (const path of paths) {
       await page.goto(`${dashboard.url}${path}`);
       await page.locator('main :is(h1, .empty)').first().waitFor();
       await expect.poll(() => page.locator('.loading').count()).toBe(0);
-      expect.soft(await examineSchemes(page), path).toEqual([]);
+      expect.soft(await checkColorSchemes(page), path).toEqual([]);
     }
     await page.context().close();
   });
 
-  test('in what lies over a page', async () => {
+  test('dialogs have no axe violations', async () => {
     const page = await dashboard.open('/templates');
-    await page.getByRole('button', { name: 'debian-12 on alpha2: replica' }).click();
+    await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).click();
     await page.getByRole('dialog').waitFor();
-    expect.soft(await examineSchemes(page), 'the story of a place').toEqual([]);
+    expect.soft(await checkColorSchemes(page), 'placement dialog').toEqual([]);
     await page.getByRole('button', { name: 'Remove this replica' }).click();
     await page.getByText('1 template would be removed').waitFor();
-    expect.soft(await examineSchemes(page), 'a removal with its plan').toEqual([]);
+    expect.soft(await checkColorSchemes(page), 'removal preview').toEqual([]);
     await page.context().close();
   });
 
-  test('nothing sticks out of a narrow page', async () => {
+  test('pages do not overflow a 320 px viewport', async () => {
     const page = await dashboard.open('/', { viewport: { width: 320, height: 700 } });
     for (const path of paths) {
       await page.goto(`${dashboard.url}${path}`);
@@ -83,23 +83,23 @@ describe('axe finds nothing', { timeout: 120_000 }, () => {
   });
 });
 
-async function examineSchemes(page: Page): Promise<string[]> {
-  // Evaluated by the browser's tools: the page's own policy lets in no script.
+async function checkColorSchemes(page: Page): Promise<string[]> {
+  // Inject axe through DevTools, because the Content Security Policy blocks script tags.
   await page.evaluate(axe);
   await page.emulateMedia({ colorScheme: 'light' });
-  const light = await examine(page, {});
+  const light = await runAxe(page, {});
   await page.emulateMedia({ colorScheme: 'dark' });
-  // Nothing but colours is another then.
-  const colours = { type: 'rule', values: ['color-contrast', 'link-in-text-block'] };
-  const dark = await examine(page, { runOnly: colours });
+  // Dark mode changes only colors, so the other rules need no second run.
+  const colorRules = { type: 'rule', values: ['color-contrast', 'link-in-text-block'] };
+  const dark = await runAxe(page, { runOnly: colorRules });
   return [...light.map((finding) => `light: ${finding}`), ...dark.map((finding) => `dark: ${finding}`)];
 }
 
-/** What axe finds on a page: the rule, what it is about, and what to do. */
-async function examine(page: Page, options: object): Promise<string[]> {
-  const given = JSON.stringify({ resultTypes: ['violations'], ...options });
+/** Runs axe and returns the rule, element and suggested fix of each violation. */
+async function runAxe(page: Page, options: object): Promise<string[]> {
+  const provided = JSON.stringify({ resultTypes: ['violations'], ...options });
   const found: unknown =
-    await page.evaluate(`axe.run(${given}).then(({ violations }) => violations.flatMap(({ id, nodes }) =>
+    await page.evaluate(`axe.run(${provided}).then(({ violations }) => violations.flatMap(({ id, nodes }) =>
     nodes.map(({ target, failureSummary }) => [id, target.join(' '), failureSummary].join(': '))))`);
-  return Array.isArray(found) ? found.map(String) : [`no answer of axe: ${String(found)}`];
+  return Array.isArray(found) ? found.map(String) : [`Unexpected axe result: ${String(found)}`];
 }

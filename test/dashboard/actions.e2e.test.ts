@@ -1,10 +1,10 @@
-/** What people do on the pages, from the button to what came of it in the simulated clusters. */
+/** Tests user actions end to end against simulated clusters. */
 import { createServer, type Server } from 'node:http';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
-describe('somebody', { timeout: 120_000 }, () => {
+describe('dashboard actions', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   let page: Page;
   let receiver: Server;
@@ -25,69 +25,69 @@ describe('somebody', { timeout: 120_000 }, () => {
   const go = (path: string) => page.goto(`${dashboard.url}${path}`);
   const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
   const sheet = () => page.getByRole('dialog');
-  const see = (text: string | RegExp, timeout = 60_000) =>
+  const waitForText = (text: string | RegExp, timeout = 60_000) =>
     page.locator('body').getByText(text).first().waitFor({ timeout });
 
-  test('cancels a run that is under way, and has it done again', async () => {
+  test('cancels an active run and retries it', async () => {
     await go('/runs');
     await page.getByRole('link', { name: 'Replication' }).first().click();
     await press('Cancel');
     await sheet().getByRole('button', { name: 'Cancel' }).click();
-    await sheet().getByText('Begun.').waitFor();
+    await sheet().getByText('Request accepted.').waitFor();
     await page.keyboard.press('Escape');
-    await see('cancelled');
+    await waitForText('Cancelled');
     dashboard.speedUp(200);
-    await press('Try again');
+    await press('Retry');
     await sheet().getByRole('button').last().click();
-    await sheet().getByText('Begun.').waitFor();
+    await sheet().getByText('Request accepted.').waitFor();
     await dashboard.hub().replicator?.settled();
   });
 
-  test('copies a single cell after seeing what that means', async () => {
+  test('removes and recreates a single replica after showing a preview', async () => {
     await dashboard.hub().replicator?.settled();
     await go('/templates');
-    await page.getByRole('button', { name: 'debian-12 on alpha2: replica' }).click();
+    await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).click();
     await press('Remove this replica');
     await sheet().getByText('1 template would be removed').waitFor();
     await sheet().getByRole('button', { name: 'Remove' }).click();
-    await sheet().getByText('Begun.').waitFor();
+    await sheet().getByText('Request accepted.').waitFor();
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: 'debian-12 on alpha2: missing' }).click();
+    await page.getByRole('button', { name: 'debian-12 on alpha2: Missing' }).click();
     await press('Copy to this node');
     await sheet().getByText('1 copy, 8 GiB').waitFor();
     await sheet().getByRole('button', { name: 'Start' }).click();
-    await sheet().getByText('Begun.').waitFor();
+    await sheet().getByText('Request accepted.').waitFor();
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: 'debian-12 on alpha2: replica' }).waitFor({ timeout: 60_000 });
+    await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).waitFor({ timeout: 60_000 });
   });
 
-  test('pauses a cluster, and lets it go on', async () => {
+  test('pauses and resumes replication of a cluster', async () => {
     await go('/clusters/alpha');
     await press('Pause replication');
-    await see('Replication was paused');
+    await waitForText('Replication was paused');
     await press('Resume replication');
     await page.getByRole('button', { name: 'Pause replication' }).waitFor();
   });
 
-  test('changes a policy, with its plan beside it while typing', async () => {
+  test('previews, saves and resets a policy, and warns about concurrent edits', async () => {
     const readSource = async () =>
       (await dashboard.hub().replicator?.readPolicies(['beta']))?.get('beta')?.source;
     await go('/clusters/beta?view=policy');
-    await page.getByLabel('Never to these nodes').fill('beta3');
-    await see('rocky-9 on beta3: not possible → not wanted');
+    await page.getByLabel('Excluded nodes').fill('beta3');
+    await waitForText('rocky-9 on beta3: Blocked → Excluded');
     expect(await readSource()).toBe('DEFAULT');
     const other = await dashboard.open('/clusters/beta?view=policy');
-    await other.getByLabel('Never to these nodes').fill('beta2');
-    await press('Save the policy');
+    await other.getByLabel('Excluded nodes').fill('beta2');
+    await press('Save policy');
     await expect.poll(readSource).toBe('STORED');
-    await other.getByText('Somebody has set another policy').waitFor();
+    await other.getByText('The policy changed while you were editing').waitFor();
     await other.context().close();
-    await press('Back to the clusters file');
-    await sheet().getByRole('button', { name: 'Back to the clusters file' }).click();
+    await press('Reset policy');
+    await sheet().getByRole('button', { name: 'Reset policy' }).click();
     await expect.poll(readSource).toBe('DEFAULT');
   });
 
-  test('makes a class, its machines, and deletes it', async () => {
+  test('creates, deploys and deletes a class', async () => {
     await go('/classes');
     await page
       .getByRole('link', { name: 'New class' })
@@ -95,43 +95,43 @@ describe('somebody', { timeout: 120_000 }, () => {
       .click();
     await page.getByLabel('Name', { exact: true }).fill('Databases');
     await page.getByLabel('Students', { exact: true }).fill('2');
-    // What would be made stands beside the form before anything is booked.
+    // The preview appears before the class is created.
     await page.locator('aside').getByText('Databases-2 on').waitFor();
-    await press('Book the class');
+    await press('Create class');
     await sheet()
-      .getByText(/would be made/)
+      .getByText(/would be created/)
       .waitFor();
     await sheet().getByRole('button', { name: 'Start' }).click();
-    await sheet().getByText('Begun.').waitFor();
+    await sheet().getByText('Request accepted.').waitFor();
     await page.keyboard.press('Escape');
-    await see('ready');
+    await waitForText('Ready');
     await press('Delete class');
     await sheet()
-      .getByText(/would go/)
+      .getByText(/would be removed/)
       .waitFor();
     const name = sheet().getByRole('textbox');
     if (await name.count()) await name.fill('Databases');
     await sheet()
       .getByRole('button', { name: /Delete|Start/ })
       .click();
-    await sheet().getByText('Begun.').waitFor();
+    await sheet().getByText('Request accepted.').waitFor();
     await page.keyboard.press('Escape');
-    await see('deleted');
+    await waitForText('Deleted');
   });
 
-  test('makes a webhook, and tests it', async () => {
+  test('creates a webhook and sends a test delivery', async () => {
     const address = receiver.address();
     const port = address !== null && typeof address === 'object' ? address.port : 0;
     await go('/settings?view=webhooks');
     await press('New webhook');
-    await sheet().getByLabel('Where').fill(`http://127.0.0.1:${port}/`);
+    await sheet().getByLabel('URL').fill(`http://127.0.0.1:${port}/`);
     await sheet().getByRole('button').last().click();
     await press('Test');
-    await see(/^Taken, status 204/);
+    await waitForText(/^Delivered \(HTTP 204\)/);
     expect(received).toContain('TEST');
   });
 
-  test('does all that without a request to others, or a breach of the policy', () => {
+  test('causes no external requests, CSP violations or page errors', () => {
     expect(dashboard.violations).toEqual([]);
   });
 });

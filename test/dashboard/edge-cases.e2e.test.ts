@@ -1,4 +1,4 @@
-/** What nobody thought of: clusters of many nodes, odd names and addresses, servers that have or do nothing. */
+/** Tests large clusters, unusual names and URLs, and empty or offline servers. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { worldSchema, type World, type WorldInput } from '../../src/simulator/world/schema.ts';
@@ -8,7 +8,7 @@ import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 const oddName = '<i>Büro & Söhne</i>, 100 % "alles", was hier je gewesen ist';
 const longName = `template-${'x'.repeat(51)}`;
 
-describe('in wide clusters with odd names', { timeout: 120_000 }, () => {
+describe('large clusters with unusual names', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   let page: Page;
   beforeAll(async () => {
@@ -20,11 +20,11 @@ describe('in wide clusters with odd names', { timeout: 120_000 }, () => {
   const go = (path: string) => page.goto(`${dashboard.url}${path}`);
   const title = () => page.locator('main h1').first().innerText();
 
-  test('forty nodes are narrow cells, seventy are figures that open', async () => {
-    await expect.poll(() => page.locator('[aria-label=middle] tbody [data-place]').count()).toBe(80);
+  test('shows compact cells for 40 nodes and an expandable summary for 70', async () => {
+    await expect.poll(() => page.locator('[aria-label=middle] tbody [data-cell]').count()).toBe(80);
     const wide = page.locator('[aria-label=wide] tbody tr').first();
     await expect.poll(() => wide.innerText()).toContain('69');
-    await wide.locator('.in-figures').click();
+    await wide.locator('.state-counts').click();
     await page.getByRole('dialog').getByRole('button', { name: 'pve70' }).click();
     await page.getByRole('dialog', { name: 'on pve70' }).waitFor();
     await page.keyboard.press('Escape');
@@ -32,7 +32,7 @@ describe('in wide clusters with odd names', { timeout: 120_000 }, () => {
     await expect.poll(() => page.getByRole('dialog').count()).toBe(0);
   });
 
-  test('keys lead everywhere, and back leads back', async () => {
+  test('supports keyboard shortcuts and the browser back button', async () => {
     await go('/');
     await page.locator('main h2').first().waitFor();
     await page.keyboard.press('g');
@@ -43,7 +43,7 @@ describe('in wide clusters with odd names', { timeout: 120_000 }, () => {
     await page.keyboard.press('x');
     await page.getByText('1 template selected').waitFor();
     await page.keyboard.press('?');
-    await page.getByRole('dialog', { name: 'Keys' }).waitFor();
+    await page.getByRole('dialog', { name: 'Shortcuts' }).waitFor();
     await page.keyboard.press('Escape');
     await page.keyboard.press('Control+k');
     await page.keyboard.type('söhne');
@@ -58,16 +58,16 @@ describe('in wide clusters with odd names', { timeout: 120_000 }, () => {
     await page.locator('.matrix tbody tr').first().waitFor();
   });
 
-  test('an address that nobody wrote shows what is there', async () => {
+  test('shows a not-found page for malformed URLs', async () => {
     for (const path of ['/clusters/100%25', '/templates/a%2Fb/1e99', '/runs/constructor', '/classes/-1']) {
       await go(path);
       await expect
         .poll(() => page.locator('main').innerText(), { message: path })
-        .toMatch(/There is no|no such/);
+        .toMatch(/not found/);
     }
   });
 
-  test('what each page asks can be asked by itself', async () => {
+  test('links each page to a query that runs in GraphiQL', async () => {
     for (const path of [
       '/',
       '/templates',
@@ -78,7 +78,7 @@ describe('in wide clusters with odd names', { timeout: 120_000 }, () => {
     ]) {
       await go(path);
       await expect.poll(() => page.locator('.loading').count()).toBe(0);
-      const link = page.getByRole('link', { name: 'Ask this in GraphiQL' });
+      const link = page.getByRole('link', { name: 'Open in GraphiQL' });
       await link.focus();
       const { searchParams } = new URL((await link.getAttribute('href')) ?? '', dashboard.url);
       const response = await fetch(`${dashboard.url}/graphql?${searchParams}`);
@@ -86,11 +86,11 @@ describe('in wide clusters with odd names', { timeout: 120_000 }, () => {
     }
   });
 
-  test('nothing breaks a rule', () => expect(dashboard.violations).toEqual([]));
+  test('causes no external requests, CSP violations or page errors', () => expect(dashboard.violations).toEqual([]));
 });
 
-describe('a matrix longer than the page', { timeout: 60_000 }, () => {
-  test('has the places of rows that are in sight, or that keys lead to', async () => {
+describe('a matrix taller than the viewport', { timeout: 60_000 }, () => {
+  test('renders cells only for rows that are visible or have keyboard focus', async () => {
     const guests = Array.from({ length: 90 }, (_, index) =>
       buildTemplate(9000 + index, 'pve1', { storage: 'data', bytes: 2 ** 30 }),
     );
@@ -99,26 +99,26 @@ describe('a matrix longer than the page', { timeout: 60_000 }, () => {
     const page = await dashboard.open('/templates');
     const rows = page.locator('.matrix tbody tr');
     await expect.poll(() => rows.count()).toBe(90);
-    const countPlaces = (row: number) => rows.nth(row).locator('[data-place]').count();
-    await expect.poll(() => countPlaces(5)).toBe(3);
-    expect([await countPlaces(70), await countPlaces(89)]).toEqual([0, 0]);
-    await page.locator('[data-place="0.0"]').focus();
+    const countCells = (row: number) => rows.nth(row).locator('[data-cell]').count();
+    await expect.poll(() => countCells(5)).toBe(3);
+    expect([await countCells(70), await countCells(89)]).toEqual([0, 0]);
+    await page.locator('[data-cell="0.0"]').focus();
     await page.keyboard.press('Control+End');
     await expect
-      .poll(() => page.evaluate(() => document.activeElement?.getAttribute('data-place')))
+      .poll(() => page.evaluate(() => document.activeElement?.getAttribute('data-cell')))
       .toBe('89.2');
     await rows.nth(60).scrollIntoViewIfNeeded();
-    await expect.poll(() => countPlaces(60)).toBe(3);
+    await expect.poll(() => countCells(60)).toBe(3);
     expect(dashboard.violations).toEqual([]);
     await dashboard.close();
   });
 });
 
-describe('a server that does nothing', { timeout: 60_000 }, () => {
-  test('without clusters says how to get one', async () => {
+describe('an empty or offline server', { timeout: 60_000 }, () => {
+  test('shows setup instructions if no clusters are configured', async () => {
     const dashboard = await openDashboard({ config: { clusters: [] } });
     const page = await dashboard.open('/');
-    await page.getByRole('heading', { name: 'No cluster is known yet' }).waitFor();
+    await page.getByRole('heading', { name: 'No clusters configured' }).waitFor();
     for (const path of ['/templates', '/runs', '/classes?new=yes', '/changes', '/settings']) {
       await page.goto(`${dashboard.url}${path}`);
       await page.locator('main :is(.empty, .facts)').first().waitFor();
@@ -127,10 +127,10 @@ describe('a server that does nothing', { timeout: 60_000 }, () => {
     await dashboard.close();
   });
 
-  test('offline shows what is stored, and offers nothing', async () => {
+  test('hides all actions in offline mode', async () => {
     const dashboard = await openDashboard({ config: { offline: true } });
     const page = await dashboard.open('/classes');
-    await page.getByText('read only').waitFor();
+    await page.getByText('Read-only').waitFor();
     await page.locator('main .empty').waitFor();
     expect(await page.locator('main').getByRole('button').count()).toBe(0);
     expect(dashboard.violations).toEqual([]);
@@ -144,12 +144,12 @@ function buildWideWorld(): World {
   });
 }
 
-function buildCluster(id: string, name: string, many: number): WorldInput['clusters'][number] {
+function buildCluster(id: string, name: string, count: number): WorldInput['clusters'][number] {
   const disk = { storage: 'data', bytes: 2 ** 30 };
   return {
     id,
     name,
-    nodes: Array.from({ length: many }, (_, index) => ({ name: `pve${index + 1}` })),
+    nodes: Array.from({ length: count }, (_, index) => ({ name: `pve${index + 1}` })),
     storages: [{ id: 'data', type: 'dir', content: ['images'], total: 2 ** 42 }],
     users: [{ id: user, password }],
     acl: [{ path: '/', type: 'user', id: user, role: 'Administrator' }],

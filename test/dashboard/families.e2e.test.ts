@@ -1,16 +1,16 @@
-/** What people do with versions and channels on the page of a family, and what a clone is made of then. */
+/** Tests version and channel management on the family page. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
-/** Templates of the simulated clusters, as versions of one thing. */
+/** Treats the simulated templates as versions of one family. */
 const family = {
   name: 'linux',
   originals: { names: ['debian-*', 'rocky-*'] },
   version: { pattern: '[a-z]+-(?<version>.+)' },
 };
 
-describe('somebody', { timeout: 120_000 }, () => {
+describe('family page', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   let page: Page;
   beforeAll(async () => {
@@ -23,44 +23,44 @@ describe('somebody', { timeout: 120_000 }, () => {
   const sheet = () => page.getByRole('dialog');
   const version = (name: string) =>
     page.getByRole('table', { name: 'Versions' }).getByRole('row').filter({ hasText: name });
-  const ask = async (channel: string) => {
+  const resolveChannel = async (channel: string) => {
     const url = `${dashboard.url}/api/families/linux/channels/${channel}?node=alpha1`;
     const response = await fetch(url, { headers: { accept: 'text/plain' } });
     return { status: response.status, text: (await response.text()).trim() };
   };
 
-  test('promotes a version, and clones ask for it by the channel', async () => {
+  test('promotes a version so that the channel resolves to it', async () => {
     await page.getByRole('link', { name: 'linux' }).click();
-    await version('9000 in alpha').getByText('ready', { exact: true }).waitFor({ timeout: 60_000 });
-    expect(await ask('stable')).toMatchObject({ status: 404 });
+    await version('9000 in alpha').getByText('Ready', { exact: true }).waitFor({ timeout: 60_000 });
+    expect(await resolveChannel('stable')).toMatchObject({ status: 404 });
     await version('9000 in alpha').getByRole('button', { name: 'Promote' }).click();
-    await sheet().getByLabel('Why').fill('tests are green');
+    await sheet().getByLabel('Reason').fill('tests are green');
     await sheet().getByRole('button', { name: 'Promote' }).click();
     await version('9000 in alpha').getByText('stable').waitFor();
-    expect(await ask('stable')).toEqual({ status: 200, text: '9000' });
-    await page.getByText('Moves of its channels').click();
+    expect(await resolveChannel('stable')).toEqual({ status: 200, text: '9000' });
+    await page.getByText('Channel history').click();
     await page.getByText('tests are green').waitFor();
   });
 
-  test('sees at once what somebody else does', async () => {
+  test('shows a promotion by another client without a reload', async () => {
     const request = async (query: string) => {
       const headers = { 'content-type': 'application/json' };
       const body = JSON.stringify({ query });
       return (await fetch(`${dashboard.url}/graphql`, { method: 'POST', headers, body })).text();
     };
-    const wish = 'family: "linux", version: "12", channel: "candidate"';
+    const variables = 'family: "linux", version: "12", channel: "candidate"';
     expect(
-      await request(`mutation { promoteVersion(input: { ${wish} }) { userErrors { code } } }`),
+      await request(`mutation { promoteVersion(input: { ${variables} }) { userErrors { code } } }`),
     ).toContain('"userErrors":[]');
     await version('9000 in alpha').getByText('candidate').waitFor({ timeout: 5000 });
   });
 
-  test('revokes it, and nobody is given it any more', async () => {
+  test('revokes a version so that the channel no longer serves it', async () => {
     await version('9000 in alpha').getByRole('button', { name: 'Revoke' }).click();
-    await sheet().getByLabel('Why').fill('a key was left in it');
+    await sheet().getByLabel('Reason').fill('a key was left in it');
     await sheet().getByRole('button', { name: 'Revoke' }).click();
     await version('9000 in alpha').getByText('a key was left in it').waitFor();
-    expect(await ask('stable')).toMatchObject({ status: 410 });
+    expect(await resolveChannel('stable')).toMatchObject({ status: 410 });
     expect(await version('9000 in alpha').getByRole('button').count()).toBe(0);
     expect(dashboard.violations).toEqual([]);
   });

@@ -1,4 +1,4 @@
-/** What the page of a cluster tells of the links to others. */
+/** Tests the links section of the cluster page. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Secret } from '../../src/config/secret.ts';
 import { worldSchema } from '../../src/simulator/world/schema.ts';
@@ -19,17 +19,17 @@ describe('a link between clusters', { timeout: 60_000 }, () => {
   });
   afterAll(() => dashboard.close());
 
-  test('is told at both of its ends, with what would be sent next, or why nothing is', async () => {
+  test('appears on both cluster pages, and its preview reports an unusable target', async () => {
     const page = await dashboard.open('/clusters/south');
     const row = page.getByRole('table', { name: 'Links to other clusters' }).getByRole('row').last();
-    await expect.poll(() => row.innerText()).toContain('all originals');
+    await expect.poll(() => row.innerText()).toContain('All originals');
     await page.goto(`${dashboard.url}/clusters/north`);
-    await row.getByRole('button', { name: 'What would be sent' }).click();
+    await row.getByRole('button', { name: 'Preview transfers' }).click();
     const sheet = page.getByRole('dialog', { name: 'north → south' });
-    // The certificate here is not the one that the link knows.
+    // The simulator's certificate does not match the link's pinned fingerprint.
     await expect
       .poll(() => sheet.innerText(), { timeout: 12_000 })
-      .toContain('finds no way into cluster south');
+      .toContain('Cannot connect to cluster south');
     expect(dashboard.violations).toEqual([]);
   });
 });

@@ -1,9 +1,9 @@
-/** A replication as somebody watches it: the page is opened once, and shows everything by itself. */
+/** Tests that an open page follows a replication run without reloading. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
-describe('the matrix', { timeout: 120_000 }, () => {
+describe('template matrix', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   let page: Page;
   beforeAll(async () => {
@@ -14,16 +14,16 @@ describe('the matrix', { timeout: 120_000 }, () => {
 
   const cell = (name: string) => page.getByRole('button', { name });
 
-  test('follows the copies from beginning to end without being loaded again', async () => {
+  test('shows copy progress from start to finish without a reload', async () => {
     await page.evaluate(() => Reflect.set(window, 'isFirst', true));
-    await cell('debian-12 on alpha2: waiting').or(cell('debian-12 on alpha2: cloning')).waitFor();
+    await cell('debian-12 on alpha2: Planned').or(cell('debian-12 on alpha2: Cloning')).waitFor();
     const seen = new Map<string, number[]>();
     const isSettled = async () => {
-      for (const label of await page.locator('.place.look-BEING_MADE').evaluateAll(readLabels)) {
-        const [, place = '', percent] = /^(.*): .*?(\d+) percent$/.exec(label) ?? [];
-        seen.set(place, [...(seen.get(place) ?? []), Number(percent)]);
+      for (const label of await page.locator('.cell.state-IN_PROGRESS').evaluateAll(readLabels)) {
+        const [, placement = '', percent] = /^(.*): .*?(\d+) percent$/.exec(label) ?? [];
+        seen.set(placement, [...(seen.get(placement) ?? []), Number(percent)]);
       }
-      return page.locator('.place.look-PRESENT').count();
+      return page.locator('.cell.state-PRESENT').count();
     };
     await expect.poll(isSettled, { timeout: 100_000, interval: 100 }).toBe(8);
     expect(seen.size).toBeGreaterThan(4);
@@ -31,33 +31,33 @@ describe('the matrix', { timeout: 120_000 }, () => {
     expect(await page.evaluate(() => Reflect.get(window, 'isFirst'))).toBe(true);
   });
 
-  test('says what is not possible, and why', async () => {
-    await cell('rocky-9 on beta3: not possible now').click();
+  test('shows why a placement is blocked', async () => {
+    await cell('rocky-9 on beta3: Blocked').click();
     await expect.poll(() => page.getByRole('dialog').innerText()).toContain('beta3 is offline');
     await page.keyboard.press('Escape');
     await expect.poll(() => page.getByRole('dialog').count()).toBe(0);
   });
 
-  test('is used by keyboard alone', async () => {
+  test('supports keyboard-only navigation', async () => {
     await page.reload();
     await cell('alpine-3.20 on alpha1').waitFor();
-    const isInMatrix = () => page.evaluate(() => document.activeElement?.matches('[data-place]'));
+    const isInMatrix = () => page.evaluate(() => document.activeElement?.matches('[data-cell]'));
     for (let presses = 0; presses < 60 && !(await isInMatrix()); presses += 1)
       await page.keyboard.press('Tab');
     for (const key of ['ArrowRight', 'ArrowDown', 'End', 'Home', 'ArrowDown']) await page.keyboard.press(key);
     const focused = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label'));
-    expect(await focused()).toBe('ubuntu-24.04 on alpha1: replica');
+    expect(await focused()).toBe('ubuntu-24.04 on alpha1: Synced');
     await page.keyboard.press('Enter');
     await expect.poll(() => page.getByRole('dialog').innerText()).toContain('ubuntu-24.04 on alpha1');
     await page.keyboard.press('Escape');
-    await expect.poll(focused).toBe('ubuntu-24.04 on alpha1: replica');
+    await expect.poll(focused).toBe('ubuntu-24.04 on alpha1: Synced');
   });
 
-  test('its page asked nobody else, and broke no rule of its policy', () => {
+  test('causes no external requests, CSP violations or page errors', () => {
     expect(dashboard.violations).toEqual([]);
   });
 });
 
-function readLabels(places: readonly Element[]): string[] {
-  return places.map((place) => place.getAttribute('aria-label') ?? '');
+function readLabels(placements: readonly Element[]): string[] {
+  return placements.map((placement) => placement.getAttribute('aria-label') ?? '');
 }

@@ -1,11 +1,11 @@
-/** Who may do what on the pages of a server that wants to know who looks. */
+/** Tests dashboard authentication and role-based access. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Secret } from '../../src/config/secret.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
 const apiToken = 'a-token-that-is-long-enough-for-this-test';
 
-describe('a server with tokens', { timeout: 120_000 }, () => {
+describe('dashboard with token authentication', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   let viewer: string;
   beforeAll(async () => {
@@ -15,9 +15,9 @@ describe('a server with tokens', { timeout: 120_000 }, () => {
   });
   afterAll(() => dashboard.close());
 
-  /** Makes a token that is good for a time, milliseconds. */
-  async function createViewer(life = 3_600_000): Promise<string> {
-    const expiresAt = new Date(Date.now() + life).toISOString();
+  /** Creates a viewer token with the given lifetime in milliseconds. */
+  async function createViewer(lifetimeMs = 3_600_000): Promise<string> {
+    const expiresAt = new Date(Date.now() + lifetimeMs).toISOString();
     const query = `mutation { createToken(input: { name: "look", role: VIEWER, expiresAt: "${expiresAt}" }) { token } }`;
     const response = await fetch(`${dashboard.url}/graphql`, {
       method: 'POST',
@@ -28,48 +28,48 @@ describe('a server with tokens', { timeout: 120_000 }, () => {
     return token;
   }
 
-  /** Opens a page and signs in on it. */
-  async function enter(path: string, token: string) {
+  /** Opens a page and signs in. */
+  async function signIn(path: string, token: string) {
     const page = await dashboard.open(path);
     await page.getByLabel('Token').fill(token);
     await page.getByRole('button', { name: 'Sign in' }).click();
     return page;
   }
 
-  test('tells nothing before somebody signs in, and refuses a wrong token in words', async () => {
-    const page = await enter('/templates', 'thub_99_wrong');
-    await page.getByRole('alert').filter({ hasText: 'asks for a token' }).first().waitFor();
+  test('shows an error and no data for an invalid token', async () => {
+    const page = await signIn('/templates', 'thub_99_wrong');
+    await page.getByRole('alert').filter({ hasText: 'Invalid token' }).first().waitFor();
     expect(await page.locator('main').innerText()).not.toContain('debian');
     await page.context().close();
   });
 
-  test('shows a viewer everything, and offers nothing that they may not do', async () => {
-    const page = await enter('/templates', viewer);
-    await page.getByRole('button', { name: 'debian-12 on alpha2: replica' }).click();
+  test('shows data to a viewer but hides all actions', async () => {
+    const page = await signIn('/templates', viewer);
+    await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).click();
     expect(await page.getByRole('dialog').getByRole('button').allInnerTexts()).toEqual(['Close']);
     for (const path of ['/clusters/alpha', '/runs/1', '/classes', '/templates/alpha/9000']) {
       await page.goto(`${dashboard.url}${path}`);
       await page.locator('main h1').waitFor();
       const names = await page.locator('main').getByRole('button').allInnerTexts();
-      expect.soft(names.join(), path).not.toMatch(/scan|pause|cancel|try again|new class|replicate|examine/i);
+      expect.soft(names.join(), path).not.toMatch(/scan|pause|cancel|retry|new class|replicate|diagnostics/i);
     }
     await page.context().close();
   });
 
-  test('asks anew over the page when a token expires, and goes on where somebody was', async () => {
-    const page = await enter('/templates', await createViewer(5000));
-    await page.getByRole('button', { name: 'debian-12 on alpha2: replica' }).waitFor();
+  test('prompts for sign-in when the token expires and preserves the page', async () => {
+    const page = await signIn('/templates', await createViewer(5000));
+    await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).waitFor();
     await page.getByRole('dialog', { name: 'Sign in' }).waitFor({ timeout: 40_000 });
     expect(await page.locator('main').innerText()).toContain('debian-12');
     await page.getByLabel('Token').fill(viewer);
     await page.getByRole('button', { name: 'Sign in' }).click();
-    await expect.poll(() => page.locator('.currency').innerText(), { timeout: 20_000 }).toBe('live');
+    await expect.poll(() => page.locator('.connection').innerText(), { timeout: 20_000 }).toBe('Live');
     expect(await page.getByRole('dialog').count()).toBe(0);
     await page.context().close();
   });
 
-  test('lets an administrator act, keeps them signed in, and lets them out', async () => {
-    const page = await enter('/clusters/alpha', apiToken);
+  test('lets an administrator stay signed in after a reload, perform actions and sign out', async () => {
+    const page = await signIn('/clusters/alpha', apiToken);
     await page.getByRole('button', { name: 'Scan now' }).waitFor();
     await page.reload();
     await page.getByText('valid for 729d').waitFor();

@@ -1,4 +1,4 @@
-/** What examples/deploy tells service managers, containers and proxies is held against the program. */
+/** Checks that the files in examples/deploy match the application's commands and settings. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -25,7 +25,7 @@ writeFileSync(clustersFile, '[]', { mode: 0o600 });
 const strong = '0123456789abcdef0123456789abcdef';
 const commands = createProgram(createProcessContext()).commands.map((command) => command.name());
 
-/** Whether the program takes these settings as they are; the clusters file is one of the test's. */
+/** Asserts that the settings load without warnings, using an empty clusters file. */
 function expectSettings(environment: Record<string, string>): void {
   expect(Object.keys(environment).filter((name) => !settingNames.includes(name))).toEqual([]);
   const config = loadConfig({ environment: { ...environment, CLUSTERS_FILE: clustersFile }, folder });
@@ -47,7 +47,7 @@ describe('compose.yaml', () => {
   const compose = composeSchema.parse(parse(read('compose.yaml')));
   const { hub, database } = compose.services;
 
-  it('gives settings that the program has, its secrets from outside the file', () => {
+  it('uses valid settings and contains no inline secrets', () => {
     const environment = Object.fromEntries(
       Object.entries(hub.environment).map(([name, text]) => [
         name,
@@ -63,7 +63,7 @@ describe('compose.yaml', () => {
     expect(environment['CLUSTERS_FILE']).toBe('/run/secrets/clusters.json');
   });
 
-  it('lets the hub write nowhere, and start when PostgreSQL is ready', () => {
+  it('runs the server with a read-only file system after PostgreSQL is healthy', () => {
     expect(hub).toMatchObject({
       read_only: true,
       cap_drop: ['ALL'],
@@ -84,21 +84,21 @@ describe('Dockerfile', () => {
   const find = (word: string) =>
     instructions.filter((line) => line.startsWith(`${word} `)).map((line) => line.slice(word.length + 1));
 
-  it('has stages of which each takes from those before it', () => {
-    const stages = find('FROM').map((words) => words.split(' AS ')[1]);
+  it('copies only from earlier stages and sets USER in the final stage', () => {
+    const stages = find('FROM').map((args) => args.split(' AS ')[1]);
     expect(stages).toEqual(['build', 'install', undefined]);
-    const taken = find('COPY').flatMap((words) => /--from=(\w+)/.exec(words)?.[1] ?? []);
-    expect(taken).toEqual(['build', 'install']);
+    const sources = find('COPY').flatMap((args) => /--from=(\w+)/.exec(args)?.[1] ?? []);
+    expect(sources).toEqual(['build', 'install']);
     expect(instructions.findIndex((line) => line.startsWith('USER'))).toBeGreaterThan(
       instructions.lastIndexOf(
         find('FROM')
-          .map((words) => `FROM ${words}`)
+          .map((args) => `FROM ${args}`)
           .at(-1) ?? '',
       ),
     );
   });
 
-  it('runs a command of the package that is there, not as root, with settings that it has', () => {
+  it('runs a valid command with valid settings as a non-root user', () => {
     expect(find('USER')).toEqual(['node']);
     const [entry] = z.array(z.string()).parse(JSON.parse(find('ENTRYPOINT')[0] ?? ''));
     expect(Object.keys(manifest.bin)).toContain(entry);
@@ -110,8 +110,8 @@ describe('Dockerfile', () => {
     expect(find('VOLUME')).toEqual(['/data']);
   });
 
-  it('asks /livez whether it is healthy: yes on 200, no on 503, no without a server', async () => {
-    const words = z
+  it('passes the health check only if /livez returns 200', async () => {
+    const args = z
       .array(z.string())
       .parse(JSON.parse(/CMD (\[.*\])/.exec(find('HEALTHCHECK')[0] ?? '')?.[1] ?? ''));
     const paths: (string | undefined)[] = [];
@@ -122,18 +122,18 @@ describe('Dockerfile', () => {
     });
     await once(server.listen(0, '127.0.0.1'), 'listening');
     const { port } = z.object({ port: z.int() }).parse(server.address());
-    const program = (words[2] ?? '').replace(':8080', `:${port}`);
-    const ask = async () => {
+    const program = (args[2] ?? '').replace(':8080', `:${port}`);
+    const runHealthCheck = async () => {
       const [code] = await once(spawn(process.execPath, ['-e', program]), 'exit');
       return z.int().parse(code);
     };
-    expect(await ask()).toBe(0);
+    expect(await runHealthCheck()).toBe(0);
     status = 503;
-    expect(await ask()).toBe(1);
+    expect(await runHealthCheck()).toBe(1);
     expect(paths).toEqual(['/livez', '/livez']);
     server.close();
     await once(server, 'close');
-    expect(await ask()).toBe(1);
+    expect(await runHealthCheck()).toBe(1);
   });
 });
 
@@ -142,7 +142,7 @@ describe('template-hub.service', () => {
   const all = (key: string) =>
     [...text.matchAll(new RegExp(`^${key}=(.*)$`, 'gm'))].map(([, value]) => value ?? '');
 
-  it('gives settings and credentials that the program has', () => {
+  it('uses valid settings and credential names', () => {
     const pairs = all('Environment').flatMap((line) => line.split(' ').map((pair) => pair.split('=')));
     expectSettings(z.record(z.string(), z.string()).parse(Object.fromEntries(pairs)));
     expect(Object.fromEntries(pairs)).toMatchObject({
@@ -153,13 +153,13 @@ describe('template-hub.service', () => {
     expect(credentials).toEqual(['api_token', 'clusters.json']);
     writeFileSync(join(folder, 'api_token'), `${strong}\n`, { mode: 0o600 });
     const environment = { CREDENTIALS_DIRECTORY: folder };
-    expect(withSecrets({ environment, folder, faults: [], openFiles: [] })['API_TOKEN']).toBe(strong);
+    expect(withSecrets({ environment, folder, issues: [], openFiles: [] })['API_TOKEN']).toBe(strong);
     const [program, command = ''] = all('ExecStart')[0]?.split(' ') ?? [];
     expect(program).toBe(`/opt/template-hub/bin/${Object.keys(manifest.bin)[1]}`);
     expect(commands).toContain(command);
   });
 
-  it('lets it write to its own folder only, as nobody else', () => {
+  it('runs as a dynamic user that can write only to its state directory', () => {
     for (const line of [
       'DynamicUser=yes',
       'ProtectSystem=strict',
@@ -167,11 +167,11 @@ describe('template-hub.service', () => {
       'ProtectHome=yes',
     ])
       expect(text.split('\n')).toContain(line);
-    // Node compiles at run time.
+    // Node's JIT compiler needs writable, executable memory.
     expect(text).not.toContain('MemoryDenyWriteExecute');
   });
 
-  it('has no line that systemd does not know', () => {
+  it('passes systemd-analyze verify', () => {
     const lines = text.split('\n').filter((line) => line !== '' && !line.startsWith('#'));
     expect(
       lines.filter((line) => !/^(?:\[(?:Unit|Service|Install)\]|[A-Z][A-Za-z]+=.*)$/.test(line)),
@@ -182,7 +182,7 @@ describe('template-hub.service', () => {
       encoding: 'utf8',
     });
     if (error) throw new Error('Cannot run systemd-analyze. Install systemd.', { cause: error });
-    expect({ status, told: `${stdout}${stderr}` }).toEqual({ status: 0, told: '' });
+    expect({ status, output: `${stdout}${stderr}` }).toEqual({ status: 0, output: '' });
   });
 });
 
@@ -192,7 +192,7 @@ describe('proxies', () => {
   it.each([
     ['Caddyfile', `reverse_proxy 127.0.0.1:${port}`, 'flush_interval -1'],
     ['nginx.conf', `proxy_pass http://127.0.0.1:${port};`, 'proxy_buffering off;'],
-  ])('%s sends everything on at once, and says how the server is told of it', (name, target, unbuffered) => {
+  ])('%s disables response buffering and documents a valid TRUST_PROXY value', (name, target, unbuffered) => {
     const text = read(name);
     const lines = text.split('\n').map((line) => line.trim());
     expect(lines.some((line) => line.startsWith(target))).toBe(true);

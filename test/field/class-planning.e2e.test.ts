@@ -1,4 +1,4 @@
-/** What a class's plan knows before anything is copied: bridges and files that nodes lack, and guests without a disk. */
+/** Tests the problems that class planning detects before cloning. */
 import { afterEach, describe, expect, it } from 'vitest';
 import type { WorldCluster } from '../../src/simulator/world/schema.ts';
 import { openField, type Field } from './support/open-field.ts';
@@ -6,10 +6,10 @@ import { openField, type Field } from './support/open-field.ts';
 let field: Field;
 afterEach(() => field.close());
 
-async function openClass(vmid: number, ...words: string[]): Promise<void> {
+async function openClass(vmid: number, ...args: string[]): Promise<void> {
   await field.hub('scan');
   const from = ['--cluster', 'lab', '--source', String(vmid), '--students', '2'];
-  expect(await field.hub('class', 'create', 'Rust', ...from, ...words)).toMatchObject({ stderr: '' });
+  expect(await field.hub('class', 'create', 'Rust', ...from, ...args)).toMatchObject({ stderr: '' });
 }
 
 function students() {
@@ -22,16 +22,16 @@ const withoutDisk = (cluster: WorldCluster): WorldCluster => ({
   guests: cluster.guests.map((guest) => ({ ...guest, disks: [] })),
 });
 
-describe('j: nodes that lack what the configuration names', { timeout: 90_000 }, () => {
+describe('nodes that lack a bridge or snippet', { timeout: 90_000 }, () => {
   it.each([
     [9000, /^ {2}warning: Node pve2 has no bridge or network vmbr1 \(net0\): /m],
-    [9001, /^ {2}warning: Node pve2 has no local:snippets\/user\.yaml \(cicustom\): /m],
-  ])('%i: a class that starts its machines avoids such a node, and says so', async (vmid, warning) => {
+    [9001, /^ {2}warning: Node pve2 is missing the file local:snippets\/user\.yaml \(cicustom\): /m],
+  ])('skips the node with a warning if the VMs must start (template %i)', async (vmid, warning) => {
     field = await openField('j');
     await openClass(vmid, '--start');
     const { stdout } = await field.hub('class', 'deploy', '1', '--dry-run');
     expect(stdout).toMatch(warning);
-    expect(stdout).toMatch(/: no machine is placed there\.$/m);
+    expect(stdout).toMatch(/: no VMs are placed on this node\.$/m);
     expect(await field.hub('class', 'deploy', '1')).toMatchObject({ code: 0, stderr: '' });
     expect(students()).toEqual([
       { node: 'pve1', running: true },
@@ -39,27 +39,27 @@ describe('j: nodes that lack what the configuration names', { timeout: 90_000 },
     ]);
   });
 
-  it('a class that starts its machines is refused where all its nodes lack it, and nothing is made', async () => {
+  it('rejects the deployment if the VMs must start and no node is usable', async () => {
     field = await openField('j');
     await openClass(9000, '--start', '--node', 'pve2');
     const { code, stderr } = await field.hub('class', 'deploy', '1');
     expect(code).toBe(1);
-    expect(stderr).toMatch(/cannot use node pve2: machines could not be started: Node pve2 has no bridge/);
+    expect(stderr).toMatch(/cannot use node pve2: VMs would fail to start: Node pve2 has no bridge/);
     expect(field.state().counts.clones).toBe(0);
   });
 
-  it('a class that does not is warned, and made', async () => {
+  it('deploys with a warning if the VMs are not started', async () => {
     field = await openField('j');
     await openClass(9000);
     const { stdout } = await field.hub('class', 'deploy', '1', '--dry-run');
     expect(stdout).toMatch(
-      /^ {2}warning: Node pve2 has no bridge or network vmbr1 \(net0\): machines there do not start before it has\.$/m,
+      /^ {2}warning: Node pve2 has no bridge or network vmbr1 \(net0\): VMs on this node cannot start until this is fixed\.$/m,
     );
     expect((await field.hub('class', 'deploy', '1')).code).toBe(0);
     expect(new Set(students().map(({ node }) => node))).toEqual(new Set(['pve1', 'pve2']));
   });
 
-  it('nothing is said of an original that has what it needs everywhere', async () => {
+  it('does not warn if every node meets the requirements', async () => {
     field = await openField('j');
     await openClass(9002, '--start');
     expect((await field.hub('class', 'deploy', '1', '--dry-run')).stdout).not.toContain('warning');
@@ -68,7 +68,7 @@ describe('j: nodes that lack what the configuration names', { timeout: 90_000 },
   });
 });
 
-describe('an original whose copies Proxmox would refuse', { timeout: 90_000 }, () => {
+describe('an original that Proxmox cannot clone or migrate', { timeout: 90_000 }, () => {
   const usb = (cluster: WorldCluster): WorldCluster => ({
     ...cluster,
     guests: cluster.guests.map((guest) => ({
@@ -78,10 +78,10 @@ describe('an original whose copies Proxmox would refuse', { timeout: 90_000 }, (
   });
 
   it.each([
-    ['fg: a mapped device without Mapping.Use', 'fg', undefined, /lacks Mapping\.Use on \/mapping\/pci\/gpu/],
-    ['f2: a device of the host', 'prot', usb, /usb0 of template 9000 is a device of node pve1 itself/],
-    ['h: an image of a storage that is gone', 'h', undefined, /CD drive \w+ of template 9000 holds/],
-  ] as const)('%s: is told by the plan, and nothing is copied', async (_what, world, change, reason) => {
+    ['a mapped device without Mapping.Use', 'fg', undefined, /lacks Mapping\.Use on \/mapping\/pci\/gpu/],
+    ['a host device', 'prot', usb, /Template 9000 uses a local device of node pve1 \(usb0\)/],
+    ['an ISO image on a removed storage', 'h', undefined, /template 9000: CD drive \w+ contains/],
+  ] as const)('rejects %s before cloning', async (_title, world, change, reason) => {
     field = await openField(world, { change });
     await openClass(9000);
     for (const more of [['--dry-run'], []]) {
@@ -93,7 +93,7 @@ describe('an original whose copies Proxmox would refuse', { timeout: 90_000 }, (
     expect(await field.hubJson('class', 'show', '1')).toMatchObject({ state: 'DRAFT' });
   });
 
-  it('f2: what cannot be moved is copied where it is, and another node is refused', async () => {
+  it('deploys a non-migratable original on its own node and rejects other nodes', async () => {
     field = await openField('prot', {
       change: (cluster) => ({
         ...cluster,
@@ -109,18 +109,18 @@ describe('an original whose copies Proxmox would refuse', { timeout: 90_000 }, (
     const far = ['--cluster', 'lab', '--source', '9000', '--students', '1', '--node', 'pve2'];
     await field.hub('class', 'create', 'Far', ...far);
     const { code, stderr } = await field.hub('class', 'deploy', '2');
-    expect(stderr).toMatch(/cannot use node pve2: serial0 of template 9000 is a device of node pve1 itself/);
+    expect(stderr).toMatch(/cannot use node pve2: Template 9000 uses a local device of node pve1 \(serial0\)/);
     expect(code).toBe(1);
   });
 });
 
 describe('an original without a disk', { timeout: 60_000 }, () => {
-  it('is told by the plan, and its machines are made', async () => {
+  it('is deployed with a warning', async () => {
     field = await openField('prot', { change: withoutDisk });
     await openClass(9000);
     const { stdout } = await field.hub('class', 'deploy', '1', '--dry-run');
     expect(stdout).toMatch(
-      /^ {2}warning: debian-12 \(9000\) has no disk, and neither will the machines of the class\.$/m,
+      /^ {2}warning: debian-12 \(9000\) has no disk, so the VMs of the class will have none either\.$/m,
     );
     expect(await field.hub('class', 'deploy', '1')).toMatchObject({ code: 0, stderr: '' });
     expect(students()).toHaveLength(2);

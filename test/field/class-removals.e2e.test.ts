@@ -1,11 +1,11 @@
-/** Machines of a class that are to go and cannot: nothing is touched that cannot be removed, and nothing is forgotten. */
+/** Tests that class VMs that cannot be removed stay unchanged and remain tracked. */
 import { afterEach, describe, expect, it } from 'vitest';
 import { openField, type Field } from './support/open-field.ts';
 
 let field: Field;
 afterEach(() => field.close());
 
-/** A class of one student, deployed; the machine is `10001` or what stands in the row. */
+/** Deploys a class with one student and returns the student's VMID. */
 async function openClass(world: 'pm' | 'ha' | 'prot'): Promise<number> {
   field = await openField(world);
   await field.hub('scan');
@@ -36,8 +36,8 @@ function show() {
   return field.hubJson('class', 'show', '1');
 }
 
-describe('pm: the account may not stop the old machine', { timeout: 120_000 }, () => {
-  it('says so before, makes the new one, and keeps the old one in the books until it is gone', async () => {
+describe('resetting a running VM without VM.PowerMgmt', { timeout: 120_000 }, () => {
+  it('warns in the plan, creates the new VM and marks the old one for removal', async () => {
     const old = await openClass('pm');
     await run(old);
     const dry = await field.hub('class', 'reset', '1', '1', '--dry-run');
@@ -50,14 +50,14 @@ describe('pm: the account may not stop the old machine', { timeout: 120_000 }, (
     expect(await show()).toMatchObject({
       state: 'DEGRADED',
       machines: [{ role: 'TEACHER' }, { number: 1, state: 'PRESENT', vmid: find('Rust-1')[1]?.vmid }],
-      leaving: [{ vmid: old, number: 1, reasonCode: 'FORBIDDEN' }],
+      pendingRemovals: [{ vmid: old, number: 1, reasonCode: 'FORBIDDEN' }],
     });
     expect((await field.hub('class', 'show', '1')).stdout).toMatch(
-      new RegExp(`^! ${old} is to go: FORBIDDEN: .*VM\\.PowerMgmt`, 'm'),
+      new RegExp(`^! ${old} is pending removal: FORBIDDEN: .*VM\\.PowerMgmt`, 'm'),
     );
   });
 
-  it('is taken up by deploy once the right is there', async () => {
+  it('removes the old VM on the next deployment once the privilege is granted', async () => {
     const old = await openClass('pm');
     await run(old);
     await field.hub('class', 'reset', '1', '1', '--yes');
@@ -66,10 +66,10 @@ describe('pm: the account may not stop the old machine', { timeout: 120_000 }, (
     await grant('VM.PowerMgmt');
     expect((await field.hub('class', 'deploy', '1')).code).toBe(0);
     expect(find('Rust-1')).not.toContainEqual(expect.objectContaining({ vmid: old }));
-    expect(await show()).toMatchObject({ state: 'READY', leaving: [] });
+    expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
   });
 
-  it('is taken up by the next pass without being asked', async () => {
+  it('removes the old VM in the next replication run once the privilege is granted', async () => {
     const old = await openClass('pm');
     await run(old);
     await field.hub('class', 'reset', '1', '1', '--yes');
@@ -78,10 +78,10 @@ describe('pm: the account may not stop the old machine', { timeout: 120_000 }, (
     await grant('VM.PowerMgmt');
     expect((await field.hub('replicate', 'run')).code).toBe(0);
     expect(find('Rust-1')).not.toContainEqual(expect.objectContaining({ vmid: old }));
-    expect(await show()).toMatchObject({ state: 'READY', leaving: [] });
+    expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
   });
 
-  it('is not forgotten by delete either: the class is DELETED when the last of it is gone', async () => {
+  it('keeps a deleted class DEGRADED until its last guest is removed', async () => {
     const old = await openClass('pm');
     await run(old);
     await field.hub('class', 'reset', '1', '1', '--yes');
@@ -90,18 +90,18 @@ describe('pm: the account may not stop the old machine', { timeout: 120_000 }, (
     expect(await show()).toMatchObject({
       state: 'DEGRADED',
       machines: [],
-      leaving: expect.arrayContaining([expect.objectContaining({ vmid: old, reasonCode: 'FORBIDDEN' })]),
+      pendingRemovals: expect.arrayContaining([expect.objectContaining({ vmid: old, reasonCode: 'FORBIDDEN' })]),
     });
     expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }]);
     await grant('VM.PowerMgmt');
     expect((await field.hub('replicate', 'run')).code).toBe(0);
     expect(field.state().guests.filter(({ vmid }) => vmid >= 10_000)).toEqual([]);
-    expect(await show()).toMatchObject({ state: 'DELETED', leaving: [] });
+    expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
   });
 });
 
-describe('ha: a machine that HA manages', { timeout: 120_000 }, () => {
-  it('is neither stopped nor removed, and goes when HA lets go of it', async () => {
+describe('an HA-managed VM', { timeout: 120_000 }, () => {
+  it('is not stopped or removed until its HA resource is deleted', async () => {
     const old = await openClass('ha');
     await field.control({ do: 'set-guest', vmid: old, running: true, ha: 'started' });
     const dry = await field.hub('class', 'delete', '1', '--dry-run');
@@ -112,14 +112,14 @@ describe('ha: a machine that HA manages', { timeout: 120_000 }, () => {
     expect(reset.code).toBe(1);
     expect([tasks('qmstop'), tasks('hastop')]).toEqual([0, 0]);
     expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }, {}]);
-    expect(await show()).toMatchObject({ state: 'DEGRADED', leaving: [{ reasonCode: 'HA_MANAGED' }] });
+    expect(await show()).toMatchObject({ state: 'DEGRADED', pendingRemovals: [{ reasonCode: 'HA_MANAGED' }] });
     await field.control({ do: 'set-guest', vmid: old, ha: null });
     expect((await field.hub('class', 'deploy', '1')).code).toBe(0);
     expect(find('Rust-1')).not.toContainEqual(expect.objectContaining({ vmid: old }));
-    expect(await show()).toMatchObject({ state: 'READY', leaving: [] });
+    expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
   });
 
-  it('is in the books even where only the refusal tells of HA', async () => {
+  it('is marked for removal if only the Proxmox error reveals that HA manages it', async () => {
     const old = await openClass('ha');
     const reason = `unable to remove VM ${old} - used in HA resources and purge parameter not set.`;
     const fault = { kind: 'refuse', method: 'DELETE', status: 500, reason } as const;
@@ -127,7 +127,7 @@ describe('ha: a machine that HA manages', { timeout: 120_000 }, () => {
     expect((await field.hub('class', 'reset', '1', '1', '--yes')).code).toBe(1);
     expect(await show()).toMatchObject({
       state: 'DEGRADED',
-      leaving: [{ vmid: old, reasonCode: 'HA_MANAGED' }],
+      pendingRemovals: [{ vmid: old, reasonCode: 'HA_MANAGED' }],
     });
     await field.control({ do: 'fault-off' });
     expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(0);
@@ -135,16 +135,16 @@ describe('ha: a machine that HA manages', { timeout: 120_000 }, () => {
   });
 });
 
-describe('prot: a machine that a person has protected', { timeout: 120_000 }, () => {
-  it('is left by reset and delete, and stands under what is kept in every plan', async () => {
+describe('protected class guests', { timeout: 120_000 }, () => {
+  it('a student VM survives reset and deletion and is listed as kept in every plan', async () => {
     const old = await openClass('prot');
     await run(old, { protection: '1' });
     const kept = new RegExp(`^  keep +${old} Rust-1 on pve\\d: PROTECTED: .*--protection 0`, 'm');
-    for (const words of [
+    for (const args of [
       ['reset', '1', '1'],
       ['delete', '1'],
     ])
-      expect((await field.hub('class', ...words, '--dry-run')).stdout).toMatch(kept);
+      expect((await field.hub('class', ...args, '--dry-run')).stdout).toMatch(kept);
     const reset = await field.hub('class', 'reset', '1', '1', '--yes');
     expect(reset.code).toBe(1);
     expect(reset.stdout).toMatch(kept);
@@ -155,10 +155,10 @@ describe('prot: a machine that a person has protected', { timeout: 120_000 }, ()
     expect(await show()).toMatchObject({ state: 'DEGRADED' });
     await field.control({ do: 'set-guest', vmid: old, config: { protection: null } });
     expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(0);
-    expect(await show()).toMatchObject({ state: 'DELETED', leaving: [] });
+    expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
   });
 
-  it('the teacher’s machine and the base are left as well', async () => {
+  it('the teacher VM and the base survive class deletion', async () => {
     await openClass('prot');
     const [teacher] = find('Rust-teacher');
     const base = field.state().guests.find(({ name }) => name?.startsWith('Rust-base'));
@@ -171,7 +171,7 @@ describe('prot: a machine that a person has protected', { timeout: 120_000 }, ()
     expect(left.every(({ config }) => config['protection'] === '1')).toBe(true);
     expect(await show()).toMatchObject({
       state: 'DEGRADED',
-      leaving: [
+      pendingRemovals: [
         { role: 'BASE', reasonCode: 'PROTECTED' },
         { role: 'TEACHER', reasonCode: 'PROTECTED' },
       ],
@@ -179,16 +179,16 @@ describe('prot: a machine that a person has protected', { timeout: 120_000 }, ()
   });
 });
 
-describe('a machine that a backup has locked', { timeout: 120_000 }, () => {
-  it('is named, and goes with the pass after the backup', async () => {
+describe('a VM locked by a backup', { timeout: 120_000 }, () => {
+  it('is reported, then removed by the first run after the backup', async () => {
     const old = await openClass('prot');
     await run(old, { lock: 'backup' });
     expect((await field.hub('class', 'reset', '1', '1', '--dry-run')).stdout).toMatch(/LOCKED: .*\(backup\)/);
     expect((await field.hub('class', 'reset', '1', '1', '--yes')).code).toBe(1);
     expect(tasks('qmstop')).toBe(0);
-    expect(await show()).toMatchObject({ state: 'DEGRADED', leaving: [{ vmid: old, reasonCode: 'LOCKED' }] });
+    expect(await show()).toMatchObject({ state: 'DEGRADED', pendingRemovals: [{ vmid: old, reasonCode: 'LOCKED' }] });
     await field.control({ do: 'set-guest', vmid: old, config: { lock: null } });
     expect((await field.hub('replicate', 'run')).code).toBe(0);
-    expect(await show()).toMatchObject({ state: 'READY', leaving: [] });
+    expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
   });
 });

@@ -1,4 +1,4 @@
-/** The cases of `class-removals.e2e.test.ts` where the machines are containers, and where one machine alone may not be touched. */
+/** Extends `class-removals.e2e.test.ts` to containers and per-guest privileges. */
 import { afterEach, describe, expect, it } from 'vitest';
 import { guestSchema, type WorldCluster } from '../../src/simulator/world/schema.ts';
 import { openField, type Field } from './support/open-field.ts';
@@ -6,7 +6,7 @@ import { openField, type Field } from './support/open-field.ts';
 let field: Field;
 afterEach(() => field.close());
 
-/** The original is a container. */
+/** Replaces the original with a container template. */
 function toContainer(cluster: WorldCluster): WorldCluster {
   const container = guestSchema.parse({
     vmid: 9000,
@@ -21,11 +21,11 @@ function toContainer(cluster: WorldCluster): WorldCluster {
 }
 
 const kinds = [
-  { kind: 'machine', change: (cluster: WorldCluster) => cluster, sid: 'vm' },
+  { kind: 'VM', change: (cluster: WorldCluster) => cluster, sid: 'vm' },
   { kind: 'container', change: toContainer, sid: 'ct' },
 ] as const;
 
-/** A class of one student, deployed: the VMID of the student's machine. */
+/** Deploys a class with one student and returns the student's VMID. */
 async function openClass(world: 'pm' | 'ha' | 'prot', { change }: (typeof kinds)[number]): Promise<number> {
   field = await openField(world, { change });
   await field.hub('scan');
@@ -45,7 +45,7 @@ function stops(): number {
 const change = (vmid: number, config: Record<string, string | null> = {}) =>
   field.control({ do: 'set-guest', vmid, running: true, config });
 
-/** What the account may do with one guest, instead of all that it may elsewhere. */
+/** Overrides the account's inherited privileges on one guest. */
 async function restrict(vmid: number, privileges: string): Promise<void> {
   await field.control({
     do: 'set-role',
@@ -65,8 +65,8 @@ function allow(vmid: number): Promise<void> {
 
 const show = () => field.hubJson('class', 'show', '1');
 
-describe.each(kinds)('a $kind that is to go and cannot', { timeout: 120_000 }, (kind) => {
-  it('prot: stays where a person has protected it, with base and teacher', async () => {
+describe.each(kinds)('blocked removal of a class $kind', { timeout: 120_000 }, (kind) => {
+  it('keeps a protected guest until protection is disabled', async () => {
     const old = await openClass('prot', kind);
     await change(old, { protection: '1' });
     const kept = new RegExp(`^  keep +${old} Rust-1 on pve\\d: PROTECTED: .*--protection 0`, 'm');
@@ -77,10 +77,10 @@ describe.each(kinds)('a $kind that is to go and cannot', { timeout: 120_000 }, (
     await field.control({ do: 'set-guest', vmid: old, config: { protection: null } });
     expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(0);
     expect(field.state().guests.map(({ vmid }) => vmid)).toEqual([9000]);
-    expect(await show()).toMatchObject({ state: 'DELETED', leaving: [] });
+    expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
   });
 
-  it('ha: is not stopped, and the command that lets go of it names it by its kind', async () => {
+  it('leaves an HA-managed guest running and suggests the matching ha-manager command', async () => {
     const old = await openClass('ha', kind);
     await field.control({ do: 'set-guest', vmid: old, running: true, ha: 'started' });
     const dry = await field.hub('class', 'delete', '1', '--dry-run');
@@ -89,57 +89,57 @@ describe.each(kinds)('a $kind that is to go and cannot', { timeout: 120_000 }, (
     expect(stops()).toBe(0);
     expect(await show()).toMatchObject({
       state: 'DEGRADED',
-      leaving: [{ vmid: old, reasonCode: 'HA_MANAGED' }],
+      pendingRemovals: [{ vmid: old, reasonCode: 'HA_MANAGED' }],
     });
     await field.control({ do: 'set-guest', vmid: old, ha: null });
     expect((await field.hub('class', 'deploy', '1')).code).toBe(0);
-    expect(await show()).toMatchObject({ state: 'READY', leaving: [] });
+    expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
   });
 
-  it('a backup has locked it: it goes with the pass afterwards', async () => {
+  it('removes a locked guest in the first run after the backup', async () => {
     const old = await openClass('prot', kind);
     await change(old, { lock: 'backup' });
     expect((await field.hub('class', 'reset', '1', '1', '--yes')).code).toBe(1);
     expect(stops()).toBe(0);
-    expect(await show()).toMatchObject({ state: 'DEGRADED', leaving: [{ vmid: old, reasonCode: 'LOCKED' }] });
+    expect(await show()).toMatchObject({ state: 'DEGRADED', pendingRemovals: [{ vmid: old, reasonCode: 'LOCKED' }] });
     await field.control({ do: 'set-guest', vmid: old, config: { lock: null } });
     expect((await field.hub('replicate', 'run')).code).toBe(0);
-    expect(await show()).toMatchObject({ state: 'READY', leaving: [] });
+    expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
   });
 
   it.each([
     ['VM.PowerMgmt', all.replace(' VM.PowerMgmt', '')],
     ['VM.Allocate', all.replace(' VM.Allocate', '')],
   ])(
-    '%s is missing on this one only: it is told, kept in the books and by the doctor, and goes later',
-    async (right, rest) => {
+    'reports the guest if %s is missing on it and removes it once the privilege is granted',
+    async (privilege, rest) => {
       const old = await openClass('prot', kind);
       await change(old);
       await restrict(old, rest);
-      const kept = new RegExp(`^  keep +${old} Rust-1 on pve\\d: FORBIDDEN: .*${right}`, 'm');
+      const kept = new RegExp(`^  keep +${old} Rust-1 on pve\\d: FORBIDDEN: .*${privilege}`, 'm');
       expect((await field.hub('class', 'reset', '1', '1', '--dry-run')).stdout).toMatch(kept);
       expect((await field.hub('class', 'reset', '1', '1', '--yes')).code).toBe(1);
       expect(stops()).toBe(0);
       expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }, {}]);
       expect(await show()).toMatchObject({
         state: 'DEGRADED',
-        leaving: [{ vmid: old, reasonCode: 'FORBIDDEN' }],
+        pendingRemovals: [{ vmid: old, reasonCode: 'FORBIDDEN' }],
       });
       expect((await field.hub('doctor')).stdout).toMatch(
         new RegExp(
-          `^!  leftovers +${old} Rust-1 on pve\\d \\(student 1 of class 1\\) is to go: FORBIDDEN`,
+          `^!  leftovers +${old} Rust-1 on pve\\d \\(student 1 of class 1\\) is pending removal: FORBIDDEN`,
           'm',
         ),
       );
       await allow(old);
       expect((await field.hub('replicate', 'run')).code).toBe(0);
       expect(find('Rust-1')).not.toContainEqual(expect.objectContaining({ vmid: old }));
-      expect(await show()).toMatchObject({ state: 'READY', leaving: [] });
+      expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
       expect((await field.hub('doctor')).stdout).not.toContain('leftovers');
     },
   );
 
-  it('VM.Audit is missing on this one only: it is never called gone, and nothing takes its place', async () => {
+  it('keeps tracking a guest on which VM.Audit is missing', async () => {
     const old = await openClass('prot', kind);
     await restrict(old, 'VM.PowerMgmt');
     const reset = await field.hub('class', 'reset', '1', '1', '--yes');
@@ -150,15 +150,15 @@ describe.each(kinds)('a $kind that is to go and cannot', { timeout: 120_000 }, (
     await allow(old);
     await field.hub('class', 'delete', '1', '--yes');
     expect(field.state().guests.map(({ vmid }) => vmid)).toEqual([9000]);
-    expect(await show()).toMatchObject({ state: 'DELETED', leaving: [] });
+    expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
   });
 
-  it('a base is no replica that could be removed by itself', async () => {
+  it('rejects removing a class base with replicate remove', async () => {
     await openClass('prot', kind);
     const base = field.state().guests.find(({ template, vmid }) => template && vmid !== 9000)?.vmid ?? 0;
     for (const more of [['--dry-run'], ['--yes']]) {
       const { code, stderr } = await field.hub('replicate', 'remove', String(base), ...more);
-      expect(stderr).toMatch(/is a base of class 1, .*hub class delete/);
+      expect(stderr).toMatch(/is a base template of class 1, .*hub class delete/);
       expect(code).toBe(1);
     }
   });

@@ -1,4 +1,4 @@
-/** A failed task's reason reaches the person: the line that tells it, once, with the next command. */
+/** Tests that the CLI reports the cause of a failed Proxmox task. */
 import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { openField, type Field } from './support/open-field.ts';
@@ -18,7 +18,7 @@ const runSchema = z.object({
   steps: z.array(z.looseObject({ phase: z.string(), errorCode: z.string(), errorMessage: z.string() })),
 });
 
-/** `hub replicate run` against a cluster with a fault, and what is told of the run afterwards. */
+/** Runs `hub replicate run` with an injected fault and returns its output and the recorded run. */
 async function runWith(fault: Fault) {
   field = await openField('ha');
   await field.control({ do: 'fault-on', fault });
@@ -31,7 +31,7 @@ async function runWith(fault: Fault) {
 }
 
 describe('a migration that fails', { timeout: 120_000 }, () => {
-  it('tells the line of its log that says why, not that it was aborted', async () => {
+  it('reports the cause from the task log instead of "migration aborted"', async () => {
     const { code, output, run } = await runWith({ kind: 'migration-breaks', when: 'early', message: noPool });
     expect(code).toBe(1);
     expect(run.errorMessage).toBe(`The migration on pve1 failed: ${noPool}`);
@@ -45,25 +45,25 @@ describe('a migration that fails', { timeout: 120_000 }, () => {
 
   it.each([
     [
-      'a storage that is full',
+      'a full storage',
       "storage migration for 'a' to storage 'b' failed - dd: error writing '/dev/pve/vm-100-disk-0': No space left on device",
       'STORAGE_FULL',
     ],
-    ['words that nobody knows', 'the moon is in the wrong house', 'MIGRATION_ABORTED'],
-  ])('%s: %s', async (_, message, code) => {
+    ['an unrecognized error', 'the moon is in the wrong house', 'MIGRATION_ABORTED'],
+  ])('classifies %s: %s', async (_, message, code) => {
     const { run } = await runWith({ kind: 'migration-breaks', when: 'early', message });
     expect(run).toMatchObject({ errorCode: code, errorMessage: `The migration on pve1 failed: ${message}` });
   });
 });
 
 describe('other tasks that fail', { timeout: 120_000 }, () => {
-  it('a clone on a full storage says so, by the line before the command that failed', async () => {
+  it('detects a full storage from the log of a failed clone', async () => {
     const { run } = await runWith({ kind: 'copy-fails' });
     expect(run.errorCode).toBe('STORAGE_FULL');
     expect(run.errorMessage).toMatch(/^The clone on pve1 failed: .*No space left on device$/);
   });
 
-  it('a volume group that is gone is no full storage', async () => {
+  it('distinguishes a missing volume group from a full storage', async () => {
     const message = 'lvcreate \'pve/vm-100-disk-0\' error: Volume group "pve" not found';
     const { run } = await runWith({
       kind: 'task-fails',
@@ -74,7 +74,7 @@ describe('other tasks that fail', { timeout: 120_000 }, () => {
     expect(run.errorMessage).toBe(`The clone on pve1 failed: clone failed: ${message}`);
   });
 
-  it('a conversion that fails names itself', async () => {
+  it('names the operation if a template conversion fails', async () => {
     const { run } = await runWith({ kind: 'task-fails', type: 'qmtemplate', message: 'unable to rename' });
     expect(run.errorMessage).toBe('The conversion to a template on pve2 failed: unable to rename');
   });

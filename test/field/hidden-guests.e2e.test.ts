@@ -1,4 +1,4 @@
-/** Guests that are there and may not be read: whose they are is not known, and nothing is made in their place. */
+/** Tests that a clone the account cannot read is not created again. */
 import { afterEach, describe, expect, it } from 'vitest';
 import type { WorldCluster } from '../../src/simulator/world/schema.ts';
 import { openField, type Field } from './support/open-field.ts';
@@ -6,10 +6,10 @@ import { openField, type Field } from './support/open-field.ts';
 let field: Field;
 afterEach(() => field.close());
 
-/** The account makes guests under any id, and sees only the template. */
+/** Lets the account create any guest but read only the template. */
 function hideCopies(cluster: WorldCluster): WorldCluster {
   const [role] = cluster.roles;
-  const privileges = (role?.privileges ?? []).filter((one) => one !== 'VM.Audit');
+  const privileges = (role?.privileges ?? []).filter((item) => item !== 'VM.Audit');
   const entry = { type: 'user' as const, id: 'hub@pve', propagate: true };
   return {
     ...cluster,
@@ -25,11 +25,11 @@ function copies() {
   return field.state().guests.filter(({ vmid }) => vmid !== 9000);
 }
 
-describe('a copy that the account may not see', { timeout: 90_000 }, () => {
+describe('a clone that the account cannot read', { timeout: 90_000 }, () => {
   it.each([
-    ['after an answer that was cut off', true],
-    ['after a task that ended well', false],
-  ])('%s is made once, and stays in the books until it can be read', async (_what, isCut) => {
+    ['after a lost response', true],
+    ['after a successful task', false],
+  ])('is created once and stays tracked %s', async (_title, isCut) => {
     field = await openField('prot', { change: hideCopies });
     await field.hub('scan');
     const cut = { kind: 'cut-connection', when: 'after', path: '/clone$', times: 1 } as const;

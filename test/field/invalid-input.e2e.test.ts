@@ -1,4 +1,4 @@
-/** Names that are mistyped: nothing is answered for another thing, and nothing succeeds by finding nothing. */
+/** Tests that mistyped names produce errors instead of empty or unrelated results. */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -16,21 +16,21 @@ afterAll(() => field.close());
 
 describe('replicate plan and run', () => {
   it.each([
-    ['a VMID that is not there', ['--vmid', '9001'], /no template 9001 in lab: hub template list shows/],
-    ['a node that is not there', ['--node', 'pve22'], /no node "pve22" in lab; did you mean "pve2"\?/],
-    ['a node unlike all others', ['--node', 'storage7'], /no node "storage7" in lab; there are pve1, pve2/],
-    ['one of two that is not there', ['--vmid', '9000', '--vmid', '90000'], /no template 90000 in lab/],
-    ['a cluster that is not there', ['--cluster', 'lap'], /no cluster "lap"/],
-  ])('refuse %s', async (_what, words, message) => {
+    ['an unknown VMID', ['--vmid', '9001'], /Template 9001 does not exist in lab.*hub template list/],
+    ['a misspelled node', ['--node', 'pve22'], /Node "pve22" does not exist in lab; did you mean "pve2"\?/],
+    ['an unknown node without a similar name', ['--node', 'storage7'], /Node "storage7" does not exist in lab; available nodes: pve1, pve2/],
+    ['an unknown VMID alongside a valid one', ['--vmid', '9000', '--vmid', '90000'], /Template 90000 does not exist in lab/],
+    ['an unknown cluster', ['--cluster', 'lap'], /Unknown cluster "lap"/],
+  ])('reject %s', async (_title, args, message) => {
     for (const command of ['plan', 'run']) {
-      const { code, stderr } = await field.hub('replicate', command, ...words);
+      const { code, stderr } = await field.hub('replicate', command, ...args);
       expect(stderr).toMatch(message);
       expect(code).toBe(1);
     }
     expect(await field.hubJson('replicate', 'status')).toEqual([]);
   });
 
-  it('tell that a VMID is a replica, or no template', async () => {
+  it('explain that a VMID is a replica or not a template', async () => {
     expect((await field.hub('replicate', 'run', '--vmid', '9000')).code).toBe(0);
     const replica = await field.hub('replicate', 'plan', '--vmid', '100');
     expect(replica.stderr).toMatch(/Template 100 of lab is a replica of 9000: ask for that/);
@@ -39,10 +39,10 @@ describe('replicate plan and run', () => {
       cluster: 'lab',
       guest: { vmid: 700, type: 'qemu', node: 'pve1', name: 'vm', template: false, running: false },
     });
-    expect((await field.hub('replicate', 'plan', '--vmid', '700')).stderr).toMatch(/Guest 700 of lab is no/);
+    expect((await field.hub('replicate', 'plan', '--vmid', '700')).stderr).toMatch(/Guest 700 in lab is not a template/);
   });
 
-  it('take a template that was made after the last scan', async () => {
+  it('accept a template created after the last scan', async () => {
     await field.control({
       do: 'add-guest',
       cluster: 'lab',
@@ -54,8 +54,8 @@ describe('replicate plan and run', () => {
   });
 });
 
-describe('a cluster of which a node was never seen online', () => {
-  it('does not say of a guest there that it is no template', async () => {
+describe('a node that has never been online', () => {
+  it('does not cause its guests to be rejected as non-templates', async () => {
     const off = nodeSchema.parse({ name: 'pve3', ip: '10.0.0.13', online: false });
     const lab = await openField('prot', {
       change: (cluster) => ({ ...cluster, nodes: [...cluster.nodes, off] }),
@@ -68,14 +68,14 @@ describe('a cluster of which a node was never seen online', () => {
     const unknown = await lab.hub('replicate', 'plan', '--vmid', '9201');
     await lab.close();
     expect(known).toMatchObject({ code: 0, stderr: '' });
-    expect(unknown.stderr).toMatch(/no template 9201 in lab/);
+    expect(unknown.stderr).toMatch(/Template 9201 does not exist in lab/);
   });
 });
 
 describe('class create', () => {
-  it('refuses nodes that are not there', async () => {
-    const words = ['create', 'Rust', '--cluster', 'lab', '--source', '9000', '--node', 'pve1', 'pve22'];
-    const { code, stderr } = await field.hub('class', ...words);
+  it('rejects unknown nodes', async () => {
+    const args = ['create', 'Rust', '--cluster', 'lab', '--source', '9000', '--node', 'pve1', 'pve22'];
+    const { code, stderr } = await field.hub('class', ...args);
     expect(stderr).toMatch(/^Cluster lab has no node "pve22"; did you mean "pve2"\?/);
     expect(code).toBe(1);
     expect(await field.hubJson('class', 'list')).toEqual([]);
@@ -83,59 +83,59 @@ describe('class create', () => {
 });
 
 describe('stats', () => {
-  it('refuses a cluster that is not there', async () => {
+  it('rejects an unknown cluster', async () => {
     const { code, stderr } = await field.hub('stats', '--cluster', 'lap');
-    expect(stderr).toMatch(/There is no cluster "lap"; did you mean "lab"\?/);
+    expect(stderr).toMatch(/Unknown cluster "lap"; did you mean "lab"\?/);
     expect(code).toBe(1);
   });
 });
 
-describe('a policy', () => {
-  it('for nodes and storages that are not there is set, with a warning', async () => {
+describe('replicate policy set', () => {
+  it('saves a policy with unknown nodes, storages and templates and warns about each', async () => {
     const include = 'templates.include={vmids: [9000, 9009], names: [debain-12, "deb*"]}';
-    const words = [include, 'nodes.exclude=[pve3]', 'storage={pve22: local-lvm, "*": local-zfs}'];
-    const set = await field.hub('replicate', 'policy', 'set', 'lab', ...words);
+    const args = [include, 'nodes.exclude=[pve3]', 'storage={pve22: local-lvm, "*": local-zfs}'];
+    const set = await field.hub('replicate', 'policy', 'set', 'lab', ...args);
     expect(set.code).toBe(0);
     for (const pattern of [
-      /^! The policy's nodes\.exclude names node "pve3", which the cluster does not have; did/m,
-      /^! The policy's storage names node "pve22", which the cluster does not have; did you/m,
-      /^! The policy's storage names storage "local-zfs", which the cluster does not have/m,
-      /^! The policy's templates\.include names template "debain-12", .*; did you mean "debian-12"\?/m,
-      /^! The policy's templates\.include names template 9009, which the cluster does not have$/m,
+      /^! The policy's nodes\.exclude refers to node "pve3", which does not exist in the cluster; did/m,
+      /^! The policy's storage refers to node "pve22", which does not exist in the cluster; did you/m,
+      /^! The policy's storage refers to storage "local-zfs", which does not exist in the cluster/m,
+      /^! The policy's templates\.include refers to template "debain-12", .*; did you mean "debian-12"\?/m,
+      /^! The policy's templates\.include refers to template 9009, which does not exist in the cluster$/m,
     ])
       expect(set.stdout).toMatch(pattern);
-    expect(set.stdout).not.toMatch(/names template (?:9000|"deb\*")/);
+    expect(set.stdout).not.toMatch(/refers to template (?:9000|"deb\*")/);
     const plan = await field.hub('replicate', 'plan');
-    expect(plan.stdout).toMatch(/^! The policy's nodes\.exclude names node "pve3"/m);
+    expect(plan.stdout).toMatch(/^! The policy's nodes\.exclude refers to node "pve3"/m);
     await field.hub('replicate', 'policy', 'reset', 'lab');
     expect((await field.hub('replicate', 'plan')).stdout).not.toContain("policy's");
   });
 
-  it('that a dry run tries warns, too', async () => {
-    const words = ['nodes.include=[pve-2]', '--dry-run'];
-    const { stdout } = await field.hub('replicate', 'policy', 'set', 'lab', ...words);
-    expect(stdout).toMatch(/names node "pve-2", which the cluster does not have; did you mean "pve2"\?/);
+  it('also warns in a dry run', async () => {
+    const args = ['nodes.include=[pve-2]', '--dry-run'];
+    const { stdout } = await field.hub('replicate', 'policy', 'set', 'lab', ...args);
+    expect(stdout).toMatch(/refers to node "pve-2", which does not exist in the cluster; did you mean "pve2"\?/);
   });
 });
 
-describe('in a folder without clusters', () => {
+describe('without configured clusters', () => {
   const place = createTempFolder();
   afterAll(() => place.remove());
 
   it.each([
-    [['serve', '--port', '0'], /or serve what the database has: hub serve --offline/],
-    [['replicate', 'plan'], /no cluster is configured: write clusters\.json, or set PVE_HOST/],
-    [['replicate', 'run'], /no cluster is configured/],
-    [['scan'], /no cluster is configured/],
-    [['doctor'], /no cluster is configured/],
-  ])('%j says that there is none', async (words, message) => {
-    const { code, stderr } = await runHubInProcess(words, place);
+    [['serve', '--port', '0'], /or serve stored data with: hub serve --offline/],
+    [['replicate', 'plan'], /No clusters are configured\. Create clusters\.json or set PVE_HOST/],
+    [['replicate', 'run'], /No clusters are configured/],
+    [['scan'], /No clusters are configured/],
+    [['doctor'], /No clusters are configured/],
+  ])('%j reports that no cluster is configured', async (args, message) => {
+    const { code, stderr } = await runHubInProcess(args, place);
     expect(stderr).toMatch(message);
     expect(code).toBe(1);
   });
 });
 
-describe('a reading command with a typing error in DATABASE_URL', () => {
+describe('a read-only command with a typo in DATABASE_URL', () => {
   const place = createTempFolder();
   afterAll(() => place.remove());
 
@@ -147,9 +147,9 @@ describe('a reading command with a typing error in DATABASE_URL', () => {
     ['cluster', 'list'],
     ['webhook', 'list'],
     ['stats'],
-  ])('%s %s %s makes no new database', async (...words) => {
+  ])('%s %s %s does not create a database', async (...args) => {
     const environment = { DATABASE_URL: 'file:hbu.db' };
-    const { code, stderr } = await runHubInProcess(words, { folder: place.folder, environment });
+    const { code, stderr } = await runHubInProcess(args, { folder: place.folder, environment });
     expect(stderr).toMatch(/hbu\.db/);
     expect(code).toBe(1);
     expect(existsSync(join(place.folder, 'hbu.db'))).toBe(false);
@@ -160,7 +160,7 @@ describe('persisted operations', () => {
   const place = createTempFolder();
   afterAll(() => place.remove());
 
-  it('that do not fit the schema are all told at the start of the server', async () => {
+  it('reports every invalid operation at startup', async () => {
     const operations = { good: '{ stats { totalTemplates } }', old: '{ stats { total } }', cut: '{ stats {' };
     writeFileSync(join(place.folder, 'operations.json'), JSON.stringify(operations));
     const { code, stderr } = await runHubInProcess(['serve', '--offline', '--port', '0'], {
@@ -168,7 +168,7 @@ describe('persisted operations', () => {
       environment: { PERSISTED_OPERATIONS: 'operations.json' },
     });
     expect(code).toBe(1);
-    expect(stderr).toMatch(/^PERSISTED_OPERATIONS does not fit the schema \(schema\.graphql\):$/m);
+    expect(stderr).toMatch(/^PERSISTED_OPERATIONS contains operations that do not match the schema \(schema\.graphql\):$/m);
     expect(stderr).toMatch(/^ {2}old: Cannot query field "total" on type "Stats"/m);
     expect(stderr).toMatch(/^ {2}cut: Syntax Error/m);
     expect(stderr).not.toMatch(/good|at .*\.ts:/);

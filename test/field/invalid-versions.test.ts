@@ -13,7 +13,7 @@ test('family show and doctor report versions that do not fit the order', async (
   await field.hub('scan');
   const warning = expect.stringContaining('07-12-2026');
   expect(await field.hubJson('family', 'show', 'ubuntu')).toMatchObject({
-    remarks: expect.arrayContaining([warning]),
+    warnings: expect.arrayContaining([warning]),
   });
   expect(await field.hubJson('doctor')).toMatchObject([
     { checks: expect.arrayContaining([{ level: 'warn', subject: 'family ubuntu', message: warning }]) },

@@ -1,4 +1,4 @@
-/** Accounts that see nothing, or only a part: nobody is told that all is well. */
+/** Tests that commands fail if the account cannot see guests or storages. */
 import { afterEach, describe, expect, it } from 'vitest';
 import type { WorldCluster } from '../../src/simulator/world/schema.ts';
 import { openField, type Field } from './support/open-field.ts';
@@ -8,14 +8,14 @@ let field: Field | undefined;
 
 afterEach(() => field?.close());
 
-async function open(...given: Parameters<typeof openField>): Promise<Field> {
-  field = await openField(...given);
+async function open(...inputs: Parameters<typeof openField>): Promise<Field> {
+  field = await openField(...inputs);
   return field;
 }
 
 type Acl = WorldCluster['acl'][number];
 
-/** The world `n`, with these entries for the token alone. */
+/** Adds ACL entries for the token only. */
 function grantToken(...entries: (Pick<Acl, 'path' | 'role'> & Partial<Acl>)[]) {
   return (cluster: WorldCluster): WorldCluster => ({
     ...cluster,
@@ -26,7 +26,7 @@ function grantToken(...entries: (Pick<Acl, 'path' | 'role'> & Partial<Acl>)[]) {
   });
 }
 
-/** What each of the commands says and ends with. */
+/** Runs scan, plan, run and cluster list, and returns their results. */
 async function tryAll({ hub, hubJson }: Field) {
   const scan = await hub('scan');
   const plan = await hub('replicate', 'plan');
@@ -35,14 +35,14 @@ async function tryAll({ hub, hubJson }: Field) {
   return { scan, plan, run, clusters, codes: [scan.code, plan.code, run.code] };
 }
 
-const noGuestsVisible = /The account sees no guests on cluster lab: .*VM\.Audit on \/vms and below.* missing/;
+const noGuestsVisible = /The account sees no guests on cluster lab: it lacks VM\.Audit on \/vms and below/;
 
-describe('an account that sees no guests on a cluster that has nodes', { timeout: 60_000 }, () => {
+describe('an account that cannot see any guests', { timeout: 60_000 }, () => {
   it.each([
-    ['n: a token without any right', (cluster: WorldCluster) => cluster],
+    ['n: a token without privileges', (cluster: WorldCluster) => cluster],
     ['n2: a token with Sys.Audit only', grantToken({ path: '/', role: 'PVEAuditorOfNothing' })],
-    ['a token with rights on an empty pool only', grantToken({ path: '/pool/hub', role: 'TemplateHub' })],
-  ])('%s: is a fault for scan, plan, run and the state of the cluster', async (what, change) => {
+    ['a token with privileges on an empty pool only', grantToken({ path: '/pool/hub', role: 'TemplateHub' })],
+  ])('fails scan, plan and run and records a cluster error (%s)', async (what, change) => {
     const role = { id: 'PVEAuditorOfNothing', privileges: ['Sys.Audit'] };
     const lab = await open('n', {
       change: (cluster) => change({ ...cluster, roles: [...cluster.roles, role] }),
@@ -50,18 +50,18 @@ describe('an account that sees no guests on a cluster that has nodes', { timeout
     const { scan, plan, run, clusters, codes } = await tryAll(lab);
     expect(codes).toEqual([1, 1, 1]);
     for (const { stdout, stderr } of [scan, plan, run]) expect(stdout + stderr).toMatch(noGuestsVisible);
-    expect(plan.stdout).not.toContain('everything is in place');
+    expect(plan.stdout).not.toContain('everything is synced');
     const hasSystem = what.startsWith('n2');
     expect(plan.stderr.includes('Sys.Audit on /')).toBe(!hasSystem);
     expect(clusters).toMatchObject([{ lastErrorCode: 'NO_GUESTS_VISIBLE', templateCount: 0 }]);
   });
 
-  it('n2 as it is written is one', async () => {
+  it('fails every command in the unmodified world n2', async () => {
     const { codes } = await tryAll(await open('n2'));
     expect(codes).toEqual([1, 1, 1]);
   });
 
-  it('fails its run once, without looking again and again', async () => {
+  it('fails the run without retrying', async () => {
     const lab = await open('n');
     await lab.hub('replicate', 'run');
     expect(await lab.hubJson('replicate', 'status')).toMatchObject([
@@ -69,7 +69,7 @@ describe('an account that sees no guests on a cluster that has nodes', { timeout
     ]);
   });
 
-  it('does not stand in the way of a second cluster that is well', async () => {
+  it('does not affect a second, healthy cluster', async () => {
     const full = { path: '/', type: 'token' as const, id: token, role: 'TemplateHub', propagate: true };
     const lab = await open('n', {
       beside: (cluster) => ({ ...cluster, id: 'well', name: 'well', acl: [...cluster.acl, full] }),
@@ -83,7 +83,7 @@ describe('an account that sees no guests on a cluster that has nodes', { timeout
     ]);
   });
 
-  it('keeps what was known of the cluster', async () => {
+  it('keeps the previously scanned templates', async () => {
     const lab = await open('n', { change: grantToken({ path: '/', role: 'TemplateHub' }) });
     expect((await lab.hub('scan')).code).toBe(0);
     await lab.control({
@@ -96,17 +96,17 @@ describe('an account that sees no guests on a cluster that has nodes', { timeout
   });
 });
 
-describe('all is well', () => {
+describe('an account with all required privileges', () => {
   const full = grantToken({ path: '/', role: 'TemplateHub' });
 
-  it('with a cluster that is really empty, and an account that may see all', async () => {
+  it('succeeds on an empty cluster', async () => {
     const lab = await open('n', { change: (cluster) => full({ ...cluster, guests: [] }) });
     const { scan, plan, run } = await tryAll(lab);
     expect([scan.code, plan.code, run.code]).toEqual([0, 0, 0]);
     expect(await lab.hubJson('cluster', 'list')).toMatchObject([{ lastErrorCode: null }]);
   });
 
-  it('with containers only', async () => {
+  it('succeeds on a cluster that has only containers', async () => {
     const container = {
       vmid: 9100,
       type: 'lxc' as const,
@@ -123,8 +123,8 @@ describe('all is well', () => {
   });
 });
 
-describe('an account with rights on some storages only', () => {
-  it('that sees none is told so by the scan', async () => {
+describe('an account without storage privileges', () => {
+  it('fails the scan with an explanation', async () => {
     const lab = await open('n', { change: grantToken({ path: '/vms', role: 'TemplateHub' }) });
     const { code, stderr, stdout } = await lab.hub('scan');
     expect(code).toBe(1);

@@ -14,7 +14,7 @@ function guests(place: number): number[] {
 }
 
 describe('clusters on one host with different ports', { timeout: 120_000 }, () => {
-  it('are scanned and replicated, each by itself', async () => {
+  it('are scanned and replicated independently', async () => {
     expect(await field.hub('scan')).toMatchObject({ code: 0, stderr: '' });
     expect(await field.hub('replicate', 'run', '--cluster', 'lab2')).toMatchObject({ code: 0, stderr: '' });
     expect([guests(0), guests(1)]).toEqual([[9000], [9000, 100]]);
@@ -28,14 +28,14 @@ describe('clusters on one host with different ports', { timeout: 120_000 }, () =
     expect(rows).toHaveLength(4);
   });
 
-  it('are told apart where a template is looked for', async () => {
+  it('are distinguished in template lookups', async () => {
     const { stdout, stderr } = await field.hub('template', 'nodes', '9000');
-    expect(stdout).toMatch(/of lab\n/);
-    expect(stderr).toMatch(/Other clusters have an original 9000 as well: lab2/);
+    expect(stdout).toMatch(/in lab\n/);
+    expect(stderr).toMatch(/Other clusters also have an original with VMID 9000: lab2/);
     expect(stdout.match(/debian-12-replica/g)).toHaveLength(1);
   });
 
-  it('have machines of classes by themselves', async () => {
+  it('deploy and delete classes independently', async () => {
     await field.hub('class', 'create', 'Rust', '--cluster', 'lab2', '--source', '9000', '--students', '1');
     expect(await field.hub('class', 'deploy', '1')).toMatchObject({ code: 0, stderr: '' });
     expect(guests(0)).toEqual([9000, 100]);

@@ -1,4 +1,4 @@
-/** What a person sees of a cluster whose replication is paused, of a run without work, and of replicas that are to go. */
+/** Tests CLI output for paused clusters, empty runs and replica removal. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nodeSchema } from '../../src/simulator/world/schema.ts';
 import { openField, type Field } from './support/open-field.ts';
@@ -15,31 +15,31 @@ beforeAll(async () => {
 afterAll(() => field.close());
 
 describe('a paused cluster', () => {
-  it('is told at once by a run, which ends watching after its --timeout and stays queued', async () => {
+  it('replicate run reports the pause and leaves the run queued after --timeout', async () => {
     await field.hub('replicate', 'pause', 'lab');
     const { code, stdout, stderr } = await field.hub('replicate', 'run', '--timeout', '5s');
     expect(code).toBe(1);
     expect(stdout).toMatch(
-      /^run 1 waits: Replication of lab is paused since .*; let it go on with: hub replicate resume lab$/m,
+      /^run 1 is waiting: Replication of lab has been paused since .*\. To resume it, run: hub replicate resume lab$/m,
     );
-    // The reason is told once, when it is seen.
+    // The timeout error does not repeat the reason.
     expect(stderr).toMatch(/^Run 1 had not finished after 5s\.\n.* See: hub replicate status 1\n$/);
-    expect(`${stdout}${stderr}`.match(/is paused since/g)).toHaveLength(1);
+    expect(`${stdout}${stderr}`.match(/paused since/g)).toHaveLength(1);
     expect(await field.hubJson('replicate', 'status')).toMatchObject([
       { databaseId: 1, status: 'QUEUED', waitingFor: { reason: 'PAUSED' } },
     ]);
     expect((await field.hub('replicate', 'status', '1')).stdout).toMatch(
-      /^! run 1 waits: Replication of lab is paused/m,
+      /^! run 1 is waiting: Replication of lab has been paused/m,
     );
   });
 
-  it('is told by the plan, with the command that ends it', async () => {
+  it('replicate plan reports the pause and the resume command', async () => {
     const { code, stderr } = await field.hub('replicate', 'plan');
     expect(code).toBe(1);
-    expect(stderr).toMatch(/^No plan for lab: .*paused\nLet it go on: hub replicate resume lab /);
+    expect(stderr).toMatch(/^No plan for lab: .*paused\nResume with: hub replicate resume lab /);
   });
 
-  it('goes on where it was held', async () => {
+  it('replication continues after replicate resume', async () => {
     expect((await field.hub('replicate', 'resume')).code).toBe(0);
     const { code, stdout } = await field.hub('replicate', 'run');
     expect(code).toBe(0);
@@ -47,23 +47,23 @@ describe('a paused cluster', () => {
   });
 });
 
-describe('a run without work', () => {
-  it('says so, with what is not possible and why', async () => {
+describe('a run without steps', () => {
+  it('reports that there was nothing to do and lists blocked placements', async () => {
     const { code, stdout } = await field.hub('replicate', 'run');
     expect(code).toBe(0);
     expect(stdout).toMatch(
-      /^Run \d of lab had nothing to do\.\nlab: 1 not possible\n! not possible: debian-12 \(9000\) on pve3: .*offline$/m,
+      /^Run \d on lab had nothing to do\.\nlab: 1 blocked\n! blocked: debian-12 \(9000\) on pve3: .*offline$/m,
     );
   });
 });
 
 describe('replicate remove', () => {
-  it('wants --yes where nobody can be asked', async () => {
+  it('requires --yes without a terminal', async () => {
     const { code, stdout, stderr } = await field.hub('replicate', 'remove', '100');
     expect(code).toBe(2);
-    expect(stdout).toMatch(/^ {2}remove {2}100 debian-12-replica on pve2 \(asked for\)$/m);
+    expect(stdout).toMatch(/^ {2}remove {2}100 debian-12-replica on pve2 \(requested\)$/m);
     expect(stderr).toBe(
-      'This would remove 1 replica of cluster lab. Nobody can be asked here: add --yes if that is meant.\n',
+      'This would remove 1 replica from cluster lab. Cannot prompt in non-interactive mode. Pass --yes to confirm.\n',
     );
     expect(await field.hubJson('replicate', 'remove', '100', '--dry-run')).toMatchObject({
       remove: [{ vmid: 100, node: 'pve2' }],
@@ -71,12 +71,12 @@ describe('replicate remove', () => {
     });
   });
 
-  it('refuses originals, and what is not there', async () => {
+  it('rejects originals and unknown VMIDs', async () => {
     expect((await field.hub('replicate', 'remove', '9000', '--yes')).stderr).toMatch(/is an original/);
-    expect((await field.hub('replicate', 'remove', '777', '--yes')).stderr).toMatch(/has no template 777/);
+    expect((await field.hub('replicate', 'remove', '777', '--yes')).stderr).toMatch(/Template 777 was not found/);
   });
 
-  it('removes what is confirmed', async () => {
+  it('removes the replica with --yes', async () => {
     const { code, stdout } = await field.hub('replicate', 'remove', '100', '--yes');
     expect(code).toBe(0);
     expect(stdout).toMatch(/ removal +command +succeeded +1\/1/);

@@ -1,28 +1,28 @@
-/** Templates of the field that once were copied in vain in every run, or not at all and without a word. */
+/** Regression tests for templates that were cloned again in every run or silently skipped. */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { z } from 'zod';
 import { openField, type Field } from './support/open-field.ts';
 
-// Whole runs over HTTPS.
+// These tests execute complete runs over HTTPS.
 vi.setConfig({ testTimeout: 120_000 });
 
 let field: Field | undefined;
 
 afterEach(() => field?.close());
 
-async function open(...given: Parameters<typeof openField>): Promise<Field> {
-  field = await openField(...given);
+async function open(...inputs: Parameters<typeof openField>): Promise<Field> {
+  field = await openField(...inputs);
   return field;
 }
 
-/** Copies that the cluster's tasks made or began, of any outcome. */
+/** Counts clone and migration tasks, regardless of outcome. */
 function countCopies({ state }: Field): { clones: number; migrations: number } {
   const { tasks } = state();
   const count = (type: string) => tasks.filter((task) => task.type === type).length;
   return { clones: count('qmclone'), migrations: count('qmigrate') };
 }
 
-/** Exit codes of three runs. */
+/** Runs replication three times and returns the exit codes. */
 async function runThrice({ hub }: Field): Promise<(number | null)[]> {
   const codes = [];
   for (let run = 0; run < 3; run += 1) codes.push((await hub('replicate', 'run')).code);
@@ -40,7 +40,7 @@ const planSchema = z.array(
         sourceVmid: z.int(),
         targetNode: z.string(),
         state: z.string(),
-        way: z.string().nullable(),
+        method: z.string().nullable(),
         reasonCode: z.string().nullable(),
         reason: z.string().nullable(),
         warnings: z.array(z.object({ code: z.string(), message: z.string() })),
@@ -49,9 +49,9 @@ const planSchema = z.array(
   }),
 );
 
-/** The lines that are not in place. */
-async function plan({ hubJson }: Field, ...words: string[]) {
-  const [only] = planSchema.parse(await hubJson('replicate', 'plan', ...words));
+/** Returns the placements that are not synced. */
+async function plan({ hubJson }: Field, ...args: string[]) {
+  const [only] = planSchema.parse(await hubJson('replicate', 'plan', ...args));
   return (only?.lines ?? []).filter(({ state }) => state !== 'PRESENT');
 }
 
@@ -71,8 +71,8 @@ async function listSteps({ hubJson }: Field, run: number) {
   return stepsSchema.parse(await hubJson('replicate', 'status', String(run))).steps;
 }
 
-describe('a way that the planner knew and the step did not go', () => {
-  it('r4b: qcow2 of a directory that one node has becomes raw for the thin pool of the other, once', async () => {
+describe('disk format conversion', () => {
+  it('converts a qcow2 disk to raw for an LVM-thin target exactly once', async () => {
     const lab = await open('r4b');
     expect(await runThrice(lab)).toEqual([0, 0, 0]);
     expect(countCopies(lab)).toEqual({ clones: 1, migrations: 1 });
@@ -81,9 +81,9 @@ describe('a way that the planner knew and the step did not go', () => {
     ]);
   });
 
-  it('sc: a template whose own storage no longer takes images is converted to another, once', async () => {
+  it('clones to another storage if the source storage no longer accepts images', async () => {
     const lab = await open('sc');
-    expect(await plan(lab)).toMatchObject([{ way: 'CONVERTING_CLONE', reason: null }]);
+    expect(await plan(lab)).toMatchObject([{ method: 'CONVERTING_CLONE', reason: null }]);
     expect(await runThrice(lab)).toEqual([0, 0, 0]);
     expect(countCopies(lab)).toEqual({ clones: 1, migrations: 1 });
     expect(replicas(lab)).toMatchObject([
@@ -92,8 +92,8 @@ describe('a way that the planner knew and the step did not go', () => {
   });
 });
 
-describe('what a template has of its host', () => {
-  it('c: a hook script stays in the replica, and the plan says that the target lacks it', async () => {
+describe('templates that depend on host resources', () => {
+  it('keeps a hook script in the replica and warns that the target node lacks it', async () => {
     const lab = await open('c');
     const [line] = await plan(lab);
     expect(line?.warnings).toMatchObject([
@@ -108,29 +108,29 @@ describe('what a template has of its host', () => {
 
   it.each([
     ['f2', 'SOURCE_USES_HOST_DEVICES', 'serial0'],
-    ['fg', 'RIGHT_MISSING', 'Mapping.Use on /mapping/pci/gpu'],
-    ['g', 'RIGHT_MISSING', 'Sys.Console on /'],
+    ['fg', 'PRIVILEGE_MISSING', 'Mapping.Use on /mapping/pci/gpu'],
+    ['g', 'PRIVILEGE_MISSING', 'Sys.Console on /'],
     ['h', 'SOURCE_ISO_LOST', 'sata0'],
-  ])('%s: is in the plan (%s) and never copied', async (world, code, words) => {
+  ])('blocks the template of world %s with %s and never clones it', async (world, code, expected) => {
     const lab = await open(world);
     expect(await plan(lab)).toMatchObject([
-      { state: 'NOT_POSSIBLE', reasonCode: code, reason: expect.stringContaining(words) },
+      { state: 'BLOCKED', reasonCode: code, reason: expect.stringContaining(expected) },
     ]);
     expect(await runThrice(lab)).toEqual([0, 0, 0]);
     expect(countCopies(lab)).toEqual({ clones: 0, migrations: 0 });
   });
 
   it.each([
-    ['f2', /serial0 of template 9000 is a device of node pve1 itself/],
+    ['f2', /Template 9000 uses a local device of node pve1 \(serial0\)/],
     ['fg', /Mapping\.Use missing on \/mapping\/pci\/gpu.*template 9000 with its hostpci0/],
     ['g', /Sys\.Console missing on \/: .*template 9000 with its sata0/],
-  ])('%s: the doctor names it', async (world, words) => {
+  ])('doctor reports the blocker in world %s', async (world, expected) => {
     const lab = await open(world);
     const { stdout } = await lab.hub('doctor');
-    expect(stdout).toMatch(words);
+    expect(stdout).toMatch(expected);
   });
 
-  it('fg: with the right, a mapped device goes to the nodes that have one under its name', async () => {
+  it('replicates a mapped device to nodes with that mapping if Mapping.Use is granted', async () => {
     const lab = await open('fg', {
       change: (cluster) => ({
         ...cluster,
@@ -142,14 +142,14 @@ describe('what a template has of its host', () => {
     expect(replicas(lab)).toMatchObject([{ node: 'pve2', template: true }]);
   });
 
-  it('g: with the right, the replica has an empty CD drive', async () => {
+  it('empties a host CD drive in the replica if Sys.Console is granted', async () => {
     const lab = await open('g', {
       change: (cluster) => ({
         ...cluster,
         roles: cluster.roles.map((role) => ({ ...role, privileges: [...role.privileges, 'Sys.Console'] })),
       }),
     });
-    expect(await plan(lab)).toMatchObject([{ warnings: [{ code: 'CD_EMPTIED' }] }]);
+    expect(await plan(lab)).toMatchObject([{ warnings: [{ code: 'ISO_EJECTED' }] }]);
     expect(await runThrice(lab)).toEqual([0, 0, 0]);
     expect(countCopies(lab)).toEqual({ clones: 1, migrations: 1 });
     expect(replicas(lab)).toMatchObject([
@@ -157,7 +157,7 @@ describe('what a template has of its host', () => {
     ]);
   });
 
-  it('j: bridges and snippets that the target lacks are warned of, and the replicas are made', async () => {
+  it('replicates with a warning if the target lacks a bridge or snippet', async () => {
     const lab = await open('j');
     const codes = (await plan(lab)).map(({ sourceVmid, warnings }) => [
       sourceVmid,
@@ -169,8 +169,8 @@ describe('what a template has of its host', () => {
   });
 });
 
-describe('room and names', () => {
-  it('b: a volume left under the lowest free id makes it take another one, and is told of once', async () => {
+describe('storage and name conflicts', () => {
+  it('skips a VMID that has a leftover volume and reports the volume once', async () => {
     const lab = await open('b', {
       change: (cluster) => ({
         ...cluster,
@@ -184,26 +184,26 @@ describe('room and names', () => {
     const advice = steps.filter(({ errorMessage }) =>
       errorMessage?.includes('pvesm free local-lvm:vm-100-cloudinit'),
     );
-    expect(advice).toMatchObject([{ phase: 'DONE', errorCode: 'LOOSE_VOLUMES' }]);
+    expect(advice).toMatchObject([{ phase: 'DONE', errorCode: 'UNREFERENCED_VOLUMES' }]);
   });
 
-  it('th: 5 GiB on a disk of 200 fit into a thin pool of 100, with a warning', async () => {
+  it('overcommits a 100 GiB thin pool with a sparse 200 GiB disk and warns', async () => {
     const lab = await open('th');
     expect(await plan(lab)).toMatchObject([
-      { state: 'WANTED', warnings: [{ code: 'OVERCOMMITTED' }, { code: 'OVERCOMMITTED' }] },
+      { state: 'PLANNED', warnings: [{ code: 'OVERCOMMITTED' }, { code: 'OVERCOMMITTED' }] },
     ]);
     expect(await runThrice(lab)).toEqual([0, 0, 0]);
     expect(replicas(lab)).toMatchObject([{ node: 'pve2', template: true }]);
   });
 
-  it('th: the policy says how much may be promised', async () => {
+  it('blocks a replica that exceeds the overcommit limit', async () => {
     const lab = await open('th', { policy: { overcommit: 1 } });
-    expect(await plan(lab)).toMatchObject([{ state: 'NOT_POSSIBLE', reasonCode: 'NO_SPACE' }]);
+    expect(await plan(lab)).toMatchObject([{ state: 'BLOCKED', reasonCode: 'NO_SPACE' }]);
     expect(await runThrice(lab)).toEqual([0, 0, 0]);
     expect(countCopies(lab)).toEqual({ clones: 0, migrations: 0 });
   });
 
-  const byHand: Parameters<typeof openField>[1] = {
+  const sameNameOptions: Parameters<typeof openField>[1] = {
     change: (cluster) => ({
       ...cluster,
       volumes: [],
@@ -211,23 +211,23 @@ describe('room and names', () => {
     }),
   };
 
-  it('the same template made by hand on each node is told of', async () => {
-    const lines = await plan(await open('b', byHand));
+  it('warns about originals with the same name on different nodes', async () => {
+    const lines = await plan(await open('b', sameNameOptions));
     expect(lines.map(({ warnings }) => warnings.map(({ code }) => code))).toEqual([
       ['SAME_NAME'],
       ['SAME_NAME'],
     ]);
-    expect(lines[0]?.warnings[0]?.message).toContain('sameName: one');
+    expect(lines[0]?.warnings[0]?.message).toContain('sameName: merge');
   });
 
-  it('the same template made by hand on each node is one by the policy', async () => {
-    const lab = await open('b', { ...byHand, policy: { sameName: 'one' } });
+  it('treats originals with the same name as one template with sameName: merge', async () => {
+    const lab = await open('b', { ...sameNameOptions, policy: { sameName: 'merge' } });
     expect((await plan(lab)).map(({ reasonCode }) => reasonCode)).toEqual(['SAME_NAME', 'SAME_NAME']);
     expect(await runThrice(lab)).toEqual([0, 0, 0]);
     expect(countCopies(lab)).toEqual({ clones: 0, migrations: 0 });
   });
 
-  it('a template without a disk is warned of', async () => {
+  it('warns about a template without a disk', async () => {
     const lab = await open('b', {
       change: (cluster) => ({
         ...cluster,
@@ -235,6 +235,6 @@ describe('room and names', () => {
         guests: cluster.guests.map((guest) => ({ ...guest, disks: [] })),
       }),
     });
-    expect(await plan(lab)).toMatchObject([{ state: 'WANTED', warnings: [{ code: 'NO_DISK' }] }]);
+    expect(await plan(lab)).toMatchObject([{ state: 'PLANNED', warnings: [{ code: 'NO_DISK' }] }]);
   });
 });

@@ -1,4 +1,4 @@
-/** An account that may make guests in a pool only, and templates whose devices want rights of their own. */
+/** Tests pool-restricted accounts and devices that need extra privileges. */
 import { afterEach, describe, expect, it } from 'vitest';
 import type { WorldCluster } from '../../src/simulator/world/schema.ts';
 import { openField, type Field } from './support/open-field.ts';
@@ -7,12 +7,12 @@ let field: Field | undefined;
 
 afterEach(() => field?.close());
 
-async function open(...given: Parameters<typeof openField>): Promise<Field> {
-  field = await openField(...given);
+async function open(...inputs: Parameters<typeof openField>): Promise<Field> {
+  field = await openField(...inputs);
   return field;
 }
 
-/** World `n`, whose token may read and clone the original, and make guests in the pool `copies`. */
+/** Limits the token to cloning the original into the pool `copies`. */
 function limitToPool(cluster: WorldCluster): WorldCluster {
   const grant = (path: string, role: string) =>
     (['user', 'token'] as const).map((type) => ({
@@ -36,8 +36,8 @@ function limitToPool(cluster: WorldCluster): WorldCluster {
   };
 }
 
-describe('an account that may make guests in a pool only', () => {
-  it('makes its copies there, when the policy names the pool', { timeout: 90_000 }, async () => {
+describe('an account restricted to a pool', () => {
+  it('creates replicas in the pool set in the policy', { timeout: 90_000 }, async () => {
     const lab = await open('n', { change: limitToPool, policy: { pool: 'copies' } });
     expect(await lab.hub('doctor')).toMatchObject({ code: 0 });
     expect(await lab.hub('replicate', 'run')).toMatchObject({ code: 0 });
@@ -45,34 +45,34 @@ describe('an account that may make guests in a pool only', () => {
     const copy = lab.state().guests.find(({ node }) => node === 'pve2');
     expect(copy).toMatchObject({ template: true });
     expect(world?.pools).toMatchObject([{ id: 'copies', guests: [copy?.vmid] }]);
-    expect((await lab.hub('replicate', 'plan')).stdout).toContain('everything is in place');
+    expect((await lab.hub('replicate', 'plan')).stdout).toContain('everything is synced');
   });
 
-  it('is told before anything is copied that a pool, or the right, is missing', async () => {
+  it('is blocked by a missing privilege if the policy has no pool', async () => {
     const lab = await open('n', { change: limitToPool });
-    const reason = expect.stringMatching(/VM\.Allocate is missing on \/vms; .* name a pool in the policy/);
-    const line = expect.objectContaining({ state: 'NOT_POSSIBLE', reasonCode: 'RIGHT_MISSING', reason });
+    const reason = expect.stringMatching(/VM\.Allocate is missing on \/vms\. .* set the policy's pool/);
+    const line = expect.objectContaining({ state: 'BLOCKED', reasonCode: 'PRIVILEGE_MISSING', reason });
     expect(await lab.hubJson('replicate', 'plan')).toMatchObject([{ lines: expect.arrayContaining([line]) }]);
     const { stdout } = await lab.hub('doctor');
-    expect(stdout).toMatch(/✗ +rights .*VM\.Allocate.* missing on \/vms and below/);
+    expect(stdout).toMatch(/✗ +privileges .*VM\.Allocate.* missing on \/vms and below/);
   });
 
-  it('is told so as well when the pool of the policy is another', async () => {
+  it('is blocked if the policy sets a different pool', async () => {
     const lab = await open('n', { change: limitToPool, policy: { pool: 'copied' } });
     expect((await lab.hub('replicate', 'plan')).stdout).toMatch(/missing on \/pool\/copied and on \/vms/);
   });
 });
 
-describe('the doctor names the rights that single templates want', () => {
-  it('fg: Mapping.Use of a mapped device, with the command that gives it', async () => {
+describe('doctor reports template-specific privileges', () => {
+  it('reports Mapping.Use for a mapped device, with the command to grant it', async () => {
     const lab = await open('fg');
     const { code, stdout } = await lab.hub('doctor');
     expect(code).toBe(0);
-    expect(stdout).toMatch(/! +rights +Mapping\.Use missing on \/mapping\/pci\/gpu/);
+    expect(stdout).toMatch(/! +privileges +Mapping\.Use missing on \/mapping\/pci\/gpu/);
     expect(stdout).toMatch(/^ {2}pveum acl modify \/mapping\/pci\/gpu /m);
   });
 
-  it("g: Sys.Console of the host's CD drive", async () => {
+  it('reports Sys.Console for a host CD drive', async () => {
     const lab = await open('g');
     expect((await lab.hub('doctor')).stdout).toMatch(/Sys\.Console missing on \//);
   });

@@ -1,4 +1,4 @@
-/** Replicas that a person has protected, or that HA manages: they are told, and left as they are. */
+/** Tests that protected replicas are reported and left unchanged. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { openField, type Field } from './support/open-field.ts';
 
@@ -25,8 +25,8 @@ async function outdate(): Promise<void> {
   await field.control({ do: 'resize-disk', vmid: 9000, disk: 'scsi0', size: '3G' });
 }
 
-describe('prot: an outdated replica that somebody protected', () => {
-  it('stands under what is kept in the plan, gets a successor, and stays', async () => {
+describe('an outdated replica', () => {
+  it('is replaced but kept if it is protected', async () => {
     await field.control({ do: 'set-guest', vmid: replica, config: { protection: '1' } });
     await outdate();
     const { stdout } = await field.hub('replicate', 'plan');
@@ -37,25 +37,25 @@ describe('prot: an outdated replica that somebody protected', () => {
     expect(find(101)).toMatchObject({ node: 'pve2', template: true });
     expect(destroyed()).toBe(0);
     expect(await field.hubJson('replicate', 'plan')).toMatchObject([
-      { remove: [], keep: [{ vmid: replica, why: 'REPLACED', reasonCode: 'PROTECTED' }] },
+      { remove: [], keep: [{ vmid: replica, cause: 'REPLACED', reasonCode: 'PROTECTED' }] },
     ]);
   });
 
-  it('goes with the run after the protection was taken off', async () => {
+  it('is removed by the first run after protection is disabled', async () => {
     await field.control({ do: 'set-guest', vmid: replica, config: { protection: '1' } });
     await outdate();
     await field.hub('replicate', 'run');
     await field.control({ do: 'set-guest', vmid: replica, config: { protection: null } });
     expect(await field.hubJson('replicate', 'plan')).toMatchObject([
-      { remove: [{ vmid: replica, why: 'REPLACED' }], keep: [] },
+      { remove: [{ vmid: replica, cause: 'REPLACED' }], keep: [] },
     ]);
     expect((await field.hub('replicate', 'run')).code).toBe(0);
     expect(find(replica)).toBeUndefined();
   });
 
-  it('is announced before anything stands in its way, too', async () => {
+  it('is listed for removal in the plan if it is not protected', async () => {
     await outdate();
     const { stdout } = await field.hub('replicate', 'plan');
-    expect(stdout).toMatch(/^ {2}remove +100 debian-12-replica\S* on pve2 \(a newer one takes its place\)$/m);
+    expect(stdout).toMatch(/^ {2}remove +100 debian-12-replica\S* on pve2 \(replaced by a newer replica\)$/m);
   });
 });

@@ -1,4 +1,4 @@
-/** The README's and the doctor's `pveum` commands, run literally as root: with them everything works. */
+/** Runs the `pveum` commands from the README and from `hub doctor` verbatim as root. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
@@ -14,18 +14,18 @@ let field: Field | undefined;
 
 afterEach(() => field?.close());
 
-async function open(...given: Parameters<typeof openField>): Promise<Field> {
-  field = await openField(...given);
+async function open(...inputs: Parameters<typeof openField>): Promise<Field> {
+  field = await openField(...inputs);
   return field;
 }
 
-/** Sends what `pveum` would, with a ticket of root's. */
+/** Logs in as root and returns a function that sends `pveum` requests. */
 async function logIn({ simulator }: Field): Promise<SendAsRoot> {
   const send = async (method: string, path: string, body: string | undefined, headers = {}) => {
     const text = { method, path: `/api2/json${path}`, headers, body };
-    const answer = await simulator.handle(text);
-    const { data } = z.looseObject({ data: z.unknown() }).parse(JSON.parse(answer.body || '{}'));
-    return { status: answer.status, reason: answer.reason, data };
+    const response = await simulator.handle(text);
+    const { data } = z.looseObject({ data: z.unknown() }).parse(JSON.parse(response.body || '{}'));
+    return { status: response.status, reason: response.reason, data };
   };
   const login = new URLSearchParams({ username: 'root@pam', password: 'secret' });
   const { data } = await send('POST', '/access/ticket', String(login));
@@ -42,13 +42,13 @@ async function logIn({ simulator }: Field): Promise<SendAsRoot> {
   };
 }
 
-/** A cluster in which nobody but root may do anything. */
+/** Removes all roles and ACL entries. */
 function withoutAccounts(cluster: WorldCluster): WorldCluster {
   return { ...cluster, roles: [], acl: [] };
 }
 
 describe("the README's commands", () => {
-  it('make an account with which everything works', { timeout: 90_000 }, async () => {
+  it('create an account that can scan and replicate', { timeout: 90_000 }, async () => {
     const lab = await open('n', { change: withoutAccounts });
     const send = await logIn(lab);
     let printed = '';
@@ -57,15 +57,15 @@ describe("the README's commands", () => {
       expect({ command, code }).toEqual({ command, code: 0 });
       printed = output || printed;
     }
-    const made = z.object({ 'full-tokenid': z.string(), value: z.string() }).parse(JSON.parse(printed));
-    lab.configure({ token: `${made['full-tokenid']}=${made.value}` });
+    const created = z.object({ 'full-tokenid': z.string(), value: z.string() }).parse(JSON.parse(printed));
+    lab.configure({ token: `${created['full-tokenid']}=${created.value}` });
     expect(await lab.hub('doctor')).toMatchObject({ code: 0 });
     expect(await lab.hub('scan')).toMatchObject({ code: 0 });
     expect(await lab.hub('replicate', 'run')).toMatchObject({ code: 0 });
     expect(await lab.hubJson('replicate', 'status')).toMatchObject([{ outcome: 'SUCCEEDED', stepsDone: 1 }]);
   });
 
-  it('name the role that the doctor gives', () => {
+  it('define the same role that doctor suggests', () => {
     const privileges = /-privs "([^"]*)"/.exec(readmeCommands[0] ?? '')?.[1]?.split(' ') ?? [];
     expect(privileges.toSorted()).toEqual(listRolePrivileges('8.4.21').toSorted());
   });
@@ -73,7 +73,7 @@ describe("the README's commands", () => {
 
 describe("the doctor's commands", () => {
   it.each(['n', 'n2'])(
-    'put the world %s right, and are found on the terminal',
+    'fix the missing privileges in world %s',
     { timeout: 90_000 },
     async (name) => {
       const lab = await open(name);
@@ -81,7 +81,7 @@ describe("the doctor's commands", () => {
       const { code, stdout } = await lab.hub('doctor');
       expect(code).toBe(1);
       expect(stdout).toMatch(/Datastore\.Audit, Datastore\.AllocateSpace missing on \/storage and below/);
-      expect(stdout).not.toMatch(/disk images may lie on *$/m);
+      expect(stdout).not.toMatch(/available for disk images: *$/m);
       const commands = stdout.split('\n').flatMap((line) => /^ {2}(pveum .*)$/.exec(line)?.[1] ?? []);
       for (const command of commands)
         expect({ command, code: (await runShell(command, send)).code }).toEqual({ command, code: 0 });
@@ -96,11 +96,11 @@ describe("the doctor's commands", () => {
   );
 });
 
-describe('a clock that runs faster', () => {
-  it('as that of a sped-up simulator is no fault', async () => {
+describe('the doctor time check', () => {
+  it('accepts the accelerated clock of a simulator', async () => {
     const lab = await open('n2', { simulatorSpeed: 50 });
     await new Promise((resolve) => setTimeout(resolve, 500));
     const { stdout } = await lab.hub('doctor');
-    expect(stdout).toMatch(/✓ +time +time passes (3\d|4\d|50) times as fast on pve1 as here/);
+    expect(stdout).toMatch(/✓ +time +the clock of pve1 runs at (3\d|4\d|50) times normal speed/);
   });
 });

@@ -63,7 +63,7 @@ beforeAll(async () => {
   rows = {
     ApiToken: (await createTokenService({ store, clock }).create({ name: 'a', role: 'VIEWER', expiresAt }))
       .row,
-    AuditEvent: await prisma.auditEvent.create({ data: { at: new Date(0), who: 'a', what: 'replicate' } }),
+    AuditEvent: await prisma.auditEvent.create({ data: { at: new Date(0), actor: 'a', action: 'replicate' } }),
     Class: { id: classId },
     ClassMachine: await prisma.classMachine.create({ data: { classId, clusterId, role: 'TEACHER' } }),
     Cluster: { id: clusterId },
@@ -90,7 +90,7 @@ const nodeQuery = (type: string, fields: string) =>
 
 async function runResolvers(query: string, caller: Caller, store = storeFor(caller)): Promise<unknown> {
   const server = createServerState({ store: hub.store, clock });
-  const request = { caller, origin: null, unlimited: false, trigger: 'MUTATION', requestId: 'test' } as const;
+  const request = { caller, clientAddress: null, unlimited: false, trigger: 'MUTATION', requestId: 'test' } as const;
   const contextValue = createContext({ ...request, store, services: {}, clock, server });
   return execute({ schema, document: parse(query), contextValue });
 }
@@ -122,7 +122,7 @@ test.each(nodeTypes.filter((type) => requiredAccess[type] === 'hubAdmin'))(
   'the %s type denies access even if the store returns the row',
   async (type) => {
     const query = nodeQuery(type, 'id');
-    for (const caller of callers.filter((one) => !isUnrestrictedAdmin(one))) {
+    for (const caller of callers.filter((candidate) => !isUnrestrictedAdmin(candidate))) {
       expect(await runResolvers(query, caller, hub.store), caller.name).toMatchObject({
         data: { node: null },
         errors: [{ extensions: { code: 'FORBIDDEN' } }],
@@ -194,7 +194,7 @@ describe('a family that spans clusters', () => {
     const { id: familyId } = await prisma.family.findFirstOrThrow({ where: { name } });
     const at = new Date(0);
     const { id: versionId } = await prisma.familyVersion.create({
-      data: { familyId, name: '2', appearedAt: at, revokedFrom: at, revokedReason: 'confidential' },
+      data: { familyId, name: '2', firstSeenAt: at, revokedFrom: at, revokedReason: 'confidential' },
     });
     await prisma.template.create({
       data: { name: 'v2', vmid: 8003, node: 'far', clusterId: 'cluster2', versionId },

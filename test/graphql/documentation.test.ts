@@ -26,6 +26,6 @@ const tabs = createGraphiqlTabs({ vmid: 9000, node: 'pve1' }).map(
   (document, index) => [`GraphiQL tab ${index + 1}`, document] as const,
 );
 
-test.each([...examples, ...tabs])('%s fits the schema', (_name, document) => {
+test.each([...examples, ...tabs])('the example %s is valid against the schema', (_name, document) => {
   expect(validate(schema, parse(document), rules).map(({ message }) => message)).toEqual([]);
 });

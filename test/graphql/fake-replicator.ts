@@ -3,7 +3,7 @@ import { JobError } from '../../src/jobs/errors.ts';
 import { JobEvents } from '../../src/jobs/events.ts';
 import type { Store } from '../../src/store/store.ts';
 
-/** A replicator that stores runs and does nothing else. The store is given once it is open. */
+/** A replicator that records runs without executing them. Assign `store` before use. */
 export class FakeReplicator implements ReplicationService {
   readonly events = new JobEvents();
   store: Store | undefined;
@@ -38,17 +38,17 @@ export class FakeReplicator implements ReplicationService {
       sourceNode: 'pve1',
       guestKind: 'QEMU' as const,
       targetNode: 'pve4',
-      state: 'WANTED' as const,
-      way: 'SHARED_TARGET',
+      state: 'PLANNED' as const,
+      method: 'SHARED_TARGET',
       bytes: 5_000_000_000n,
       warnings: [],
     };
-    return [{ clusterId: 'cluster1', lines: [line], remove: [], keep: [], remarks: [] }];
+    return [{ clusterId: 'cluster1', lines: [line], remove: [], keep: [], warnings: [] }];
   }
 
   async cancel(runId: number) {
     const run = await this.#prisma.replicationRun.findUnique({ where: { id: runId } });
-    if (!run) throw new JobError('RUN_NOT_FOUND', `there is no run ${runId}`);
+    if (!run) throw new JobError('RUN_NOT_FOUND', `Run ${runId} not found`);
     return this.finish(runId, 'CANCELLED');
   }
 
@@ -57,11 +57,11 @@ export class FakeReplicator implements ReplicationService {
   }
 
   async removeReplicas(): Promise<never> {
-    throw new TypeError('a bug whose text nobody outside may see');
+    throw new TypeError('confidential internal error');
   }
 
   async progress(): Promise<never> {
-    throw new JobError('RUN_NOT_FOUND', 'there is no run');
+    throw new JobError('RUN_NOT_FOUND', 'Run not found');
   }
 
   async scan() {
@@ -93,7 +93,7 @@ export class FakeReplicator implements ReplicationService {
     throw new TypeError('the fake replicator has no policies');
   }
 
-  /** Lets a run go on by a step. */
+  /** Advances a run by one step. */
   async advance(runId: number) {
     const run = await this.#prisma.replicationRun.update({
       where: { id: runId },
@@ -112,6 +112,6 @@ export class FakeReplicator implements ReplicationService {
 
   async #requireCluster(clusterId: string): Promise<void> {
     const cluster = await this.#prisma.cluster.findUnique({ where: { id: clusterId } });
-    if (!cluster) throw new JobError('CLUSTER_NOT_FOUND', `there is no cluster ${clusterId}`);
+    if (!cluster) throw new JobError('CLUSTER_NOT_FOUND', `Cluster ${clusterId} not found`);
   }
 }

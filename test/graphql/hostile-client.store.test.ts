@@ -1,4 +1,4 @@
-/** What a hostile client sends is its own fault, and told as such. */
+/** Malicious input must produce client errors, never internal server errors. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createPreparer } from '../../src/graphql/execution/documents.ts';
 import { createSchema } from '../../src/graphql/schema/index.ts';
@@ -10,20 +10,20 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-test('the same field selected 240 times costs 240 times', async () => {
-  const ask = (times: number) => hub.query(`{ templates(first: 50) { nodes { ${'vmid '.repeat(times)} } } }`);
-  expect((await ask(1)).errors).toBeUndefined();
-  expect((await ask(240)).errors?.[0]?.message).toMatch(/it costs 120\d\d, and 5000 is the limit/);
+test('counts every repetition of a field toward the query cost', async () => {
+  const select = (times: number) => hub.query(`{ templates(first: 50) { nodes { ${'vmid '.repeat(times)} } } }`);
+  expect((await select(1)).errors).toBeUndefined();
+  expect((await select(240)).errors?.[0]?.message).toMatch(/cost of 120\d\d exceeds the limit of 5000/);
 });
 
-test('an invalid document is remembered: its second time is not read again', () => {
+test('caches prepared documents, including invalid ones', () => {
   const prepare = createPreparer({ schema: createSchema(), introspection: true });
   for (const document of ['{ templatez { vmid } }', '{ templates', '{ templates { nodes { vmid } } }'])
     expect(prepare(document)).toBe(prepare(document));
 });
 
 test.each(['', ' ', '#', '\ufeff'])(
-  'the document %j, which holds nothing, is the fault of who sends it',
+  'rejects the empty document %j with a client error',
   async (query) => {
     for (const time of ['first', 'second']) {
       const { errors } = await hub.query(query, { v0: 1 });
@@ -54,7 +54,7 @@ test.each([
   'name [["x"],5]',
   'name ["x",4294967296]',
   'name ["a\u0000",5]',
-])('a tampered cursor %s is the fault of who sends it, or finds a page', async (text) => {
+])('returns a page or a client error for the tampered cursor %s', async (text) => {
   for (const document of [byName, byId]) {
     const { errors } = await hub.query(document, { after: Buffer.from(text).toString('base64') });
     expect(errors?.[0]?.extensions['code'] ?? 'BAD_USER_INPUT').toMatch(/^BAD_(USER_INPUT|REQUEST)$/);
@@ -65,12 +65,12 @@ const filtered = 'query ($where: TemplateWhere) { templates(where: $where) { tot
 const long = 'x'.repeat(60_000);
 
 test.each([
-  ['contains', { name: { contains: long } }],
-  ['contains of signs of patterns', { name: { contains: '%_'.repeat(30_000) } }],
-  ['startsWith', { name: { startsWith: long } }],
-  ['equals', { name: { eq: long } }],
-  ['in', { name: { in: [long] } }],
-  ['a text with NUL', { name: { contains: 'a\u0000b' } }],
+  ['a long contains value', { name: { contains: long } }],
+  ['LIKE wildcards', { name: { contains: '%_'.repeat(30_000) } }],
+  ['a long startsWith value', { name: { startsWith: long } }],
+  ['a long equals value', { name: { eq: long } }],
+  ['a long in value', { name: { in: [long] } }],
+  ['a NUL character', { name: { contains: 'a\u0000b' } }],
   [
     '12,000 values',
     {
@@ -79,7 +79,7 @@ test.each([
       })),
     },
   ],
-])('a filter with %s is the fault of who sends it, or is answered', async (_what, where) => {
+])('returns a result or a client error for a filter with %s', async (_name, where) => {
   const { errors } = await hub.query(filtered, { where });
   expect(errors?.[0]?.extensions['code'] ?? 'BAD_USER_INPUT').toMatch(/^BAD_(USER_INPUT|REQUEST)$/);
 });
@@ -88,15 +88,15 @@ const encode = (text: string) => Buffer.from(text).toString('base64');
 
 test.each([
   ['in a filter', '{ templates(where: { name: { eq: "a\\u0000" } }) { totalCount } }'],
-  ['that hides in a list', '{ templates(where: { name: { notIn: ["a", "\\u{0}"] } }) { totalCount } }'],
+  ['in a list', '{ templates(where: { name: { notIn: ["a", "\\u{0}"] } }) { totalCount } }'],
   ['in an argument', '{ templatesByName(name: "\\u0000") { vmid } }'],
   [
     'as the default of a variable',
     'query ($name: String! = "\\u0000") { templatesByName(name: $name) { vmid } }',
   ],
-  ['in a global id', `{ node(id: "${encode('Cluster:\0')}") { id } }`],
+  ['in a global ID', `{ node(id: "${encode('Cluster:\0')}") { id } }`],
   ['in a mutation', 'mutation { scanCluster(input: { clusterId: "\\u0000" }) { userErrors { message } } }'],
-])('a NUL character %s is refused: no column has any', async (_where, document) => {
+])('rejects a NUL character %s', async (_where, document) => {
   const { errors } = await hub.query(document);
   expect(errors).toMatchObject([
     {
@@ -113,7 +113,7 @@ test.each([
   '/api/templates/stats?cluster_id=%00',
   '/api/families/%00/channels/stable?node=pve1',
   '/api/families/debian/channels/%00?node=pve1',
-])('%s is refused: no column has NUL characters', async (path) => {
+])('rejects the NUL character in %s with HTTP 400', async (path) => {
   const response = await fetch(hub.url + path);
   expect(response.status).toBe(400);
   expect(await response.json()).toEqual({ error: expect.stringContaining('NUL') });
@@ -122,7 +122,7 @@ test.each([
 test.each([
   ['the year 0', '0000-01-01T00:00:00.000Z'],
   ['a NUL character', '\0'],
-])('a cursor with %s for a time is refused', async (_what, time) => {
+])('rejects a cursor whose timestamp contains %s', async (_name, time) => {
   const document =
     'query ($after: String) { templates(after: $after, orderBy: [{ field: CREATED_AT, direction: ASC }]) { totalCount } }';
   const after = encode(`createdAt ${JSON.stringify([time, 5])}`);

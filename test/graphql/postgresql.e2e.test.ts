@@ -26,30 +26,30 @@ afterAll(async () => {
   await server.stop();
 });
 
-test('the REST cases are answered the same on PostgreSQL', async () => {
+test('returns the expected REST responses on PostgreSQL', async () => {
   for (const { path, status, body } of cases) {
     const response = await fetch(postgresql.url + path);
     expect({ path, status: response.status, body: await response.json() }).toEqual({ path, status, body });
   }
 });
 
-test('filters find the same on both stores', { timeout: 60_000 }, async () => {
+test('filters match the same rows on SQLite and PostgreSQL', { timeout: 60_000 }, async () => {
   const document = `query ($where: TemplateWhere) {
     templates(where: $where) { totalCount nodes { databaseId lastVerifiedAt source { vmid } replicas { name } } }
   }`;
   await fc.assert(
     fc.asyncProperty(filters(2), async (where) => {
       const variables = { where };
-      const wanted = await sqlite.query(document, variables);
-      const given = await postgresql.query(document, variables);
-      expect(given).toEqual(wanted);
+      const expected = await sqlite.query(document, variables);
+      const actual = await postgresql.query(document, variables);
+      expect(actual).toEqual(expected);
     }),
     { numRuns: 40 },
   );
 });
 
 test.each(['LAST_VERIFIED_AT', 'CREATED_AT', 'CLUSTER_ID', 'VMID', 'DISK_BYTES', 'STATE', 'NAME', 'NODE'])(
-  'pages by %s are the same on both stores',
+  'pages ordered by %s are identical on SQLite and PostgreSQL',
   async (field) => {
     for (const { store } of [postgresql, sqlite]) {
       for (const state of ['OUTDATED', 'MISSING', 'ORPHANED'] as const) {
@@ -59,19 +59,19 @@ test.each(['LAST_VERIFIED_AT', 'CREATED_AT', 'CLUSTER_ID', 'VMID', 'DISK_BYTES',
     }
     for (const direction of ['ASC', 'DESC']) {
       const orderBy = [{ field, direction }];
-      const wanted = await readPages(sqlite, orderBy);
-      expect(wanted.length).toBeGreaterThan(5);
-      expect(await readPages(postgresql, orderBy)).toEqual(wanted);
+      const expected = await readPages(sqlite, orderBy);
+      expect(expected.length).toBeGreaterThan(5);
+      expect(await readPages(postgresql, orderBy)).toEqual(expected);
     }
   },
 );
 
 test.each(['Ünï', 'ünï', 'ÜNÏ', 'WINDOWS', 'İ'])(
-  'searches for %s find the same on both stores',
+  'a search for %s matches the same rows on SQLite and PostgreSQL',
   async (text) => {
     const document = `query ($where: TemplateWhere) { templates(where: $where) { nodes { name } } }`;
-    for (const word of ['contains', 'startsWith']) {
-      const variables = { where: { name: { [word]: text } } };
+    for (const operator of ['contains', 'startsWith']) {
+      const variables = { where: { name: { [operator]: text } } };
       expect(await postgresql.query(document, variables)).toEqual(await sqlite.query(document, variables));
     }
   },
@@ -84,7 +84,7 @@ const pages = z.object({
   }),
 });
 
-/** All templates in an order, read in pages of three. */
+/** Reads all templates in the given order, three per page. */
 async function readPages(hub: StartedHub, orderBy: unknown): Promise<unknown[]> {
   const document = `query ($orderBy: [TemplateOrder!], $after: String) {
     templates(orderBy: $orderBy, first: 3, after: $after) {
@@ -102,26 +102,26 @@ async function readPages(hub: StartedHub, orderBy: unknown): Promise<unknown[]> 
   return found;
 }
 
-test('a change that is committed after one with a higher id is told, and before it', async () => {
+test('emits template changes in ID order even if they commit out of order', async () => {
   const { store, url } = postgresql;
-  const data = { at: new Date(0), kind: 'APPEARED', clusterId: 'cluster1', name: 'changed' } as const;
+  const data = { at: new Date(0), kind: 'DISCOVERED', clusterId: 'cluster1', name: 'changed' } as const;
   const { id: after } = await store.prisma.templateChange.create({ data: { ...data, vmid: 899 } });
-  const [begun, goOn] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const [started, proceed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const late = store.transaction(async (database) => {
     await database.templateChange.create({ data: { ...data, vmid: 900 } });
-    begun.resolve();
-    await goOn.promise;
+    started.resolve();
+    await proceed.promise;
   });
-  await begun.promise;
+  await started.promise;
   await store.prisma.templateChange.create({ data: { ...data, vmid: 901 } });
   const client = createClient({ url: `${url}/graphql`, retryAttempts: 0 });
   const query = 'subscription ($after: Int) { templateChanged(after: $after) { vmid } }';
-  const told: unknown[] = [];
-  setTimeout(goOn.resolve, 300);
-  for await (const { data: answer } of client.iterate({ query, variables: { after } })) {
-    told.push(answer?.['templateChanged']);
-    if (told.length === 2) break;
+  const received: unknown[] = [];
+  setTimeout(proceed.resolve, 300);
+  for await (const { data: event } of client.iterate({ query, variables: { after } })) {
+    received.push(event?.['templateChanged']);
+    if (received.length === 2) break;
   }
   await late;
-  expect(told).toEqual([{ vmid: 900 }, { vmid: 901 }]);
+  expect(received).toEqual([{ vmid: 900 }, { vmid: 901 }]);
 });

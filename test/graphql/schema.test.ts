@@ -13,32 +13,32 @@ import { createSchema } from '../../src/graphql/schema/index.ts';
 
 const schema = createSchema();
 
-test('schema.graphql is what the code says; run "npm run schema" when it is stale', () => {
+test('schema.graphql is up to date (regenerate it with "npm run schema")', () => {
   const file = join(import.meta.dirname, '..', '..', 'schema.graphql');
   expect(readFileSync(file, 'utf8')).toBe(`${printSchema(schema)}\n`);
 });
 
 test('every type, field, argument and enum value has a description', () => {
-  const bare: string[] = [];
-  const look = (name: string, { description }: { description?: string | null }) => {
-    if (!description) bare.push(name);
+  const undocumented: string[] = [];
+  const check = (name: string, { description }: { description?: string | null }) => {
+    if (!description) undocumented.push(name);
   };
   for (const type of Object.values(schema.getTypeMap())) {
     if (isIntrospectionType(type)) continue;
-    look(type.name, type);
-    if (isEnumType(type)) for (const value of type.getValues()) look(`${type.name}.${value.name}`, value);
+    check(type.name, type);
+    if (isEnumType(type)) for (const value of type.getValues()) check(`${type.name}.${value.name}`, value);
     if (isInputObjectType(type))
-      for (const field of Object.values(type.getFields())) look(`${type.name}.${field.name}`, field);
+      for (const field of Object.values(type.getFields())) check(`${type.name}.${field.name}`, field);
     if (!isObjectType(type) && !isInterfaceType(type)) continue;
     for (const field of Object.values(type.getFields())) {
-      look(`${type.name}.${field.name}`, field);
-      for (const argument of field.args) look(`${type.name}.${field.name}(${argument.name})`, argument);
+      check(`${type.name}.${field.name}`, field);
+      for (const argument of field.args) check(`${type.name}.${field.name}(${argument.name})`, argument);
     }
   }
-  expect(bare).toEqual([]);
+  expect(undocumented).toEqual([]);
 });
 
-test('every mutation takes one input and answers a payload with user errors', () => {
+test('every mutation takes one input and returns a payload with user errors', () => {
   for (const mutation of Object.values(schema.getMutationType()?.getFields() ?? {})) {
     expect(mutation.args.map(({ name, type }) => `${name}: ${String(type)}`)).toEqual([
       expect.stringMatching(/^input: \w+Input!$/),
@@ -49,7 +49,7 @@ test('every mutation takes one input and answers a payload with user errors', ()
   }
 });
 
-test('the names that are fixed are there', () => {
+test('the schema contains the required queries, mutations and types', () => {
   expect(Object.keys(schema.getQueryType()?.getFields() ?? {})).toEqual(
     expect.arrayContaining([
       'template',

@@ -6,8 +6,8 @@ import { propertyRuns } from '../support/property-runs.ts';
 const limits = { perSource: 1, perTarget: 1, perStorage: 2, perCluster: 3 };
 
 function copy(from: string, to: string, more: Partial<Schedulable> = {}): Schedulable {
-  const place = { copyNode: from, targetNode: to, storages: [`${from}/local`, `${to}/local`] };
-  return { guestKind: 'qemu', sourceVmid: 100, copyVmid: 100, bytes: 10, ...place, ...more };
+  const place = { cloneSourceNode: from, targetNode: to, storages: [`${from}/local`, `${to}/local`] };
+  return { guestKind: 'qemu', sourceVmid: 100, cloneSourceVmid: 100, bytes: 10, ...place, ...more };
 }
 
 const anyCopy = fc
@@ -21,7 +21,7 @@ const anyCopy = fc
     shared: fc.boolean(),
   })
   .map(({ from, to, sourceVmid, shared, ...more }) =>
-    copy(from, to, { ...more, sourceVmid, copyVmid: sourceVmid, ...(shared && { storages: ['san'] }) }),
+    copy(from, to, { ...more, sourceVmid, cloneSourceVmid: sourceVmid, ...(shared && { storages: ['san'] }) }),
   );
 
 const someLimits = fc.record({
@@ -42,7 +42,7 @@ describe('chooseSteps', () => {
     const many = ['pve3', 'pve4', 'pve5'].map((to) => copy('pve2', to));
     expect(
       selectFullClones({ ready: [alone, ...many], running: [], limits: { ...limits, perCluster: 1 } })[0]
-        ?.copyNode,
+        ?.cloneSourceNode,
     ).toBe('pve2');
   });
 
@@ -75,7 +75,7 @@ describe('chooseSteps', () => {
 
   it.each<[string, Partial<Schedulable>, Partial<Schedulable>, boolean]>([
     ['the same container', { guestKind: 'lxc' }, { guestKind: 'lxc' }, false],
-    ['another container', { guestKind: 'lxc' }, { guestKind: 'lxc', copyVmid: 101 }, true],
+    ['another container', { guestKind: 'lxc' }, { guestKind: 'lxc', cloneSourceVmid: 101 }, true],
     ['the same machine', {}, {}, true],
     ['another replica of one source that is replaced', { replacesVmid: 900 }, { replacesVmid: 901 }, false],
     ['a new replica', { replacesVmid: 900 }, {}, true],
@@ -104,7 +104,7 @@ describe('chooseSteps', () => {
               .map((one) => one.length),
           );
         expect(all.length).toBeLessThanOrEqual(some.perCluster);
-        expect(most(all.map(({ copyNode }) => copyNode))).toBeLessThanOrEqual(some.perSource);
+        expect(most(all.map(({ cloneSourceNode }) => cloneSourceNode))).toBeLessThanOrEqual(some.perSource);
         expect(most(all.map(({ targetNode }) => targetNode))).toBeLessThanOrEqual(some.perTarget);
         expect(most(all.flatMap(({ storages }) => storages))).toBeLessThanOrEqual(some.perStorage);
       }),

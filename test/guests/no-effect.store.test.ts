@@ -109,7 +109,7 @@ test.each([
     sourceVmid: 9000,
     sourceNode: 'pve1',
     targetNode: 'pve1',
-    way: 'LINKED_CLONE',
+    method: 'LINKED_CLONE',
     name: 'student',
     recipe: { full: false, convert: false, ...recipe },
   } as const;

@@ -73,7 +73,7 @@ describe('a replica that is to go once quiet hours end', { timeout: 120_000 }, (
     await change(lab, 100, { template: null, name: 'exam-server' });
     await waitUntil(lab, 55);
     expect(find(lab, 100)).toMatchObject({ template: false, name: 'exam-server' });
-    expect(await removal()).toMatchObject({ phase: 'FAILED', errorCode: 'NOT_OURS' });
+    expect(await removal()).toMatchObject({ phase: 'FAILED', errorCode: 'NOT_MANAGED' });
   });
 
   test('goes when nobody has touched it', async () => {
@@ -90,7 +90,7 @@ test('asked to remove a replica that is a machine by now, it says why that stays
   const order = { clusterId, vmids: [100], trigger: 'COMMAND', dryRun: true } as const;
   expect(await lab.drive(server.replicator.removeReplicas(order))).toMatchObject({
     remove: [],
-    keep: [{ vmid: 100, reasonCode: 'NOT_OURS' }],
+    keep: [{ vmid: 100, reasonCode: 'NOT_MANAGED' }],
   });
 });
 
@@ -205,7 +205,7 @@ test('a replica that was started as a machine and made a template again is someb
   await pass(lab, server);
   expect(find(lab, 100)).toMatchObject({ template: true, name: 'golden' });
   const [plan] = (await lab.drive(server.replicator.plan({}))) ?? [];
-  expect(plan?.keep).toMatchObject([{ vmid: 100, reasonCode: 'NOT_OURS' }]);
+  expect(plan?.keep).toMatchObject([{ vmid: 100, reasonCode: 'NOT_MANAGED' }]);
 });
 
 describe('a half-made copy that no step knows of', () => {

@@ -22,9 +22,9 @@ const storages = [
   storage('pve1', 'nas', false),
   storage('pve1', 'other'),
 ];
-const ask = (...configs: Record<string, string>[]) =>
+const listQueries = (...configs: Record<string, string>[]) =>
   listFactQueries({ guests: configs.map(guest), nodes: ['pve2', 'pve1'], storages });
-const nothing = { bridges: [], files: [], storages: [], mappings: [], paths: [] };
+const empty = { bridges: [], files: [], storages: [], mappings: [], paths: [] };
 
 it.each([
   [{}, {}],
@@ -38,17 +38,17 @@ it.each([
   [{ ide2: 'cdrom,media=cdrom' }, { paths: ['/'] }],
   [{ hostpci0: 'mapping=gpu' }, { mappings: ['pci/gpu'], paths: ['/mapping/pci/gpu'] }],
   [{ hostpci0: '0000:01:00' }, {}],
-])('a guest with %j needs to know %j', (config, questions) => {
-  expect(ask(config)).toEqual({ ...nothing, ...questions });
+])('a guest configured with %j requires the fact queries %j', (config, queries) => {
+  expect(listQueries(config)).toEqual({ ...empty, ...queries });
 });
 
-it('everything is asked once, whoever needs it', () => {
+it('deduplicates fact queries across guests', () => {
   const config = { usb0: 'mapping=key', cicustom: 'user=gone:a,meta=gone:b', net0: 'virtio,bridge=vmbr0' };
-  const questions = {
+  const queries = {
     bridges: ['pve1', 'pve2'],
     storages: ['gone'],
     mappings: ['usb/key'],
     paths: ['/mapping/usb/key'],
   };
-  expect(ask(config, {}, config)).toEqual({ ...nothing, ...questions });
+  expect(listQueries(config, {}, config)).toEqual({ ...empty, ...queries });
 });

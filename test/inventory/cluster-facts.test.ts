@@ -14,10 +14,10 @@ const config = {
 };
 const local = { node: 'pve1', name: 'local', type: 'dir', shared: false, content: [], active: true };
 
-/** What is known after a cluster has given these answers by path; what has none is refused. */
-async function read(answers: Record<string, unknown>, signal?: AbortSignal) {
+/** Reads facts from a cluster with the given responses by path. Other paths return HTTP 403. */
+async function read(responses: Record<string, unknown>, signal?: AbortSignal) {
   const { client } = createTestClient(async ({ path }) => {
-    const data = answers[path.replace('/api2/json', '')];
+    const data = responses[path.replace('/api2/json', '')];
     if (data === undefined) return { status: 403, reason: 'Permission check failed', body: '' };
     return { status: 200, reason: 'OK', body: JSON.stringify({ data }) };
   });
@@ -25,7 +25,7 @@ async function read(answers: Record<string, unknown>, signal?: AbortSignal) {
   return readClusterFacts({ client, guests: [guest], nodes: ['pve1'], storages: [local], signal });
 }
 
-const answers = {
+const responses = {
   '/nodes/pve1/network?type=any_bridge': [{ iface: 'vmbr0' }],
   '/nodes/pve1/storage/local/content?content=snippets': [{ volid: 'local:snippets/a.pl' }],
   '/storage': [{ storage: 'defined', type: 'dir' }],
@@ -37,8 +37,8 @@ const answers = {
   '/cluster/ha/status/current': [{ type: 'lrm', node: 'pve2', status: 'pve2 (maintenance mode, Fri)' }],
 };
 
-it('is what the cluster says, and a storage is lost only where it would be shown', async () => {
-  expect(await read(answers)).toEqual({
+it('reads cluster facts and reports a storage as missing only if the account may audit it', async () => {
+  expect(await read(responses)).toEqual({
     bridges: new Map([['pve1', new Set(['vmbr0'])]]),
     files: new Map([['pve1/local', new Set(['local:snippets/a.pl'])]]),
     missingStorages: new Set(['gone']),
@@ -50,7 +50,7 @@ it('is what the cluster says, and a storage is lost only where it would be shown
   });
 });
 
-const nothing = {
+const empty = {
   bridges: new Map(),
   files: new Map(),
   mappings: new Map(),
@@ -61,15 +61,15 @@ const nothing = {
   isRoot: false,
 };
 
-it('is nothing where everything is refused', async () => {
-  expect(await read({})).toEqual(nothing);
+it('leaves all facts unknown if every request is denied', async () => {
+  expect(await read({})).toEqual(empty);
 });
 
-it('knows nothing of bridges where no list is shown, and not of storages that are not told', async () => {
-  const some = { '/nodes/pve1/network?type=any_bridge': [], '/storage': [] };
-  expect(await read(some)).toEqual(nothing);
+it('treats empty bridge and storage lists as unknown', async () => {
+  const partial = { '/nodes/pve1/network?type=any_bridge': [], '/storage': [] };
+  expect(await read(partial)).toEqual(empty);
 });
 
-it('ends when the caller gives up', async () => {
-  await expect(read(answers, AbortSignal.abort(new Error('enough')))).rejects.toThrow('enough');
+it('rejects with the abort reason', async () => {
+  await expect(read(responses, AbortSignal.abort(new Error('enough')))).rejects.toThrow('enough');
 });

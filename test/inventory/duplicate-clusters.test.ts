@@ -1,4 +1,3 @@
-/** Which entries of a clusters file are taken for one cluster, and when they are asked who they are. */
 import { beforeEach, expect, it } from 'vitest';
 import {
   createMemoryIdentityStore,
@@ -10,28 +9,30 @@ import type { ProxmoxClient } from '../../src/proxmox/client.ts';
 import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import { ProxmoxError, type ProxmoxErrorCode } from '../../src/proxmox/errors.ts';
 
-/** What a cluster says when it is asked who it is: its authority and its first node's address, a failure, or nothing at all. */
-type Said =
-  | { authority: string; ip?: string | null; separate?: boolean }
+/**
+ * A fake cluster's reaction to an identity lookup: its CA and first node address, an error, or no response.
+ */
+type IdentityResponse =
+  | { authority: string; ip?: string | null; skipDuplicateCheck?: boolean }
   | { code: ProxmoxErrorCode }
-  | 'silence';
+  | 'hang';
 
 const subject = '/CN=Proxmox Virtual Environment/OU=7f0c/O=PVE Cluster Manager CA';
 const minute = 60_000;
 
 let clock: ManualClock;
-let said: Record<string, Said>;
-/** Ids of those that were asked who they are. */
-let asked: string[];
-let book: ClusterIdentityStore;
+let responses: Record<string, IdentityResponse>;
+/** IDs of the clusters whose identity was requested. */
+let lookups: string[];
+let identities: ClusterIdentityStore;
 
 beforeEach(() => {
   clock = new ManualClock();
-  asked = [];
-  book = createMemoryIdentityStore(['a', 'b', 'c']);
+  lookups = [];
+  identities = createMemoryIdentityStore(['a', 'b', 'c']);
 });
 
-/** A cluster that answers what `said` has for it, and its version. */
+/** Creates a fake client that serves the cluster's entry in `responses` and a version. */
 function connect(clusterId: string): ProxmoxClient {
   return {
     clusterId,
@@ -40,8 +41,8 @@ function connect(clusterId: string): ProxmoxClient {
     random: () => 0.5,
     call: async ({ method, path, schema }) => {
       if (path === '/cluster/status') {
-        const answered = said[clusterId];
-        const ip = typeof answered === 'object' && 'ip' in answered ? answered.ip : '10.0.0.1';
+        const response = responses[clusterId];
+        const ip = typeof response === 'object' && 'ip' in response ? response.ip : '10.0.0.1';
         const members = [
           { type: 'node', name: 'pve2', nodeid: 2, ip: '10.0.0.2' },
           { type: 'node', name: 'pve1', nodeid: 1, ...(ip && { ip }) },
@@ -50,12 +51,12 @@ function connect(clusterId: string): ProxmoxClient {
       }
       if (!path.endsWith('/certificates/info'))
         return schema.parse({ version: '9.1', release: '9', repoid: 'x' });
-      asked.push(clusterId);
-      const answered = said[clusterId] ?? { code: 'UNREACHABLE' };
-      if (answered === 'silence') return new Promise(() => undefined);
-      if ('authority' in answered)
-        return schema.parse([{ filename: 'pve-root-ca.pem', subject, fingerprint: answered.authority }]);
-      const failure = { code: answered.code, retryable: 'never' } as const;
+      lookups.push(clusterId);
+      const response = responses[clusterId] ?? { code: 'UNREACHABLE' };
+      if (response === 'hang') return new Promise(() => undefined);
+      if ('authority' in response)
+        return schema.parse([{ filename: 'pve-root-ca.pem', subject, fingerprint: response.authority }]);
+      const failure = { code: response.code, retryable: 'never' } as const;
       throw new ProxmoxError({ failure, clusterId, method, path, serverMessage: 'no' });
     },
     certificateEnd: () => undefined,
@@ -63,127 +64,127 @@ function connect(clusterId: string): ProxmoxClient {
   };
 }
 
-/** A process with these clusters in its file. */
-function open(given: Record<string, Said>): DuplicateClusterGuard {
-  said = given;
-  const clients = new Map(Object.keys(given).map((id) => [id, connect(id)]));
-  const entries = Object.entries(given).map(([id, answer]) => ({
+/** Creates a guard as a newly started server would. */
+function open(clusters: Record<string, IdentityResponse>): DuplicateClusterGuard {
+  responses = clusters;
+  const clients = new Map(Object.keys(clusters).map((id) => [id, connect(id)]));
+  const entries = Object.entries(clusters).map(([id, result]) => ({
     id,
     host: `${id}.example`,
     port: 8006,
-    separate: typeof answer === 'object' && 'separate' in answer && answer.separate,
+    skipDuplicateCheck: typeof result === 'object' && 'skipDuplicateCheck' in result && result.skipDuplicateCheck,
   }));
-  return new DuplicateClusterGuard({ entries, clients, identityStore: book, clock });
+  return new DuplicateClusterGuard({ entries, clients, identityStore: identities, clock });
 }
 
-/** Asks a cluster of such a process for its version: `ok`, or why not. */
-function start(given: Record<string, Said>) {
-  const guard = open(given);
+/** Returns a function that sends a guarded request and resolves to `ok` or the error code. */
+function start(clusters: Record<string, IdentityResponse>) {
+  const guard = open(clusters);
   return async (id: string, signal?: AbortSignal): Promise<string> => {
-    const asking = getVersion(guard.guard(connect(id)), { signal }).then(
+    const pending = getVersion(guard.guard(connect(id)), { signal }).then(
       () => 'ok',
       (error: unknown) => (error instanceof ProxmoxError ? error.code : String(error)),
     );
-    return asking;
+    return pending;
   };
 }
 
-it('an entry that is said to stand for itself is left as it is', () => {
-  const guard = open({ a: { authority: 'X' }, b: { authority: 'X', separate: true }, c: { authority: 'X' } });
+it('does not wrap the client of a cluster that skips the duplicate check', () => {
+  const guard = open({ a: { authority: 'X' }, b: { authority: 'X', skipDuplicateCheck: true }, c: { authority: 'X' } });
   const client = connect('b');
   expect(guard.guard(client)).toBe(client);
 });
 
-it('the first entry in the file is worked with, whoever is asked first', async () => {
-  const ask = start({ a: { authority: 'X' }, b: { authority: 'X' }, c: { authority: 'X' } });
-  expect(await Promise.all(['c', 'b', 'a'].map((id) => ask(id)))).toEqual([
+it('allows only the first configured duplicate, regardless of request order', async () => {
+  const request = start({ a: { authority: 'X' }, b: { authority: 'X' }, c: { authority: 'X' } });
+  expect(await Promise.all(['c', 'b', 'a'].map((id) => request(id)))).toEqual([
     'SAME_CLUSTER',
     'SAME_CLUSTER',
     'ok',
   ]);
 });
 
-it('who is not worked with is told how both become one entry', async () => {
+it('explains how to merge duplicate entries', async () => {
   const guard = open({ a: { authority: 'X' }, b: { authority: 'X' } });
   await expect(getVersion(guard.guard(connect('b')))).rejects.toThrow('host: [a.example, b.example]');
 });
 
-it('laboratories that were copied with their disks are clusters of their own', async () => {
-  const ask = start({ a: { authority: 'X' }, b: { authority: 'X', ip: '10.0.0.9' } });
-  expect(await Promise.all(['a', 'b'].map((id) => ask(id)))).toEqual(['ok', 'ok']);
+it('treats clusters with the same CA but different addresses as distinct', async () => {
+  const request = start({ a: { authority: 'X' }, b: { authority: 'X', ip: '10.0.0.9' } });
+  expect(await Promise.all(['a', 'b'].map((id) => request(id)))).toEqual(['ok', 'ok']);
 });
 
-it('a copy that has everything in common is worked with where its entry says so', async () => {
-  const ask = start({ a: { authority: 'X' }, b: { authority: 'X', separate: true }, c: { authority: 'X' } });
-  expect(await Promise.all(['a', 'b', 'c'].map((id) => ask(id)))).toEqual(['ok', 'ok', 'SAME_CLUSTER']);
+it('allows an identical cluster that skips the duplicate check', async () => {
+  const request = start({ a: { authority: 'X' }, b: { authority: 'X', skipDuplicateCheck: true }, c: { authority: 'X' } });
+  expect(await Promise.all(['a', 'b', 'c'].map((id) => request(id)))).toEqual(['ok', 'ok', 'SAME_CLUSTER']);
 });
 
-it('who cannot tell is not compared', async () => {
-  const ask = start({ a: { code: 'FORBIDDEN' }, b: { code: 'NOT_IMPLEMENTED' }, c: { authority: 'X' } });
-  expect(await Promise.all(['a', 'b', 'c'].map((id) => ask(id)))).toEqual(['ok', 'ok', 'ok']);
+it('allows clusters whose identity cannot be read', async () => {
+  const request = start({ a: { code: 'FORBIDDEN' }, b: { code: 'NOT_IMPLEMENTED' }, c: { authority: 'X' } });
+  expect(await Promise.all(['a', 'b', 'c'].map((id) => request(id)))).toEqual(['ok', 'ok', 'ok']);
 });
 
-it('who is not reached fails as it does without a guard', async () => {
-  const ask = start({ a: { authority: 'X' }, b: { code: 'TLS_UNTRUSTED' } });
-  expect(await ask('b')).toBe('TLS_UNTRUSTED');
+it('propagates connection errors unchanged', async () => {
+  const request = start({ a: { authority: 'X' }, b: { code: 'TLS_UNTRUSTED' } });
+  expect(await request('b')).toBe('TLS_UNTRUSTED');
 });
 
-it('a cluster is asked once an hour, however much is done with it', async () => {
-  const ask = start({ a: { authority: 'X' }, b: { authority: 'Y' } });
+it('looks up a cluster identity at most once an hour', async () => {
+  const request = start({ a: { authority: 'X' }, b: { authority: 'Y' } });
   for (let passed = 0; passed < 59; passed += 1) {
-    expect(await Promise.all(['a', 'b', 'b'].map((id) => ask(id)))).toEqual(['ok', 'ok', 'ok']);
+    expect(await Promise.all(['a', 'b', 'b'].map((id) => request(id)))).toEqual(['ok', 'ok', 'ok']);
     await clock.advance(minute);
   }
-  expect(asked.toSorted()).toEqual(['a', 'b']);
+  expect(lookups.toSorted()).toEqual(['a', 'b']);
   await clock.advance(minute);
-  said = { a: { authority: 'X' }, b: { authority: 'X' } };
-  expect(await ask('b')).toBe('SAME_CLUSTER');
+  responses = { a: { authority: 'X' }, b: { authority: 'X' } };
+  expect(await request('b')).toBe('SAME_CLUSTER');
 });
 
-it('an only cluster is not asked', async () => {
+it('skips the identity lookup if only one cluster is configured', async () => {
   expect(await start({ a: { authority: 'X' } })('a')).toBe('ok');
-  expect(asked).toEqual([]);
+  expect(lookups).toEqual([]);
 });
 
-it('one that was never heard of keeps the others waiting for seconds, once, and is compared when it is back', async () => {
-  const ask = start({ a: 'silence', b: { authority: 'X' } });
-  const answer = ask('b');
+it('waits once for an unresponsive cluster and compares again after it is identified', async () => {
+  const request = start({ a: 'hang', b: { authority: 'X' } });
+  const result = request('b');
   await expect.poll(() => clock.sleeping).toBe(1);
   await clock.advance(15_000);
-  expect(await answer).toBe('ok');
-  // Another server has reached it.
-  await book.write('a', 'X 10.0.0.1');
-  expect(await ask('b')).toBe('ok');
+  expect(await result).toBe('ok');
+  // Simulate another server identifying the cluster.
+  await identities.write('a', 'X 10.0.0.1');
+  expect(await request('b')).toBe('ok');
   await clock.advance(minute);
-  expect(await ask('b')).toBe('SAME_CLUSTER');
+  expect(await request('b')).toBe('SAME_CLUSTER');
 });
 
-it('what is known outlasts the process: the first entry need not be there', async () => {
-  const ask = start({ a: { authority: 'X' }, b: { authority: 'X' } });
-  expect(await ask('a')).toBe('ok');
+it('detects a duplicate after a restart even if the first entry is unreachable', async () => {
+  const request = start({ a: { authority: 'X' }, b: { authority: 'X' } });
+  expect(await request('a')).toBe('ok');
   expect(await start({ a: { code: 'UNREACHABLE' }, b: { authority: 'X' } })('b')).toBe('SAME_CLUSTER');
 });
 
-it.each<Said>([{ code: 'TIMEOUT' }, { authority: 'X', ip: null }])(
-  'who does not tell after a restart (%o) is taken for what it was',
-  async (untold) => {
-    const ask = start({ a: { authority: 'X' }, b: { authority: 'X' } });
-    expect(await Promise.all(['a', 'b'].map((id) => ask(id)))).toEqual(['ok', 'SAME_CLUSTER']);
-    expect(await start({ a: { authority: 'X' }, b: untold })('b')).toBe('SAME_CLUSTER');
+it.each<IdentityResponse>([{ code: 'TIMEOUT' }, { authority: 'X', ip: null }])(
+  'falls back to the stored identity if the lookup fails after a restart (%o)',
+  async (incomplete) => {
+    const request = start({ a: { authority: 'X' }, b: { authority: 'X' } });
+    expect(await Promise.all(['a', 'b'].map((id) => request(id)))).toEqual(['ok', 'SAME_CLUSTER']);
+    expect(await start({ a: { authority: 'X' }, b: incomplete })('b')).toBe('SAME_CLUSTER');
   },
 );
 
-it('who did not tell is asked again after a minute', async () => {
-  const ask = start({ a: { authority: 'X' }, b: { authority: 'X', ip: null } });
-  expect(await Promise.all(['a', 'b'].map((id) => ask(id)))).toEqual(['ok', 'ok']);
-  said = { ...said, b: { authority: 'X' } };
+it('retries an incomplete identity lookup after a minute', async () => {
+  const request = start({ a: { authority: 'X' }, b: { authority: 'X', ip: null } });
+  expect(await Promise.all(['a', 'b'].map((id) => request(id)))).toEqual(['ok', 'ok']);
+  responses = { ...responses, b: { authority: 'X' } };
   await clock.advance(minute);
-  expect(await ask('b')).toBe('SAME_CLUSTER');
+  expect(await request('b')).toBe('SAME_CLUSTER');
 });
 
-it('who gives up does not wait for others', async () => {
-  const leaving = new AbortController();
-  const answer = start({ a: 'silence', b: 'silence' })('b', leaving.signal);
-  leaving.abort(new Error('the server stops'));
-  expect(await answer).toBe('Error: the server stops');
+it('stops waiting for identity lookups on abort', async () => {
+  const controller = new AbortController();
+  const result = start({ a: 'hang', b: 'hang' })('b', controller.signal);
+  controller.abort(new Error('the server stops'));
+  expect(await result).toBe('Error: the server stops');
 });

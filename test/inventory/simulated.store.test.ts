@@ -28,13 +28,13 @@ beforeEach(async () => {
 
 afterEach(() => remove());
 
-/** Good answers need no time, so the clock stands still. */
+/** Scans without advancing the clock, because successful responses are immediate. */
 function scan(cluster = scanned) {
   return scanCluster(cluster, { store, clock: lab.clock });
 }
 
-/** The same with a client that has to pause and try again. */
-async function scanPatiently({ id, name, host, client, cache }: ScannedCluster): Promise<void> {
+/** Scans while advancing the clock, so that the client can retry. */
+async function scanWithRetries({ id, name, host, client, cache }: ScannedCluster): Promise<void> {
   const known = await readTrackedTemplates(store.prisma, { id, host });
   const work = observeCluster({ client, clusterId: id, known, cache, clock: lab.clock });
   const observation = await lab.run(work);
@@ -44,7 +44,7 @@ async function scanPatiently({ id, name, host, client, cache }: ScannedCluster):
 const rows = () => store.prisma.template.findMany({ orderBy: { vmid: 'asc' } });
 const minutes = (count: number) => lab.clock.advance(count * 60_000);
 
-/** Template 100 as a template of its own with the id 300 on its node, through the API. */
+/** Creates replica 300 of template 100 on the same node through the API. */
 async function replicate(): Promise<void> {
   const { client } = scanned;
   const marker = { kind: 'replica', vmid: 300, source: 100, generation: '0'.repeat(16), token: 't' } as const;
@@ -62,8 +62,8 @@ async function replicate(): Promise<void> {
   await lab.clock.advance(5000);
 }
 
-describe('scans of a simulated cluster', () => {
-  it('see what is there', async () => {
+describe('scanning a simulated cluster', () => {
+  it('records all templates', async () => {
     const { observation } = await scan();
     expect(observation).toMatchObject({ reachable: true, complete: true, quorate: true, pveName: 'lab' });
     expect(await rows()).toMatchObject([
@@ -72,7 +72,7 @@ describe('scans of a simulated cluster', () => {
     ]);
   });
 
-  it('see a template that is not in the statistics yet only on its own node, and then by its marker', async () => {
+  it('finds a new replica on its node before the cluster statistics include it', async () => {
     await replicate();
     const { observation } = await scan();
     expect(observation.templates.map(({ vmid }) => vmid)).toEqual([100, 101]);
@@ -91,7 +91,7 @@ describe('scans of a simulated cluster', () => {
     });
   });
 
-  it('lose nothing of a node that is off, from the first second to the last', async () => {
+  it('preserves templates throughout a node outage', async () => {
     await scan();
     const [before] = await rows();
     await lab.simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve1' } });
@@ -105,11 +105,11 @@ describe('scans of a simulated cluster', () => {
     await scan();
     expect((await rows())[0]).toMatchObject({ state: 'PRESENT', lastVerifiedAt: new Date(lab.clock.now()) });
     expect(
-      await store.prisma.templateChange.count({ where: { kind: { in: ['VANISHED', 'RETURNED'] } } }),
+      await store.prisma.templateChange.count({ where: { kind: { in: ['MISSING', 'REAPPEARED'] } } }),
     ).toBe(0);
   });
 
-  it('lose nothing to an account that may see nothing', async () => {
+  it('preserves templates if the account has no privileges', async () => {
     await scan();
     const before = await rows();
     const guestsHidden = {
@@ -122,7 +122,7 @@ describe('scans of a simulated cluster', () => {
     expect(await rows()).toEqual(before);
   });
 
-  it('know that a deleted template is gone', async () => {
+  it('marks a deleted template as missing', async () => {
     await scan();
     await lab.simulator.control({ do: 'remove-guest', vmid: 100 });
     await scan();
@@ -132,7 +132,7 @@ describe('scans of a simulated cluster', () => {
     ]);
   });
 
-  it('follow a template that moved', async () => {
+  it('updates the node of a migrated template', async () => {
     await scan();
     const [, before] = await rows();
     await lab.simulator.control({ do: 'set-guest', vmid: 101, node: 'pve3' });
@@ -142,35 +142,38 @@ describe('scans of a simulated cluster', () => {
   });
 });
 
-describe('whatever the cluster answers', () => {
-  /** Breaks answers by the list: nothing, a cut connection, an error, rows without fields, an empty list. */
-  function spoilAnswers(luck: readonly number[]): (transport: Transport) => Transport {
-    let turn = 0;
+describe('scanning with corrupted responses', () => {
+  /**
+   * Cycles through the given faults: 1 timeout, 2 server error, 3 empty list, 4 missing fields, 5 truncated
+   * body.
+   */
+  function corruptResponses(faults: readonly number[]): (transport: Transport) => Transport {
+    let index = 0;
     return (transport) => async (request) => {
-      const kind = luck[turn++ % luck.length];
-      const answer = await transport(request);
+      const kind = faults[index++ % faults.length];
+      const response = await transport(request);
       if (kind === 1) return { status: 596, reason: 'Connection timed out', body: '' };
       if (kind === 2) return { status: 500, reason: 'internal error', body: '{"data":null}' };
-      if (kind === 3) return { ...answer, body: '{"data":[]}' };
+      if (kind === 3) return { ...response, body: '{"data":[]}' };
       if (kind === 4)
-        return { ...answer, body: answer.body.replaceAll(/"(?:template|name|status)":[^,}]*,?/g, '') };
-      if (kind === 5) return { ...answer, body: answer.body.slice(0, answer.body.length / 2) };
-      return answer;
+        return { ...response, body: response.body.replaceAll(/"(?:template|name|status)":[^,}]*,?/g, '') };
+      if (kind === 5) return { ...response, body: response.body.slice(0, response.body.length / 2) };
+      return response;
     };
   }
 
-  it('nothing that is there is marked as gone, and a good scan afterwards finds all in place', async () => {
-    const luck = fc.array(fc.nat(9), { minLength: 1, maxLength: 12 });
+  it('never marks an existing template as missing and recovers on the next scan', async () => {
+    const faults = fc.array(fc.nat(9), { minLength: 1, maxLength: 12 });
     await fc.assert(
-      fc.asyncProperty(luck, async (numbers) => {
+      fc.asyncProperty(faults, async (numbers) => {
         await scan();
         const before = await rows();
         const broken = {
           ...scanned,
-          client: lab.connect({ spoil: spoilAnswers(numbers) }),
+          client: lab.connect({ wrapTransport: corruptResponses(numbers) }),
           cache: createTemplateCache(),
         };
-        await scanPatiently(broken);
+        await scanWithRetries(broken);
         expect((await rows()).map(({ vmid, state }) => [vmid, state])).toEqual(
           before.map(({ vmid, state }) => [vmid, state]),
         );

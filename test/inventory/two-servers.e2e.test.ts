@@ -25,7 +25,7 @@ afterAll(async () => {
 });
 
 describe.each(['sqlite', 'postgresql'])('two servers on one %s database', (provider) => {
-  it('scan the same cluster at once, again and again, and write every template once', async () => {
+  it('record each template once while scanning the same cluster concurrently', async () => {
     const url =
       provider === 'sqlite' ? `file:${join(folder, 'two.db')}` : await postgres.createDatabase('two');
     const servers = [run(execPath, [script, url, '12']), run(execPath, [script, url, '12'])];
@@ -38,8 +38,8 @@ describe.each(['sqlite', 'postgresql'])('two servers on one %s database', (provi
     );
     expect(rows.every(({ state }) => state === 'PRESENT')).toBe(true);
     const changes = await store.prisma.templateChange.findMany();
-    expect(changes.filter(({ kind }) => kind === 'APPEARED')).toHaveLength(20);
-    expect(changes.filter(({ kind }) => kind === 'VANISHED' || kind === 'RETURNED')).toEqual([]);
+    expect(changes.filter(({ kind }) => kind === 'DISCOVERED')).toHaveLength(20);
+    expect(changes.filter(({ kind }) => kind === 'MISSING' || kind === 'REAPPEARED')).toEqual([]);
     expect(await store.prisma.node.count()).toBe(3);
     expect(await store.prisma.storage.count()).toBe(3);
     await store.close();

@@ -40,7 +40,7 @@ function createBuildHandler(calls: string[], onStarted: () => void): StepHandler
           throw new StepFailure('retry', { code: 'TIMEOUT', message: 'Not ready yet.' });
         return journal.writeStep(step, { phase: 'DONE' });
       },
-      TAKING_BACK: ({ journal }, step) => {
+      ROLLING_BACK: ({ journal }, step) => {
         calls.push('roll back');
         return journal.writeStep(step, { phase: 'CANCELLED', vmid: null });
       },
@@ -100,7 +100,7 @@ async function crashDuringBuild() {
     kind,
     token: 'build',
     name: 'image',
-    way: 'BUILD',
+    method: 'BUILD',
     targetNode: 'pve1',
     sourceVmid: 0,
     parameters,

@@ -64,7 +64,7 @@ test('figures of a run are true at every moment', async () => {
     expect(own.at(-1)).toMatchObject({ phase: 'DONE', bytesPerSecond: null, progressAt: null });
   }
   // Phases are those that happen: a template does not start, a clone that is handed over does not move.
-  const phases = (way: string) => new Set(steps.filter((step) => step.way === way).map(({ phase }) => phase));
+  const phases = (method: string) => new Set(steps.filter((step) => step.method === method).map(({ phase }) => phase));
   expect(phases('SHARED_TARGET')).toEqual(
     new Set(['CLONING', 'PREPARING', 'CONVERTING', 'REGISTERING', 'DONE']),
   );

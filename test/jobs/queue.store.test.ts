@@ -35,7 +35,7 @@ async function deploy(
     sourceVmid,
     sourceNode: 'pve1',
     targetNode: 'pve1',
-    way: 'FULL_CLONE',
+    method: 'FULL_CLONE',
     name: `student-${index}-of-${sourceVmid}`,
     recipe: { convert: false, after: tokens.slice(0, index) },
   }));
@@ -67,7 +67,7 @@ test("one retrying run does not hold up another class's deployment", async () =>
   // In the middle of a try nothing holds it.
   const findHold = async () => (await lab.drive(server.replicator.findRunWaits([first.id])))?.get(first.id);
   const message: unknown = expect.stringContaining('VM is locked (backup)');
-  await expect.poll(findHold).toMatchObject({ reason: 'NEXT_TRY', message });
+  await expect.poll(findHold).toMatchObject({ reason: 'RETRY_BACKOFF', message });
   await lab.simulator.control({ do: 'fault-off', cluster: clusterId, id });
   expect(await lab.drive(server.replicator.finished(first.id))).toMatchObject({ outcome: 'SUCCEEDED' });
 });
@@ -109,13 +109,13 @@ test('two runs that both wait for their next tries do not keep each other busy',
 });
 
 test('a run is worked on unless it rests or is held; what is half made is finished, held or not', () => {
-  const facts = fc.record({ held: fc.boolean(), halfMade: fc.boolean(), rests: fc.boolean() });
+  const facts = fc.record({ isPaused: fc.boolean(), hasActiveSteps: fc.boolean(), isDeferred: fc.boolean() });
   fc.assert(
     fc.property(facts, (given) => {
-      const { held, halfMade, rests } = given;
+      const { isPaused, hasActiveSteps, isDeferred } = given;
       const queued = { pausable: true, cancelRequestedAt: null };
-      expect(isRunnable(queued, given)).toBe(!rests && (!held || halfMade));
-      expect(isRunnable({ ...queued, pausable: false }, given)).toBe(!rests);
+      expect(isRunnable(queued, given)).toBe(!isDeferred && (!isPaused || hasActiveSteps));
+      expect(isRunnable({ ...queued, pausable: false }, given)).toBe(!isDeferred);
       expect(isRunnable({ ...queued, cancelRequestedAt: new Date(1) }, given)).toBe(true);
     }),
   );

@@ -14,25 +14,25 @@ const name = fc.stringMatching(/^[^\s:/]{1,20}$/);
 const word = fc.stringMatching(/^[A-Za-z][A-Za-z0-9.\-_]{1,10}$/);
 const user = fc.tuple(name, word).map(([name, realm]) => `${name}@${realm}`);
 
-describe('a user', () => {
-  it.each(['root@pam', 'jane.doe@example.com@entra', 'a=b!c@pve'])('is %s', (text) => {
+describe('Proxmox user IDs', () => {
+  it.each(['root@pam', 'jane.doe@example.com@entra', 'a=b!c@pve'])('accepts %s', (text) => {
     expect(isProxmoxUser(text)).toBe(true);
   });
 
   it.each(['root', '@pam', 'root@', 'root@p', 'a b@pam', 'a/b@pam', 'a:b@pam', 'root@1pam'])(
-    'is not %j',
+    'rejects %j',
     (text) => {
       expect(isProxmoxUser(text)).toBe(false);
     },
   );
 
-  it('has its realm behind the last @', () => {
+  it('reads the realm after the last @', () => {
     expect(getRealm('jane.doe@example.com@entra')).toBe('entra');
   });
 });
 
-describe('a token', () => {
-  it('of a user with an @ in the name is taken apart', () => {
+describe('Proxmox API tokens', () => {
+  it('parses a token whose user name contains an @', () => {
     expect(parseToken('jane.doe@example.com@entra!hub=0-1')).toEqual({
       user: 'jane.doe@example.com@entra',
       id: 'hub',
@@ -40,7 +40,7 @@ describe('a token', () => {
     });
   });
 
-  it('may come as the header of a request', () => {
+  it('accepts the PVEAPIToken= header prefix', () => {
     expect(parseToken('PVEAPIToken=root@pam!hub=0-1')).toEqual({
       user: 'root@pam',
       id: 'hub',
@@ -49,13 +49,13 @@ describe('a token', () => {
   });
 
   it.each(['', 'root@pam', 'root@pam!hub', 'root@pam!hub=', 'root!hub=1', 'root@pam!h=1', 'root@pam=1'])(
-    'is not %j',
+    'rejects %j',
     (text) => {
       expect(parseToken(text)).toBeUndefined();
     },
   );
 
-  it('is written as it was read, whatever its user is called', () => {
+  it('round-trips a token with any valid user name', () => {
     fc.assert(
       fc.property(user, word, fc.uuid(), (user, id, secret) => {
         const token = { user, id, secret };
@@ -66,7 +66,7 @@ describe('a token', () => {
     );
   });
 
-  it('is nobody’s name: a user owns itself', () => {
+  it('getAccountUser returns a plain user ID unchanged', () => {
     expect(getAccountUser('root@pam')).toBe('root@pam');
   });
 });

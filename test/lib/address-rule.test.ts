@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { createAddressRule, isAllowEntry } from '../../src/lib/address-rule.ts';
 
-describe('addresses that are not public', () => {
+describe('the default address rule', () => {
   const rule = createAddressRule([]);
 
   it.each([
@@ -12,7 +12,7 @@ describe('addresses that are not public', () => {
     '172.16.0.1',
     '172.31.255.255',
     '192.168.1.1',
-    // Metadata of clouds: Amazon and most others, Oracle, Alibaba, Azure, and Amazon by IPv6.
+    // Cloud metadata endpoints: AWS and most others, Oracle, Alibaba, Azure, and AWS over IPv6.
     '169.254.169.254',
     '192.0.0.192',
     '100.100.100.200',
@@ -27,7 +27,7 @@ describe('addresses that are not public', () => {
     'fc00::1',
     'fec0::1',
     'ff02::1',
-    // IPv4 written as IPv6, and within it.
+    // IPv4 addresses mapped to or embedded in IPv6.
     '::ffff:127.0.0.1',
     '::ffff:7f00:1',
     '::ffff:a00:1',
@@ -35,19 +35,19 @@ describe('addresses that are not public', () => {
     '::7f00:1',
     '64:ff9b::7f00:1',
     '2002:7f00:1::',
-  ])('%s', (address) => {
+  ])('blocks the non-public address %s', (address) => {
     expect(rule(address, 'hooks.example.org')).toBe(false);
   });
 
   it.each(['8.8.8.8', '172.32.0.1', '11.0.0.1', '2606:4700::1111', '::ffff:8.8.8.8'])(
-    'are not %s',
+    'allows the public address %s',
     (address) => {
       expect(rule(address, 'hooks.example.org')).toBe(true);
     },
   );
 });
 
-it('an entry opens its address, its network or what its host stands for, and nothing beside it', () => {
+it('an allowlist entry permits only its own address, network or host name', () => {
   const rule = createAddressRule(['127.0.0.1', '10.1.0.0/16', 'fd00::/64', 'hooks.lan', '::ffff:10.9.9.9']);
   for (const address of ['127.0.0.1', '::ffff:127.0.0.1', '10.1.255.1', 'fd00::5', '10.9.9.9'])
     expect(rule(address, 'x'), address).toBe(true);
@@ -70,6 +70,6 @@ it.each([
   ['*', false],
   ['', false],
   ['999.1.1.1', false],
-])('"%s" as an entry: %s', (entry, expected) => {
+])('isAllowEntry("%s") returns %s', (entry, expected) => {
   expect(isAllowEntry(entry)).toBe(expected);
 });

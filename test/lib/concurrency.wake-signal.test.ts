@@ -2,26 +2,26 @@ import { expect, test } from 'vitest';
 import { createWakeSignal } from '../../src/lib/concurrency.ts';
 import { ManualClock } from '../../src/lib/manual-clock.ts';
 
-test('a ring ends the wait, and one that came before it is not lost', async () => {
+test('notify ends a wait, even if it is called before the wait starts', async () => {
   const clock = new ManualClock();
-  const bell = createWakeSignal(clock);
+  const wakeSignal = createWakeSignal(clock);
   const { signal } = new AbortController();
-  const waiting = bell.wait(1_000, signal);
-  bell.notify();
+  const waiting = wakeSignal.wait(1_000, signal);
+  wakeSignal.notify();
   await waiting;
-  bell.notify();
-  await bell.wait(1_000, signal);
+  wakeSignal.notify();
+  await wakeSignal.wait(1_000, signal);
   expect(clock.sleeping).toBe(0);
 });
 
-test('without a ring the wait ends by itself, or by the signal', async () => {
+test('a wait without a notification ends on timeout or abort', async () => {
   const clock = new ManualClock();
-  const bell = createWakeSignal(clock);
+  const wakeSignal = createWakeSignal(clock);
   const stop = new AbortController();
-  const waiting = bell.wait(1_000, stop.signal);
+  const waiting = wakeSignal.wait(1_000, stop.signal);
   await clock.advance(1_000);
   await waiting;
-  const broken = bell.wait(1_000, stop.signal);
+  const broken = wakeSignal.wait(1_000, stop.signal);
   stop.abort(new Error('stopped'));
   await expect(broken).rejects.toThrow('stopped');
 });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatEndpoint, parseEndpoint, parseEndpoints } from '../../src/lib/endpoint.ts';
 
-describe('a place', () => {
+describe('parseEndpoint', () => {
   it.each([
     ['pve1', { host: 'pve1' }],
     [' pve1.example.org ', { host: 'pve1.example.org' }],
@@ -12,7 +12,7 @@ describe('a place', () => {
     ['[::1]', { host: '::1' }],
     ['[::1]:8006', { host: '::1', port: 8006 }],
     ['fd00::11', { host: 'fd00::11' }],
-  ])('is read from %j', (text, endpoint) => {
+  ])('parses %j', (text, endpoint) => {
     expect(parseEndpoint(text)).toEqual(endpoint);
   });
 
@@ -34,14 +34,14 @@ describe('a place', () => {
     '1:2:3',
     'pve%31',
     'fe80::1%eth0',
-  ])('is not %j', (text) => {
+  ])('rejects %j', (text) => {
     expect(parseEndpoint(text)).toBeUndefined();
   });
 
   const host = fc.oneof(fc.ipV4(), fc.ipV6(), fc.domain());
   const port = fc.option(fc.integer({ min: 1, max: 65_535 }), { nil: undefined });
 
-  it('is written so that it reads the same, and stands in a URL', () => {
+  it('round-trips a formatted endpoint, which is also valid in a URL', () => {
     fc.assert(
       fc.property(host, port, (host, port) => {
         const written = formatEndpoint({ host, port });
@@ -51,7 +51,7 @@ describe('a place', () => {
     );
   });
 
-  it('is what a URL can hold, whatever text it is read from', () => {
+  it('returns only endpoints that are valid in a URL', () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
         const endpoint = parseEndpoint(text);
@@ -61,8 +61,8 @@ describe('a place', () => {
   });
 });
 
-describe('a list of places', () => {
-  it('has commas, semicolons or blanks between them', () => {
+describe('parseEndpoints', () => {
+  it('splits on commas, semicolons and spaces', () => {
     expect(parseEndpoints('pve1, [::1]:8007; pve3:443')).toEqual([
       { host: 'pve1' },
       { host: '::1', port: 8007 },
@@ -70,7 +70,7 @@ describe('a list of places', () => {
     ]);
   });
 
-  it.each(['', ' , ', 'pve1, https://pve2'])('is not %j', (text) => {
+  it.each(['', ' , ', 'pve1, https://pve2'])('rejects %j', (text) => {
     expect(parseEndpoints(text)).toBeUndefined();
   });
 });

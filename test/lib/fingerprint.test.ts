@@ -10,10 +10,10 @@ it.each([
   `SHA256:${notation}`,
   `sha-256 ${'AB'.repeat(32)}`,
   ` ${notation.replaceAll(':', ' ')}\n`,
-])('%j has one notation', (written) => {
+])('normalizes the fingerprint %j', (written) => {
   expect(parseFingerprint(written)).toBe(notation);
 });
 
-it.each(['', 'AB', 'AB'.repeat(31), 'AB'.repeat(33), 'XY'.repeat(32)])('%j is no fingerprint', (written) => {
+it.each(['', 'AB', 'AB'.repeat(31), 'AB'.repeat(33), 'XY'.repeat(32)])('rejects the invalid fingerprint %j', (written) => {
   expect(parseFingerprint(written)).toBeUndefined();
 });

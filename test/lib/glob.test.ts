@@ -10,14 +10,14 @@ describe('matchesGlob', () => {
     ['pve?', 'pve10', false],
     ['a.c', 'abc', false],
     ['*', '', true],
-  ])('%s and %s', (pattern, text, expected) => {
+  ])('matching %j against %j returns %s', (pattern, text, expected) => {
     expect(matchesGlob(pattern, text)).toBe(expected);
   });
 
-  it('says what a regular expression says', () => {
-    const words = fc.string({ unit: fc.constantFrom('a', 'b', '*', '?'), maxLength: 8 });
+  it('agrees with the equivalent regular expression', () => {
+    const strings = fc.string({ unit: fc.constantFrom('a', 'b', '*', '?'), maxLength: 8 });
     fc.assert(
-      fc.property(words, words, (pattern, text) => {
+      fc.property(strings, strings, (pattern, text) => {
         const source = pattern.replaceAll('*', '.*').replaceAll('?', '.');
         expect(matchesGlob(pattern, text)).toBe(new RegExp(`^${source}$`).test(text));
       }),
@@ -25,11 +25,11 @@ describe('matchesGlob', () => {
     );
   });
 
-  it('comes to an end with many stars', () => {
+  it('avoids exponential backtracking with many wildcards', () => {
     expect(matchesGlob(`${'*a'.repeat(30)}b`, 'a'.repeat(200))).toBe(false);
   });
 
-  it('takes every text without wildcards as itself', () => {
+  it('matches a pattern without wildcards literally', () => {
     const plain = fc.string({ unit: 'binary' }).filter((text) => !/[*?]/.test(text));
     fc.assert(
       fc.property(plain, plain, (pattern, text) => {

@@ -1,4 +1,4 @@
-/** A server with all that it does, on two simulated clusters: none of the secrets it uses is to be found anywhere. */
+/** Exercises a server with two simulated clusters, then searches its output and files for secrets. */
 import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,10 +14,10 @@ import { buildWorld, user } from '../features/replication/support/small-world.ts
 import { isSigned, startReceiver, type Receiver } from '../webhooks/support/receiver.ts';
 import { findInFiles, findSecrets, listForms, readProcessList } from './support/find-secrets.ts';
 
-/** Random, as everything is looked through for it, with characters that URLs and JSON write in another way. */
+/** Creates a unique secret that includes characters that need URL encoding. */
 const createSecret = (name: string) => `${name}/${randomUUID()}+&= %`;
 
-/** All that is used; what servers make up joins them. */
+/** The secrets to search for. Server-generated secrets are added during the test. */
 const secrets: Record<string, string> = {
   password: createSecret('password'),
   clusterToken: randomUUID(),
@@ -28,8 +28,8 @@ const secrets: Record<string, string> = {
   deletedWebhook: createSecret('deleted'),
 };
 const { password = '', apiToken = '', secretKey = '' } = secrets;
-const place = createTempFolder();
-/** All that the server and its commands have said, but for what is shown once. */
+const temp = createTempFolder();
+/** All server and CLI output, except responses that intentionally return a new token. */
 const outputs: string[] = [];
 let simulator: StartedSimulator;
 let receiver: Receiver;
@@ -49,9 +49,9 @@ beforeAll(async () => {
     { ...first, user, password },
     { ...second, token },
   ];
-  writeFileSync(join(place.folder, 'clusters.json'), JSON.stringify(clusters), { mode: 0o600 });
-  const words = ['serve', '--json', '--log-level', 'trace', '--port', '0'];
-  server = startHub(words, { folder: place.folder, environment });
+  writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify(clusters), { mode: 0o600 });
+  const args = ['serve', '--json', '--log-level', 'trace', '--port', '0'];
+  server = startHub(args, { folder: temp.folder, environment });
   [, url = ''] = await server.waitFor(/^\{"url":"([^"]+)"\}$/);
 }, 60_000);
 
@@ -60,17 +60,17 @@ afterAll(async () => {
   await server.ended;
   await simulator.close();
   await receiver.close();
-  place.remove();
+  temp.remove();
 });
 
 const environment = {
   API_TOKEN: apiToken,
   SECRET_KEY: secretKey,
-  WEBHOOK_ALLOW: '127.0.0.1',
+  WEBHOOK_ALLOWED_HOSTS: '127.0.0.1',
   DATABASE_URL: 'file:./hub.db',
 };
 
-/** One cluster that is logged in to with a password, one with a token. */
+/** Builds one cluster with password authentication and one with token authentication. */
 function buildTwoClusters(): WorldInput {
   const [cluster] = buildWorld({ nodes: 2, bytes: 1024 ** 2 }).clusters;
   if (!cluster) throw new TypeError('no cluster');
@@ -83,7 +83,7 @@ function buildTwoClusters(): WorldInput {
   };
 }
 
-/** Tickets are as good as the password for two hours. */
+/** Records session secrets. A ticket grants the same access as the password for two hours. */
 function recordSession({ headers = {} }: SimulatorRequest): void {
   const ticket = /PVEAuthCookie=([^;]+)/.exec(headers['cookie'] ?? '')?.[1];
   if (ticket !== undefined) secrets['ticket'] = decodeURIComponent(ticket);
@@ -96,7 +96,7 @@ async function send(path: string, request: RequestInit = {}, token = apiToken): 
   return (await fetch(url + path, { headers, ...request })).text();
 }
 
-/** Sends a mutation and answers its payload, which counts as said unless it shows a token. */
+/** Sends a mutation and returns its payload. Records the response unless it returns a token. */
 async function sendQuery(mutation: string, input: object, fields = 'userErrors { code message }') {
   const type = `${mutation.charAt(0).toUpperCase()}${mutation.slice(1)}Input!`;
   const query = `mutation ($input: ${type}) { ${mutation}(input: $input) { ${fields} } }`;
@@ -104,23 +104,23 @@ async function sendQuery(mutation: string, input: object, fields = 'userErrors {
     method: 'POST',
     body: JSON.stringify({ query, variables: { input } }),
   });
-  const answer = z
+  const response = z
     .object({ data: z.record(z.string(), z.looseObject({})).nullish() })
     .parse(JSON.parse(text));
-  const payload = answer.data?.[mutation] ?? {};
+  const payload = response.data?.[mutation] ?? {};
   if (!('token' in payload)) outputs.push(text);
   return payload;
 }
 
-/** Makes a token, gives it another secret and uses both. */
+/** Creates and rotates a token, and uses both the old and the new secret. */
 async function useTokens(): Promise<void> {
   const expiresAt = new Date(Date.now() + 3_600_000);
-  const shown = z.object({ token: z.string() });
-  const made = shown.parse(await sendQuery('createToken', { name: 'ci', role: 'ADMIN', expiresAt }, 'token'));
-  secrets['madeToken'] = made.token;
-  outputs.push(await send('/api/templates', {}, made.token));
-  secrets['rotatedToken'] = shown.parse(await sendQuery('rotateToken', { id: 1 }, 'token')).token;
-  for (const token of [made.token, secrets['rotatedToken'], `${made.token}x`])
+  const tokenSchema = z.object({ token: z.string() });
+  const created = tokenSchema.parse(await sendQuery('createToken', { name: 'ci', role: 'ADMIN', expiresAt }, 'token'));
+  secrets['createdToken'] = created.token;
+  outputs.push(await send('/api/templates', {}, created.token));
+  secrets['rotatedToken'] = tokenSchema.parse(await sendQuery('rotateToken', { id: 1 }, 'token')).token;
+  for (const token of [created.token, secrets['rotatedToken'], `${created.token}x`])
     outputs.push(await send('/health', {}, token));
   await sendQuery('revokeToken', { id: 1 });
 }
@@ -134,7 +134,7 @@ async function useWebhooks(): Promise<void> {
   await sendQuery('testWebhook', { id: 1 });
 }
 
-/** Requests that are wrong, with a secret where none should be. */
+/** Sends invalid requests that contain misplaced secrets. */
 async function sendInvalidRequests(): Promise<void> {
   const secret = JSON.stringify(secrets['webhook']);
   await sendQuery('createWebhook', { url: receiver.url, seecret: secrets['webhook'] });
@@ -151,7 +151,7 @@ async function sendInvalidRequests(): Promise<void> {
 async function replicate(): Promise<void> {
   await sendQuery('replicate', {});
   const query =
-    '{ replicationRuns { nodes { outcome stepsDone } } clusters { clusterId status } auditEvents { nodes { who what input code } } }';
+    '{ replicationRuns { nodes { outcome stepsDone } } clusters { clusterId status } auditEvents { nodes { actor action input code } } }';
   const read = () => send('/graphql', { method: 'POST', body: JSON.stringify({ query }) });
   await expect.poll(read, { timeout: 90_000, interval: 500 }).not.toContain('"outcome":null');
   outputs.push(await read());
@@ -160,7 +160,7 @@ async function replicate(): Promise<void> {
 
 async function runCommands(): Promise<void> {
   const remote = ['--server', url];
-  for (const words of [
+  for (const args of [
     ['stats', ...remote],
     ['audit', ...remote],
     ['token', 'list'],
@@ -168,38 +168,38 @@ async function runCommands(): Promise<void> {
     ['doctor'],
     ['template', 'list', '--json'],
   ]) {
-    const { stdout, stderr } = await runHub(words, { folder: place.folder, environment });
+    const { stdout, stderr } = await runHub(args, { folder: temp.folder, environment });
     outputs.push(stdout, stderr);
   }
 }
 
-it('of a full run no secret is in log, errors, answers, process list, database or WAL', async () => {
+it('leaks no secret to logs, errors, responses, the process list, the database or the WAL', async () => {
   await useTokens();
   await useWebhooks();
   await sendInvalidRequests();
   await replicate();
-  const isAlive = readProcessList();
-  expect(isAlive).toContain('serve --json --log-level trace');
-  outputs.push(isAlive);
+  const processList = readProcessList();
+  expect(processList).toContain('serve --json --log-level trace');
+  outputs.push(processList);
   await runCommands();
   for (const path of ['/metrics', '/health', '/graphiql', '/openapi.json', '/'])
     outputs.push(await send(path));
-  const found = () => findInFiles(secrets, place.folder, ['clusters.json']);
+  const found = () => findInFiles(secrets, temp.folder, ['clusters.json']);
   expect(found()).toEqual([]);
   server.kill();
   const { stdout, stderr } = await server.ended;
   outputs.push(stdout, stderr);
   expect(found()).toEqual([]);
   expect(outputs.filter((text) => findSecrets(secrets, text).length > 0)).toEqual([]);
-  // They were all used.
+  // Confirm that the secrets were actually used.
   const signed = (secret = '') => receiver.requests.some((request) => isSigned(request, secret));
   expect([secrets['deletedWebhook'], secrets['changedWebhook']].map(signed)).toEqual([true, true]);
   expect(Object.keys(secrets)).toEqual(
-    expect.arrayContaining(['ticket', 'csrf', 'madeToken', 'rotatedToken']),
+    expect.arrayContaining(['ticket', 'csrf', 'createdToken', 'rotatedToken']),
   );
 }, 240_000);
 
-it('a secret is found in each of its forms, wherever it stands', () => {
+it('findSecrets detects a secret in every encoding and at any offset', () => {
   const text = 'pa/55 wörd+';
   const forms = ['', 'a', 'ab'].map((before) => Buffer.from(`${before}${text}:x`).toString('base64'));
   const others = [text, encodeURIComponent(text), `x=${String(new URLSearchParams({ text }))}`];
@@ -213,8 +213,8 @@ it.each([
   ['--database', 'postgresql://hub:hunter2@db/hub', 'DATABASE_URL_FILE'],
   ['--database', 'postgresql://db/hub?password=hunter2', 'DATABASE_URL_FILE'],
   ['--server', 'https://hub:hunter2@hub.example.org', 'API_TOKEN_FILE'],
-])('%s %s is refused: the list of processes would show it', async (option, value, instead) => {
-  const { code, stderr } = await runHub(['stats', option, value], place);
+])('rejects %s %s because the password would appear in the process list', async (option, value, instead) => {
+  const { code, stderr } = await runHub(['stats', option, value], temp);
   expect(code).not.toBe(0);
   expect(stderr).toContain(instead);
   expect(stderr).not.toContain('hunter2');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findSimilar, didYouMean } from '../../src/lib/suggestions.ts';
 
-const known = ['host', 'port', 'password', 'fingerprint', 'replication'];
+const candidates = ['host', 'port', 'password', 'fingerprint', 'replication'];
 
 it.each([
   ['fingerprnt', 'fingerprint'],
@@ -9,17 +9,17 @@ it.each([
   ['HOST', 'host'],
   ['pasword', 'password'],
   ['replicaton', 'replication'],
-])('%s was meant to be %s', (written, meant) => {
-  expect(findSimilar(written, known)).toBe(meant);
-  expect(didYouMean(written, known)).toBe(`; did you mean "${meant}"?`);
+])('corrects %s to %s', (input, expected) => {
+  expect(findSimilar(input, candidates)).toBe(expected);
+  expect(didYouMean(input, candidates)).toBe(`; did you mean "${expected}"?`);
 });
 
-it.each(['comment', 'x', ''])('%j was meant to be none of them', (written) => {
-  expect(findSimilar(written, known)).toBeUndefined();
-  expect(didYouMean(written, known)).toBe('');
+it.each(['comment', 'x', ''])('suggests nothing for %j', (input) => {
+  expect(findSimilar(input, candidates)).toBeUndefined();
+  expect(didYouMean(input, candidates)).toBe('');
 });
 
-it('differs in so many letters at most', () => {
-  expect(findSimilar('fingrpnt', known, 2)).toBeUndefined();
-  expect(findSimilar('fingrpnt', known, 3)).toBe('fingerprint');
+it('respects the maximum edit distance', () => {
+  expect(findSimilar('fingrpnt', candidates, 2)).toBeUndefined();
+  expect(findSimilar('fingrpnt', candidates, 3)).toBe('fingerprint');
 });

@@ -8,29 +8,29 @@ import { createVault, openKeyFile } from '../../src/lib/vault.ts';
 const first = { read: () => ['the first key'] };
 const second = { read: () => ['the second key', 'the first key'] };
 
-it('opens whatever it has sealed, and never seals the same twice', () => {
+it('round-trips any secret and produces a different ciphertext each time', () => {
   const vault = createVault(first);
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (secret) => {
-      const sealed = vault.encrypt(secret);
-      expect(vault.decrypt(sealed)).toBe(Buffer.from(secret).toString('utf8'));
-      expect(vault.encrypt(secret)).not.toBe(sealed);
+      const encrypted = vault.encrypt(secret);
+      expect(vault.decrypt(encrypted)).toBe(Buffer.from(secret).toString('utf8'));
+      expect(vault.encrypt(secret)).not.toBe(encrypted);
     }),
   );
 });
 
-it('refuses what was changed, wherever a letter of it was', () => {
+it('rejects a ciphertext that was modified at any position', () => {
   const vault = createVault(first);
-  const sealed = vault.encrypt('a secret of the tests');
+  const encrypted = vault.encrypt('a secret of the tests');
   fc.assert(
-    fc.property(fc.integer({ min: 'sealed:v1:'.length, max: sealed.length - 2 }), (at) => {
-      const changed = sealed.slice(0, at) + (sealed[at] === 'A' ? 'B' : 'A') + sealed.slice(at + 1);
-      expect(() => vault.decrypt(changed)).toThrow(/another key|changed by somebody/);
+    fc.property(fc.integer({ min: 'sealed:v1:'.length, max: encrypted.length - 2 }), (at) => {
+      const changed = encrypted.slice(0, at) + (encrypted[at] === 'A' ? 'B' : 'A') + encrypted.slice(at + 1);
+      expect(() => vault.decrypt(changed)).toThrow(/different key|tampered with/);
     }),
   );
 });
 
-it('opens with a former key, seals with the current one, and tells them apart', () => {
+it('decrypts with a previous key, encrypts with the current key and detects which was used', () => {
   const old = createVault(first).encrypt('a secret');
   const vault = createVault(second);
   expect(vault.decrypt(old)).toBe('a secret');
@@ -42,24 +42,24 @@ it('opens with a former key, seals with the current one, and tells them apart', 
   expect(() => createVault(first).decrypt(vault.encrypt('a secret'))).toThrow(/SECRET_KEY/);
 });
 
-it('makes a key file for its owner only, and only when something is sealed; another key keeps the former', () => {
+it('creates a private key file on first encryption and retains the previous key on rotation', () => {
   const folder = mkdtempSync(join(tmpdir(), 'hub-key-'));
   const [database, file] = [join(folder, 'hub.db'), join(folder, 'hub.db.key')];
   writeFileSync(database, '');
-  // Root makes keys beside a server that runs as another user.
+  // Root may create keys for a server that runs as another user.
   if (process.getuid?.() === 0) chownSync(database, 1234, 1234);
   const vault = createVault(openKeyFile(database));
-  expect(vault.decrypt('never sealed')).toBe('never sealed');
+  expect(vault.decrypt('plain text')).toBe('plain text');
   expect(statSync(file, { throwIfNoEntry: false })).toBeUndefined();
-  const sealed = vault.encrypt('a secret');
+  const encrypted = vault.encrypt('a secret');
   expect((statSync(file).mode & 0o777).toString(8)).toBe('600');
   vault.rotate?.();
   expect((statSync(file).mode & 0o777).toString(8)).toBe('600');
   expect(statSync(file).uid).toBe(statSync(database).uid);
-  expect([vault.isCurrent(sealed), vault.decrypt(sealed)]).toEqual([false, 'a secret']);
+  expect([vault.isCurrent(encrypted), vault.decrypt(encrypted)]).toEqual([false, 'a secret']);
   rmSync(folder, { recursive: true });
 });
 
-it('without a key a secret is refused, and not kept in the clear', () => {
-  expect(() => createVault(undefined).encrypt('a secret')).toThrow(/set SECRET_KEY/);
+it('throws instead of storing plain text if no key is configured', () => {
+  expect(() => createVault(undefined).encrypt('a secret')).toThrow(/Set SECRET_KEY/);
 });

@@ -23,8 +23,8 @@ const version = { version: '8.4.21', release: '8.4', repoid: 'ab' };
 const guest = { kind: 'qemu', node: 'pve1', vmid: 100 } as const;
 const template = 'UPID:pve1:0035D677:03AB00C3:66DC5987:qmtemplate:100:hub@pve:';
 
-describe('tickets', () => {
-  test('one login for all who come at once; writes carry the CSRF token, reads do not', async () => {
+describe('ticket authentication', () => {
+  test('shares one login between concurrent requests and sends the CSRF token only on writes', async () => {
     const { client, requests, logins } = withPassword();
     await Promise.all([getVersion(client), getVersion(client), convertToTemplate(client, guest)]);
     expect(logins()).toEqual(['password']);
@@ -37,7 +37,7 @@ describe('tickets', () => {
     ]);
   });
 
-  test('are renewed by themselves before they end', async () => {
+  test('renews a ticket before it expires', async () => {
     const { client, clock, logins } = withPassword();
     await getVersion(client);
     await clock.advance(89 * minute);
@@ -47,7 +47,7 @@ describe('tickets', () => {
     expect(logins()).toEqual(['password', 'PVE:t1']);
   });
 
-  test('that ended are replaced by a login', async () => {
+  test('logs in again after the ticket expires', async () => {
     const { client, clock, logins } = withPassword();
     await getVersion(client);
     await clock.advance(121 * minute);
@@ -55,9 +55,9 @@ describe('tickets', () => {
     expect(logins()).toEqual(['password', 'password']);
   });
 
-  test('whose renewal is refused are replaced by a login', async () => {
+  test('logs in again if renewal is rejected', async () => {
     const { client, clock, logins } = withPassword({
-      onLogin: (word) => (word === 'PVE:t1' ? unauthorized : undefined),
+      onLogin: (password) => (password === 'PVE:t1' ? unauthorized : undefined),
     });
     await getVersion(client);
     await clock.advance(100 * minute);
@@ -65,7 +65,7 @@ describe('tickets', () => {
     expect(logins()).toEqual(['password', 'PVE:t1', 'password']);
   });
 
-  test('refused once: one new login, and the write is sent again, for a 401 has done nothing', async () => {
+  test('logs in again and resends a write after HTTP 401', async () => {
     const { client, requests, logins } = withPassword({
       onRequest: (count) => (count === 1 ? unauthorized : undefined),
     });
@@ -74,13 +74,13 @@ describe('tickets', () => {
     expect(requests).toHaveLength(4);
   });
 
-  test('refused twice: it fails', async () => {
+  test('fails if the new ticket is also rejected', async () => {
     const { client, logins } = withPassword({ onRequest: () => unauthorized });
     expect(await failure(getVersion(client))).toMatchObject({ code: 'UNAUTHENTICATED', status: 401 });
     expect(logins()).toHaveLength(2);
   });
 
-  test('refused for many requests at once: one new login serves them all', async () => {
+  test('logs in only once if concurrent requests are rejected', async () => {
     const { client, logins } = withPassword({
       onRequest: (count) => (count <= 5 ? unauthorized : undefined),
     });
@@ -88,7 +88,7 @@ describe('tickets', () => {
     expect(logins()).toEqual(['password', 'password']);
   });
 
-  test('half of one, for a user with a second factor, says what to do', async () => {
+  test('recommends an API token if the user requires two-factor authentication', async () => {
     const half = okResponse({ ticket: 'PVE:!tfa!x', NeedTFA: 1 });
     const { client } = withPassword({ onLogin: () => half });
     const error = await failure(getVersion(client));
@@ -96,22 +96,22 @@ describe('tickets', () => {
     expect(error.message).toContain('API token');
   });
 
-  test('the login survives the caller that started it', async () => {
+  test('continues a shared login after the first caller aborts', async () => {
     const { client, logins, clock } = withPassword({ slowLogin: true });
     const controller = new AbortController();
-    const impatient = getVersion(client, { signal: controller.signal });
-    const patient = getVersion(client);
+    const aborted = getVersion(client, { signal: controller.signal });
+    const pending = getVersion(client);
     controller.abort(new Error('enough'));
-    await expect(impatient).rejects.toThrow('enough');
-    await letPass(clock, 1_000);
-    expect(await patient).toEqual(version);
+    await expect(aborted).rejects.toThrow('enough');
+    await advanceClock(clock, 1_000);
+    expect(await pending).toEqual(version);
     expect(logins()).toEqual(['password']);
   });
 });
 
-describe('a refused credential', () => {
+describe('invalid credentials', () => {
   test.each(['password', 'token'] as const)(
-    '%s: is left alone, with a reason, then tried again',
+    'backs off before retrying a rejected %s',
     async (kind) => {
       const { client, clock, requests } =
         kind === 'token'
@@ -119,7 +119,7 @@ describe('a refused credential', () => {
           : withPassword({ onLogin: () => unauthorized });
       const errors = [await failure(getVersion(client)), await failure(getVersion(client))];
       expect(errors.map(({ code }) => code)).toEqual(['UNAUTHENTICATED', 'UNAUTHENTICATED']);
-      expect(errors[1]?.message).toContain('is not sent again before');
+      expect(errors[1]?.message).toContain('will not be retried before');
       expect(requests).toHaveLength(1);
       await clock.advance(5 * minute);
       await failure(getVersion(client));
@@ -132,16 +132,16 @@ describe('a refused credential', () => {
     },
   );
 
-  test('nobody opens a client without one', () => {
+  test('throws if a client is created without credentials', () => {
     const connection = { clusterId: 'lab', host: 'pve', user: 'root@pam', tls: { mode: 'system' } } as const;
     expect(() => createProxmoxClient({ connection, clock: new ManualClock(), random: () => 0 })).toThrow(
-      /neither a token nor user and password/,
+      /has no credentials/,
     );
   });
 });
 
-describe('requests in flight', () => {
-  test('are at most 5 a cluster, and the others wait in order', async () => {
+describe('request concurrency', () => {
+  test('allows five requests per cluster and queues the rest', async () => {
     const gate = new Gate();
     const { client, clock } = withToken(gate.pass);
     const all = Promise.all(Array.from({ length: 12 }, () => getVersion(client)));
@@ -153,7 +153,7 @@ describe('requests in flight', () => {
     expect(await all).toHaveLength(12);
   });
 
-  test('are at most as many over all clusters as the shared limiter lets through', async () => {
+  test('enforces the shared limit across clusters', async () => {
     const gate = new Gate();
     const limiter = createLimiter(7);
     const clients = [1, 2, 3].map(() => withToken(gate.pass, { limiter }));
@@ -170,22 +170,22 @@ describe('requests in flight', () => {
     expect(limiter.running).toBe(0);
   });
 
-  test('that wait for a place can be given up', async () => {
+  test('allows a queued request to be aborted', async () => {
     const gate = new Gate();
     const { client, clock } = withToken(gate.pass, { maxInFlight: 1 });
     const controller = new AbortController();
-    const going = getVersion(client);
+    const active = getVersion(client);
     const waiting = getVersion(client, { signal: controller.signal });
     await clock.advance(0);
     controller.abort(new Error('enough'));
     await expect(waiting).rejects.toThrow('enough');
     gate.open();
-    expect(await going).toEqual(version);
+    expect(await active).toEqual(version);
   });
 });
 
-describe('repeats', () => {
-  test('pause longer each time, by clock and chance', async () => {
+describe('retries', () => {
+  test('backs off exponentially', async () => {
     const { client, clock, requests } = withToken(async () => unreachable('connect'), { attempts: 4 });
     const failed = failure(getVersion(client));
     const times: number[] = [];
@@ -200,18 +200,18 @@ describe('repeats', () => {
     expect(await failed).toMatchObject({ code: 'UNREACHABLE' });
   });
 
-  test('of a write only when the request cannot have arrived', async () => {
+  test('retries a write only if it cannot have reached the server', async () => {
     const lost = withToken(async () => unreachable('exchange'), { attempts: 3 });
     expect(await failure(convertToTemplate(lost.client, guest))).toMatchObject({ code: 'OUTCOME_UNKNOWN' });
     expect(lost.requests).toHaveLength(1);
-    const away = withToken(async () => unreachable('connect'), { attempts: 3 });
-    const failed = failure(convertToTemplate(away.client, guest));
-    await letPass(away.clock, minute);
+    const offline = withToken(async () => unreachable('connect'), { attempts: 3 });
+    const failed = failure(convertToTemplate(offline.client, guest));
+    await advanceClock(offline.clock, minute);
     expect(await failed).toMatchObject({ code: 'UNREACHABLE', retryable: 'safe' });
-    expect(away.requests).toHaveLength(3);
+    expect(offline.requests).toHaveLength(3);
   });
 
-  test('are not for what a repeat at once would not mend', async () => {
+  test('does not immediately retry server errors or locked guests', async () => {
     for (const reason of ['something broke', 'VM 100 is locked (backup)']) {
       const { client, requests } = withToken(async () => errorResponse(500, reason), { attempts: 3 });
       expect(await failure(getVersion(client))).toMatchObject({ retryable: 'safe' });
@@ -219,18 +219,18 @@ describe('repeats', () => {
     }
   });
 
-  test('of a list that a vanishing guest has spoilt', async () => {
+  test('retries a guest listing that failed because a guest was deleted', async () => {
     const gone = errorResponse(500, "Configuration file 'nodes/pve1/qemu-server/100.conf' does not exist");
     let count = 0;
     const { client, clock } = withToken(async () => ((count += 1) === 1 ? gone : okResponse([])), {
       attempts: 2,
     });
     const rows = listGuests(client, { kind: 'qemu', node: 'pve1' });
-    await letPass(clock, minute);
+    await advanceClock(clock, minute);
     expect(await rows).toEqual([]);
   });
 
-  test('end when the caller gives up', async () => {
+  test('stops retrying on abort', async () => {
     const controller = new AbortController();
     const { client, clock } = withToken(async () => unreachable('connect'), { attempts: 9 });
     const call = getVersion(client, { signal: controller.signal });
@@ -244,29 +244,29 @@ test.each([
   [{ user: 'root@pam', password: 'x' }, true],
   [{ user: 'hub@pve', password: 'x' }, false],
   [{ user: 'root@pam', token: 'root@pam!hub=secret' }, false],
-])('%j is root itself: %s', (who, isRoot) => {
-  expect(connect(who, undefined).client.isRoot).toBe(isRoot);
+])('derives isRoot from the credentials %j: %s', (credentials, isRoot) => {
+  expect(connect(credentials, undefined).client.isRoot).toBe(isRoot);
 });
 
-test('each request is told of when it is over, one that was given up is not', async () => {
-  const told: ObservedCall[] = [];
-  const observe = (call: ObservedCall) => told.push(call);
-  const answers = [okResponse(version), errorResponse(403, 'no'), okResponse('odd')];
-  const { client } = withToken(async () => answers.shift() ?? new Promise(() => {}), { observe });
+test('reports finished requests to the observer, but not aborted requests', async () => {
+  const reported: ObservedCall[] = [];
+  const observe = (call: ObservedCall) => reported.push(call);
+  const responses = [okResponse(version), errorResponse(403, 'no'), okResponse('odd')];
+  const { client } = withToken(async () => responses.shift() ?? new Promise(() => {}), { observe });
   await getVersion(client);
   await failure(getVersion(client));
   await failure(getVersion(client));
   const signal = AbortSignal.timeout(1);
   await expect(getVersion(client, { signal })).rejects.toThrow(/aborted/);
-  expect(told.map(({ code }) => code)).toEqual(['OK', 'FORBIDDEN', 'MALFORMED_ANSWER']);
-  expect(told[0]).toEqual({ clusterId: 'lab', method: 'GET', path: '/version', code: 'OK', seconds: 0 });
+  expect(reported.map(({ code }) => code)).toEqual(['OK', 'FORBIDDEN', 'MALFORMED_RESPONSE']);
+  expect(reported[0]).toEqual({ clusterId: 'lab', method: 'GET', path: '/version', code: 'OK', seconds: 0 });
 });
 
-test('of a call that begins a task, and of no other, its UPID is told to who follows it', async () => {
-  const told: unknown[] = [];
+test('adds the UPID to the span of a request that starts a task', async () => {
+  const reported: unknown[] = [];
   const tracing: Tracing = {
     isEnabled: true,
-    withSpan: (_span, work) => work((more) => told.push(more)),
+    withSpan: (_span, work) => work((more) => reported.push(more)),
     close: () => Promise.resolve(),
   };
   const { client } = withToken(async ({ method }) => okResponse(method === 'GET' ? version : template), {
@@ -274,29 +274,29 @@ test('of a call that begins a task, and of no other, its UPID is told to who fol
   });
   await getVersion(client);
   await convertToTemplate(client, guest);
-  expect(told).toEqual([{ about: { upid: template } }]);
+  expect(reported).toEqual([{ about: { upid: template } }]);
 });
 
 test.each([
   [200, '{"data":{"version":"8.4.21","release":"8.4","repoid":"ab"}}', undefined],
-  [200, '<html></html>', 'MALFORMED_ANSWER'],
-  [302, '{"data":{"version":"8.4.21","release":"8.4","repoid":"ab"}}', 'MALFORMED_ANSWER'],
+  [200, '<html></html>', 'MALFORMED_RESPONSE'],
+  [302, '{"data":{"version":"8.4.21","release":"8.4","repoid":"ab"}}', 'MALFORMED_RESPONSE'],
   [400, '{"data":{"version":"8.4.21","release":"8.4","repoid":"ab"}}', 'PARAMETER'],
-])('an answer %i with %s: %s', async (status, body, code) => {
+])('maps HTTP %i with body %s to the error code %s', async (status, body, code) => {
   const { client } = withToken(async () => ({ status, reason: '', body }));
   if (code === undefined) expect(await getVersion(client)).toEqual(version);
   else expect(await failure(getVersion(client))).toMatchObject({ code });
 });
 
-test('a silent server is given up after the time limit of the driven clock', async () => {
+test('times out an unresponsive server using the injected clock', async () => {
   const { client, clock } = withToken(() => new Promise(() => {}), { timeouts: { responseMs: 30_000 } });
   const failed = failure(getVersion(client));
-  await letPass(clock, 30_000);
+  await advanceClock(clock, 30_000);
   expect(await failed).toMatchObject({ code: 'TIMEOUT', retryable: 'safe' });
   expect(clock.sleeping).toBe(0);
 });
 
-test('nothing sleeps on when the answer is there', async () => {
+test('cancels the timeout once the response arrives', async () => {
   const { client, clock } = withToken(async () => okResponse(version));
   await getVersion(client);
   expect(clock.sleeping).toBe(0);
@@ -305,27 +305,27 @@ test('nothing sleeps on when the answer is there', async () => {
 const unauthorized = errorResponse(401, 'authentication failure');
 
 interface PasswordOptions {
-  /** What the server says to a login with this word; undefined is a ticket. */
-  onLogin?: (word: string) => TransportResponse | undefined;
-  /** What it says to the n-th other request; undefined is a good answer. */
+  /** Overrides the response to a login. Return undefined to issue a ticket. */
+  onLogin?: (password: string) => TransportResponse | undefined;
+  /** Overrides the response to the nth non-login request. Return undefined for success. */
   onRequest?: (count: number) => TransportResponse | undefined;
   slowLogin?: boolean;
 }
 
 function withPassword({ onLogin, onRequest, slowLogin }: PasswordOptions = {}) {
-  const words: string[] = [];
+  const passwords: string[] = [];
   let count = 0;
   const transport = async ({ path, method, body }: TransportRequest) => {
     if (!path.endsWith('/access/ticket'))
       return onRequest?.((count += 1)) ?? okResponse(method === 'GET' ? version : template);
-    const word = new URLSearchParams(body).get('password') ?? '';
-    words.push(word);
+    const password = new URLSearchParams(body).get('password') ?? '';
+    passwords.push(password);
     if (slowLogin) await connected.clock.sleep(1_000);
-    const ticket = { ticket: `PVE:t${words.length}`, CSRFPreventionToken: `csrf${words.length}` };
-    return onLogin?.(word) ?? okResponse(ticket);
+    const ticket = { ticket: `PVE:t${passwords.length}`, CSRFPreventionToken: `csrf${passwords.length}` };
+    return onLogin?.(password) ?? okResponse(ticket);
   };
   const connected = connect({ user: 'root@pam', password: 'password' }, transport);
-  return { ...connected, logins: () => words };
+  return { ...connected, logins: () => passwords };
 }
 
 function withToken(
@@ -336,14 +336,14 @@ function withToken(
 }
 
 function connect(
-  who: { user?: string; password?: string; token?: string },
+  credentials: { user?: string; password?: string; token?: string },
   transport: ProxmoxClientOptions['transport'],
   options: Partial<ProxmoxClientOptions> = {},
 ): { client: ProxmoxClient; clock: ManualClock; requests: TransportRequest[] } {
   const clock = new ManualClock();
   const requests: TransportRequest[] = [];
   const client = createProxmoxClient({
-    connection: { clusterId: 'lab', host: 'pve', tls: { mode: 'system' }, ...who },
+    connection: { clusterId: 'lab', host: 'pve', tls: { mode: 'system' }, ...credentials },
     clock,
     random: () => 0.5,
     attempts: 1,
@@ -356,7 +356,7 @@ function connect(
   return { client, clock, requests };
 }
 
-/** Holds requests back until it is opened. */
+/** Blocks requests until `open` is called. */
 class Gate {
   #held: (() => void)[] = [];
 
@@ -370,12 +370,12 @@ class Gate {
   };
 
   open(): void {
-    for (const letGo of this.#held.splice(0)) letGo();
+    for (const release of this.#held.splice(0)) release();
   }
 }
 
-/** Lets what has begun go to sleep first, then moves the clock. */
-async function letPass(clock: ManualClock, ms: number): Promise<void> {
+/** Lets pending work register its timers, then advances the clock. */
+async function advanceClock(clock: ManualClock, ms: number): Promise<void> {
   await clock.advance(0);
   await clock.advance(ms);
 }
@@ -394,7 +394,7 @@ function unreachable(phase: 'connect' | 'exchange'): never {
 
 async function failure(promise: Promise<unknown>): Promise<ProxmoxError> {
   const error: unknown = await promise.then(
-    () => new Error('it succeeded'),
+    () => new Error('Expected the call to fail'),
     (thrown: unknown) => thrown,
   );
   if (error instanceof ProxmoxError) return error;

@@ -1,4 +1,4 @@
-/** Servers that are not quite Proxmox, and proxies before it: what they leave out or write otherwise is no fault. */
+/** Tolerance for Proxmox-compatible servers and proxies that omit or reformat fields. */
 import { describe, expect, test } from 'vitest';
 import { listClusterResources } from '../../src/proxmox/endpoints/cluster-resources.ts';
 import { getGuestConfig } from '../../src/proxmox/endpoints/guest-config.ts';
@@ -17,50 +17,50 @@ function ok(data: unknown): TransportResponse {
   return { status: 200, reason: 'OK', body: JSON.stringify({ data }) };
 }
 
-function answering(data: unknown) {
+function respondWith(data: unknown) {
   return createTestClient(async () => ok(data));
 }
 
-describe('an empty text is none', () => {
-  test('an empty lock is no lock, wherever a guest is told of', async () => {
+describe('empty strings', () => {
+  test('treats an empty lock as unlocked in every guest endpoint', async () => {
     const row = { vmid: 100, node: 'pve1', type: 'qemu', lock: '', name: '', pool: '', status: 'stopped' };
-    const { guests } = await listClusterResources(answering([row]).client);
+    const { guests } = await listClusterResources(respondWith([row]).client);
     expect(guests[0]).toMatchObject({ lock: undefined, name: undefined, pool: undefined });
-    expect((await listGuests(answering([row]).client, guest))[0]?.lock).toBeUndefined();
-    expect((await getGuestStatus(answering(row).client, guest)).lock).toBeUndefined();
-    const config = await getGuestConfig(answering({ digest: 'd', lock: '', parent: '' }).client, guest);
+    expect((await listGuests(respondWith([row]).client, guest))[0]?.lock).toBeUndefined();
+    expect((await getGuestStatus(respondWith(row).client, guest)).lock).toBeUndefined();
+    const config = await getGuestConfig(respondWith({ digest: 'd', lock: '', parent: '' }).client, guest);
     expect(config).toMatchObject({ lock: undefined, parent: undefined });
   });
 
-  test('a lock that is named is one', async () => {
-    expect((await getGuestConfig(answering({ digest: 'd', lock: 'backup' }).client, guest)).lock).toBe(
+  test('preserves a non-empty lock', async () => {
+    expect((await getGuestConfig(respondWith({ digest: 'd', lock: 'backup' }).client, guest)).lock).toBe(
       'backup',
     );
   });
 });
 
-describe('a task', () => {
-  test('whose status leaves out node, type, user and start has them in its UPID', async () => {
-    const status = await getTaskStatus(answering({ status: 'running' }).client, upid);
+describe('task responses', () => {
+  test('fills in missing status fields from the UPID', async () => {
+    const status = await getTaskStatus(respondWith({ status: 'running' }).client, upid);
     expect(status).toEqual({ ...origin, user: 'hub@pve!t', running: true, exitStatus: undefined });
   });
 
-  test('in a list that tells the UPID only, too', async () => {
-    const [row] = await listNodeTasks(answering([{ upid, endtime: 5, status: 'OK' }]).client, 'pve1');
+  test('fills in missing list fields from the UPID', async () => {
+    const [row] = await listNodeTasks(respondWith([{ upid, endtime: 5, status: 'OK' }]).client, 'pve1');
     expect(row).toMatchObject({ ...origin, user: 'hub@pve!t', running: false, exitStatus: 'OK' });
   });
 
-  test('that says more is believed', async () => {
-    const said = { node: 'pve2', type: 'qmmove', id: '7', user: 'a@pve', starttime: '5', status: 'stopped' };
-    const status = await getTaskStatus(answering(said).client, upid);
+  test('prefers response fields to the UPID', async () => {
+    const fields = { node: 'pve2', type: 'qmmove', id: '7', user: 'a@pve', starttime: '5', status: 'stopped' };
+    const status = await getTaskStatus(respondWith(fields).client, upid);
     expect(status).toMatchObject({ node: 'pve2', type: 'qmmove', id: '7', user: 'a@pve', startTime: 5 });
   });
 
-  test('with a malformed status is no silent one: waiting for it ends at once', async () => {
-    const { client, clock } = answering({ state: 'busy' });
+  test('stops polling immediately on a malformed status', async () => {
+    const { client, clock } = respondWith({ state: 'busy' });
     const before = clock.now();
     await expect(waitForTask(client, { upid })).rejects.toMatchObject({
-      code: 'MALFORMED_ANSWER',
+      code: 'MALFORMED_RESPONSE',
       message: expect.stringContaining('status'),
     });
     expect(clock.now()).toBe(before);
@@ -79,24 +79,24 @@ describe('a ticket', () => {
     },
   };
 
-  function serve(given: string) {
+  function serve(issued: string) {
     return createTestClient(
       async ({ path }) =>
-        ok(path.endsWith('/ticket') ? { ticket: given } : { version: '8', release: '8', repoid: 'x' }),
+        ok(path.endsWith('/ticket') ? { ticket: issued } : { version: '8', release: '8', repoid: 'x' }),
       credentials,
     );
   }
 
-  test('is sent as it came', async () => {
+  test('is sent without additional encoding', async () => {
     const { client, requests } = serve(ticket);
     await getVersion(client);
     expect(requests[1]?.headers['cookie']).toBe(`PVEAuthCookie=${ticket}`);
   });
 
   test.each(['a;b', 'a b', 'a\r\nb', ''])(
-    'that no cookie can hold (%j) is a malformed answer',
-    async (odd) => {
-      await expect(getVersion(serve(odd).client)).rejects.toMatchObject({ code: 'MALFORMED_ANSWER' });
+    'is rejected if it is not a valid cookie value (%j)',
+    async (invalid) => {
+      await expect(getVersion(serve(invalid).client)).rejects.toMatchObject({ code: 'MALFORMED_RESPONSE' });
     },
   );
 });

@@ -32,10 +32,10 @@ const calls: Readonly<Record<string, (client: ProxmoxClient) => Promise<unknown>
   getVersion: (client) => getVersion(client),
   getNodeVersion: (client) => getNodeVersion(client, 'pve1'),
   getClusterStatus: (client) => getClusterStatus(client),
-  'listClusterResources of all': (client) => listClusterResources(client),
-  'listClusterResources of guests': (client) => listClusterResources(client, { type: 'vm' }),
+  'listClusterResources without a filter': (client) => listClusterResources(client),
+  'listClusterResources with a type filter': (client) => listClusterResources(client, { type: 'vm' }),
   getNextId: (client) => getNextId(client),
-  'getNextId of one': (client) => getNextId(client, { vmid: 300 }),
+  'getNextId with a VMID': (client) => getNextId(client, { vmid: 300 }),
   'listGuests of VMs': (client) => listGuests(client, vm),
   'listGuests of containers': (client) => listGuests(client, ct),
   'getGuestStatus of a VM': (client) => getGuestStatus(client, vm),
@@ -89,15 +89,15 @@ const calls: Readonly<Record<string, (client: ProxmoxClient) => Promise<unknown>
   listPools: (client) => listPools(client),
 };
 
-test.each(Object.entries(calls))('%s asks for nothing that Proxmox does not know', async (_name, call) => {
-  const { client, requests } = createTestClient(async () => answer(null));
-  // Whether an answer of null suits is another matter; here the request counts.
+test.each(Object.entries(calls))('%s sends a request that conforms to the Proxmox API schema', async (_name, call) => {
+  const { client, requests } = createTestClient(async () => okResponse(null));
+  // Only the request matters here, so response validation errors are ignored.
   await Promise.allSettled([call(client)]);
   expect(requests.flatMap(findSchemaViolations)).toEqual([]);
   expect(requests).toHaveLength(1);
 });
 
-test('the schema does find what is wrong', () => {
+test('the schema check detects invalid requests', () => {
   const request = {
     method: 'POST',
     path: '/api2/json/nodes/a/lxc/200/clone',
@@ -109,19 +109,19 @@ test('the schema does find what is wrong', () => {
 });
 
 describe('containers', () => {
-  test('are called by their host name and migrate with a hyphen', async () => {
-    const { client, requests } = createTestClient(async () => answer(upid));
+  test('use the hostname and target-storage parameters', async () => {
+    const { client, requests } = createTestClient(async () => okResponse(upid));
     await guestTasks.cloneGuest(client, ct, { newid: 300, name: 'web' });
     await guestTasks.migrateGuest(client, ct, { target: 'b', targetStorage: 's' });
     expect(requests.map(({ body }) => body)).toEqual(['newid=300&hostname=web', 'target=b&target-storage=s']);
   });
 
-  test('become templates without a word about the task', async () => {
-    const { client } = createTestClient(async () => answer(null));
+  test('return no UPID when converted to a template', async () => {
+    const { client } = createTestClient(async () => okResponse(null));
     expect(await guestTasks.convertToTemplate(client, ct)).toBeNull();
   });
 
-  test('have mount points in place of drives', async () => {
+  test('have their mount points parsed as disks', async () => {
     const config = {
       hostname: 'web',
       template: '1',
@@ -131,7 +131,7 @@ describe('containers', () => {
       mp0: 'zfs:subvol-200-disk-1,mp=/srv,size=1G',
       lxc: [['lxc.apparmor.profile', 'unconfined']],
     };
-    const { client } = createTestClient(async () => answer(config));
+    const { client } = createTestClient(async () => okResponse(config));
     const found = await getGuestConfig(client, ct);
     expect(found).toMatchObject({ name: 'web', template: true, memory: 512, tags: [], protection: false });
     expect(found.disks.map(({ drive, base }) => [drive, base])).toEqual([
@@ -140,18 +140,18 @@ describe('containers', () => {
     ]);
   });
 
-  test('have string ids in old versions', async () => {
+  test('may have string VMIDs in older Proxmox versions', async () => {
     const { client } = createTestClient(async () =>
-      answer([{ vmid: '200', name: 'web', status: 'stopped', template: '' }]),
+      okResponse([{ vmid: '200', name: 'web', status: 'stopped', template: '' }]),
     );
     expect(await listGuests(client, ct)).toMatchObject([{ vmid: 200, template: false, tags: [] }]);
   });
 });
 
-describe('answers', () => {
-  test('of a stand-alone node: it may always write', async () => {
+describe('response parsing', () => {
+  test('treats a standalone node as quorate', async () => {
     const row = { type: 'node', id: 'node/pve3', name: 'pve3', nodeid: 0, local: 1, online: '1', level: '' };
-    const { client } = createTestClient(async () => answer([row]));
+    const { client } = createTestClient(async () => okResponse([row]));
     expect(await getClusterStatus(client)).toEqual({
       name: undefined,
       quorate: true,
@@ -159,7 +159,7 @@ describe('answers', () => {
     });
   });
 
-  test('about guests, nodes, storages and what is none of them', async () => {
+  test('parses guests, nodes and storages and ignores other resource types', async () => {
     const rows = [
       {
         id: 'qemu/9000',
@@ -186,7 +186,7 @@ describe('answers', () => {
       { id: 'sdn/pve1/localnetwork', type: 'sdn', node: 'pve1', sdn: 'localnetwork', status: 'ok' },
       { id: 'network/pve1/zone/x', type: 'network', network: 'x', node: 'pve1', status: 'ok' },
     ];
-    const { client } = createTestClient(async () => answer(rows));
+    const { client } = createTestClient(async () => okResponse(rows));
     const { guests, nodes, storages } = await listClusterResources(client);
     expect(guests).toMatchObject([
       { kind: 'qemu', vmid: 9000, node: 'pve1', template: true, tags: ['gold', 'linux'] },
@@ -198,14 +198,14 @@ describe('answers', () => {
     ]);
   });
 
-  test('about features, volumes and a node', async () => {
-    const feature = createTestClient(async () => answer({ hasFeature: '1', nodes: ['a', 'b'] }));
+  test('parses feature support and storage volumes', async () => {
+    const feature = createTestClient(async () => okResponse({ hasFeature: '1', nodes: ['a', 'b'] }));
     expect(await getFeature(feature.client, vm, { feature: 'clone' })).toEqual({
       has: true,
       nodes: ['a', 'b'],
     });
     const content = createTestClient(async () =>
-      answer([{ volid: 'l:base-1-disk-0', vmid: '100', size: '1024', format: 'raw', parent: null }]),
+      okResponse([{ volid: 'l:base-1-disk-0', vmid: '100', size: '1024', format: 'raw', parent: null }]),
     );
     expect(await listStorageContent(content.client, { node: 'a', storage: 'l' })).toEqual([
       {
@@ -219,9 +219,9 @@ describe('answers', () => {
     ]);
   });
 
-  test('about storages that only some nodes may use', async () => {
+  test('parses storage node restrictions', async () => {
     const { client } = createTestClient(async () =>
-      answer([
+      okResponse([
         { storage: 'l', type: 'lvmthin', content: 'images', nodes: 'a,b', disable: 1 },
         { storage: 'n', type: 'nfs', content: 'images', shared: 1 },
       ]),
@@ -232,10 +232,10 @@ describe('answers', () => {
     ]);
   });
 
-  test('about tasks: running ones have no end, whatever list they are in', async () => {
+  test('recognizes running tasks in both list formats', async () => {
     const row = { upid, node: 'pve1', type: 'vzclone', id: '200', user: 'hub@pve', starttime: 1 };
     const { client } = createTestClient(async () =>
-      answer([{ ...row, status: 'RUNNING' }, row, { ...row, id: '', endtime: 2, status: 'OK' }]),
+      okResponse([{ ...row, status: 'RUNNING' }, row, { ...row, id: '', endtime: 2, status: 'OK' }]),
     );
     const rows = await tasks.listNodeTasks(client, 'pve1');
     expect(rows.map(({ running, exitStatus, id }) => [running, exitStatus, id])).toEqual([
@@ -245,14 +245,14 @@ describe('answers', () => {
     ]);
   });
 
-  test('about a log that is empty or cannot be opened', async () => {
-    const empty = createTestClient(async () => answer([{ n: 1, t: 'no content' }]));
+  test('handles empty and unreadable task logs', async () => {
+    const empty = createTestClient(async () => okResponse([{ n: 1, t: 'no content' }]));
     expect(await tasks.getTaskLog(empty.client, upid)).toEqual({ lines: [] });
-    const gone = createTestClient(async () => answer({ n: 1, t: 'unable to open file' }));
+    const gone = createTestClient(async () => okResponse({ n: 1, t: 'unable to open file' }));
     expect(await tasks.getTaskLog(gone.client, upid)).toEqual({ lines: ['unable to open file'] });
   });
 });
 
-function answer(data: unknown) {
+function okResponse(data: unknown) {
   return { status: 200, reason: 'OK', body: JSON.stringify({ data }) };
 }

@@ -9,8 +9,8 @@ import {
 } from '../../src/proxmox/error-classification.ts';
 import { proxmoxErrorCodes, type ProxmoxErrorCode, type Retryable } from '../../src/proxmox/errors.ts';
 
-/** Refusals of a write that are not among the recordings: status, words, class. */
-const refusals: readonly (readonly [number, string, ProxmoxErrorCode, Retryable])[] = [
+/** Write errors that the recordings do not cover: status, message, code and retry policy. */
+const errorCases: readonly (readonly [number, string, ProxmoxErrorCode, Retryable])[] = [
   [400, 'Parameter verification failed. vmid: VM 218 already exists', 'VMID_TAKEN', 'never'],
   [
     400,
@@ -68,13 +68,13 @@ const refusals: readonly (readonly [number, string, ProxmoxErrorCode, Retryable]
   [503, 'Service Unavailable', 'OUTCOME_UNKNOWN', 'unknown-outcome'],
 ];
 
-test.each(refusals)('%i %s', (status, message, code, retryable) => {
+test.each(errorCases)('classifies HTTP %i "%s"', (status, message, code, retryable) => {
   expect(classifyFailure({ method: 'POST', status, message })).toEqual({ code, retryable });
-  const withPlace = `${message} at /usr/share/perl5/PVE/Any.pm line 12.`;
-  expect(classifyFailure({ method: 'POST', status, message: withPlace })).toEqual({ code, retryable });
+  const withLocation = `${message} at /usr/share/perl5/PVE/Any.pm line 12.`;
+  expect(classifyFailure({ method: 'POST', status, message: withLocation })).toEqual({ code, retryable });
 });
 
-/** Ends of tasks that are not among the recordings: exit status, last lines of the log, class. */
+/** Task failures that the recordings do not cover: exit status, log tail and code. */
 const exits: readonly (readonly [string, readonly string[], ProxmoxErrorCode])[] = [
   [
     "close (rename) atomic file '/etc/pve/nodes/a/qemu-server/101.conf' failed: File exists",
@@ -110,12 +110,12 @@ const exits: readonly (readonly [string, readonly string[], ProxmoxErrorCode])[]
   ['something new', [], 'TASK_FAILED'],
 ];
 
-test.each(exits)('a task that ends with %s, its log with %j', (exitStatus, log, code) => {
+test.each(exits)('classifies the exit status "%s" with the log %j', (exitStatus, log, code) => {
   expect(classifyExitStatus(exitStatus, log).code).toBe(code);
   expect(getTaskOutcome(exitStatus)).toBe(code === 'TASK_UNEXPECTED' ? 'unknown' : 'failed');
 });
 
-test('warnings are a success, but only when they are counted', () => {
+test('accepts a WARNINGS exit status only if it includes a count', () => {
   expect(['OK', 'WARNINGS: 1', 'WARNINGS: 12', 'WARNINGS: ', 'OK?'].map(getTaskOutcome)).toEqual([
     'ok',
     'warnings',
@@ -125,7 +125,7 @@ test('warnings are a success, but only when they are counted', () => {
   ]);
 });
 
-describe('no answer', () => {
+describe('classifyTransportError', () => {
   test.each([
     'DEPTH_ZERO_SELF_SIGNED_CERT',
     'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
@@ -133,14 +133,14 @@ describe('no answer', () => {
     'UNABLE_TO_GET_ISSUER_CERT_LOCALLY',
     'ERR_TLS_CERT_ALTNAME_INVALID',
     'FINGERPRINT_MISMATCH',
-  ])('%s is a matter of trust', (code) => {
+  ])('classifies %s as TLS_UNTRUSTED', (code) => {
     expect(classifyTransportError('GET', { phase: 'connect', code })).toEqual({
       code: 'TLS_UNTRUSTED',
       retryable: 'never',
     });
   });
 
-  test('a write is repeated only where it cannot have arrived', () => {
+  test('allows retrying a write only if it cannot have reached the server', () => {
     const codes = fc.constantFrom(
       'ECONNREFUSED',
       'ECONNRESET',
@@ -160,7 +160,7 @@ describe('no answer', () => {
   });
 });
 
-test('whatever the server says, there is a class for it, and reading never has an unknown outcome on the way', () => {
+test('classifies any failed read, and never as OUTCOME_UNKNOWN', () => {
   const status = fc.integer({ min: 400, max: 620 });
   fc.assert(
     fc.property(

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { ProxmoxError } from '../../src/proxmox/errors.ts';
 
-it('names the node of a path, and no parameters where Proxmox blames none', () => {
+it('extracts the node from the path and defaults to no parameter errors', () => {
   const failure = { code: 'UNREACHABLE', retryable: 'never' } as const;
   const path = '/nodes/pve1/qemu';
   const error = new ProxmoxError({
@@ -9,7 +9,7 @@ it('names the node of a path, and no parameters where Proxmox blames none', () =
     clusterId: 'lab',
     method: 'GET',
     path,
-    serverMessage: 'no answer',
+    serverMessage: 'no response',
   });
   expect([error.node, error.parameterErrors]).toEqual(['pve1', {}]);
 });

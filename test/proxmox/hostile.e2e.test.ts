@@ -17,8 +17,8 @@ afterEach(async () => {
 
 const bomb = gzipSync(Buffer.alloc(500 * mebibyte, 32), { level: 9 });
 
-/** Sends for as long as somebody reads. */
-function sendForEver(response: ServerResponse): void {
+/** Streams data until the client disconnects. */
+function sendForever(response: ServerResponse): void {
   const piece = Buffer.alloc(mebibyte, 32);
   const more = () => {
     while (!response.destroyed && response.write(piece));
@@ -32,29 +32,29 @@ const floods: readonly (readonly [string, Responder])[] = [
     'a gzip bomb of 0.5 MB',
     (_request, response) => response.writeHead(200, { 'content-encoding': 'gzip' }).end(bomb),
   ],
-  ['an endless body', (_request, response) => sendForEver(response)],
+  ['an endless body', (_request, response) => sendForever(response)],
   [
-    'an endless body of a failure',
+    'an endless error body',
     (_request, response) => {
       response.writeHead(500, 'nonsense');
-      sendForEver(response);
+      sendForever(response);
     },
   ],
 ];
 
-describe('a hostile Proxmox', () => {
-  test.each(floods)('%s ends with a clear error and little memory', async (_name, answer) => {
-    const { server, client } = await open(answer);
+describe('requests to a malicious server', () => {
+  test.each(floods)('rejects %s with bounded memory use', async (_name, responder) => {
+    const { server, client } = await open(responder);
     const memory = watchMemory();
     const error = await failure(getVersion(client));
-    expect(error).toMatchObject({ code: 'ANSWER_TOO_LARGE', retryable: 'never' });
-    expect(error.message).toMatch(/^Cluster lab, GET \/version: .*the answer is larger than 48 MiB/);
+    expect(error).toMatchObject({ code: 'RESPONSE_TOO_LARGE', retryable: 'never' });
+    expect(error.message).toMatch(/^Cluster lab, GET \/version: .*limit of 48 MiB/);
     expect(memory.stop()).toBeLessThan(400 * mebibyte);
     expect(server.seen).toHaveLength(1);
   });
 
-  test('of a flood after a write nobody knows whether it was done', async () => {
-    const { client } = await open((_request, response) => sendForEver(response));
+  test('reports an unknown outcome if the response to a write is oversized', async () => {
+    const { client } = await open((_request, response) => sendForever(response));
     const guest = { kind: 'qemu', node: 'pve1', vmid: 9000 } as const;
     expect(await failure(cloneGuest(client, guest, { newid: 101, name: 'copy', full: true }))).toMatchObject({
       code: 'OUTCOME_UNKNOWN',
@@ -62,7 +62,7 @@ describe('a hostile Proxmox', () => {
     });
   });
 
-  test('a list of 100,001 rows is refused with words, one of 100,000 is read', async () => {
+  test('accepts 100,000 rows and rejects 100,001', async () => {
     let rows = 100_001;
     const { client } = await open((_request, response) =>
       sendData(
@@ -75,26 +75,26 @@ describe('a hostile Proxmox', () => {
       ),
     );
     const error = await failure(listClusterResources(client));
-    expect(error).toMatchObject({ code: 'ANSWER_TOO_LARGE', retryable: 'never' });
-    expect(error.message).toContain('100,001 rows; Template Hub reads at most 100,000');
+    expect(error).toMatchObject({ code: 'RESPONSE_TOO_LARGE', retryable: 'never' });
+    expect(error.message).toContain('100,001 rows');
     rows = 100_000;
     await expect(listClusterResources(client)).resolves.toBeDefined();
   });
 
-  test('JSON of few bytes and very many values is not read', async () => {
+  test('rejects compact JSON with too many values', async () => {
     const { client } = await open((_request, response) =>
       response.end(`{"data":[${'{},'.repeat(5_000_000)}{}]}`),
     );
     const memory = watchMemory();
-    expect((await failure(getVersion(client))).message).toContain('more than 4,000,000 values');
+    expect((await failure(getVersion(client))).message).toContain('4,000,000 values');
     expect(memory.stop()).toBeLessThan(400 * mebibyte);
   });
 
-  test('JSON that is nested a million times is one odd answer', async () => {
+  test('rejects deeply nested JSON as malformed', async () => {
     const { client } = await open((_request, response) =>
       response.end(`{"data":${'['.repeat(1_000_000)}${']'.repeat(1_000_000)}}`),
     );
-    expect(await failure(getVersion(client))).toMatchObject({ code: 'MALFORMED_ANSWER' });
+    expect(await failure(getVersion(client))).toMatchObject({ code: 'MALFORMED_RESPONSE' });
   });
 
   test.each<[string, (text: string) => Responder]>([
@@ -109,25 +109,25 @@ describe('a hostile Proxmox', () => {
     ],
     ['plain text', (text) => (_request, response) => void response.writeHead(500).end(text)],
     ['reason phrase', (text) => (_request, response) => sendError(response, 500, text.slice(0, 12_000))],
-  ])('the text of an error is cut: %s', async (_where, answer) => {
-    const { client } = await open(answer('word '.repeat(10_000)));
+  ])('truncates an overlong error (%s)', async (_where, responder) => {
+    const { client } = await open(responder('word '.repeat(10_000)));
     const error = await failure(getVersion(client));
     expect(error.message).toContain('word word');
     expect(error.message.length).toBeLessThan(2200);
-    for (const why of Object.values(error.parameterErrors)) expect(why.length).toBeLessThan(2100);
+    for (const detail of Object.values(error.parameterErrors)) expect(detail.length).toBeLessThan(2100);
   });
 
   test.each([
-    ['br', 'the answer is compressed by "br"'],
-    ['gzip', 'the answer cannot be decompressed'],
-  ])('what is not compressed as it says is no answer (%s)', async (encoding, words) => {
+    ['br', 'unsupported encoding "br"'],
+    ['gzip', 'cannot be decompressed'],
+  ])('rejects a body that does not match its content encoding (%s)', async (encoding, expected) => {
     const { client } = await open((_request, response) =>
       response.writeHead(200, { 'content-encoding': encoding }).end('{"data":{}}'),
     );
-    expect((await failure(getVersion(client))).message).toContain(words);
+    expect((await failure(getVersion(client))).message).toContain(expected);
   });
 
-  test('a compressed answer is read', async () => {
+  test('decompresses a gzip response', async () => {
     const version = { version: '9.2.11', release: '9.2', repoid: 'ab12' };
     const { client } = await open((request, response) => {
       expect(request.headers['accept-encoding']).toBe('gzip');
@@ -138,7 +138,7 @@ describe('a hostile Proxmox', () => {
     expect(await getVersion(client)).toEqual(version);
   });
 
-  test('headers without end are no answer', async () => {
+  test('rejects oversized headers', async () => {
     const { client } = await open((_request, response) => {
       response.socket?.write(`HTTP/1.1 200 OK\r\n${`x-more: ${'y'.repeat(1000)}\r\n`.repeat(100)}`);
     });
@@ -146,8 +146,8 @@ describe('a hostile Proxmox', () => {
   });
 });
 
-async function open(answer: Responder) {
-  const server = await startRawServer(answer);
+async function open(responder: Responder) {
+  const server = await startRawServer(responder);
   const client = connectTo(server);
   closers.push(server.close, () => client.close());
   return { server, client };
@@ -155,6 +155,6 @@ async function open(answer: Responder) {
 
 async function failure(task: Promise<unknown>): Promise<ProxmoxError> {
   const error = await task.catch((thrown: unknown) => thrown);
-  if (!(error instanceof ProxmoxError)) throw new TypeError(`no ProxmoxError: ${String(error)}`);
+  if (!(error instanceof ProxmoxError)) throw new TypeError(`Expected a ProxmoxError, got ${String(error)}`);
   return error;
 }

@@ -12,7 +12,7 @@ import {
   text,
 } from '../../src/proxmox/lenient-schemas.ts';
 
-test('a number is the same as digits in a string', () => {
+test('accepts numbers and numeric strings', () => {
   fc.assert(
     fc.property(fc.maxSafeInteger(), (value) => {
       expect(integer.parse(value)).toBe(value);
@@ -26,15 +26,15 @@ test('a number is the same as digits in a string', () => {
   );
 });
 
-test.each(['', 'x', '1x', '0x1F', 'NaN', true, null, {}, []])('%j is no number', (value) => {
+test.each(['', 'x', '1x', '0x1F', 'NaN', true, null, {}, []])('rejects %j as a number', (value) => {
   expect(number.safeParse(value).success).toBe(false);
 });
 
-test('half a vmid is none', () => {
+test('rejects a fraction as an integer', () => {
   expect(integer.safeParse('100.5').success).toBe(false);
 });
 
-test('booleans come in many forms', () => {
+test('parses every Proxmox boolean notation', () => {
   expect([1, '1', true, 'on', 'yes', 'TRUE', 2].map((value) => flag.parse(value))).toEqual(
     Array(7).fill(true),
   );
@@ -42,17 +42,17 @@ test('booleans come in many forms', () => {
   expect([undefined, null].map((value) => maybeFlag.parse(value))).toEqual([false, false]);
 });
 
-test('absent and null are undefined, unknown keys are ignored', () => {
+test('converts null to undefined and ignores unknown keys', () => {
   const row = z.object({ pool: maybe(text), count: maybe(integer) });
   expect(row.parse({ pool: null, other: 1 })).toEqual({ pool: undefined, count: undefined });
   expect(row.parse({ pool: 5, count: '7' })).toEqual({ pool: '5', count: 7 });
 });
 
-test('names are separated by what Proxmox allows', () => {
+test('splits names at semicolons, commas and whitespace', () => {
   expect(names.parse('gold;linux, x  y')).toEqual(['gold', 'linux', 'x', 'y']);
   expect(names.parse(undefined)).toEqual([]);
 });
 
-test('no list is an empty list', () => {
+test('treats a null list as empty', () => {
   expect(listOf(integer).parse(null)).toEqual([]);
 });

@@ -27,7 +27,7 @@ afterEach(async () => {
   for (const close of closers.splice(0).reverse()) await close();
 });
 
-describe('a connection that breaks', () => {
+describe('connection failures', () => {
   const cut: Responder = (_request, response) => response.socket?.destroy();
   const cutInside: Responder = (_request, response) => {
     response.setHeader('content-length', '1000');
@@ -35,7 +35,7 @@ describe('a connection that breaks', () => {
     setTimeout(() => response.socket?.destroy(), 20);
   };
 
-  test('refuses: nothing was done, so even a write may be repeated', async () => {
+  test('marks a write as retryable if the connection is refused', async () => {
     const { server, client } = await open((_request, response) => sendData(response, version));
     await server.close();
     expect(await failure(clone(client))).toMatchObject({
@@ -46,18 +46,18 @@ describe('a connection that breaks', () => {
   });
 
   test.each([
-    ['before the answer', cut],
-    ['within the answer', cutInside],
-  ])('%s: a read is repeated', async (_when, fault) => {
+    ['before the response', cut],
+    ['during the response', cutInside],
+  ])('retries a read if the connection drops %s', async (_when, fault) => {
     const { server, client } = await open(first(fault, (_request, response) => sendData(response, version)));
     expect(await getVersion(client)).toEqual(version);
     expect(server.seen).toHaveLength(2);
   });
 
   test.each([
-    ['before the answer', cut],
-    ['within the answer', cutInside],
-  ])('%s: a write is sent once and its outcome is unknown', async (_when, fault) => {
+    ['before the response', cut],
+    ['during the response', cutInside],
+  ])('reports an unknown outcome without resending a write if the connection drops %s', async (_when, fault) => {
     const { server, client } = await open(fault);
     expect(await failure(clone(client))).toMatchObject({
       code: 'OUTCOME_UNKNOWN',
@@ -66,15 +66,15 @@ describe('a connection that breaks', () => {
     expect(server.seen).toHaveLength(1);
   });
 
-  test('for good: a read gives up after its attempts', async () => {
+  test('fails a read after its last attempt', async () => {
     const { server, client } = await open(cut);
     expect(await failure(getVersion(client))).toMatchObject({ code: 'UNREACHABLE', retryable: 'safe' });
     expect(server.seen).toHaveLength(3);
   });
 
-  test('never answers: the time limit ends it', async () => {
+  test('times out if the server never responds', async () => {
     const { server } = await open(() => {});
-    // Long enough for a busy machine to connect in.
+    // Long enough to connect on a busy host.
     const timeouts = { responseMs: 1_000 };
     const client = keep(connectTo(server, undefined, { clock: systemClock, timeouts }));
     expect(await failure(getVersion(client))).toMatchObject({ code: 'TIMEOUT', retryable: 'safe' });
@@ -85,7 +85,7 @@ describe('a connection that breaks', () => {
     expect(server.seen).toHaveLength(2);
   });
 
-  test('is accepted and then silent: the connect limit ends it, and nothing was done', async () => {
+  test('marks a write as retryable if the TLS handshake times out', async () => {
     const silent = createServer().listen(0, '127.0.0.1');
     await new Promise((resolve) => silent.once('listening', resolve));
     closers.push(() => silent.close());
@@ -97,34 +97,34 @@ describe('a connection that breaks', () => {
     expect(await failure(clone(client))).toMatchObject({ code: 'UNREACHABLE', retryable: 'safe' });
   });
 
-  test('is given up by its caller', async () => {
+  test('rejects with the abort reason', async () => {
     const controller = new AbortController();
     const { client } = await open(() => controller.abort(new Error('enough')));
     await expect(getVersion(client, { signal: controller.signal })).rejects.toThrow('enough');
   });
 });
 
-describe('an answer that is none', () => {
+describe('invalid responses', () => {
   const nonsense: readonly (readonly [string, Responder])[] = [
-    ['broken JSON', (_request, response) => response.end('{"data":')],
-    ['a page', (_request, response) => response.end('<html>Welcome</html>')],
-    ['another shape', (_request, response) => sendData(response, { release: 9 })],
+    ['invalid JSON', (_request, response) => response.end('{"data":')],
+    ['an HTML page', (_request, response) => response.end('<html>Welcome</html>')],
+    ['a schema mismatch', (_request, response) => sendData(response, { release: 9 })],
     [
       'a redirect',
       (_request, response) => response.writeHead(301, { location: 'https://127.0.0.1:1/' }).end(),
     ],
   ];
 
-  test.each(nonsense)('%s', async (_name, answer) => {
-    const { client } = await open(answer);
-    expect(await failure(getVersion(client))).toMatchObject({ code: 'MALFORMED_ANSWER', retryable: 'safe' });
+  test.each(nonsense)('reports %s as a malformed response', async (_name, responder) => {
+    const { client } = await open(responder);
+    expect(await failure(getVersion(client))).toMatchObject({ code: 'MALFORMED_RESPONSE', retryable: 'safe' });
     expect(await failure(clone(client))).toMatchObject({
-      code: 'MALFORMED_ANSWER',
+      code: 'MALFORMED_RESPONSE',
       retryable: 'unknown-outcome',
     });
   });
 
-  test.each([595, 596, 597, 599, 502, 504])('status %i is repeated for a read', async (status) => {
+  test.each([595, 596, 597, 599, 502, 504])('retries a read after HTTP %i', async (status) => {
     const fault: Responder = (_request, response) => sendError(response, status, 'Connection timed out');
     const { server, client } = await open(first(fault, (_request, response) => sendData(response, version)));
     expect(await getVersion(client)).toEqual(version);
@@ -144,7 +144,7 @@ describe('an answer that is none', () => {
     expect(server.seen).toHaveLength(1);
   });
 
-  test('status 595: the node was not reached, so the write is repeated', async () => {
+  test('retries a write after HTTP 595, because it did not reach the node', async () => {
     const fault: Responder = (_request, response) => sendError(response, 595, 'No route to host');
     const { server, client } = await open(first(fault, (_request, response) => sendData(response, upid)));
     expect(await clone(client)).toBe(upid);
@@ -152,8 +152,8 @@ describe('an answer that is none', () => {
   });
 });
 
-describe('what is sent', () => {
-  test('a form with its length, never in pieces; parameters of DELETE in the query', async () => {
+describe('request encoding', () => {
+  test('sends forms with a content length and DELETE parameters in the query string', async () => {
     const { server, client } = await open((_request, response) => sendData(response, upid));
     await cloneGuest(client, guest, {
       newid: 101,
@@ -183,36 +183,36 @@ describe('what is sent', () => {
     expect(deleted?.headers).not.toHaveProperty('content-length');
   });
 
-  test('a change without a value to delete names none', async () => {
+  test('omits the delete parameter if no options are removed', async () => {
     const { server, client } = await open((_request, response) => sendData(response, null));
     await updateGuestConfig(client, guest, { set: { tags: 'a;b' }, remove: [], digest: 'ab' });
     await updateGuestConfig(client, guest, { remove: ['ide2', 'tags'] });
     expect(server.seen.map(({ body }) => body)).toEqual(['tags=a%3Bb&digest=ab', 'delete=ide2%2Ctags']);
   });
 
-  test('one connection serves many requests', async () => {
+  test('reuses one connection for sequential requests', async () => {
     const { server, client } = await open((_request, response) => sendData(response, version));
     for (let count = 0; count < 5; count += 1) await getVersion(client);
     expect(server.connections()).toBe(1);
   });
 });
 
-describe('a server we do not trust', () => {
+describe('TLS verification', () => {
   test.each([
-    ['another fingerprint', { mode: 'fingerprint', sha256: 'AB'.repeat(32) }],
-    ['no fingerprint at all', { mode: 'fingerprint', sha256: '' }],
-    ['an authority of nobody we know', { mode: 'system' }],
-    ['a CA file that is not there', { mode: 'ca', caFile: '/nowhere/ca.pem' }],
-  ] as const)('%s: it sees not one request', async (_name, tls) => {
+    ['a mismatched fingerprint', { mode: 'fingerprint', sha256: 'AB'.repeat(32) }],
+    ['an empty fingerprint', { mode: 'fingerprint', sha256: '' }],
+    ['an unknown CA', { mode: 'system' }],
+    ['a missing CA file', { mode: 'ca', caFile: '/nowhere/ca.pem' }],
+  ] as const)('sends no request given %s', async (_name, tls) => {
     const { server } = await open((_request, response) => sendData(response, version));
-    for (const who of [{ token: secrets.token }, { user: 'root@pam', password: secrets.password }]) {
-      const client = keep(connectTo(server, { ...who, tls }));
+    for (const credentials of [{ token: secrets.token }, { user: 'root@pam', password: secrets.password }]) {
+      const client = keep(connectTo(server, { ...credentials, tls }));
       expect(await failure(getVersion(client))).toMatchObject({ code: 'TLS_UNTRUSTED', retryable: 'never' });
     }
     expect(server.seen).toEqual([]);
   });
 
-  test("another server's authority", async () => {
+  test('rejects a certificate signed by a different CA', async () => {
     const { server } = await open((_request, response) => sendData(response, version));
     const { server: other } = await open((_request, response) => sendData(response, version));
     const client = keep(connectTo(server, { token: secrets.token, tls: { mode: 'ca', ca: other.pem } }));
@@ -222,7 +222,7 @@ describe('a server we do not trust', () => {
     expect(server.seen).toEqual([]);
   });
 
-  test('its own authority, its fingerprint in any spelling, or no check at all', async () => {
+  test('connects with a matching CA, a fingerprint in any notation, or verification disabled', async () => {
     const { server } = await open((_request, response) => sendData(response, version));
     const warnings: object[] = [];
     const logger = { debug: () => {}, warn: (fields: object) => warnings.push(fields) };
@@ -240,12 +240,12 @@ describe('a server we do not trust', () => {
 });
 
 describe('secrets', () => {
-  /** A hostile or clumsy server: repeats everything it was sent. */
-  const parrot: Responder = ({ headers, body }, response) => {
-    const words = decodeURIComponent(
+  /** Echoes the request's credentials and body in an error response. */
+  const echo: Responder = ({ headers, body }, response) => {
+    const echoed = decodeURIComponent(
       `${headers.authorization} ${headers.cookie} ${String(headers['csrfpreventiontoken'])} ${body}`,
     );
-    const message = JSON.stringify({ data: null, message: words, errors: { password: words } });
+    const message = JSON.stringify({ data: null, message: echoed, errors: { password: echoed } });
     sendError(response, 500, 'VM is locked (backup)', message);
   };
   const login: Responder = (_request, response) =>
@@ -254,40 +254,40 @@ describe('secrets', () => {
   const byPassword = { user: 'root@pam', password: secrets.password };
 
   test.each([
-    ['a token, repeated by the server', parrot, { token: secrets.token }],
-    ['a password, repeated by the server', parrot, byPassword],
-    ['a ticket, repeated by the server', first(login, parrot), byPassword],
-    ['a token, connection cut', cut, { token: secrets.token }],
-    ['a password, connection cut', cut, byPassword],
-    ['a ticket, connection cut', first(login, cut), byPassword],
+    ['a token echoed by the server', echo, { token: secrets.token }],
+    ['a password echoed by the server', echo, byPassword],
+    ['a ticket echoed by the server', first(login, echo), byPassword],
+    ['a token after a dropped connection', cut, { token: secrets.token }],
+    ['a password after a dropped connection', cut, byPassword],
+    ['a ticket after a dropped connection', first(login, cut), byPassword],
     [
-      'a password, broken answer',
+      'credentials after a malformed login response',
       (_request, response) => response.end(`{"data": "${secrets.ticket}`),
       byPassword,
     ],
   ] as readonly (readonly [string, Responder, object])[])(
-    '%s: not in the error, not in the log',
-    async (_name, answer, who) => {
-      const { server } = await open(answer);
+    'errors and logs do not expose %s',
+    async (_name, responder, credentials) => {
+      const { server } = await open(responder);
       const logged: unknown[] = [];
       const log = (...entry: unknown[]) => logged.push(entry);
-      const client = keep(connectTo(server, who, { logger: { debug: log, warn: log }, attempts: 1 }));
+      const client = keep(connectTo(server, credentials, { logger: { debug: log, warn: log }, attempts: 1 }));
       const error = await failure(clone(client));
-      const told = inspect([error, error.cause, error.stack, logged, client], {
+      const output = inspect([error, error.cause, error.stack, logged, client], {
         depth: 20,
         showHidden: true,
       });
       for (const secret of [...Object.values(secrets), '70ken-5ecret']) {
-        expect(told).not.toContain(secret);
-        expect(told).not.toContain(encodeURIComponent(secret));
+        expect(output).not.toContain(secret);
+        expect(output).not.toContain(encodeURIComponent(secret));
       }
       for (const { path } of server.seen) expect(path).not.toContain('word');
     },
   );
 });
 
-async function open(answer: Responder): Promise<{ server: RawServer; client: ProxmoxClient }> {
-  const server = await startRawServer(answer);
+async function open(responder: Responder): Promise<{ server: RawServer; client: ProxmoxClient }> {
+  const server = await startRawServer(responder);
   closers.push(server.close);
   return { server, client: keep(connectTo(server)) };
 }
@@ -297,12 +297,12 @@ function keep(client: ProxmoxClient): ProxmoxClient {
   return client;
 }
 
-/** One answer for the first request, another for all that follow. */
-function first(answer: Responder, others: Responder): Responder {
+/** Uses one responder for the first request and another for the rest. */
+function first(responder: Responder, others: Responder): Responder {
   let count = 0;
   return (request, response) => {
     count += 1;
-    return (count === 1 ? answer : others)(request, response);
+    return (count === 1 ? responder : others)(request, response);
   };
 }
 
@@ -312,7 +312,7 @@ function clone(client: ProxmoxClient): Promise<string> {
 
 async function failure(promise: Promise<unknown>): Promise<ProxmoxError> {
   const error: unknown = await promise.then(
-    () => new Error('it succeeded'),
+    () => new Error('Expected the call to fail'),
     (thrown: unknown) => thrown,
   );
   if (error instanceof ProxmoxError) return error;

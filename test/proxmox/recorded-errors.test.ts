@@ -13,7 +13,7 @@ import {
   type Exchange,
 } from './support/recorded.ts';
 
-/** What the recorded refusals mean, by the note of whoever reads them: status, words, class. */
+/** Hand-written expectations for the recorded errors: status, message pattern, code and retry policy. */
 const expectations: readonly (readonly [number, RegExp, ProxmoxErrorCode, Retryable])[] = [
   [400, /vmid: VM \d+ already exists/, 'VMID_TAKEN', 'never'],
   [400, /upid: no such task/, 'TASK_NOT_FOUND', 'unknown-outcome'],
@@ -48,30 +48,30 @@ const failed = recorded.filter(({ response }) => response.status >= 400);
 
 describe.each([
   ['as recorded', toResponse],
-  ['as an older version says it', toOldResponse],
-] as const)('every recorded refusal %s', (_form, respond) => {
+  ['in the format of older Proxmox versions', toOldResponse],
+] as const)('Proxmox error responses %s', (_form, respond) => {
   test.each(failed.map((found) => [`${found.pve} ${found.note}: ${found.response.reason}`, found]))(
-    '%s',
+    'classifies %s',
     async (_name, found) => {
-      const error = await refusal(found, respond(found));
+      const error = await replayError(found, respond(found));
       const [, , code, retryable] = getExpectation(found);
       expect(error).toMatchObject({ code, retryable, status: found.response.status, clusterId: 'lab' });
       expect(error.serverMessage).toContain(found.response.reason.trim());
       expect(error.message).toContain(error.serverMessage);
       expect(error.message).not.toContain('s3cret');
-      for (const why of Object.values(getErrors(found))) {
-        expect(Object.values(error.parameterErrors)).toContain(why.trim());
+      for (const detail of Object.values(getErrors(found))) {
+        expect(Object.values(error.parameterErrors)).toContain(detail.trim());
       }
     },
   );
 });
 
-test('the two versions together refuse enough to mean something', () => {
+test('the recordings contain enough errors from Proxmox VE 8 and 9', () => {
   expect(failed.filter(({ pve }) => pve.startsWith('8')).length).toBeGreaterThan(60);
   expect(failed.filter(({ pve }) => pve.startsWith('9')).length).toBeGreaterThan(40);
 });
 
-/** What the recorded exit statuses mean. */
+/** Expected codes for the recorded exit statuses. */
 const exits: readonly (readonly [RegExp, ProxmoxErrorCode])[] = [
   [/^clone failed: can't lock file .*pve-storage-local/, 'STORAGE_LOCK_TIMEOUT'],
   [/cfs-lock 'storage-shared' error/, 'STORAGE_LOCK_TIMEOUT'],
@@ -94,7 +94,7 @@ const taskEnds = recorded.flatMap((found) => {
 const aborted = /^migration aborted$/;
 
 test.each(taskEnds.filter(([exitStatus]) => !aborted.test(exitStatus)))(
-  'the recorded exit status %s',
+  'classifies the recorded exit status %s',
   (exitStatus, found) => {
     if (exitStatus === 'OK') return expect(getTaskOutcome(exitStatus)).toBe('ok');
     expect(getTaskOutcome(exitStatus)).toBe(exitStatus === 'unexpected status' ? 'unknown' : 'failed');
@@ -103,7 +103,7 @@ test.each(taskEnds.filter(([exitStatus]) => !aborted.test(exitStatus)))(
   },
 );
 
-test('the recorded migrations that were aborted: the log says why', () => {
+test('classifies recorded aborted migrations by their logs', () => {
   const codes = taskEnds
     .filter(([exitStatus]) => aborted.test(exitStatus))
     .map(([exitStatus, found]) => classifyExitStatus(exitStatus, getLog(found)).code);
@@ -111,12 +111,12 @@ test('the recorded migrations that were aborted: the log says why', () => {
   expect(classifyExitStatus('migration aborted')).toEqual({ code: 'MIGRATION_ABORTED', retryable: 'safe' });
 });
 
-async function refusal(found: Exchange, response: TransportResponse): Promise<ProxmoxError> {
+async function replayError(found: Exchange, response: TransportResponse): Promise<ProxmoxError> {
   const { client } = createTestClient(async () => response);
   const path = buildPath(...readRequest(found.request).parts.filter((part) => part !== ''));
   const call = client.call({ method: found.request.method, path, schema: z.unknown() });
   const error: unknown = await call.then(
-    () => new Error('the call succeeded'),
+    () => new Error('Expected the call to fail'),
     (thrown: unknown) => thrown,
   );
   if (error instanceof ProxmoxError) return error;
@@ -125,10 +125,10 @@ async function refusal(found: Exchange, response: TransportResponse): Promise<Pr
 
 function getExpectation(found: Exchange) {
   const { status, reason } = found.response;
-  const words = [reason, ...Object.entries(getErrors(found)).map((pair) => pair.join(': '))].join('\n');
-  const expectation = expectations.find(([expected, pattern]) => expected === status && pattern.test(words));
+  const message = [reason, ...Object.entries(getErrors(found)).map((pair) => pair.join(': '))].join('\n');
+  const expectation = expectations.find(([expected, pattern]) => expected === status && pattern.test(message));
   if (expectation) return expectation;
-  throw new Error(`nobody has said what this means: ${status} ${words}`);
+  throw new Error(`No expectation is defined for ${status} ${message}`);
 }
 
 function getErrors({ response }: Exchange): Record<string, string> {
@@ -136,7 +136,7 @@ function getErrors({ response }: Exchange): Record<string, string> {
   return body.success ? body.data.errors : {};
 }
 
-/** The log of the same task, recorded beside its status. */
+/** Returns the recorded log for a task status exchange. */
 function getLog({ request }: Exchange): string[] {
   const path = request.path.replace(/status$/, 'log');
   const log = recorded.find((other) => other.request.path.split('?')[0] === path);

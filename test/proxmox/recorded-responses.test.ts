@@ -14,14 +14,14 @@ import { createTestClient, readRequest, recorded, toResponse, type Exchange } fr
 
 interface RecordedRequest {
   client: ProxmoxClient;
-  /** What the pattern's groups caught: node, then vmid or upid. */
-  caught: string[];
+  /** Path parameters: the node, then the VMID or UPID. */
+  captures: string[];
   parameters: URLSearchParams;
 }
 
-type EndpointCall = (asked: RecordedRequest) => Promise<unknown>;
+type EndpointCall = (sent: RecordedRequest) => Promise<unknown>;
 
-/** Which function of ours asks what was recorded. Keys are method and path, `N` a node, `V` a vmid, `U` a task. */
+/** Maps recorded requests to endpoint functions. In paths, `N` is a node, `V` a VMID and `U` a UPID. */
 const endpointCalls: Readonly<Record<string, EndpointCall>> = {
   'GET /version': ({ client }) => getVersion(client),
   'GET /cluster/status': ({ client }) => getClusterStatus(client),
@@ -31,57 +31,57 @@ const endpointCalls: Readonly<Record<string, EndpointCall>> = {
     getNextId(client, { vmid: digits(parameters.get('vmid')) }),
   'GET /storage': ({ client }) => listStorageDefinitions(client),
   'GET /access/permissions': ({ client }) => getPermissions(client),
-  'GET /nodes/N/qemu': ({ client, caught: [node = ''] }) => listGuests(client, { kind: 'qemu', node }),
-  'GET /nodes/N/tasks': ({ client, caught: [node = ''] }) => tasks.listNodeTasks(client, node),
-  'GET /nodes/N/tasks/U/status': ({ client, caught }) => tasks.getTaskStatus(client, caught[1] ?? ''),
-  'GET /nodes/N/tasks/U/log': ({ client, caught }) => tasks.getTaskLog(client, caught[1] ?? ''),
-  'DELETE /nodes/N/tasks/U': ({ client, caught }) => tasks.stopTask(client, caught[1] ?? ''),
-  'GET /nodes/N/qemu/V/config': ({ client, caught }) => getGuestConfig(client, vm(caught)),
-  'GET /nodes/N/qemu/V/status/current': ({ client, caught }) => getGuestStatus(client, vm(caught)),
-  'PUT /nodes/N/qemu/V/config': ({ client, caught, parameters }) =>
-    updateGuestConfig(client, vm(caught), { set: Object.fromEntries(parameters) }),
-  'DELETE /nodes/N/qemu/V': ({ client, caught }) => guestTasks.deleteGuest(client, vm(caught)),
-  'POST /nodes/N/qemu/V/clone': ({ client, caught, parameters }) =>
-    guestTasks.cloneGuest(client, vm(caught), { newid: digits(parameters.get('newid')) ?? 0 }),
-  'POST /nodes/N/qemu/V/migrate': ({ client, caught, parameters }) =>
-    guestTasks.migrateGuest(client, vm(caught), { target: parameters.get('target') ?? '' }),
-  'POST /nodes/N/qemu/V/template': ({ client, caught }) => guestTasks.convertToTemplate(client, vm(caught)),
-  'POST /nodes/N/qemu/V/snapshot': ({ client, caught }) =>
-    guestTasks.createSnapshot(client, vm(caught), { snapname: 's1' }),
-  'POST /nodes/N/qemu/V/status/start': ({ client, caught }) => guestTasks.startGuest(client, vm(caught)),
-  'POST /nodes/N/qemu/V/status/stop': ({ client, caught }) => guestTasks.stopGuest(client, vm(caught)),
+  'GET /nodes/N/qemu': ({ client, captures: [node = ''] }) => listGuests(client, { kind: 'qemu', node }),
+  'GET /nodes/N/tasks': ({ client, captures: [node = ''] }) => tasks.listNodeTasks(client, node),
+  'GET /nodes/N/tasks/U/status': ({ client, captures }) => tasks.getTaskStatus(client, captures[1] ?? ''),
+  'GET /nodes/N/tasks/U/log': ({ client, captures }) => tasks.getTaskLog(client, captures[1] ?? ''),
+  'DELETE /nodes/N/tasks/U': ({ client, captures }) => tasks.stopTask(client, captures[1] ?? ''),
+  'GET /nodes/N/qemu/V/config': ({ client, captures }) => getGuestConfig(client, vm(captures)),
+  'GET /nodes/N/qemu/V/status/current': ({ client, captures }) => getGuestStatus(client, vm(captures)),
+  'PUT /nodes/N/qemu/V/config': ({ client, captures, parameters }) =>
+    updateGuestConfig(client, vm(captures), { set: Object.fromEntries(parameters) }),
+  'DELETE /nodes/N/qemu/V': ({ client, captures }) => guestTasks.deleteGuest(client, vm(captures)),
+  'POST /nodes/N/qemu/V/clone': ({ client, captures, parameters }) =>
+    guestTasks.cloneGuest(client, vm(captures), { newid: digits(parameters.get('newid')) ?? 0 }),
+  'POST /nodes/N/qemu/V/migrate': ({ client, captures, parameters }) =>
+    guestTasks.migrateGuest(client, vm(captures), { target: parameters.get('target') ?? '' }),
+  'POST /nodes/N/qemu/V/template': ({ client, captures }) => guestTasks.convertToTemplate(client, vm(captures)),
+  'POST /nodes/N/qemu/V/snapshot': ({ client, captures }) =>
+    guestTasks.createSnapshot(client, vm(captures), { snapname: 's1' }),
+  'POST /nodes/N/qemu/V/status/start': ({ client, captures }) => guestTasks.startGuest(client, vm(captures)),
+  'POST /nodes/N/qemu/V/status/stop': ({ client, captures }) => guestTasks.stopGuest(client, vm(captures)),
 };
 
 const successful = recorded.filter(({ response }) => response.status === 200).filter(findEndpointCall);
 
-describe.each(['8.4.21', '9.2.11'])('every recorded good answer of %s', (version) => {
+describe.each(['8.4.21', '9.2.11'])('recorded responses from Proxmox VE %s', (version) => {
   const ofVersion = successful.filter(({ pve }) => pve === version);
 
   test.each(
     ofVersion.map((found) => [`${found.note}: ${found.request.method} ${found.request.path}`, found]),
-  )('%s', async (_name, found) => {
-    const { answer, asked } = await replay(found);
-    expect(asked.method).toBe(found.request.method);
-    expect(asked.parts).toEqual(readRequest(found.request).parts.filter((part) => part !== ''));
-    if (answer !== undefined && answer !== null) expect(keepsFigures(answer, found)).toBe(true);
+  )('parses %s', async (_name, found) => {
+    const { result, sent } = await replay(found);
+    expect(sent.method).toBe(found.request.method);
+    expect(sent.parts).toEqual(readRequest(found.request).parts.filter((part) => part !== ''));
+    if (result !== undefined && result !== null) expect(preservesIdentifiers(result, found)).toBe(true);
   });
 
-  test('are enough to mean something', () => {
+  test('include more than 80 successful requests', () => {
     expect(ofVersion.length).toBeGreaterThan(80);
   });
 });
 
-test('no endpoint of ours lacks a recorded answer', () => {
+test('has a recorded response for every mapped endpoint', () => {
   const seen = new Set(successful.map((found) => getKey(found).key));
   expect(Object.keys(endpointCalls).filter((key) => !seen.has(key))).toEqual([]);
 });
 
-test('a template, its disk and its description are read from a recorded configuration', async () => {
+test('parses the disks and description of a recorded template', async () => {
   const found = recorded.find(
     ({ note, request }) => request.path.endsWith('/9000/config') && note.includes('template'),
   );
-  const { answer } = await replay(required(found));
-  expect(answer).toMatchObject({
+  const { result } = await replay(required(found));
+  expect(result).toMatchObject({
     name: 'tmpl-a',
     template: true,
     tags: ['lab', 'base'],
@@ -101,7 +101,7 @@ test('a template, its disk and its description are read from a recorded configur
   });
 });
 
-test('a guest that is too young for statistics is not taken for "no template"', async () => {
+test('leaves the template flag undefined for a new guest without statistics', async () => {
   const young = recorded.find(
     ({ response: { body }, request }) =>
       request.path.includes('/cluster/resources') && JSON.stringify(body).includes('"unknown"'),
@@ -115,38 +115,38 @@ test('a guest that is too young for statistics is not taken for "no template"', 
 
 async function replay(found: Exchange) {
   const { client, requests } = createTestClient(async () => toResponse(found));
-  const { key, caught } = getKey(found);
+  const { key, captures } = getKey(found);
   const { parameters } = readRequest(found.request);
-  const answer = await endpointCalls[key]?.({ client, caught, parameters });
-  return { answer, asked: readRequest(required(requests[0])) };
+  const result = await endpointCalls[key]?.({ client, captures, parameters });
+  return { result, sent: readRequest(required(requests[0])) };
 }
 
 function findEndpointCall(found: Exchange): boolean {
   return !found.request.path.startsWith('/api2/extjs') && getKey(found).key in endpointCalls;
 }
 
-function getKey({ request }: Exchange): { key: string; caught: string[] } {
+function getKey({ request }: Exchange): { key: string; captures: string[] } {
   const { parts } = readRequest(request);
-  const caught: string[] = [];
+  const captures: string[] = [];
   const masked = parts
     .filter((part) => part !== '')
-    .map((part, index, all) => mask(part, all[index - 1], caught));
-  return { key: `${request.method} /${masked.join('/')}`, caught };
+    .map((part, index, all) => mask(part, all[index - 1], captures));
+  return { key: `${request.method} /${masked.join('/')}`, captures };
 }
 
-function mask(part: string, before: string | undefined, caught: string[]): string {
+function mask(part: string, before: string | undefined, captures: string[]): string {
   const letter = { nodes: 'N', qemu: 'V', tasks: 'U' }[before ?? ''];
   if (letter === undefined) return part;
-  caught.push(part);
+  captures.push(part);
   return letter;
 }
 
-/** Every id, name and size of the answer is somewhere in what was recorded: nothing is made up or garbled. */
-function keepsFigures(answer: unknown, found: Exchange): boolean {
-  const told = JSON.stringify(found.response.body);
+/** Checks that every identifier in the parsed result occurs in the recorded response. */
+function preservesIdentifiers(result: unknown, found: Exchange): boolean {
+  const body = JSON.stringify(found.response.body);
   const ids =
-    JSON.stringify(answer).match(/(?<="(?:vmid|node|upid|storage|digest|volume)":"?)[^",}]+/g) ?? [];
-  return ids.every((id) => told.includes(id));
+    JSON.stringify(result).match(/(?<="(?:vmid|node|upid|storage|digest|volume)":"?)[^",}]+/g) ?? [];
+  return ids.every((id) => body.includes(id));
 }
 
 function vm([node = '', vmid]: string[]): GuestAddress {
@@ -165,6 +165,6 @@ function oneOf<const Choice extends string>(
 }
 
 function required<Value>(value: Value | undefined): Value {
-  if (value === undefined) throw new Error('the recordings lack what this test needs');
+  if (value === undefined) throw new Error('The recording required by this test is missing');
   return value;
 }

@@ -3,13 +3,13 @@ import { AuthBackoff } from '../../src/proxmox/session.ts';
 
 const minute = 60_000;
 
-/** Minutes for which a credential is not sent again after it was refused for the n-th time. */
-function measure(refusal: AuthBackoff, clock: { at: number }): number {
+/** Records a failure and returns the resulting backoff in minutes. */
+function measure(backoff: AuthBackoff, clock: { at: number }): number {
   const began = clock.at;
-  refusal.recordFailure('no');
+  backoff.recordFailure('no');
   const isSent = () => {
     try {
-      refusal.check('GET', '/version');
+      backoff.check('GET', '/version');
       return true;
     } catch {
       return false;
@@ -19,21 +19,21 @@ function measure(refusal: AuthBackoff, clock: { at: number }): number {
   return (clock.at - began) / minute;
 }
 
-it('a refused credential rests for 5 minutes, doubling up to an hour, until it is taken', () => {
+it('doubles the authentication backoff from 5 minutes to an hour until it is reset', () => {
   const clock = { at: 0 };
   const now = { now: () => clock.at, sleep: () => Promise.resolve() };
-  const refusal = new AuthBackoff(now, 'lab');
-  expect(() => refusal.check('GET', '/version')).not.toThrow();
-  const pauses = Array.from({ length: 6 }, () => measure(refusal, clock));
+  const backoff = new AuthBackoff(now, 'lab');
+  expect(() => backoff.check('GET', '/version')).not.toThrow();
+  const pauses = Array.from({ length: 6 }, () => measure(backoff, clock));
   expect(pauses).toEqual([5, 10, 20, 40, 60, 60]);
-  refusal.reset();
-  expect(measure(refusal, clock)).toBe(5);
+  backoff.reset();
+  expect(measure(backoff, clock)).toBe(5);
 });
 
-it('several requests that are refused at once count for one, and the first says why', () => {
-  const refusal = new AuthBackoff({ now: () => 0, sleep: () => Promise.resolve() }, 'lab');
-  for (const reason of ['first', 'second']) refusal.recordFailure(reason);
-  expect(() => refusal.check('GET', '/version')).toThrow(
-    /first\. The credential was refused at 1970-01-01T00:00:00.000Z and is not sent again before 1970-01-01T00:05/,
+it('counts concurrent authentication failures once and keeps the first reason', () => {
+  const backoff = new AuthBackoff({ now: () => 0, sleep: () => Promise.resolve() }, 'lab');
+  for (const reason of ['first', 'second']) backoff.recordFailure(reason);
+  expect(() => backoff.check('GET', '/version')).toThrow(
+    /first\. The credentials were rejected at 1970-01-01T00:00:00.000Z and will not be retried before 1970-01-01T00:05/,
   );
 });

@@ -29,7 +29,7 @@ const copy = { kind: 'qemu', node: 'pve1', vmid: 101 } as const;
 const versions = ['7.4-17', '8.4.21', '9.2.11'] as const;
 
 describe.each(versions)('a simulated Proxmox VE %s', (version) => {
-  test('lists, clones, migrates and converts', async () => {
+  test('supports listing, cloning, migration and template conversion', async () => {
     const { client, run, state } = open({ version });
     expect((await run(getVersion(client))).version).toContain(version.split('-')[0]);
     expect((await run(getClusterStatus(client))).members).toHaveLength(2);
@@ -40,16 +40,16 @@ describe.each(versions)('a simulated Proxmox VE %s', (version) => {
     expect(progress.at(-1)?.percent).toBe(100);
     const moved = await run(migrateGuest(client, copy, { target: 'pve2' }));
     expect(await run(waitForTask(client, { upid: moved }))).toMatchObject({ outcome: 'ok' });
-    const there = { ...copy, node: 'pve2' };
-    const converted = await run(convertToTemplate(client, there));
+    const migrated = { ...copy, node: 'pve2' };
+    const converted = await run(convertToTemplate(client, migrated));
     expect(await run(waitForTask(client, { upid: converted ?? '' }))).toMatchObject({ outcome: 'ok' });
-    const config = await run(getGuestConfig(client, there));
+    const config = await run(getGuestConfig(client, migrated));
     expect(config).toMatchObject({ template: true, description: 'mark', tags: ['gold'] });
     expect(config.disks).toMatchObject([{ drive: 'scsi0', storage: 'local', size: GiB, base: true }]);
     expect(state().counts).toMatchObject({ fullClones: 1, migrations: 1, conversions: 1 });
   });
 
-  test('refuses in words that mean the same in every version', async () => {
+  test('produces the same error codes as other versions', async () => {
     const { client, fails } = open({ version });
     expect(await fails(cloneGuest(client, base, { newid: 9001 }))).toBe('VMID_TAKEN');
     expect(await fails(getNextId(client, { vmid: 9000 }))).toBe('VMID_TAKEN');
@@ -69,7 +69,7 @@ describe.each(versions)('a simulated Proxmox VE %s', (version) => {
   });
 });
 
-describe('under a fault', () => {
+describe('fault injection', () => {
   test.each([
     [{ kind: 'no-quorum' }, 'NO_QUORUM', 'safe'],
     [{ kind: 'guest-locked', vmid: 9000 }, 'LOCKED', 'safe'],
@@ -85,17 +85,17 @@ describe('under a fault', () => {
       'unknown-outcome',
     ],
     [{ kind: 'daemon-hung', node: 'pve1', method: 'POST' }, 'OUTCOME_UNKNOWN', 'unknown-outcome'],
-    [{ kind: 'broken-json', method: 'POST', path: 'clone' }, 'MALFORMED_ANSWER', 'unknown-outcome'],
+    [{ kind: 'broken-json', method: 'POST', path: 'clone' }, 'MALFORMED_RESPONSE', 'unknown-outcome'],
     [
       { kind: 'slow-answers', ms: 90_000, method: 'POST', path: 'clone' },
       'OUTCOME_UNKNOWN',
       'unknown-outcome',
     ],
   ] as readonly (readonly [FaultInput, string, string])[])(
-    'a clone asked for with %j',
+    'classifies a clone request that fails with %j',
     async (fault, code, retryable) => {
-      const { client, run, strike } = open({ contact: 'pve2' });
-      await strike(fault);
+      const { client, run, injectFault } = open({ contact: 'pve2' });
+      await injectFault(fault);
       const error = await run(failure(cloneGuest(client, base, { newid: 101, full: true })));
       expect(error).toMatchObject({ code, retryable });
     },
@@ -112,9 +112,9 @@ describe('under a fault', () => {
       { kind: 'worker-killed', type: 'qmclone' },
       { outcome: 'unknown', failure: { code: 'TASK_UNEXPECTED' } },
     ],
-  ] as readonly (readonly [FaultInput, object])[])('a clone under way with %j', async (fault, expected) => {
-    const { client, run, strike } = open();
-    await strike(fault);
+  ] as readonly (readonly [FaultInput, object])[])('classifies a clone task that fails with %j', async (fault, expected) => {
+    const { client, run, injectFault } = open();
+    await injectFault(fault);
     const upid = await run(cloneGuest(client, base, { newid: 101, full: true }));
     expect(await run(waitForTask(client, { upid }))).toMatchObject(expected);
   });
@@ -122,32 +122,32 @@ describe('under a fault', () => {
   test.each([
     ['early', { outcome: 'failed', failure: { code: 'SSH_BROKEN', retryable: 'never' } }],
     ['late', { outcome: 'failed', failure: { code: 'MIGRATION_PROBLEMS', retryable: 'unknown-outcome' } }],
-  ] as const)('a migration that breaks %s', async (when, expected) => {
-    const { client, run, strike } = open();
-    await strike({ kind: 'migration-breaks', when });
+  ] as const)('classifies a migration that fails %s', async (when, expected) => {
+    const { client, run, injectFault } = open();
+    await injectFault({ kind: 'migration-breaks', when });
     const upid = await run(migrateGuest(client, { ...base, vmid: 9001 }, { target: 'pve2' }));
     expect(await run(waitForTask(client, { upid }))).toMatchObject(expected);
   });
 
-  test('what was cut off after it was done has been done', async () => {
-    const { client, run, strike } = open();
-    await strike({ kind: 'cut-connection', when: 'after', method: 'DELETE', times: 1 });
+  test('a deletion takes effect even if its response is lost', async () => {
+    const { client, run, injectFault } = open();
+    await injectFault({ kind: 'cut-connection', when: 'after', method: 'DELETE', times: 1 });
     await run(failure(deleteGuest(client, { ...base, vmid: 9001 })));
     await run(client.clock.sleep(10_000));
     const guests = await run(listGuests(client, { kind: 'qemu', node: 'pve1' }));
     expect(guests.map(({ vmid }) => vmid)).toEqual([9000]);
   });
 
-  test('reads are repeated until they work', async () => {
-    const { client, run, strike } = open();
-    await strike({ kind: 'cut-connection', when: 'before', method: 'GET', times: 1 });
-    await strike({ kind: 'broken-json', method: 'GET', times: 1 });
+  test('retries reads until they succeed', async () => {
+    const { client, run, injectFault } = open();
+    await injectFault({ kind: 'cut-connection', when: 'before', method: 'GET', times: 1 });
+    await injectFault({ kind: 'broken-json', method: 'GET', times: 1 });
     expect(await run(listStorageDefinitions(client))).toHaveLength(1);
   });
 
-  test('a node that is off: the others are read, and it is said which one is missing', async () => {
-    const { client, run, strike } = open();
-    await strike({ kind: 'node-off', node: 'pve2' });
+  test('names an offline node in the error and still reads other nodes', async () => {
+    const { client, run, injectFault } = open();
+    await injectFault({ kind: 'node-off', node: 'pve2' });
     const error = await run(failure(listGuests(client, { kind: 'qemu', node: 'pve2' })));
     expect(error).toMatchObject({ code: 'NODE_UNREACHABLE', node: 'pve2', status: 595 });
     expect(await run(listGuests(client, { kind: 'qemu', node: 'pve1' }))).toHaveLength(2);
@@ -156,8 +156,8 @@ describe('under a fault', () => {
   });
 });
 
-describe('who we are', () => {
-  test('a ticket that the server forgot is replaced', async () => {
+describe('authentication', () => {
+  test('replaces a ticket that the server invalidated', async () => {
     const { client, run, forgetTickets } = open();
     await run(getVersion(client));
     await forgetTickets();
@@ -166,7 +166,7 @@ describe('who we are', () => {
     expect(await run(waitForTask(client, { upid }))).toMatchObject({ outcome: 'ok' });
   });
 
-  test('a wrong password fails, and is not sent again', async () => {
+  test('does not resend a rejected password', async () => {
     const { client, run, clock } = open({ password: 'wrong' });
     expect(await run(failure(getVersion(client)))).toMatchObject({ code: 'UNAUTHENTICATED', status: 401 });
     const before = clock.now();
@@ -178,10 +178,10 @@ describe('who we are', () => {
   });
 });
 
-test('over HTTPS, by authority and by fingerprint', async () => {
+test('connects over HTTPS with a CA or a pinned fingerprint', async () => {
   const simulator = createSimulator({ world: world('8.4.21'), clock: systemClock, random: Math.random });
   const [address] = await simulator.listen({ host: '127.0.0.1', port: 0 });
-  if (address === undefined) throw new Error('the simulator listens nowhere');
+  if (address === undefined) throw new Error('The simulator has no listening address');
   const { host, port, ca, fingerprint } = address;
   for (const tls of [
     { mode: 'ca', ca },
@@ -202,7 +202,7 @@ test('over HTTPS, by authority and by fingerprint', async () => {
 interface OpenOptions {
   version?: string;
   password?: string;
-  /** The node that is talked to. */
+  /** The node that the client connects to. */
   contact?: string;
 }
 
@@ -222,7 +222,7 @@ function open({ version = '9.2.11', password = 'right', contact }: OpenOptions =
     clock,
     run,
     fails: (promise: Promise<unknown>) => run(fails(promise)),
-    strike: (fault: FaultInput) => simulator.control({ do: 'fault-on', cluster: 'lab', fault }),
+    injectFault: (fault: FaultInput) => simulator.control({ do: 'fault-on', cluster: 'lab', fault }),
     forgetTickets: () => simulator.control({ do: 'expire-tickets', cluster: 'lab' }),
     state: () => simulator.state().clusters[0] ?? { counts: {} },
   };
@@ -255,7 +255,7 @@ async function fails(promise: Promise<unknown>): Promise<string> {
 
 async function failure(promise: Promise<unknown>): Promise<ProxmoxError> {
   const error: unknown = await promise.then(
-    () => new Error('it succeeded'),
+    () => new Error('Expected the call to fail'),
     (thrown: unknown) => thrown,
   );
   if (error instanceof ProxmoxError) return error;

@@ -33,16 +33,16 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-/** The template of the document that a path of a request fits. */
+/** Returns the OpenAPI path template that matches a request path. */
 function findPath(path: string): string {
   const [bare = ''] = path.split('?');
   return bare.startsWith('/api/templates/by-name/') ? '/api/templates/by-name/{name}' : bare;
 }
 
-/** Reads the schema of an answer out of the served document, references and all. */
+/** Builds a zod schema for a response from the served OpenAPI document, resolving references. */
 function readSchema(path: string, status: number): z.ZodType {
-  const answer = document.paths[findPath(path)]?.get.responses[status];
-  const $ref = answer?.content?.['application/json'].schema.$ref;
+  const response = document.paths[findPath(path)]?.get.responses[status];
+  const $ref = response?.content?.['application/json'].schema.$ref;
   if ($ref === undefined) throw new TypeError(`${path} has no schema for status ${status}`);
   const schema: unknown = JSON.parse(
     JSON.stringify({ $ref, $defs: document.components.schemas }).replaceAll(
@@ -53,14 +53,14 @@ function readSchema(path: string, status: number): z.ZodType {
   return z.fromJSONSchema(jsonObject.parse(schema));
 }
 
-test('is served with an ETag', async () => {
-  // Weak where it is sent compressed.
+test('serves the OpenAPI document with an ETag', async () => {
+  // The ETag is weak if the response is compressed.
   expect(etag).toMatch(/^(?:W\/)?"[\w-]+"$/);
   const again = await fetch(`${hub.url}/openapi.json`, { headers: { 'if-none-match': etag } });
   expect(again.status).toBe(304);
 });
 
-test('describes each route once, with types and words for each parameter', () => {
+test('documents every route with its parameter types', () => {
   const routes = Object.entries(document.paths).map(([path, { get }]) => [
     path,
     Object.fromEntries(get.parameters.map(({ name, schema }) => [name, schema['type']])),
@@ -87,15 +87,15 @@ test('describes each route once, with types and words for each parameter', () =>
   });
 });
 
-describe('the answer fits its schema', () => {
-  test.each(cases)('$path', async ({ path, status }) => {
+describe('OpenAPI response schemas', () => {
+  test.each(cases)('the response of $path matches its schema', async ({ path, status }) => {
     const response = await fetch(hub.url + path);
     expect(response.status).toBe(status);
     readSchema(path, status).parse(await response.json());
   });
 });
 
-test('an answer of another shape does not fit', () => {
+test('the response schemas reject bodies of the wrong shape', () => {
   const rows = readSchema('/api/templates', 200);
   expect(rows.safeParse([{ id: 1 }]).success).toBe(false);
   expect(rows.safeParse({}).success).toBe(false);

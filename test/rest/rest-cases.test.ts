@@ -22,8 +22,8 @@ const cases = z
   .parse(JSON.parse(readFileSync(join(import.meta.dirname, '..', 'data', 'rest-cases.json'), 'utf8')));
 
 describe.each([
-  ['with the answer cache', 64_000_000],
-  ['without it', 0],
+  ['with the response cache', 64_000_000],
+  ['without the response cache', 0],
 ])('REST cases %s', (_name, cacheBytes) => {
   let hub: StartedHub;
   beforeAll(async () => {
@@ -31,20 +31,20 @@ describe.each([
   });
   afterAll(() => hub.close());
 
-  test.each(cases)('$path, ending with a newline', async ({ path, status, body }) => {
+  test.each(cases)('$path returns the expected JSON with a trailing newline', async ({ path, status, body }) => {
     for (let repeat = 0; repeat < 2; repeat += 1) {
       const response = await fetch(hub.url + path);
       const text = await response.text();
-      const answer: unknown = JSON.parse(text);
+      const actual: unknown = JSON.parse(text);
       expect(text).toMatch(/[^\n]\n$/);
-      expect({ status: response.status, body: answer }).toEqual({ status, body });
+      expect({ status: response.status, body: actual }).toEqual({ status, body });
       expect(response.headers.get('content-type')).toMatch(/^application\/json/);
-      const rows = Array.isArray(answer) ? answer : [];
+      const rows = Array.isArray(actual) ? actual : [];
       for (const row of rows) expect(Object.keys(row)).toEqual(rowKeys);
     }
   });
 
-  test('stats of an unknown cluster_id count nothing, as the contract has it', async () => {
+  test('returns empty stats for an unknown cluster_id, as the legacy contract requires', async () => {
     const response = await fetch(`${hub.url}/api/templates/stats?cluster_id=nowhere`);
     expect(response.status).toBe(200);
     expect(await response.json()).toMatchObject({ total_templates: 0, templates_by_node: {} });

@@ -8,8 +8,8 @@ function makeLock(entries: Record<string, object>): Packages {
   return new Map(Object.entries(entries).map(([folder, entry]) => [folder, { ...none, ...entry }]));
 }
 
-describe('what is shipped', () => {
-  it('is what the root needs, found where Node finds it', () => {
+describe('bundled packages', () => {
+  it('include transitive production dependencies, resolved as in Node', () => {
     const lock = makeLock({
       '': { dependencies: { a: '1' }, devDependencies: { tool: '1' } },
       'node_modules/a': { dependencies: { b: '2' }, optionalDependencies: { absent: '1' } },
@@ -22,7 +22,7 @@ describe('what is shipped', () => {
     expect([...findBundledPackages(lock).keys()]).toEqual(expected);
   });
 
-  it('has peers, but not those that are only used where they are there', () => {
+  it('include required peers but not optional peers', () => {
     const lock = makeLock({
       '': { dependencies: { a: '1' } },
       'node_modules/a': {
@@ -35,7 +35,7 @@ describe('what is shipped', () => {
     expect([...findBundledPackages(lock).keys()]).toEqual(['node_modules/a', 'node_modules/b']);
   });
 
-  it('are no build tools, and no package whose licence asks for more than a notice', () => {
+  it('exclude build tools and have only permissive licenses', () => {
     const shipped = readBundledPackages(join(import.meta.dirname, '..', '..'));
     expect(shipped.size).toBeGreaterThan(100);
     for (const tool of ['prisma', '@prisma/dev', 'typescript', 'vitest'])

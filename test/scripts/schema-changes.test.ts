@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listBreakingChanges } from '../../scripts/schema-changes.ts';
+import { isBreakingRelease, listBreakingChanges } from '../../scripts/schema-changes.ts';
 
 const before = `
 type Query { templates(first: Int, old: Int @deprecated(reason: "use first")): [Template!]!, older: Older @deprecated(reason: "use templates") }
@@ -11,7 +11,7 @@ input Where { vmid: Int }
 type Mutation { remove(where: Where): Boolean }
 `;
 
-test('the same schema, and one with more, break nothing', () => {
+test('accepts an unchanged schema and compatible additions', () => {
   expect(listBreakingChanges(before, before)).toEqual([]);
   const more = before
     .replace('name: String,', 'name: String!, bytes: Int,')
@@ -20,25 +20,25 @@ test('the same schema, and one with more, break nothing', () => {
 });
 
 test.each([
-  ['a field that goes', 'name: String,', '', /Template\.name was removed/],
-  ['a field that may be null', 'state: State!', 'state: State', /Template\.state changed type/],
-  ['an argument that goes', 'first: Int,', '', /first.* was removed/],
-  ['an argument that is required', 'first: Int', 'first: Int!', /first.* has changed type/],
-  ['an enum value that goes', 'PRESENT', 'HERE', /PRESENT was removed/],
-  ['an input field that is required', 'vmid: Int', 'vmid: Int, node: String!', /node was added/],
-  ['an interface that goes', ' implements Node', '', /Node/],
+  ['removing a field', 'name: String,', '', /Template\.name was removed/],
+  ['making a field nullable', 'state: State!', 'state: State', /Template\.state changed type/],
+  ['removing an argument', 'first: Int,', '', /first.* was removed/],
+  ['making an argument required', 'first: Int', 'first: Int!', /first.* has changed type/],
+  ['removing an enum value', 'PRESENT', 'HERE', /PRESENT was removed/],
+  ['adding a required input field', 'vmid: Int', 'vmid: Int, node: String!', /node was added/],
+  ['removing an interface', ' implements Node', '', /Node/],
   [
-    'an operation type that goes',
+    'removing an operation type',
     'type Mutation { remove(where: Where): Boolean }',
     '',
     /Mutation was removed/,
   ],
-])('%s breaks clients', (_name, old, now, message) => {
+])('%s is a breaking change', (_name, old, now, message) => {
   const breaks = listBreakingChanges(before, before.replace(old, now));
   expect(breaks.join('\n')).toMatch(message);
 });
 
-test('what was deprecated before may go: fields, arguments, values, and the types that only they led to', () => {
+test('allows removing deprecated elements and the types that only they use', () => {
   const after = `
 type Query { templates(first: Int): [Template!]! }
 type Template implements Node { id: ID!, name: String, state: State! }
@@ -50,8 +50,22 @@ type Mutation { remove(where: Where): Boolean }
   expect(listBreakingChanges(before, after)).toEqual([]);
 });
 
-test('deprecating breaks nothing, and lets the field go with the next change', () => {
+test('allows deprecating a field and removing it in a later change', () => {
   const marked = before.replace('name: String,', 'name: String @deprecated(reason: "x"),');
   expect(listBreakingChanges(before, marked)).toEqual([]);
   expect(listBreakingChanges(marked, before.replace('name: String,', ''))).toEqual([]);
+});
+
+test.each([
+  ['0.1.0', '0.2.0', true],
+  ['0.9.3', '0.10.0', true],
+  ['0.2.0', '1.0.0', true],
+  ['1.4.0', '2.0.0', true],
+  ['0.2.0', '0.2.0', false],
+  ['0.2.0', '0.2.1', false],
+  ['0.2.0', '0.1.0', false],
+  ['1.0.0', '1.1.0', false],
+  ['1.0.0', '0.3.0', false],
+])('a version change from %s to %s permits breaking changes: %s', (from, to, expected) => {
+  expect(isBreakingRelease(from, to)).toBe(expected);
 });

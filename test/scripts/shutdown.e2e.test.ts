@@ -1,4 +1,4 @@
-/** SIGTERM to an npm script ends what it has started, as a process manager or a terminal that is closed sends it. */
+/** Process managers send SIGTERM to npm, which must also stop the server that the script started. */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,9 +9,9 @@ const root = join(import.meta.dirname, '..', '..');
 const folder = mkdtempSync(join(tmpdir(), 'hub-scripts-'));
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Runs an npm script until it tells its address, and sends it a signal then: the address. */
-async function endScript(words: readonly string[], environment: Record<string, string>): Promise<string> {
-  const child = spawn('npm', ['run', '-s', ...words], {
+/** Runs an npm script until it prints its URL, then sends SIGTERM. Returns the URL. */
+async function endScript(args: readonly string[], environment: Record<string, string>): Promise<string> {
+  const child = spawn('npm', ['run', '-s', ...args], {
     cwd: root,
     env: { ...process.env, ...environment },
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -24,7 +24,7 @@ async function endScript(words: readonly string[], environment: Record<string, s
       const found = /http:\/\/127\.0\.0\.1:\d+/.exec(text)?.[0];
       if (found) resolve(found);
     });
-    child.once('close', () => reject(new Error(`the script ended before it told an address: ${text}`)));
+    child.once('close', () => reject(new Error(`The script exited before printing a URL: ${text}`)));
   });
   expect((await fetch(`${url}/health`)).ok).toBe(true);
   child.kill('SIGTERM');
@@ -32,22 +32,22 @@ async function endScript(words: readonly string[], environment: Record<string, s
   return url;
 }
 
-const answers = (url: string) =>
+const isReachable = (url: string) =>
   fetch(`${url}/health`).then(
     () => true,
     () => false,
   );
 
-describe('SIGTERM to npm ends', { timeout: 180_000 }, () => {
+describe('sending SIGTERM to npm', { timeout: 180_000 }, () => {
   it.each([
-    ['the demo, while it copies', ['demo', '--', '--port', '0', '--folder', folder], {}],
+    ['stops the demo during replication', ['demo', '--', '--port', '0', '--data-dir', folder], {}],
     [
-      'the server',
+      'stops the server',
       ['start', '--', '--offline', '--port', '0'],
       { DATABASE_URL: `file:${join(folder, 'hub.db')}` },
     ],
-  ])('%s', async (_what, words, environment) => {
-    const url = await endScript(words, environment);
-    await expect.poll(() => answers(url), { timeout: 60_000 }).toBe(false);
+  ])('%s', async (_what, args, environment) => {
+    const url = await endScript(args, environment);
+    await expect.poll(() => isReachable(url), { timeout: 60_000 }).toBe(false);
   });
 });

@@ -21,11 +21,11 @@ function get(path: string): Promise<IncomingMessage> {
   });
 }
 
-test('an address that is too long is refused in words, and the next request goes over another connection', async () => {
-  const refused = await get(`/graphql?query=${'x'.repeat(17_000)}`);
-  expect([refused.statusCode, refused.headers.connection]).toEqual([431, 'close']);
-  expect(JSON.parse(await text(refused))).toEqual({
-    error: 'the address and headers are too long: send a long query by POST',
+test('rejects an oversized URL with 431 and a JSON error, and closes the connection', async () => {
+  const rejected = await get(`/graphql?query=${'x'.repeat(17_000)}`);
+  expect([rejected.statusCode, rejected.headers.connection]).toEqual([431, 'close']);
+  expect(JSON.parse(await text(rejected))).toEqual({
+    error: expect.stringMatching(/too long.*POST/),
   });
   const next = await get('/livez');
   expect([next.statusCode, await text(next)]).toEqual([200, expect.any(String)]);

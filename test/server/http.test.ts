@@ -19,7 +19,7 @@ describe('without a token', () => {
     ['DELETE', '/api/templates/stats', 405],
     ['PUT', '/graphql', 405],
     ['POST', '/health', 405],
-  ])('%s %s is %i with an error as JSON', async (method, path, status) => {
+  ])('%s %s returns %i with a JSON error', async (method, path, status) => {
     const response = await fetch(hub.url + path, { method });
     expect(response.status).toBe(status);
     expect(await response.json()).toEqual({ error: expect.any(String) });
@@ -27,7 +27,7 @@ describe('without a token', () => {
   });
 
   test.each(['/api/templates', '/api/templates/stats', '/graphql', '/health'])(
-    'OPTIONS %s tells what is allowed',
+    'OPTIONS %s lists the allowed methods',
     async (path) => {
       const response = await fetch(hub.url + path, { method: 'OPTIONS' });
       expect(response.status).toBe(204);
@@ -35,7 +35,7 @@ describe('without a token', () => {
     },
   );
 
-  test('HEAD answers the headers of GET', async () => {
+  test('HEAD returns the same headers as GET', async () => {
     const headers = { 'accept-encoding': 'identity' };
     const head = await fetch(`${hub.url}/api/templates`, { method: 'HEAD', headers });
     const get = await fetch(`${hub.url}/api/templates`, { headers });
@@ -44,7 +44,7 @@ describe('without a token', () => {
     expect(head.headers.get('etag')).toBe(get.headers.get('etag'));
   });
 
-  test('other content types are refused, so no page of another site can send an operation', async () => {
+  test('prevents cross-site requests by rejecting non-JSON bodies and sending no CORS headers', async () => {
     for (const type of [
       'text/plain',
       'application/x-www-form-urlencoded',
@@ -64,7 +64,7 @@ describe('without a token', () => {
     expect(crossSite.headers.get('access-control-allow-origin')).toBeNull();
   });
 
-  test('the commonest queries are answered alike by GET, HEAD and POST', async () => {
+  test('responds consistently to a query sent by GET, HEAD and POST', async () => {
     const query = 'query ($first: Int) { templates(first: $first) { nodes { name vmid } } }';
     const variables = { first: 3 };
     const search = new URLSearchParams({ query, variables: JSON.stringify(variables) });
@@ -76,9 +76,9 @@ describe('without a token', () => {
     });
     const got = await fetch(`${path}?${search}`);
     const head = await fetch(`${path}?${search}`, { method: 'HEAD' });
-    const answer = await posted.json();
-    expect(answer).toMatchObject({ data: { templates: { nodes: { length: 3 } } } });
-    expect(await got.json()).toEqual(answer);
+    const expected = await posted.json();
+    expect(expected).toMatchObject({ data: { templates: { nodes: { length: 3 } } } });
+    expect(await got.json()).toEqual(expected);
     expect(await head.text()).toBe('');
     expect(got.headers.get('x-content-type-options')).toBe('nosniff');
     expect(got.headers.get('cross-origin-resource-policy')).toBe('same-origin');
@@ -87,18 +87,18 @@ describe('without a token', () => {
       expect(head.headers.get(name)).toBe(posted.headers.get(name));
     }
     const twice = await fetch(`${path}?${search}&query=${encodeURIComponent('{ __typename }')}`);
-    expect(await twice.json()).toEqual(answer);
+    expect(await twice.json()).toEqual(expected);
     const broken = await fetch(`${path}?${new URLSearchParams({ query, variables: '{' })}`);
     expect(broken.status).toBe(400);
   });
 
-  test('mutations by GET are refused', async () => {
+  test('rejects mutations sent by GET', async () => {
     const query = encodeURIComponent('mutation { replicate(input: {}) { userErrors { code } } }');
     const response = await fetch(`${hub.url}/graphql?query=${query}`);
     expect(response.status).toBe(405);
   });
 
-  test('a body that is too large is refused', async () => {
+  test('rejects an oversized body with 413', async () => {
     const response = await fetch(`${hub.url}/graphql`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
@@ -108,7 +108,7 @@ describe('without a token', () => {
   });
 
   test.each(['{"then":1}', '{"query":"{ __typename }","then":null}', '{"then":{}}'])(
-    '%s is refused, though it looks like a promise',
+    'rejects the promise-like body %s with 400',
     async (body) => {
       const response = await fetch(`${hub.url}/graphql`, {
         method: 'POST',
@@ -120,7 +120,7 @@ describe('without a token', () => {
     },
   );
 
-  test('a batch is refused', async () => {
+  test('rejects batched operations', async () => {
     const response = await fetch(`${hub.url}/graphql`, {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
@@ -129,7 +129,7 @@ describe('without a token', () => {
     expect(response.status).toBe(400);
   });
 
-  test('a name that points here from elsewhere is refused', async () => {
+  test('rejects an unknown Host header to prevent DNS rebinding', async () => {
     const { port } = new URL(hub.url);
     const status = await new Promise((resolve, reject) => {
       const sent = sendRequest(
@@ -145,7 +145,7 @@ describe('without a token', () => {
     expect(status).toBe(403);
   });
 
-  test('health and metrics', async () => {
+  test('serves the health and metrics endpoints', async () => {
     expect(await (await fetch(`${hub.url}/health/live`)).json()).toEqual({ status: 'ok' });
     expect(await (await fetch(`${hub.url}/health/ready`)).json()).toMatchObject({
       status: 'ok',
@@ -157,7 +157,7 @@ describe('without a token', () => {
     );
   });
 
-  test('GraphiQL is one page that loads nothing, with an ETag', async () => {
+  test('serves GraphiQL as a self-contained page with an ETag', async () => {
     const headers = { accept: 'text/html,application/xhtml+xml,*/*;q=0.8' };
     const page = await fetch(`${hub.url}/graphql`, { headers });
     expect(page.headers.get('content-type')).toBe('text/html; charset=utf-8');
@@ -172,7 +172,7 @@ describe('without a token', () => {
     expect(again.status).toBe(304);
   });
 
-  test('a REST answer that names no cluster warns of others', async () => {
+  test('sends a Warning header if a VMID matches originals in several clusters', async () => {
     const response = await fetch(`${hub.url}/api/templates/nodes?vmid=111`);
     expect(response.headers.get('warning')).toBe(
       '299 - "VMID 111 is an original in other clusters, too: cluster2. Name one by cluster_id."',
@@ -188,7 +188,7 @@ describe('without a token', () => {
     ['/api/templates?is_replica=yes', 400, { error: 'is_replica must be true or false' }],
     ['/api/templates?cluster_id=nowhere', 200, []],
     ['/api/templates/by-name/%FF', 400, { error: 'name must be percent-encoded UTF-8' }],
-  ])('%s', async (path, status, body) => {
+  ])('%s returns status %i', async (path, status, body) => {
     const response = await fetch(hub.url + path);
     expect({ status: response.status, body: await response.json() }).toEqual({ status, body });
   });
@@ -202,11 +202,11 @@ describe('with a token', () => {
   afterAll(() => hub.close());
 
   test.each(['/graphql', '/api/templates', '/health', '/health/live', '/metrics', '/nothing'])(
-    '%s asks for it',
+    '%s requires a valid token',
     async (path) => {
-      const refused = await fetch(hub.url + path);
-      expect(refused.status).toBe(401);
-      expect(refused.headers.get('www-authenticate')).toContain('Bearer');
+      const rejected = await fetch(hub.url + path);
+      expect(rejected.status).toBe(401);
+      expect(rejected.headers.get('www-authenticate')).toContain('Bearer');
       const wrong = await fetch(hub.url + path, { headers: { authorization: 'Bearer secret-tokem' } });
       expect(wrong.status).toBe(401);
     },
@@ -214,8 +214,8 @@ describe('with a token', () => {
 
   test.each([
     ['as a bearer token', 'Bearer secret-token'],
-    ['as a password, for browsers', `Basic ${Buffer.from('anyone:secret-token').toString('base64')}`],
-  ])('takes it %s', async (_name, authorization) => {
+    ['as a Basic authentication password', `Basic ${Buffer.from('anyone:secret-token').toString('base64')}`],
+  ])('accepts the token %s', async (_name, authorization) => {
     const response = await fetch(`${hub.url}/api/templates`, { headers: { authorization } });
     expect(response.status).toBe(200);
     expect(await response.json()).toEqual([]);

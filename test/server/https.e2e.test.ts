@@ -22,7 +22,7 @@ afterEach(async () => {
   hub = undefined;
 });
 
-async function makeCertificate(): Promise<ServerTlsConfig> {
+async function createCertificate(): Promise<ServerTlsConfig> {
   const { cert, key } = await createKeyPair();
   return { cert, key: new Secret(key), files: [] };
 }
@@ -43,8 +43,8 @@ function getStatus(url: string): Promise<number | undefined> {
 }
 
 describe('with a certificate', () => {
-  it('the server speaks HTTPS, and says so where it listens', async () => {
-    const certificate = await makeCertificate();
+  it('serves HTTPS only and reports an https URL', async () => {
+    const certificate = await createCertificate();
     hub = await startHub({ settings: { certificate }, empty: true });
     expect(hub.url).toMatch(/^https:/);
     expect(await getStatus(`${hub.url}/livez`)).toBe(200);
@@ -52,8 +52,8 @@ describe('with a certificate', () => {
     await expect(fetch(`${hub.url.replace('https', 'http')}/livez`)).rejects.toThrow('fetch failed');
   });
 
-  it('shows a renewed one when the configuration is read again, and goes on listening', async () => {
-    const [first, renewed] = [await makeCertificate(), await makeCertificate()];
+  it('serves a renewed certificate after a configuration reload', async () => {
+    const [first, renewed] = [await createCertificate(), await createCertificate()];
     const config = createTestConfig({
       databaseUrl: `file:${join(folder, 'hub.db')}`,
       clusters: [],
@@ -61,32 +61,32 @@ describe('with a certificate', () => {
       certificate: first,
     });
     const logger = createLogger({ level: 'silent', format: 'json' });
-    const whole = await createTemplateHub({ config, logger });
+    const app = await createTemplateHub({ config, logger });
     try {
-      const { url } = await whole.start();
+      const { url } = await app.start();
       expect(await fetchFingerprint(url)).toBe(fingerprintOf(first));
-      expect(await whole.reload({ ...config, certificate: renewed })).toEqual(['certificate of this server']);
+      expect(await app.reload({ ...config, certificate: renewed })).toEqual(['server TLS certificate']);
       expect(await fetchFingerprint(url)).toBe(fingerprintOf(renewed));
-      expect(await whole.reload({ ...config, certificate: renewed })).toEqual([]);
+      expect(await app.reload({ ...config, certificate: renewed })).toEqual([]);
     } finally {
-      await whole.stop();
+      await app.stop();
     }
   });
 });
 
-describe('whom a request is from', () => {
+describe('the client address', () => {
   it.each([
-    ['what a trusted proxy says', ['127.0.0.1'], '203.0.113.7'],
-    ['who connects, where no proxy is trusted', [], '127.0.0.1'],
-    ['who connects, where another proxy is trusted', ['10.0.0.1'], '127.0.0.1'],
-  ])('is %s', async (_what, trustProxy, origin) => {
+    ['taken from X-Forwarded-For if the proxy is trusted', ['127.0.0.1'], '203.0.113.7'],
+    ['the peer address if no proxy is trusted', [], '127.0.0.1'],
+    ['the peer address if the peer is not the trusted proxy', ['10.0.0.1'], '127.0.0.1'],
+  ])('is %s', async (_name, trustProxy, clientAddress) => {
     const apiToken = 'a-token-that-is-long-enough-for-this';
     hub = await startHub({ settings: { trustProxy, apiToken }, empty: true });
-    const refused = await fetch(`${hub.url}/api/templates`, {
+    const rejected = await fetch(`${hub.url}/api/templates`, {
       headers: { 'x-forwarded-for': '203.0.113.7' },
     });
-    expect(refused.status).toBe(401);
+    expect(rejected.status).toBe(401);
     const { prisma } = hub.store;
-    await expect.poll(() => prisma.auditEvent.findFirst()).toMatchObject({ origin });
+    await expect.poll(() => prisma.auditEvent.findFirst()).toMatchObject({ clientAddress });
   });
 });

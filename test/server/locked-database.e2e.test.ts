@@ -1,4 +1,4 @@
-/** A database that another process keeps locked for a while: everything that needs no write goes on. */
+/** Tests the server while another process holds the SQLite write lock. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -30,8 +30,8 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Another process takes the lock, and says so. */
-async function lock(): Promise<{ readonly over: Promise<unknown> }> {
+/** Acquires the write lock in a child process. `released` resolves when that process exits. */
+async function lock(): Promise<{ readonly released: Promise<unknown> }> {
   const driver = createRequire(import.meta.url).resolve('better-sqlite3');
   const code = `const database = new (require(${JSON.stringify(driver)}))(${JSON.stringify(file)});
     database.exec('BEGIN IMMEDIATE');
@@ -39,38 +39,38 @@ async function lock(): Promise<{ readonly over: Promise<unknown> }> {
     setTimeout(() => database.exec('COMMIT'), ${lockedMs});`;
   const child = spawn(process.execPath, ['-e', code], { stdio: ['ignore', 'pipe', 'inherit'] });
   await once(child.stdout, 'data');
-  return { over: once(child, 'exit') };
+  return { released: once(child, 'exit') };
 }
 
 async function measure(path: string): Promise<number> {
-  const begun = performance.now();
+  const started = performance.now();
   const response = await fetch(`${hub.url}${path}`);
   await response.text();
   expect(response.status).toBe(200);
-  return performance.now() - begun;
+  return performance.now() - started;
 }
 
 it(
-  '/livez, /readyz and reads are answered while it is locked for 15 s, and writes are done afterwards',
+  'serves probes and reads during a 15 s database lock, then completes pending writes',
   { timeout: 60_000 },
   async () => {
-    const { over } = await lock();
+    const { released } = await lock();
     const document =
       'mutation ($input: CreateWebhookInput!) { createWebhook(input: $input) { webhook { databaseId } } }';
     const input = { url: 'https://hooks.example.org/', secret: 'a secret of the tests' };
-    let isOver = false;
+    let finished = false;
     const writes = Promise.all([
       hub.query(document, { input }),
       hub.store.prisma.lease.create({ data: { name: 'x', owner: 'test', expiresAt: new Date(0) } }),
-    ]).finally(() => (isOver = true));
+    ]).finally(() => (finished = true));
     const times: number[] = [];
     for (let round = 0; round < 40; round += 1) {
       for (const path of ['/livez', '/readyz', '/api/templates?limit=5']) times.push(await measure(path));
-      expect(isOver).toBe(false);
+      expect(finished).toBe(false);
       await delay(250);
     }
     expect(Math.max(...times)).toBeLessThan(2000);
-    await over;
+    await released;
     expect(await writes).toMatchObject([
       { data: { createWebhook: { webhook: { databaseId: 1 } } } },
       { name: 'x' },

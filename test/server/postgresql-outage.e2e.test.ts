@@ -1,4 +1,4 @@
-/** A PostgreSQL that goes away while a hub runs on it, and comes back. */
+/** Tests a running server during and after a PostgreSQL outage. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { explainStoreError } from '../../src/store/errors.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
@@ -25,7 +25,7 @@ const read = async (path: string) => {
 };
 
 it(
-  '/readyz says so, no answer has a stack, and all goes on when it is back',
+  'reports a database outage on /readyz, leaks no stack traces, and recovers',
   { timeout: 60_000 },
   async () => {
     expect(await read('/readyz')).toMatchObject({ status: 200 });
@@ -33,20 +33,20 @@ it(
     expect(await read('/livez')).toMatchObject({ status: 200 });
     expect(await read('/readyz')).toEqual({ status: 503, text: '{"status":"unavailable"}' });
     const health = await read('/health');
-    expect(health).toMatchObject({ status: 503, text: expect.stringContaining('the store does not answer') });
+    expect(health).toMatchObject({ status: 503, text: expect.stringContaining('database is unavailable') });
     const lost = await read('/api/templates?limit=7');
     expect(lost.status).toBeGreaterThanOrEqual(500);
     expect(lost.text).not.toMatch(/ at .*:\d+|prisma|node_modules/i);
-    const error: unknown = await hub.store.prisma.lease.count().catch((fault: unknown) => fault);
+    const error: unknown = await hub.store.prisma.lease.count().catch((cause: unknown) => cause);
     expect(explainStoreError({ url }, error)?.message).toMatch(
-      /^The database hub at 127\.0\.0\.1:\d+ cannot be used: PostgreSQL does not answer there .*\nStart it, or correct DATABASE_URL\.$/,
+      /^The database hub at 127\.0\.0\.1:\d+ cannot be used: PostgreSQL is unreachable .*\nStart PostgreSQL or check DATABASE_URL\.$/,
     );
     await resume();
     await expect.poll(async () => (await read('/readyz')).status, { timeout: 20_000 }).toBe(200);
     expect(await read('/api/templates?limit=7')).toMatchObject({ status: 200 });
-    const made = await hub.store.prisma.lease.create({
+    const created = await hub.store.prisma.lease.create({
       data: { name: 'x', owner: 'test', expiresAt: new Date(0) },
     });
-    expect(made.name).toBe('x');
+    expect(created.name).toBe('x');
   },
 );

@@ -11,30 +11,30 @@ import { sendToLoopback } from '../webhooks/support/send-to-loopback.ts';
 import { apiToken } from './access/callers.ts';
 import { startHub, type StartedHub } from './start-hub.ts';
 
-describe('what callers may ask for in a minute', () => {
-  it('is counted for each, and begins anew a minute later, or when the clock was set back', () => {
+describe('createRateLimiter', () => {
+  it('counts per caller and resets after a minute or if the clock moves backwards', () => {
     const clock = { time: 1_000_000, now: () => clock.time };
-    const allowance = createRateLimiter(2, clock);
-    const takeThree = () => [1, 1, 1].map((count) => allowance.take('a', count));
+    const limiter = createRateLimiter(2, clock);
+    const takeThree = () => [1, 1, 1].map((count) => limiter.take('a', count));
     expect(takeThree()).toEqual([undefined, undefined, 60]);
     clock.time += 40_500;
-    expect(allowance.take('a', 1)).toBe(20);
-    expect(allowance.take('b', 9)).toBeUndefined();
-    expect(allowance.take('b', 1)).toBe(20);
+    expect(limiter.take('a', 1)).toBe(20);
+    expect(limiter.take('b', 9)).toBeUndefined();
+    expect(limiter.take('b', 1)).toBe(20);
     clock.time += 19_500;
     expect(takeThree()).toEqual([undefined, undefined, 60]);
     clock.time -= 3_600_000;
-    expect(allowance.take('a', 1)).toBeUndefined();
+    expect(limiter.take('a', 1)).toBeUndefined();
   });
 
-  it('has no end where it is 0', () => {
-    const allowance = createRateLimiter(0, systemClock);
-    expect(allowance.take('a', 1_000_000)).toBeUndefined();
-    expect(allowance.take('a', 1)).toBeUndefined();
+  it('treats a limit of 0 as unlimited', () => {
+    const limiter = createRateLimiter(0, systemClock);
+    expect(limiter.take('a', 1_000_000)).toBeUndefined();
+    expect(limiter.take('a', 1)).toBeUndefined();
   });
 });
 
-describe('a server whose callers ask too much', () => {
+describe('server rate limits', () => {
   let hub: StartedHub;
   afterEach(() => hub.close());
 
@@ -45,40 +45,40 @@ describe('a server whose callers ask too much', () => {
     hub = await startHub({ settings: { apiToken, perMinute }, createServices });
     const tokens = createTokenService({ store: hub.store, clock: systemClock });
     const expiresAt = new Date(Date.now() + 3_600_000);
-    const make = (name: string) => tokens.create({ name, role: 'ADMIN', expiresAt });
-    return [await make('busy'), await make('quiet')].map(({ text }) => text);
+    const createToken = (name: string) => tokens.create({ name, role: 'ADMIN', expiresAt });
+    return [await createToken('busy'), await createToken('quiet')].map(({ text }) => text);
   };
-  const ask = (path: string, token?: string) => fetch(`${hub.url}${path}`, { headers: bearer(token) });
+  const get = (path: string, token?: string) => fetch(`${hub.url}${path}`, { headers: bearer(token) });
   const bearer = (token: string | undefined): Record<string, string> =>
     token === undefined ? {} : { authorization: `Bearer ${token}` };
 
-  it('refuses them with 429 and when to come again, known answers too, and nobody else', async () => {
+  it('returns 429 and Retry-After only to the caller over the limit, even for cached responses', async () => {
     const [busy, quiet] = await start({ requests: 5, mutations: 0 });
     const statuses: number[] = [];
     for (let count = 0; count < 7; count += 1)
-      statuses.push((await ask('/api/templates?limit=3', busy)).status);
+      statuses.push((await get('/api/templates?limit=3', busy)).status);
     expect(statuses).toEqual([200, 200, 200, 200, 200, 429, 429]);
-    const refused = await ask('/api/templates/by-name/another', busy);
-    expect(refused.headers.get('retry-after')).toMatch(/^([1-9]|[1-5]\d|60)$/);
-    expect(await refused.json()).toEqual({
-      error: expect.stringMatching(/more than one caller may ask for in a minute: ask again in \d+ s$/),
+    const rejected = await get('/api/templates/by-name/another', busy);
+    expect(rejected.headers.get('retry-after')).toMatch(/^([1-9]|[1-5]\d|60)$/);
+    expect(await rejected.json()).toEqual({
+      error: expect.stringMatching(/Rate limit exceeded\. Retry in \d+ s/),
     });
-    expect((await ask('/api/templates?limit=3', quiet)).status).toBe(200);
-    expect((await ask('/livez')).status).toBe(200);
-    const metrics = await (await ask('/metrics', quiet)).text();
+    expect((await get('/api/templates?limit=3', quiet)).status).toBe(200);
+    expect((await get('/livez')).status).toBe(200);
+    const metrics = await (await get('/metrics', quiet)).text();
     expect(metrics).toContain('route="/api/templates",status="429"} 2');
     await expect
       .poll(() => hub.store.prisma.auditEvent.findMany(), { timeout: 5000 })
-      .toMatchObject([{ who: 'busy', what: 'requests', code: 'TOO_MANY_REQUESTS', count: 3 }]);
+      .toMatchObject([{ actor: 'busy', action: 'requests', code: 'TOO_MANY_REQUESTS', count: 3 }]);
   });
 
-  it('refuses those without a token by their address, and lets in who has one', async () => {
+  it('limits unauthenticated callers by address without affecting valid tokens', async () => {
     const [busy] = await start({ requests: 2, mutations: 0 });
     const statuses: number[] = [];
     for (const token of [undefined, 'thub_9_wrong', undefined])
-      statuses.push((await ask('/api/templates', token)).status);
+      statuses.push((await get('/api/templates', token)).status);
     expect(statuses).toEqual([401, 401, 429]);
-    expect((await ask('/api/templates', busy)).status).toBe(200);
+    expect((await get('/api/templates', busy)).status).toBe(200);
   });
 
   const remove = 'deleteWebhook(input: { id: 99 }) { userErrors { code } }';
@@ -87,7 +87,7 @@ describe('a server whose callers ask too much', () => {
     await start({ requests: 1, mutations: 0 });
     const statuses: number[] = [];
     for (const path of ['/readyz', '/metrics', '/metrics', '/readyz', '/livez'])
-      statuses.push((await ask(path)).status);
+      statuses.push((await get(path)).status);
     expect(statuses).toEqual([200, 401, 429, 200, 200]);
   });
 
@@ -99,11 +99,11 @@ describe('a server whose callers ask too much', () => {
       responses.push(await fetch(`${hub.url}/auth/session`, { method: 'POST', headers: bearer(token) }));
     expect(responses.map(({ status }) => status)).toEqual([200, 429, 200]);
     expect(responses.map(({ headers }) => headers.has('set-cookie'))).toEqual([true, false, true]);
-    expect(await hub.store.prisma.auditEvent.count({ where: { what: 'login' } })).toBe(2);
+    expect(await hub.store.prisma.auditEvent.count({ where: { action: 'login' } })).toBe(2);
   });
 
   it.each(['application/json', 'application/graphql-response+json'])(
-    'counts each field of a mutation, and answers queries all the same (%s)',
+    'counts each mutation field toward the limit and still serves queries (%s)',
     async (accept) => {
       const [busy, quiet] = await start({ requests: 0, mutations: 4 });
       const send = async (query: string, token: string | undefined) => {
@@ -119,12 +119,12 @@ describe('a server whose callers ask too much', () => {
       expect(await send(`mutation { ${remove} }`, busy)).toMatchObject({ status: 200, wait: null });
       const several = `mutation { a: ${remove} ...more } fragment more on Mutation { b: ${remove} c: ${remove} }`;
       expect(await send(several, busy)).toMatchObject({ status: 200, wait: null });
-      const refused = await send(`mutation { ${remove} }`, busy);
-      expect(refused).toMatchObject({ status: 429, wait: expect.stringMatching(/^\d+$/) });
-      expect(JSON.parse(refused.text)).toEqual({
+      const rejected = await send(`mutation { ${remove} }`, busy);
+      expect(rejected).toMatchObject({ status: 429, wait: expect.stringMatching(/^\d+$/) });
+      expect(JSON.parse(rejected.text)).toEqual({
         errors: [
           {
-            message: expect.stringContaining('more mutations than one caller may ask for in a minute'),
+            message: expect.stringContaining('Mutation rate limit exceeded'),
             extensions: { code: 'TOO_MANY_REQUESTS' },
           },
         ],
@@ -134,7 +134,7 @@ describe('a server whose callers ask too much', () => {
     },
   );
 
-  it('tells it to its own command line', async () => {
+  it('the CLI client reports the rate limit and the retry delay', async () => {
     const [busy] = await start({ requests: 1, mutations: 0 });
     const api = connectRemoteApi({
       url: hub.url,
@@ -145,7 +145,7 @@ describe('a server whose callers ask too much', () => {
     expect((await read()).stats.totalTemplates).toBeGreaterThan(0);
     await expect(read()).rejects.toMatchObject({
       code: 'TOO_MANY_REQUESTS',
-      message: expect.stringMatching(/answers no more for now: .*ask again in \d+ s$/),
+      message: expect.stringMatching(/Rate limited by .*Retry in \d+ s/),
     });
   });
 });

@@ -14,7 +14,7 @@ import { createLogger, type Logger } from '../../src/telemetry/logger.ts';
 import { createTestDatabase, secretKeys } from '../support/database.ts';
 import { sqlPlanner } from '../support/sql-planner.ts';
 
-/** A server on a store of its own. */
+/** A running test server and its database. */
 export interface StartedHub {
   readonly url: string;
   readonly store: Store;
@@ -40,22 +40,21 @@ const responseSchema = z.strictObject({
     .optional(),
 });
 
-/** What a GraphQL request is answered. */
 export type GraphqlResponse = z.output<typeof responseSchema>;
 
 export interface StartOptions {
   readonly settings?: Partial<ServerSettings>;
   readonly services?: Services;
-  /** Services that need the store. */
+  /** Factory for services that depend on the store. */
   readonly createServices?: (store: Store) => Services;
   readonly clock?: Clock;
-  /** Another store than a SQLite file of its own. */
+  /** Defaults to a new temporary database. */
   readonly databaseUrl?: string;
   readonly standby?: StandbyOptions;
-  /** The sample database is imported unless told otherwise. */
+  /** Skips importing the sample database. */
   readonly empty?: boolean;
   readonly registry?: Registry;
-  /** Silent unless told. */
+  /** Defaults to a logger for fatal errors only. */
   readonly logger?: Logger;
 }
 
@@ -64,11 +63,11 @@ const clusters = [
   { id: 'cluster2', name: 'Second', host: '10.220.12.6', port: 8006 },
 ];
 
-/** Starts a server; the store holds the sample database's rows. */
+/** Starts a server on a free port, by default with the sample database. */
 export async function startHub(options: StartOptions = {}): Promise<StartedHub> {
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-'));
   const url = options.databaseUrl ?? (await createTestDatabase(join(folder, 'hub.db')));
-  // Who brings a database of their own has it as it is.
+  // The test keys are not applied to a database that the caller supplies.
   const keys = options.databaseUrl === undefined ? secretKeys : undefined;
   const store = await openStore({ url, standby: options.standby, secretKeys: keys });
   const clock = options.clock ?? systemClock;

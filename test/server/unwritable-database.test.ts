@@ -1,4 +1,4 @@
-/** A SQLite database that is full, or can only be read, while a hub runs on it. */
+/** Tests a running server whose SQLite database becomes full or read-only. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -25,9 +25,9 @@ const input = { url: `https://hooks.example.org/${'x'.repeat(1500)}`, secret: 'a
 it.each([
   ['full', 'PRAGMA max_page_count = 1', 'PRAGMA max_page_count = 1000000'],
   ['read-only', 'PRAGMA query_only = 1', 'PRAGMA query_only = 0'],
-])('%s: /readyz says so, reads are answered, and all goes on when it is over', async (what, begin, end) => {
+])('reports degraded and serves reads while the database is %s, then recovers', async (state, begin, end) => {
   hub = await startHub({
-    databaseUrl: `file:${join(folder, `${what}.db`)}`,
+    databaseUrl: `file:${join(folder, `${state}.db`)}`,
     createServices: (store) => ({
       webhooks: createWebhookService({ store, clock: systemClock, send: sendToLoopback }),
     }),
@@ -39,7 +39,7 @@ it.each([
   expect(errors).toMatchObject([{ extensions: { code: 'INTERNAL_SERVER_ERROR' } }]);
   expect(JSON.stringify(errors)).not.toMatch(/ at |prisma|node_modules/i);
   expect(await read('/readyz')).toEqual({ status: 200, text: '{"status":"degraded"}' });
-  expect(await read('/health')).toMatchObject({ text: expect.stringContaining('cannot be written') });
+  expect(await read('/health')).toMatchObject({ text: expect.stringContaining('not writable') });
   expect(await read('/api/templates?limit=3')).toMatchObject({ status: 200 });
   await hub.store.prisma.$queryRawUnsafe(end);
   expect(await read('/readyz')).toEqual({ status: 200, text: '{"status":"ok"}' });

@@ -37,20 +37,20 @@ function createLab(type: 'dir' | 'lvmthin' = 'lvmthin', version = '8.4.21'): Lab
 const path = '/nodes/pve1/lxc/9100/clone';
 
 describe('containers', () => {
-  test('a linked clone keeps the host name of its template', async () => {
+  test('a linked clone inherits the hostname of its template', async () => {
     const lab = createLab();
     expect((await lab.run('POST', path, { body: { newid: '201' } })).exit).toBe('OK');
     expect(lab.guest(201)).toMatchObject({ name: 'base', config: { rootfs: 'local:vm-201-disk-0,size=2G' } });
   });
 
-  test('on directories there are no linked clones', async () => {
-    const refused = await createLab('dir').call('POST', path, { body: { newid: '201' } });
-    expect(refused.reason).toBe(
+  test('rejects linked clones on directory storage', async () => {
+    const rejected = await createLab('dir').call('POST', path, { body: { newid: '201' } });
+    expect(rejected.reason).toBe(
       "Linked clone feature for 'local:9100/base-9100-disk-0.raw' is not available",
     );
   });
 
-  test('the source is locked while it is cloned', async () => {
+  test('locks the source container during a clone', async () => {
     const lab = createLab();
     const first = await lab.call('POST', path, { body: { newid: '201', full: '1' } });
     expect(lab.guest(9100)?.lock).toBe('disk');
@@ -61,7 +61,7 @@ describe('containers', () => {
     expect([lab.guest(9100)?.lock, lab.guest(201)?.lock]).toEqual([undefined, undefined]);
   });
 
-  test('with a target the storage that is asked for counts', async () => {
+  test('clones to another node only if the target storage is shared', async () => {
     const lab = createLab();
     const local = await lab.call('POST', path, { body: { newid: '201', full: '1', target: 'pve2' } });
     expect(local.reason).toBe("can't clone CT to node 'pve2' (CT uses local storage)");
@@ -71,12 +71,12 @@ describe('containers', () => {
     expect([shared.exit, lab.guest(201)?.node]).toEqual(['OK', 'pve2']);
   });
 
-  test('an id is checked on the whole cluster', async () => {
+  test('rejects a clone to a VMID that is already in use', async () => {
     const { reason } = await createLab().call('POST', path, { body: { newid: '200' } });
     expect(reason).toBe("CT 200 already exists on node 'pve1'");
   });
 
-  test('converting answers null while a task runs', async () => {
+  test('returns null instead of a UPID for a template conversion', async () => {
     const lab = createLab();
     expect((await lab.call('POST', '/nodes/pve1/lxc/200/template')).data).toBeNull();
     await lab.control({ do: 'wait-all-tasks' });
@@ -86,7 +86,7 @@ describe('containers', () => {
     });
   });
 
-  test('migrate and destroy', async () => {
+  test('migrates a container and destroys it only when unlocked', async () => {
     const lab = createLab();
     const moved = await lab.run('POST', '/nodes/pve1/lxc/200/migrate', { body: { target: 'pve2' } });
     expect([moved.exit, lab.guest(200)?.node]).toEqual(['OK', 'pve2']);
@@ -96,7 +96,7 @@ describe('containers', () => {
     expect((await lab.run('DELETE', '/nodes/pve2/lxc/200')).exit).toBe('OK');
   });
 
-  test('whether one runs is asked in the request', async () => {
+  test('rejects a redundant start or stop without creating a task', async () => {
     const lab = createLab();
     const change = async (how: string) =>
       (await lab.call('POST', `/nodes/pve1/lxc/200/status/${how}`)).reason;
@@ -105,7 +105,7 @@ describe('containers', () => {
     expect(await change('start')).toBe('CT 200 already running');
   });
 
-  test('lists: the id is a text in 7.4; GET migrate exists from 9.0 on', async () => {
+  test('lists VMIDs as strings in 7.4 and supports the migration precheck only in 9.x', async () => {
     const list = async (version: string) =>
       (await createLab('lvmthin', version).call('GET', '/nodes/pve1/lxc')).data;
     expect(await list('7.4-17')).toContainEqual(

@@ -20,8 +20,8 @@ const rootToken = { authorization: 'PVEAPIToken=root@pam!full=full-secret' };
 
 type Cluster = Parameters<typeof createCluster>[0];
 
-/** A cluster whose template has these further lines, with a token of the README's role. */
-function createLab(config: Record<string, string>, more: Cluster = {}): Lab {
+/** Creates a cluster with extra template options and a token that has the documented role. */
+function createLab(config: Record<string, string>, overrides: Cluster = {}): Lab {
   const plain = createCluster();
   return new Lab(
     createCluster({
@@ -32,7 +32,7 @@ function createLab(config: Record<string, string>, more: Cluster = {}): Lab {
       guests: (plain.guests ?? []).map((guest) =>
         guest.vmid === 9000 ? { ...guest, config: { ...guest.config, ...config } } : guest,
       ),
-      ...more,
+      ...overrides,
     }),
   );
 }
@@ -40,27 +40,27 @@ function createLab(config: Record<string, string>, more: Cluster = {}): Lab {
 const clone = (lab: Lab, headers: Record<string, string>) =>
   lab.call('POST', '/nodes/pve1/qemu/9000/clone', { headers, body: { newid: '850', full: '1' } });
 
-describe("root's own login alone", () => {
-  test('hook scripts: copied by anyone, set and deleted by nobody else, set or not', async () => {
+describe('root-only options', () => {
+  test('lets any user clone a hook script but only root@pam set or delete it', async () => {
     const lab = createLab({ hookscript: 'local:snippets/hook.pl' });
     const { data } = await clone(lab, hub);
     expect((await lab.finish(String(data))).exit).toBe('OK');
     expect(lab.guest(850)?.config['hookscript']).toBe('local:snippets/hook.pl');
     const remove = (headers: Record<string, string>) =>
       lab.call('PUT', '/nodes/pve1/qemu/850/config', { headers, body: { delete: 'hookscript' } });
-    const refusal = { status: 500, reason: "only root can set 'hookscript' config" };
-    expect(await remove(hub)).toMatchObject(refusal);
-    expect(await remove(rootToken)).toMatchObject(refusal);
+    const rejection = { status: 500, reason: "only root can set 'hookscript' config" };
+    expect(await remove(hub)).toMatchObject(rejection);
+    expect(await remove(rootToken)).toMatchObject(rejection);
     expect((await remove(await lab.login('root@pam', 'secret'))).status).toBe(200);
-    expect(await remove(hub)).toMatchObject(refusal);
+    expect(await remove(hub)).toMatchObject(rejection);
     const set = { headers: hub, body: { hookscript: 'local:snippets/hook.pl' } };
-    expect(await lab.call('PUT', '/nodes/pve1/qemu/850/config', set)).toMatchObject(refusal);
+    expect(await lab.call('PUT', '/nodes/pve1/qemu/850/config', set)).toMatchObject(rejection);
   });
 
   test.each([
     ['usb0', 'host=046d:c52b', "only root can set 'usb0' config for real devices"],
     ['hostpci0', '0000:01:00,pcie=1', "only root can set 'hostpci0' config for non-mapped devices"],
-  ])('a clone of %s: %s', async (key, value, reason) => {
+  ])('lets only root@pam clone a template with %s: %s', async (key, value, reason) => {
     const lab = createLab({ [key]: value });
     expect(await clone(lab, hub)).toMatchObject({ status: 500, reason });
     expect(await clone(lab, rootToken)).toMatchObject({ status: 500, reason });
@@ -73,7 +73,7 @@ describe("root's own login alone", () => {
     ['serial0', '/dev/ttyS0'],
     ['serial0', 'socket'],
     ['usb0', 'spice'],
-  ])('a clone of %s: %s is accepted', async (key, value) => {
+  ])('lets a token clone a template with %s: %s', async (key, value) => {
     const lab = createLab({ [key]: value });
     const { data } = await clone(lab, hub);
     expect((await lab.finish(String(data))).exit).toBe('OK');
@@ -88,7 +88,7 @@ describe("root's own login alone", () => {
     ['hostpci1', 'host=0000:01:00', "only root can set 'hostpci1' config for non-mapped devices"],
     ['serial1', '/dev/ttyS1', "only root can modify 'serial1' config for real devices"],
     ['lock', 'backup', "only root can set 'lock' config"],
-  ])('%s %s', async (key, value, reason) => {
+  ])('accepts the configuration change %s=%s only from root@pam', async (key, value, reason) => {
     const lab = createLab({ serial0: '/dev/ttyS0', args: '-cpu host', parallel0: '/dev/parport0' });
     const reply = await lab.call('PUT', '/nodes/pve1/qemu/9000/config', { body: { [key]: value } });
     expect(reply).toMatchObject({ status: 500, reason });
@@ -97,7 +97,7 @@ describe("root's own login alone", () => {
     expect(asRoot.status).toBe(200);
   });
 
-  test('a VM with such devices is not made for anyone else', async () => {
+  test('rejects creating a VM with root-only options using a token', async () => {
     const lab = createLab({});
     const create = (body: Record<string, string>) =>
       lab.call('POST', '/nodes/pve1/qemu', { body: { vmid: '700', ...body } });
@@ -116,7 +116,7 @@ describe("root's own login alone", () => {
 describe('mapped devices', () => {
   const mappings = [{ type: 'pci' as const, id: 'gpu', nodes: ['pve1'] }];
 
-  test('want a right on their mapping', async () => {
+  test('requires Mapping.Use to clone a template with a mapped device', async () => {
     const lab = createLab({ hostpci0: 'mapping=gpu,pcie=1' }, { mappings });
     expect(await clone(lab, hub)).toMatchObject({
       status: 403,
@@ -129,35 +129,35 @@ describe('mapped devices', () => {
     expect((await clone(lab, hub)).status).toBe(200);
   });
 
-  test('go where the mapping has a device, and nowhere else', async () => {
+  test('migrates only to nodes that provide the mapped device', async () => {
     const move = async (nodes: string[]) => {
       const lab = createLab({ hostpci0: 'mapping=gpu' }, { mappings: [{ type: 'pci', id: 'gpu', nodes }] });
       const checked = await lab.call('GET', '/nodes/pve1/qemu/9000/migrate');
       const moved = await lab.run('POST', '/nodes/pve1/qemu/9000/migrate', { body: { target: 'pve2' } });
       return { checked: checked.data, log: moved.log.join('\n'), exit: moved.exit };
     };
-    const lacking = await move(['pve1']);
-    expect(lacking.exit).toBe('migration aborted');
-    expect(lacking.log).toContain("can't migrate to 'pve2': missing mapped devices hostpci0");
-    expect(lacking.checked).toMatchObject({
+    const missing = await move(['pve1']);
+    expect(missing.exit).toBe('migration aborted');
+    expect(missing.log).toContain("can't migrate to 'pve2': missing mapped devices hostpci0");
+    expect(missing.checked).toMatchObject({
       local_resources: [],
       'mapped-resources': ['hostpci0'],
       'mapped-resource-info': { hostpci0: { name: 'gpu' } },
       allowed_nodes: [],
       not_allowed_nodes: { pve2: { 'unavailable-resources': ['hostpci0'] } },
     });
-    const there = await move(['pve1', 'pve2']);
-    expect(there.exit).toBe('OK');
-    expect(there.log).toContain('migrating VM which uses mapped local devices');
+    const available = await move(['pve1', 'pve2']);
+    expect(available.exit).toBe('OK');
+    expect(available.log).toContain('migrating VM which uses mapped local devices');
   });
 });
 
-describe('devices of the node stop a migration', () => {
+describe('migration with local devices', () => {
   test.each([
     [{ serial0: '/dev/ttyS0' }, 'serial0'],
     [{ usb0: 'host=1-2', hostpci0: '01:00' }, 'hostpci0, usb0'],
     [{ parallel0: '/dev/parport0' }, 'parallel0'],
-  ])('%o', async (config, named) => {
+  ])('aborts the migration of a VM with %o', async (config, named) => {
     const lab = createLab(config);
     const checked = await lab.call('GET', '/nodes/pve1/qemu/9000/migrate');
     expect(checked.data).toMatchObject({ local_resources: named.split(', ') });
@@ -171,7 +171,7 @@ describe('devices of the node stop a migration', () => {
     expect(lab.guest(9000)).toMatchObject({ node: 'pve1', lock: undefined });
   });
 
-  test('a socket for a serial console does not', async () => {
+  test('migrates a VM that has only emulated serial and USB devices', async () => {
     const lab = createLab({ serial0: 'socket', usb0: 'spice' });
     expect((await lab.run('POST', '/nodes/pve1/qemu/9000/migrate', { body: { target: 'pve2' } })).exit).toBe(
       'OK',

@@ -5,8 +5,8 @@ import { z } from 'zod';
 import { Lab, createCluster, type Reply } from './support.ts';
 
 /**
- * 27 requests that a real 8.4.21 and an earlier simulator answered differently, of a run of 99. The requests between
- * them, which were answered alike, are `BEFORE` as far as they changed anything.
+ * The 27 of 99 recorded requests for which an earlier simulator differed from a real Proxmox VE 8.4.21.
+ * `BEFORE` contains those of the remaining requests that changed state.
  */
 const RECORDED = readFileSync(join(import.meta.dirname, '../data/differences.jsonl'), 'utf8');
 
@@ -17,7 +17,7 @@ const realSchema = z.object({
   errors: z.record(z.string(), z.string()).optional(),
   data: z.json().optional(),
   upid: z.string().optional(),
-  /** How the task ended, and its log with what changes from run to run masked. */
+  /** The task exit status. Values that vary between runs are masked in the log. */
   exit: z.string().optional(),
   log: z.array(z.string()).optional(),
 });
@@ -40,11 +40,11 @@ const rows = RECORDED.trim()
   .split('\n')
   .map((line) => rowSchema.parse(JSON.parse(line)));
 
-const usual = { memory: '64', cores: '1', kvm: '0', ostype: 'l26', scsihw: 'virtio-scsi-single' };
+const defaults = { memory: '64', cores: '1', kvm: '0', ostype: 'l26', scsihw: 'virtio-scsi-single' };
 const createRequest = (vmid: string, name: string, options: Record<string, string>): Request => ({
   method: 'POST',
   path: '/nodes/pve1/qemu',
-  body: Object.entries({ vmid, name, net0: 'virtio,bridge=vmbr0,firewall=1', ...usual, ...options }),
+  body: Object.entries({ vmid, name, net0: 'virtio,bridge=vmbr0,firewall=1', ...defaults, ...options }),
 });
 const disk = { scsi0: 'local:1,format=qcow2' };
 const post = (path: string, body: Record<string, string> = {}): Request => ({
@@ -56,7 +56,7 @@ const put = (path: string, body: Record<string, string>): Request => ({ ...post(
 const cloned = (source: number, newid: string): Request =>
   post(`/nodes/pve1/qemu/${source}/clone`, { newid, full: '1', name: `c-${source}`, description: 'd' });
 
-/** What root did between the requests, before the one of this note. */
+/** Setup requests sent as root, keyed by the note of the recorded request that they precede. */
 const BEFORE: Readonly<Record<string, readonly Request[]>> = {
   'config 7003': [
     createRequest('7000', 'hook', { ...disk, hookscript: 'local:snippets/h.sh' }),
@@ -121,10 +121,10 @@ function createLab(): Lab {
   );
 }
 
-/** What the simulator did with one request, masked as the recording is. */
-async function sendRequest(lab: Lab, who: Row['who'], { method, path, body }: Request): Promise<Row['real']> {
+/** Sends a request to the simulator and returns the result in the recording's format. */
+async function sendRequest(lab: Lab, caller: Row['who'], { method, path, body }: Request): Promise<Row['real']> {
   const headers: Record<string, string> =
-    who === 'root'
+    caller === 'root'
       ? await lab.login('root@pam', 'secret')
       : { authorization: 'PVEAPIToken=template-hub@pve!hub=hub-secret' };
   const form = Object.fromEntries(body);
@@ -136,28 +136,28 @@ async function sendRequest(lab: Lab, who: Row['who'], { method, path, body }: Re
 
 async function describeReply(lab: Lab, reply: Reply): Promise<Row['real']> {
   const { status, reason, message, data, errors } = reply;
-  const refusal = Object.keys(errors).length > 0 ? { errors } : {};
+  const rejection = Object.keys(errors).length > 0 ? { errors } : {};
   const upid = typeof data === 'string' && data.startsWith('UPID:') ? data : undefined;
-  if (upid === undefined) return { status, reason, message, data: z.json().parse(data ?? null), ...refusal };
+  if (upid === undefined) return { status, reason, message, data: z.json().parse(data ?? null), ...rejection };
   const { exit, log } = await lab.finish(upid);
   return { status, reason, upid, exit, log };
 }
 
 const DATE = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d/;
 
-/** The lines of a log but those of dd, which two processes write at the same time. */
+/** Normalises a task log. Drops `dd` output, which two processes write in no fixed order. */
 function readLines(log: readonly string[] = []): string[] {
   const lines = log
     .map((line) => line.replace(DATE, 'DATE').replace(/\(duration.*/, '(duration'))
     .map((line) => (line.startsWith('transferred') ? 'transferred' : line))
     .filter((line) => !/records (?:in|out)$|bytes \(.*copied/.test(line));
-  return lines.filter((line, place) => line !== 'transferred' || lines[place - 1] !== line);
+  return lines.filter((line, index) => line !== 'transferred' || lines[index - 1] !== line);
 }
 
-/** How many bytes went from node to node: the figures that both ends of a transfer tell. */
+/** Extracts the byte totals that both ends of a transfer report. */
 function readTotals(log: readonly string[] = []): string[] {
   const figures = log.flatMap((line) => /(\d+) bytes \(.*copied/.exec(line)?.[1] ?? []);
-  return figures.filter((figure, place) => figures.indexOf(figure) !== place).toSorted();
+  return figures.filter((figure, index) => figures.indexOf(figure) !== index).toSorted();
 }
 
 const VARYING: readonly (readonly [RegExp, string])[] = [
@@ -167,10 +167,10 @@ const VARYING: readonly (readonly [RegExp, string])[] = [
   [/"digest":"[0-9a-f]{40}"/g, '"digest":"DIGEST"'],
 ];
 
-/** Data without what is new in each run; lists without an order. */
+/** Masks values that vary between runs and sorts arrays and keys. */
 function readData(data: Row['real']['data']): unknown {
   const text = VARYING.reduce(
-    (masked, [pattern, word]) => masked.replaceAll(pattern, word),
+    (masked, [pattern, placeholder]) => masked.replaceAll(pattern, placeholder),
     JSON.stringify(data ?? null),
   );
   return JSON.parse(text, (_, value: unknown) =>
@@ -185,8 +185,8 @@ function sortKeys(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).toSorted(([left], [right]) => (left < right ? -1 : 1)));
 }
 
-function comparable(answer: Row['real']): object {
-  const { status, reason, message, errors, exit, log, upid } = answer;
+function comparable(response: Row['real']): object {
+  const { status, reason, message, errors, exit, log, upid } = response;
   return {
     status,
     reason,
@@ -195,12 +195,12 @@ function comparable(answer: Row['real']): object {
     exit,
     lines: readLines(log),
     totals: readTotals(log),
-    data: upid === undefined && status === 200 ? readData(answer.data) : undefined,
+    data: upid === undefined && status === 200 ? readData(response.data) : undefined,
   };
 }
 
-describe('what the real 8.4.21 answered', () => {
-  const answers = new Map<Row, Row['real']>();
+describe('responses recorded from Proxmox VE 8.4.21', () => {
+  const responses = new Map<Row, Row['real']>();
 
   beforeAll(async () => {
     const lab = createLab();
@@ -209,12 +209,12 @@ describe('what the real 8.4.21 answered', () => {
         const done = await sendRequest(lab, 'root', request);
         expect([done.status, done.exit ?? 'OK'], request.path).toEqual([200, 'OK']);
       }
-      answers.set(row, await sendRequest(lab, row.who, row.request));
+      responses.set(row, await sendRequest(lab, row.who, row.request));
     }
   });
 
-  test.for(rows.map((row) => [row.note, row] as const))('is answered: %s', ([, row]) => {
-    expect(comparable(answers.get(row) ?? row.real)).toEqual(comparable(row.real));
-    expect(answers.get(row)).toBeDefined();
+  test.for(rows.map((row) => [row.note, row] as const))('matches the recording: %s', ([, row]) => {
+    expect(comparable(responses.get(row) ?? row.real)).toEqual(comparable(row.real));
+    expect(responses.get(row)).toBeDefined();
   });
 });

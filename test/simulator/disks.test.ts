@@ -5,7 +5,7 @@ const gibi = 1024 ** 3;
 
 type Type = 'dir' | 'nfs' | 'btrfs' | 'lvmthin' | 'lvm' | 'zfspool' | 'rbd';
 
-/** One node with a storage of the type. */
+/** Creates a cluster with one storage of the specified type. */
 function createLab(type: Type = 'dir'): Lab {
   const iso = { name: 'iso/x.iso', format: 'iso', content: 'iso', size: 400 * 1024 };
   return new Lab(
@@ -28,13 +28,13 @@ function createLab(type: Type = 'dir'): Lab {
 const create = (lab: Lab, drives: Record<string, string>) =>
   lab.run('POST', '/nodes/pve1/qemu', { body: { vmid: '150', ...drives } });
 
-describe('disks of the firmware', () => {
+describe('EFI and TPM state disks', () => {
   const drives = {
     efidisk0: 'local:1,pre-enrolled-keys=0,format=qcow2,efitype=4m',
     tpmstate0: 'local:1,version=v2.0',
   };
 
-  test('have their own sizes whatever is asked, and are copied with these', async () => {
+  test('creates and clones them at a fixed size, ignoring the requested size', async () => {
     const lab = createLab();
     const { log } = await create(lab, drives);
     expect(log.filter((line) => line.includes('successfully created'))).toEqual([
@@ -53,7 +53,7 @@ describe('disks of the firmware', () => {
     });
   });
 
-  test('are small when the firmware is', async () => {
+  test('creates a 128 KiB EFI disk by default', async () => {
     const lab = createLab();
     await create(lab, { efidisk0: 'local:1' });
     expect(lab.guest(150)?.config['efidisk0']).toBe('local:150/vm-150-disk-0.raw,size=128K');
@@ -63,15 +63,15 @@ describe('disks of the firmware', () => {
     ['lvmthin', '4M'],
     ['zfspool', '1M'],
     ['rbd', '1M'],
-  ] as const)('are rounded up by %s', async (type, size) => {
+  ] as const)('rounds the EFI disk up to the allocation unit of %s', async (type, size) => {
     const lab = createLab(type);
     await create(lab, { efidisk0: 'local:1,efitype=4m' });
     expect(lab.guest(150)?.config['efidisk0']).toBe(`local:vm-150-disk-0,efitype=4m,size=${size}`);
   });
 });
 
-describe('a new disk', () => {
-  test('has its size in whole KiB, and its options by name', async () => {
+describe('disk creation', () => {
+  test('rounds the size up to whole KiB and sorts the options', async () => {
     const lab = createLab();
     await create(lab, { scsi0: 'local:0.0156,ssd=1,format=qcow2,discard=on' });
     expect(lab.guest(150)?.config['scsi0']).toBe(
@@ -79,24 +79,24 @@ describe('a new disk', () => {
     );
   });
 
-  test('for cloud-init is empty at first, and filled at a start', async () => {
+  test('generates the cloud-init ISO on start rather than on creation', async () => {
     const lab = createLab();
-    const made = await create(lab, { ide2: 'local:cloudinit', ciuser: 'x' });
-    expect(made.log).toContain(
+    const created = await create(lab, { ide2: 'local:cloudinit', ciuser: 'x' });
+    expect(created.log).toContain(
       "ide2: successfully created disk 'local:150/vm-150-cloudinit.qcow2,media=cdrom'",
     );
-    expect(made.log).not.toContain('generating cloud-init ISO');
+    expect(created.log).not.toContain('generating cloud-init ISO');
     const started = await lab.run('POST', '/nodes/pve1/qemu/150/status/start');
     expect(started.log).toEqual(['generating cloud-init ISO', 'TASK OK']);
   });
 
-  test('for cloud-init is the only one of its guest', async () => {
+  test('rejects a second cloud-init drive', async () => {
     const lab = createLab();
     const { exit } = await create(lab, { ide0: 'local:cloudinit', ide2: 'local:cloudinit' });
     expect(exit).toBe("unable to create VM 150 - ide2 - cloud-init drive is already attached at 'ide0'");
   });
 
-  test('an ISO gets its size told, and must be there', async () => {
+  test('records the size of an ISO image and rejects a missing image', async () => {
     const lab = createLab();
     await create(lab, { ide2: 'local:iso/x.iso,media=cdrom' });
     expect(lab.guest(150)?.config['ide2']).toBe('local:iso/x.iso,media=cdrom,size=400K');
@@ -107,38 +107,38 @@ describe('a new disk', () => {
   });
 });
 
-describe('the boot order of a new VM', () => {
+describe('default boot order', () => {
   test.each([
     ['the first disk by bus and number', { scsi10: 'local:1', scsi2: 'local:1', sata0: 'local:1' }, 'scsi2'],
-    ['a cloud-init drive as a CD', { ide2: 'local:cloudinit', virtio0: 'local:1' }, 'virtio0;ide2'],
+    ['a cloud-init drive as the CD-ROM', { ide2: 'local:cloudinit', virtio0: 'local:1' }, 'virtio0;ide2'],
     ['an empty CD drive', { sata1: 'none,media=cdrom', ide0: 'none,media=cdrom' }, 'ide0'],
-  ])('names %s', async (_, drives: Record<string, string>, order) => {
+  ])('includes %s', async (_, drives: Record<string, string>, order) => {
     const lab = createLab();
     await create(lab, drives);
     expect(lab.guest(150)?.config['boot']).toBe(`order=${order}`);
   });
 });
 
-describe("a template's disk", () => {
+describe('template disks', () => {
   const resize = (lab: Lab) =>
     lab.run('PUT', '/nodes/pve1/qemu/9000/resize', { body: { disk: 'scsi0', size: '+1G' } });
 
   test.each([
     ['dir', 'Operation not permitted'],
     ['btrfs', 'Read-only file system'],
-  ] as const)('on %s cannot grow', async (type, reason) => {
+  ] as const)('fails to resize a base volume on %s', async (type, reason) => {
     const { exit, log } = await resize(createLab(type));
     expect(exit).toMatch(/^command '\/usr\/bin\/qemu-img resize -f \w+ \S+ 2147483648' failed: exit code 1$/);
     expect(log[0]).toMatch(new RegExp(`^qemu-img: Could not open .*: ${reason}$`));
   });
 
-  test.each(['nfs', 'zfspool', 'rbd'] as const)('on %s grows', async (type) => {
+  test.each(['nfs', 'zfspool', 'rbd'] as const)('resizes a base volume on %s', async (type) => {
     const lab = createLab(type);
     expect((await resize(lab)).exit).toBe('OK');
     expect(lab.guest(9000)?.config['scsi0']).toContain('size=2G');
   });
 
-  test('that is added becomes a base volume at once', async () => {
+  test('converts a newly added disk to a base volume', async () => {
     const lab = createLab();
     const { log } = await lab.run('POST', '/nodes/pve1/qemu/9000/config', { body: { scsi1: 'local:1' } });
     expect(log).toContain("scsi1: successfully created disk 'local:9000/base-9000-disk-1.raw,size=1G'");
@@ -147,8 +147,8 @@ describe("a template's disk", () => {
   });
 });
 
-describe('growing', () => {
-  test('says what the tools of the storage say', async () => {
+describe('disk resize', () => {
+  test('logs the LVM output and rejects CD-ROM drives', async () => {
     const lab = createLab('lvmthin');
     await create(lab, { scsi0: 'local:1', ide2: 'none,media=cdrom' });
     const resize = (disk: string) =>

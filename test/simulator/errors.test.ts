@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { Lab, createCluster } from './support.ts';
 
-const usual = createCluster();
+const defaults = createCluster();
 const world = createCluster({
-  storages: [...(usual.storages ?? []), { id: 'isos', type: 'dir', content: ['iso'] }],
+  storages: [...(defaults.storages ?? []), { id: 'isos', type: 'dir', content: ['iso'] }],
   pools: [{ id: 'p1', guests: [100], storages: ['local'] }, { id: 'p1/inner' }],
   roles: [{ id: 'Own', privileges: ['VM.Audit'] }],
   acl: [{ path: '/vms/100', type: 'user', id: 'low@pve', role: 'PVEVMAdmin' }],
 });
 const lab = new Lab(world);
 
-/** What a refusal says: of its parameters, or as a whole. */
+/** Sends a request and returns the parameter errors of a 400 response, or otherwise the reason phrase. */
 async function sendRequest(call: string, headers?: Record<string, string>) {
   const [method = '', path = '', form] = call.split(' ');
   const body = form === undefined ? undefined : Object.fromEntries(new URLSearchParams(form));
@@ -21,7 +21,7 @@ async function sendRequest(call: string, headers?: Record<string, string>) {
   return status === 400 ? errors : reason;
 }
 
-describe('what the server refuses, as it says it', () => {
+describe('Proxmox error messages', () => {
   test.each([
     ['GET /access/users/nobody@pve', "no such user ('nobody@pve')"],
     ['PUT /access/users/nobody@pve enable=0', "no such user ('nobody@pve')"],
@@ -65,8 +65,8 @@ describe('what the server refuses, as it says it', () => {
       { storage: "storage 'isos' does not support vm images" },
     ],
     ['POST /nodes/pve1/qemu/100/migrate target=localhost', "no such cluster node 'localhost'"],
-  ])('%s', async (call, said) => {
-    expect(await sendRequest(call)).toEqual(said);
+  ])('rejects %s', async (call, expected) => {
+    expect(await sendRequest(call)).toEqual(expected);
   });
 
   test.each([
@@ -74,7 +74,7 @@ describe('what the server refuses, as it says it', () => {
     ['PUT /access/users/low@pve comment=x', '/access/groups, User.Modify'],
     ['POST /nodes/pve1/qemu vmid=300&pool=none', "pool 'none' does not exist"],
     ['POST /nodes/pve1/qemu vmid=100&scsi0=none:1', '/storage/none, Datastore.AllocateSpace'],
-  ])('%s, asked by somebody without rights', async (call, detail) => {
+  ])('denies %s to an unprivileged user', async (call, detail) => {
     const headers = await lab.login('low@pve', 'low-secret');
     expect(await sendRequest(call, headers)).toBe(`Permission check failed (${detail})`);
   });

@@ -20,8 +20,8 @@ beforeEach(async () => {
 afterEach(() => lab.simulator.close());
 
 async function cloneOverHttps(body: Record<string, string> = full): Promise<string> {
-  const answer = await lab.send('POST', clonePath, { body });
-  return z.object({ data: z.string() }).parse(JSON.parse(answer.body)).data;
+  const response = await lab.send('POST', clonePath, { body });
+  return z.object({ data: z.string() }).parse(JSON.parse(response.body)).data;
 }
 
 async function getStatus(row: string): Promise<unknown> {
@@ -30,13 +30,13 @@ async function getStatus(row: string): Promise<unknown> {
   return rows.find(({ id }) => id === row)?.['status'];
 }
 
-describe('nodes', () => {
-  test('a node that is off: its address refuses, others answer 595, its guests become unknown after 300 s', async () => {
+describe('node faults', () => {
+  test('a powered-off node drops connections, causes 595 responses and has unknown guests after 300 s', async () => {
     await lab.control({ do: 'set-guest', vmid: 100, node: 'pve2' });
     await lab.fault({ kind: 'node-off', node: 'pve2' });
     expect((await lab.send('GET', '/api2/json/version', { node: 'pve2' })).failure).toBe('ECONNRESET');
-    const seen = await lab.send('GET', '/api2/json/nodes/pve2/qemu');
-    expect([seen.status, seen.reason, seen.body]).toEqual([595, 'No route to host', '']);
+    const response = await lab.send('GET', '/api2/json/nodes/pve2/qemu');
+    expect([response.status, response.reason, response.body]).toEqual([595, 'No route to host', '']);
     expect([await getStatus('node/pve2'), await getStatus('qemu/100')]).toEqual(['offline', 'stopped']);
     await lab.clock.advance(320_000);
     expect(await getStatus('qemu/100')).toBe('unknown');
@@ -45,7 +45,7 @@ describe('nodes', () => {
     expect([await getStatus('node/pve2'), await getStatus('qemu/100')]).toEqual(['online', 'stopped']);
   });
 
-  test('a node that goes off in the middle of a clone leaves the lock, and an unexpected status after its boot', async () => {
+  test('a power loss during a clone leaves the guest locked and the task with an unexpected status', async () => {
     await lab.control({ do: 'set-guest', vmid: 100, running: true });
     const upid = await cloneOverHttps({ ...full, bwlimit: '1024' });
     await lab.fault({ kind: 'node-off', node: 'pve1' });
@@ -56,7 +56,7 @@ describe('nodes', () => {
     expect(lab.guest(100)?.running).toBe(false);
   });
 
-  test('a node that others cannot reach still answers itself', async () => {
+  test('a node that its peers cannot reach still serves direct requests', async () => {
     await lab.fault({
       kind: 'node-unreachable',
       node: 'pve2',
@@ -64,21 +64,21 @@ describe('nodes', () => {
       afterMs: 30_000,
     });
     const before = lab.clock.now();
-    const seen = await lab.send('GET', '/api2/json/nodes/pve2/qemu');
-    expect([seen.status, seen.reason]).toEqual([595, 'Connection timed out']);
+    const response = await lab.send('GET', '/api2/json/nodes/pve2/qemu');
+    expect([response.status, response.reason]).toEqual([595, 'Connection timed out']);
     expect(lab.clock.now() - before).toBe(30_000);
     expect((await lab.send('GET', '/api2/json/nodes/pve2/qemu', { node: 'pve2' })).status).toBe(200);
   });
 
-  test('a hung daemon: 596 after 30 s, and the clone is made all the same', async () => {
+  test('a hung daemon causes a 596 response but still completes the clone', async () => {
     await lab.fault({ kind: 'daemon-hung', node: 'pve1', times: 1 });
-    const seen = await lab.send('POST', clonePath, { body: full });
-    expect([seen.status, seen.reason]).toEqual([596, 'Connection timed out']);
+    const response = await lab.send('POST', clonePath, { body: full });
+    expect([response.status, response.reason]).toEqual([596, 'Connection timed out']);
     await lab.control({ do: 'wait-all-tasks' });
     expect(lab.guest(101)).toMatchObject({ name: 'copy', lock: undefined });
   });
 
-  test('without quorum reads go on and writes are refused', async () => {
+  test('serves reads and rejects writes without quorum', async () => {
     await lab.fault({ kind: 'no-quorum' });
     expect((await lab.send('GET', '/api2/json/nodes/pve1/qemu')).status).toBe(200);
     expect((await lab.send('POST', clonePath, { body: full })).reason).toBe('cluster not ready - no quorum?');
@@ -89,15 +89,15 @@ describe('nodes', () => {
   });
 });
 
-describe('storages', () => {
-  test('a full storage fails the clone, and leaves nothing behind', async () => {
+describe('storage faults', () => {
+  test('fails a clone to a full storage and removes the new guest', async () => {
     await lab.fault({ kind: 'storage-full', storage: 'local' });
     const { exit } = await lab.finish(await cloneOverHttps());
     expect(exit).toMatch(/^clone failed: .*No space left on device$/);
     expect(lab.guest(101)).toBeUndefined();
   });
 
-  test('an image that cannot be copied is told in the log', async () => {
+  test('logs a failed image copy and frees the target volume', async () => {
     await lab.fault({ kind: 'copy-fails' });
     const { exit, log } = await lab.finish(await cloneOverHttps());
     expect(exit).toContain("zeroinit:/var/lib/vz/images/101/vm-101-disk-0.qcow2' failed: exit code 1");
@@ -105,7 +105,7 @@ describe('storages', () => {
     expect(lab.volumes().join()).not.toContain('vm-101');
   });
 
-  test('a lock that is not to be had: ten seconds, then the texts of local and shared storages', async () => {
+  test('reports the matching lock timeout error for local and shared storages', async () => {
     await lab.fault({ kind: 'storage-locked', storage: 'local' });
     await lab.fault({ kind: 'storage-locked', storage: 'tank' });
     const local = await lab.finish(await cloneOverHttps());
@@ -116,7 +116,7 @@ describe('storages', () => {
     expect(shared.exit).toBe("clone failed: cfs-lock 'storage-tank' error: got lock request timeout");
   });
 
-  test('slow volumes: the sixth of seven linked clones waits too long', async () => {
+  test('slow volume creation causes lock timeouts in two of seven concurrent clones', async () => {
     await lab.fault({ kind: 'slow-volumes', ms: 2000 });
     const clones = Array.from({ length: 7 }, (_, index) =>
       lab.call('POST', '/nodes/pve1/qemu/9000/clone', { body: { newid: String(200 + index) } }),
@@ -127,7 +127,7 @@ describe('storages', () => {
     expect(exits.at(-1)).toContain('got timeout');
   });
 
-  test('an unreachable storage is inactive', async () => {
+  test('reports an offline storage as inactive', async () => {
     await lab.fault({ kind: 'storage-offline', storage: 'tank' });
     const { body } = await lab.send('GET', '/api2/json/nodes/pve1/storage?storage=tank');
     expect(JSON.parse(body)).toMatchObject({ data: [{ active: 0, enabled: 1, total: 0 }] });
@@ -136,19 +136,19 @@ describe('storages', () => {
   });
 });
 
-describe('tasks', () => {
-  test('a worker killed in mid-copy: unexpected status, and the lock stays', async () => {
+describe('task faults', () => {
+  test('a worker killed during a copy leaves the guest locked and the task with an unexpected status', async () => {
     await lab.fault({ kind: 'worker-killed', type: 'qmclone', afterMs: 1500 });
     const { exit, log } = await lab.finish(await cloneOverHttps());
     expect(exit).toBe('unexpected status');
     expect(log.at(-1)).toMatch(/^transferred/);
     expect(lab.guest(101)).toMatchObject({ lock: 'clone', name: 'VM 101' });
     expect(lab.volumes()).toContain('pve1 local:101/vm-101-disk-0.qcow2');
-    const answer = await lab.run('DELETE', '/nodes/pve1/qemu/101');
-    expect(answer.exit).toBe('VM is locked (clone)');
+    const response = await lab.run('DELETE', '/nodes/pve1/qemu/101');
+    expect(response.exit).toBe('VM is locked (clone)');
   });
 
-  test('a task fails with a given text, before or after its work', async () => {
+  test('fails a task with the configured message before or after its work', async () => {
     await lab.fault({ kind: 'task-fails', type: 'qmclone', message: 'the sky fell', times: 1 });
     expect((await lab.finish(await cloneOverHttps())).exit).toBe('the sky fell');
     expect(lab.guest(101)).toBeUndefined();
@@ -157,7 +157,7 @@ describe('tasks', () => {
     expect(lab.guest(101)).toBeDefined();
   });
 
-  test('a migration that breaks early leaves the source, late the target locked', async () => {
+  test('an early migration failure keeps the source; a late failure leaves the guest locked on the target', async () => {
     const migrate = () => lab.run('POST', '/nodes/pve1/qemu/100/migrate', { body: { target: 'pve2' } });
     await lab.fault({ kind: 'migration-breaks', when: 'early', times: 1 });
     expect((await migrate()).exit).toBe('migration aborted');
@@ -167,15 +167,15 @@ describe('tasks', () => {
     expect(lab.guest(100)).toMatchObject({ node: 'pve2', lock: 'migrate' });
   });
 
-  test('a template locked by a backup', async () => {
+  test('rejects cloning a template while a backup locks it', async () => {
     await lab.fault({ kind: 'guest-locked', vmid: 9000 });
-    const seen = await lab.send('POST', clonePath, { body: full });
-    expect([seen.status, seen.reason]).toEqual([500, 'VM is locked (backup)']);
+    const response = await lab.send('POST', clonePath, { body: full });
+    expect([response.status, response.reason]).toEqual([500, 'VM is locked (backup)']);
     await lab.control({ do: 'fault-off', kind: 'guest-locked' });
     expect((await lab.finish(await cloneOverHttps())).exit).toBe('OK');
   });
 
-  test('an id taken by others between asking and cloning', async () => {
+  test('fails a clone if another client takes the VMID first', async () => {
     await lab.fault({ kind: 'vmid-taken', where: 'same-node', times: 1 });
     const here = await lab.send('POST', clonePath, { body: full });
     expect(here.reason).toBe('unable to create VM 101: config file already exists');
@@ -187,8 +187,8 @@ describe('tasks', () => {
   });
 });
 
-describe('the connection', () => {
-  test('broken JSON', async () => {
+describe('connection faults', () => {
+  test('returns truncated JSON with status 200', async () => {
     await lab.fault({ kind: 'broken-json', path: '/version$', times: 1 });
     const { status, body } = await lab.send('GET', '/api2/json/version');
     expect(status).toBe(200);
@@ -196,7 +196,7 @@ describe('the connection', () => {
     expect(() => JSON.parse('{}')).not.toThrow();
   });
 
-  test('a connection cut before the work, and after it', async () => {
+  test('resets the connection before or after executing the request', async () => {
     await lab.fault({ kind: 'cut-connection', when: 'before', method: 'POST', times: 1 });
     expect((await lab.send('POST', clonePath, { body: full })).failure).toBe('ECONNRESET');
     await lab.control({ do: 'wait-all-tasks' });
@@ -207,14 +207,14 @@ describe('the connection', () => {
     expect(lab.guest(101)).toBeDefined();
   });
 
-  test('a slow answer comes, later', async () => {
+  test('delays the response by the configured time', async () => {
     await lab.fault({ kind: 'slow-answers', ms: 45_000, path: '/version' });
     const before = lab.clock.now();
     expect((await lab.send('GET', '/api2/json/version')).status).toBe(200);
     expect(lab.clock.now() - before).toBe(45_000);
   });
 
-  test('any refusal on demand', async () => {
+  test('rejects a request with the configured status and reason', async () => {
     await lab.fault({
       kind: 'refuse',
       status: 500,
@@ -222,12 +222,12 @@ describe('the connection', () => {
       method: 'POST',
       times: 1,
     });
-    const seen = await lab.send('POST', clonePath, { body: full });
-    expect([seen.status, seen.reason]).toEqual([500, 'got no worker upid - start worker failed']);
+    const response = await lab.send('POST', clonePath, { body: full });
+    expect([response.status, response.reason]).toEqual([500, 'got no worker upid - start worker failed']);
     expect((await lab.finish(await cloneOverHttps())).exit).toBe('OK');
   });
 
-  test('stale resources: what happens is not shown', async () => {
+  test('serves stale cluster resources while broadcasts are suspended', async () => {
     await lab.fault({ kind: 'stale-resources' });
     await lab.control({ do: 'set-guest', vmid: 100, config: { name: 'renamed' } });
     await lab.clock.advance(60_000);

@@ -5,7 +5,7 @@ import { Lab, createCluster } from './support.ts';
 const clonePath = '/nodes/pve1/qemu/9000/clone';
 
 describe('clone', () => {
-  test('of a template is linked, takes over what belongs to it and gets its own identity', async () => {
+  test('creates a linked clone of a template with inherited options and a new MAC address', async () => {
     const lab = new Lab();
     const { exit } = await lab.run('POST', clonePath, { body: { newid: '101' } });
     expect(exit).toBe('OK');
@@ -21,7 +21,7 @@ describe('clone', () => {
     expect(config['net0']).not.toBe(lab.guest(9000)?.config['net0']);
   });
 
-  test('full: time from data and bandwidth; two at once take twice as long', async () => {
+  test('two concurrent full clones share bandwidth and take twice as long', async () => {
     const lab = new Lab();
     const body = (newid: string) => ({ body: { newid, full: '1' } });
     const start = lab.clock.now();
@@ -32,12 +32,12 @@ describe('clone', () => {
       lab.call('POST', clonePath, body('102')),
       lab.call('POST', clonePath, body('103')),
     ]);
-    const began = lab.clock.now();
+    const startedAt = lab.clock.now();
     await Promise.all(replies.map((reply) => lab.finish(z.string().parse(reply.data))));
-    expect(Math.round((lab.clock.now() - began) / 1000)).toBe(21);
+    expect(Math.round((lab.clock.now() - startedAt) / 1000)).toBe(21);
   });
 
-  test('while it runs: lock and stub in the configuration, live in resources, and the template cannot be changed', async () => {
+  test('shows a locked placeholder and blocks template changes while a clone runs', async () => {
     const lab = new Lab();
     const body = { newid: '101', full: '1', bwlimit: '10240' };
     const { data } = await lab.call('POST', clonePath, { body });
@@ -56,19 +56,19 @@ describe('clone', () => {
     expect((await lab.finish(z.string().parse(data))).exit).toBe('OK');
   });
 
-  test('target needs shared storage throughout', async () => {
+  test('clones to another node only if the source is on shared storage', async () => {
     const lab = new Lab();
-    const refused = await lab.call('POST', clonePath, {
+    const rejected = await lab.call('POST', clonePath, {
       body: { newid: '101', target: 'pve2', full: '1', storage: 'tank' },
     });
-    expect(refused.reason).toBe("can't clone VM to node 'pve2' (VM uses local storage)");
+    expect(rejected.reason).toBe("can't clone VM to node 'pve2' (VM uses local storage)");
     const shared = await lab.run('POST', '/nodes/pve1/qemu/9001/clone', {
       body: { newid: '101', target: 'pve2' },
     });
     expect([shared.exit, lab.guest(101)?.node]).toEqual(['OK', 'pve2']);
   });
 
-  test('three at once to one id: one wins, the others fail in their tasks', async () => {
+  test('only one of three concurrent clones to the same VMID succeeds', async () => {
     const lab = new Lab();
     const replies = await Promise.all(
       [1, 2, 3].map(() => lab.call('POST', clonePath, { body: { newid: '101' } })),
@@ -82,7 +82,7 @@ describe('clone', () => {
     ]);
   });
 
-  test('stopped by DELETE of its task it cleans up', async () => {
+  test('removes the partial clone if its task is stopped', async () => {
     const lab = new Lab();
     const { data } = await lab.call('POST', clonePath, { body: { newid: '101', full: '1' } });
     const upid = z.string().parse(data);
@@ -94,8 +94,8 @@ describe('clone', () => {
   });
 });
 
-describe('template, migrate, destroy', () => {
-  test('a copy that is cloned, migrated and converted carries its description all the way', async () => {
+describe('conversion, migration and deletion', () => {
+  test('preserves the description through clone, migration and conversion', async () => {
     const lab = new Lab();
     await lab.run('POST', clonePath, { body: { newid: '101', full: '1', description: 'marker 101' } });
     const moved = await lab.run('POST', '/nodes/pve1/qemu/101/migrate', { body: { target: 'pve2' } });
@@ -116,7 +116,7 @@ describe('template, migrate, destroy', () => {
     });
   });
 
-  test('linked clones keep a local template from moving and from being removed', async () => {
+  test('linked clones block the migration and deletion of a local template', async () => {
     const lab = new Lab();
     await lab.run('POST', clonePath, { body: { newid: '101' } });
     const moved = await lab.run('POST', '/nodes/pve1/qemu/9000/migrate', { body: { target: 'pve2' } });
@@ -134,7 +134,7 @@ describe('template, migrate, destroy', () => {
     expect(lab.volumes()).not.toContain('pve1 local:9000/base-9000-disk-0.qcow2');
   });
 
-  test('a guest disappears with its rights and its place in a pool', async () => {
+  test('deleting a guest removes its ACL entries and pool membership', async () => {
     const pools = [{ id: 'p1', guests: [100] }];
     const acl = [{ path: '/vms/100', id: 'low@pve', role: 'PVEVMUser' }];
     const lab = new Lab(createCluster({ pools, acl }));
@@ -145,7 +145,7 @@ describe('template, migrate, destroy', () => {
     expect((await lab.call('GET', '/pools/p1')).data).toMatchObject({ members: [] });
   });
 
-  test("a lock stops a destruction but for root's own login", async () => {
+  test('only root@pam can delete a locked guest with skiplock', async () => {
     const lab = new Lab();
     await lab.control({ do: 'set-guest', vmid: 100, config: { lock: 'create' } });
     expect((await lab.run('DELETE', '/nodes/pve1/qemu/100')).exit).toBe('VM is locked (create)');
@@ -155,7 +155,7 @@ describe('template, migrate, destroy', () => {
     expect((await lab.run('DELETE', path, { headers })).exit).toBe('OK');
   });
 
-  test('protection, running guests and an ISO on local storage are refused', async () => {
+  test('rejects operations blocked by protection, a local ISO or a running VM', async () => {
     const lab = new Lab();
     await lab.call('PUT', '/nodes/pve1/qemu/100/config', { body: { protection: '1' } });
     expect((await lab.call('DELETE', '/nodes/pve1/qemu/100')).reason).toBe(
@@ -176,12 +176,12 @@ describe('template, migrate, destroy', () => {
   });
 });
 
-describe('what keeps a VM from moving', () => {
+describe('migration blockers', () => {
   const move = (lab: Lab, body: Record<string, string> = {}) =>
     lab.run('POST', '/nodes/pve1/qemu/100/migrate', { body: { target: 'pve2', ...body } });
-  const told = (log: readonly string[]) => log.map((line) => line.slice('2026-01-01 00:00:00 '.length));
+  const stripTimestamps = (log: readonly string[]) => log.map((line) => line.slice('2026-01-01 00:00:00 '.length));
 
-  test('is told volume by volume, after all that is local', async () => {
+  test('logs all local volumes, then the reason each blocked volume cannot migrate', async () => {
     const lab = new Lab();
     const config = {
       ide0: 'cdrom,media=cdrom',
@@ -193,7 +193,7 @@ describe('what keeps a VM from moving', () => {
     await lab.control({ do: 'set-guest', vmid: 100, config });
     const { exit, log } = await move(lab);
     expect(exit).toBe('migration aborted');
-    expect(told(log).slice(1, -3)).toEqual([
+    expect(stripTimestamps(log).slice(1, -3)).toEqual([
       "found local disk '/dev/sdb'",
       "found local disk 'local:100/vm-100-disk-0.qcow2' (attached)",
       "found local disk 'local:100/vm-100-disk-7.raw' (unused)",
@@ -207,23 +207,23 @@ describe('what keeps a VM from moving', () => {
     ]);
   });
 
-  test('are local disks while it runs, unless they may be copied too', async () => {
+  test('requires with-local-disks to migrate a running VM with local disks', async () => {
     const lab = new Lab();
     await lab.run('POST', '/nodes/pve1/qemu/100/status/start');
     const { log } = await move(lab, { online: '1' });
-    expect(told(log)).toContain(
+    expect(stripTimestamps(log)).toContain(
       "can't migrate local disk 'local:100/vm-100-disk-0.qcow2': can't live migrate attached local disks without with-local-disks option",
     );
     expect((await move(lab, { online: '1', 'with-local-disks': '1' })).exit).toBe('OK');
   });
 });
 
-describe('the boot order', () => {
+describe('boot order', () => {
   const put = (lab: Lab, body: Record<string, string>) =>
     lab.call('PUT', '/nodes/pve1/qemu/100/config', { body });
   const read = (lab: Lab) => lab.guest(100)?.config['boot'];
 
-  test('gets new CD drives at its end, and loses what is deleted', async () => {
+  test('appends new CD-ROM drives and removes deleted devices', async () => {
     const lab = new Lab();
     await put(lab, { ide2: 'none,media=cdrom', net0: 'virtio,bridge=vmbr0', ide0: 'local:cloudinit' });
     expect(read(lab)).toBe('order=scsi0;ide2');
@@ -233,7 +233,7 @@ describe('the boot order', () => {
     expect(read(lab)).toBe(' ');
   });
 
-  test('names what is there', async () => {
+  test('rejects a boot order that names a missing device', async () => {
     const lab = new Lab();
     expect((await put(lab, { boot: 'order=scsi0;net0' })).reason).toBe(
       "invalid bootorder: device 'net0' does not exist'",
@@ -244,7 +244,7 @@ describe('the boot order', () => {
 });
 
 describe('config', () => {
-  test('digest, tags and unknown storages', async () => {
+  test('normalises tags and rejects a stale digest or unknown storage', async () => {
     const lab = new Lab();
     const read = async () =>
       z
@@ -260,7 +260,7 @@ describe('config', () => {
     expect(await read()).toMatchObject({ scsi1: 'tank:100/vm-100-disk-0.raw,size=2G' });
   });
 
-  test('an update by task holds the lock until it is done', async () => {
+  test('logs the changed options of an asynchronous update', async () => {
     const lab = new Lab();
     const { exit, log } = await lab.run('POST', '/nodes/pve1/qemu/100/config', {
       body: { cores: '2', name: 'renamed' },
@@ -269,7 +269,7 @@ describe('config', () => {
   });
 });
 
-test('a running VM keeps what it cannot change until it has stopped', async () => {
+test('defers changes that cannot be hotplugged until the VM stops', async () => {
   const lab = new Lab();
   const path = '/nodes/pve1/qemu/100';
   const put = (body: Record<string, string>) => lab.call('PUT', `${path}/config`, { body });
@@ -292,11 +292,11 @@ test('a running VM keeps what it cannot change until it has stopped', async () =
   expect(await config('?current=1')).toMatchObject({ memory: '128', cores: 2 });
 });
 
-describe('a change of the configuration by task', () => {
+describe('asynchronous configuration updates', () => {
   const post = (lab: Lab, body: Record<string, string>) =>
     lab.call('POST', '/nodes/pve1/qemu/100/config', { body });
 
-  test.each(['8.4.21', '9.2.11'])('%s refuses what is locked, or out of date, at once', async (version) => {
+  test.each(['8.4.21', '9.2.11'])('%s rejects a stale digest or locked guest without starting a task', async (version) => {
     const lab = new Lab(createCluster({ version }));
     expect((await post(lab, { cores: '2', digest: '0'.repeat(40) })).reason).toBe(
       'checksum mismatch (file change by other user?)',
@@ -305,7 +305,7 @@ describe('a change of the configuration by task', () => {
     expect((await post(lab, { cores: '2' })).reason).toBe('VM is locked (backup)');
   });
 
-  test('refuses to delete what is no option, or is set too', async () => {
+  test('rejects unknown or conflicting deletions and invalid SSH keys', async () => {
     const lab = new Lab();
     expect((await post(lab, { delete: 'nosuch' })).errors).toEqual({ delete: "unknown option 'nosuch'" });
     expect((await post(lab, { delete: 'cores', cores: '2' })).errors).toEqual({
@@ -314,7 +314,7 @@ describe('a change of the configuration by task', () => {
     expect((await post(lab, { sshkeys: 'nonsense' })).reason).toBe('SSH public key validation error');
   });
 
-  test('may be waited for', async () => {
+  test('waits for the result if background_delay is set', async () => {
     const lab = new Lab();
     expect((await post(lab, { cores: '2', background_delay: '5' })).data).toBeNull();
     expect((await post(lab, { scsi1: 'local:100/vm-100-disk-7.raw', background_delay: '5' })).reason).toBe(
@@ -322,7 +322,7 @@ describe('a change of the configuration by task', () => {
     );
   });
 
-  test('tells what it does without passwords, and what is not there to delete', async () => {
+  test('hides passwords in the log and reports deletions of unset options', async () => {
     const lab = new Lab();
     const body = { name: 'x', cipassword: 'secret', delete: 'onboot', ide2: 'local:cloudinit' };
     const { log } = await lab.run('POST', '/nodes/pve1/qemu/100/config', { body });
@@ -336,7 +336,7 @@ describe('a change of the configuration by task', () => {
     ]);
   });
 
-  test('keeps the disk that another one takes the place of as unused', async () => {
+  test('keeps a replaced disk as an unused volume', async () => {
     const lab = new Lab();
     await post(lab, { scsi0: 'local:2' });
     await lab.control({ do: 'wait-all-tasks' });
@@ -348,7 +348,7 @@ describe('a change of the configuration by task', () => {
 });
 
 describe('snapshots', () => {
-  test('are taken, listed and cloned from; a guest with one cannot become a template', async () => {
+  test('creates, lists and clones snapshots, which block template conversion', async () => {
     const lab = new Lab();
     const taken = await lab.run('POST', '/nodes/pve1/qemu/100/snapshot', {
       body: { snapname: 'start', description: 'first' },
@@ -372,20 +372,20 @@ describe('snapshots', () => {
     expect((await lab.run('DELETE', '/nodes/pve1/qemu/100')).exit).toBe('OK');
   });
 
-  test('need a storage that can', async () => {
+  test('rejects snapshots of raw image files and templates', async () => {
     const lab = new Lab();
     await lab.call('PUT', '/nodes/pve1/qemu/100/config', { body: { scsi1: 'local:1,format=raw' } });
     const { exit } = await lab.run('POST', '/nodes/pve1/qemu/100/snapshot', { body: { snapname: 'start' } });
     expect(exit).toBe('snapshot feature is not available');
-    const ofTemplate = await lab.run('POST', '/nodes/pve1/qemu/9000/snapshot', {
+    const templateSnapshot = await lab.run('POST', '/nodes/pve1/qemu/9000/snapshot', {
       body: { snapname: 'start' },
     });
-    expect(ofTemplate.exit).toBe("you can't take a snapshot if it's a template");
+    expect(templateSnapshot.exit).toBe("you can't take a snapshot if it's a template");
   });
 });
 
 describe('disks', () => {
-  test('grow and never shrink', async () => {
+  test('grows a disk but rejects shrinking it', async () => {
     const lab = new Lab();
     const resize = async (disk: string, size: string) =>
       (await lab.run('PUT', '/nodes/pve1/qemu/100/resize', { body: { disk, size } })).exit;
@@ -395,7 +395,7 @@ describe('disks', () => {
     expect(await resize('scsi7', '+1G')).toBe("disk 'scsi7' does not exist");
   });
 
-  test('that are taken out of a guest stay with it, unused, until they are removed', async () => {
+  test('keeps a detached disk as unused until it is deleted', async () => {
     const lab = new Lab();
     const remove = (key: string) => lab.call('PUT', '/nodes/pve1/qemu/100/config', { body: { delete: key } });
     await remove('scsi0');
@@ -406,7 +406,7 @@ describe('disks', () => {
 });
 
 describe('creating a VM', () => {
-  test('makes its disks, its identity and its boot order, and may start it', async () => {
+  test('creates the disks, MAC address and boot order, and starts the VM on request', async () => {
     const lab = new Lab();
     const body = {
       vmid: '150',

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { Lab, createCluster } from './support.ts';
 
-/** A cluster whose guest 100 runs under high availability. */
+/** Creates a cluster in which guest 100 is a running HA resource. */
 function createLab(version = '8.4.21', ha: 'started' | 'ignored' = 'started'): Lab {
   const plain = createCluster({ version });
   const guests = (plain.guests ?? []).map((guest) =>
@@ -19,8 +19,8 @@ async function getRow(lab: Lab, id: string): Promise<unknown> {
     .find((row) => row.id === id);
 }
 
-describe('a guest under high availability', () => {
-  test('says so in its status and in the list of resources', async () => {
+describe('HA resources', () => {
+  test('reports the HA state in the guest status and cluster resources', async () => {
     const lab = createLab();
     expect((await lab.call('GET', '/nodes/pve1/qemu/100/status/current')).data).toMatchObject({
       ha: { managed: 1, state: 'started' },
@@ -33,19 +33,19 @@ describe('a guest under high availability', () => {
     expect(await getRow(lab, 'node/pve1')).toMatchObject({ hastate: 'online' });
   });
 
-  test('is deleted with purge only', async () => {
+  test('requires purge to delete an HA-managed guest', async () => {
     const lab = createLab();
     await lab.control({ do: 'set-guest', vmid: 100, running: false });
     expect(await lab.call('DELETE', '/nodes/pve1/qemu/100')).toMatchObject({
       status: 500,
       reason: 'unable to remove VM 100 - used in HA resources and purge parameter not set.',
     });
-    const gone = await lab.run('DELETE', '/nodes/pve1/qemu/100?purge=1');
-    expect(gone.log).toContain('NOTE: removed VM 100 from HA resource configuration.');
+    const deletion = await lab.run('DELETE', '/nodes/pve1/qemu/100?purge=1');
+    expect(deletion.log).toContain('NOTE: removed VM 100 from HA resource configuration.');
     expect((await lab.call('GET', '/cluster/ha/resources')).data).toEqual([]);
   });
 
-  test('an ignored one behaves like any other, but is a resource all the same', async () => {
+  test('reports an ignored resource as unmanaged but still blocks its deletion', async () => {
     const lab = createLab('8.4.21', 'ignored');
     expect((await lab.call('GET', '/nodes/pve1/qemu/100/status/current')).data).toMatchObject({
       ha: { managed: 0 },
@@ -53,7 +53,7 @@ describe('a guest under high availability', () => {
     expect((await lab.call('DELETE', '/nodes/pve1/qemu/100')).reason).toContain('used in HA resources');
   });
 
-  test('stop, start and migration are only asked for; the manager does them later, as root', async () => {
+  test('defers stop, start and migration to the HA manager, which runs them as root', async () => {
     const lab = createLab();
     const { data: upid } = await lab.call('POST', '/nodes/pve1/qemu/100/status/stop');
     expect(upid).toContain(':hastop:100:');
@@ -80,7 +80,7 @@ describe('a guest under high availability', () => {
     expect(lab.guest(100)?.node).toBe('pve2');
   });
 
-  test('resources are made, changed and taken out through the API', async () => {
+  test('creates, updates and deletes HA resources through the API', async () => {
     const lab = new Lab();
     const post = (body: Record<string, string>) => lab.call('POST', '/cluster/ha/resources', { body });
     expect((await post({ sid: 'vm:100', state: 'stopped' })).status).toBe(200);
@@ -103,7 +103,7 @@ describe('a guest under high availability', () => {
     expect((await lab.call('GET', '/cluster/ha/resources/vm:100')).reason).toBe("no such resource 'vm:100'");
   });
 
-  test('comes back with a snapshot of the world', async () => {
+  test('includes HA and maintenance state in a world snapshot', async () => {
     const lab = createLab();
     await lab.control({ do: 'set-guest', vmid: 9000, ha: 'disabled' });
     await lab.control({ do: 'set-guest', vmid: 100, ha: null });
@@ -118,13 +118,13 @@ describe('a guest under high availability', () => {
   });
 });
 
-describe('the manager', () => {
+describe('HA manager status', () => {
   const status = async (lab: Lab) =>
     z
       .array(z.looseObject({ id: z.string(), status: z.string() }))
       .parse((await lab.call('GET', '/cluster/ha/status/current')).data);
 
-  test('says nothing but the quorum until it has something to do', async () => {
+  test('reports no nodes or services while HA is unused', async () => {
     expect(await status(new Lab())).toEqual([
       { id: 'quorum', type: 'quorum', node: 'pve1', status: 'OK', quorate: 1 },
     ]);
@@ -134,7 +134,7 @@ describe('the manager', () => {
     ]);
   });
 
-  test('tells of a node in maintenance', async () => {
+  test('reports a node in maintenance mode', async () => {
     const lab = createLab();
     const texts = async () => Object.fromEntries((await status(lab)).map((row) => [row.id, row.status]));
     expect(await texts()).toMatchObject({

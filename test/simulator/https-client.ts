@@ -3,18 +3,18 @@ import { drive } from '../../src/simulator/drive.ts';
 import type { SimulatorAddress } from '../../src/simulator/simulator.ts';
 import { Lab, createCluster, type CallOptions } from './support.ts';
 
-/** What a client sees on the wire: an answer, or how the connection failed. */
+/** An HTTP response or connection failure, as seen by the client. */
 export interface WireResult {
   readonly status: number | undefined;
   readonly reason: string | undefined;
   readonly body: string;
-  /** Node's error code when there was no whole answer. */
+  /** The Node.js error code, if no complete response was received. */
   readonly failure: string | undefined;
 }
 
 const authorization = 'PVEAPIToken=root@pam!full=full-secret';
 
-/** A lab that is reached over HTTPS, trusted by its own authority. */
+/** A test simulator served over HTTPS, with a client that trusts the cluster CA. */
 export class ServedLab extends Lab {
   #addresses: readonly SimulatorAddress[] = [];
 
@@ -26,7 +26,7 @@ export class ServedLab extends Lab {
 
   get address(): SimulatorAddress {
     const [first] = this.#addresses;
-    if (!first) throw new Error('nothing listens');
+    if (!first) throw new Error('The simulator is not listening. Create it with ServedLab.start().');
     return first;
   }
 
@@ -34,7 +34,7 @@ export class ServedLab extends Lab {
     return this.#addresses.find((address) => address.node === node) ?? this.address;
   }
 
-  /** Sends a request over a socket while the clock is driven. */
+  /** Sends a request over a socket, advancing the clock until it completes. */
   send(method: string, path: string, options: CallOptions = {}): Promise<WireResult> {
     const { url, ca } = options.node ? this.addressOf(options.node) : this.address;
     const body = options.body ? new URLSearchParams(options.body).toString() : undefined;

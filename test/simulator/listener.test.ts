@@ -7,7 +7,7 @@ import { ServedLab } from './https-client.ts';
 const fieldFolder = new URL('../field/worlds/', import.meta.url);
 const fieldWorlds = readdirSync(fieldFolder);
 
-describe('over HTTPS', () => {
+describe('HTTPS listener', () => {
   let lab: ServedLab;
 
   beforeEach(async () => {
@@ -16,13 +16,13 @@ describe('over HTTPS', () => {
 
   afterEach(() => lab.simulator.close());
 
-  test("the certificate is the cluster's own, and its fingerprint is in /nodes", async () => {
+  test('serves a certificate signed by the cluster CA and reports its fingerprint in /nodes', async () => {
     const { body } = await lab.send('GET', '/api2/json/nodes');
     expect(body).toContain(`"ssl_fingerprint":"${lab.address.fingerprint}"`);
     expect(lab.address.fingerprint).toMatch(/^(?:[0-9A-F]{2}:){31}[0-9A-F]{2}$/);
   });
 
-  test('the books and the control stand beside the API', async () => {
+  test('serves the state, snapshot and control routes', async () => {
     const state = await lab.send('GET', '/simulator/state');
     expect(JSON.parse(state.body)).toMatchObject({ clusters: [{ id: 'lab', counts: { clones: 0 } }] });
     const snapshot = await lab.send('GET', '/simulator/snapshot');
@@ -32,7 +32,7 @@ describe('over HTTPS', () => {
   });
 });
 
-describe('the worlds that come along', () => {
+describe('bundled worlds', () => {
   let started: StartedSimulator | undefined;
 
   afterEach(() => started?.close());
@@ -43,24 +43,24 @@ describe('the worlds that come along', () => {
     ['classroom', ['classroom']],
     ['two-sites', ['north', 'south']],
     ['32-nodes', ['large']],
-  ])('%s is valid and can be served', async (name, clusters) => {
+  ])('loads and serves %s', async (name, clusters) => {
     started = await startSimulator({ world: await readWorld(findWorld(name)) });
     expect(started.addresses.map((address) => address.cluster)).toEqual(clusters);
     expect(started.simulator.state().clusters.every((cluster) => cluster.guests.length > 0)).toBe(true);
   });
 
-  test.each(fieldWorlds)("the field's %s can be served, on an address for each node", async (file) => {
+  test.each(fieldWorlds)('serves the field test world %s with one address per node', async (file) => {
     started = await startSimulator({ world: await readWorld(new URL(file, fieldFolder)) });
     const hosts = started.addresses.flatMap(({ node, host }) => (node === undefined ? [] : [host]));
     expect(hosts).toEqual(['127.0.0.11', '127.0.0.12']);
     expect(started.simulator.state().clusters[0]?.guests.some((guest) => guest.template)).toBe(true);
   });
 
-  test('what is wrong with a world is told with its place', () => {
+  test('reports the location of errors in an invalid world', () => {
     const text = 'clusters: [{ id: a, name: a, nodes: [{ name: pve1, memory: much }] }]';
     expect(() => parseWorld(text, 'my.yaml')).toThrow(
-      /^my\.yaml is no valid world:[\s\S]*'much' is no size[\s\S]*clusters\[0\]\.nodes\[0\]\.memory/,
+      /^my\.yaml is not a valid simulator world:[\s\S]*'much' is not a valid size[\s\S]*clusters\[0\]\.nodes\[0\]\.memory/,
     );
-    expect(() => parseWorld('a: [', 'my.yaml')).toThrow(/^my\.yaml is neither YAML nor JSON/);
+    expect(() => parseWorld('a: [', 'my.yaml')).toThrow(/^Cannot parse my\.yaml as YAML or JSON/);
   });
 });

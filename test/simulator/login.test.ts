@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { Lab, createCluster } from './support.ts';
 
 describe('login', () => {
-  test('a ticket with its CSRF token works on every node, for two hours', async () => {
+  test('accepts a ticket on every node for two hours and requires its CSRF token for writes', async () => {
     const lab = new Lab();
     const headers = await lab.login('root@pam', 'secret');
     expect((await lab.call('GET', '/version', { headers, node: 'pve2' })).status).toBe(200);
     const { csrfpreventiontoken: _csrf, ...bare } = headers;
-    const refused = await lab.call('POST', '/pools', { headers: bare, body: { poolid: 'p1' } });
-    expect([refused.status, refused.reason, refused.raw.body]).toEqual([
+    const rejected = await lab.call('POST', '/pools', { headers: bare, body: { poolid: 'p1' } });
+    expect([rejected.status, rejected.reason, rejected.raw.body]).toEqual([
       401,
       'Permission denied - invalid csrf token',
       '',
@@ -18,7 +18,7 @@ describe('login', () => {
     expect((await lab.call('GET', '/version', { headers })).status).toBe(401);
   });
 
-  test('a ticket is renewed by itself, and not once expired', async () => {
+  test('renews a valid ticket but not an expired ticket', async () => {
     const lab = new Lab();
     const { cookie = '' } = await lab.login('low@pve', 'low-secret');
     const ticket = decodeURIComponent(cookie.replace('PVEAuthCookie=', ''));
@@ -28,13 +28,13 @@ describe('login', () => {
     expect((await lab.call('POST', '/access/ticket', { body, headers: {} })).status).toBe(401);
   });
 
-  test('with a path and privileges it only says whether they are held', async () => {
+  test('verifies privileges without issuing a ticket if path and privs are set', async () => {
     const lab = new Lab();
     const body = { username: 'low@pve', password: 'low-secret', path: '/vms', privs: 'VM.Audit' };
-    const ask = (changes: object) =>
+    const request = (changes: object) =>
       lab.call('POST', '/access/ticket', { body: { ...body, ...changes }, headers: {} });
-    expect((await ask({})).reason).toBe('authentication failure');
-    const { data } = await ask({ username: 'root@pam', password: 'secret' });
+    expect((await request({})).reason).toBe('authentication failure');
+    const { data } = await request({ username: 'root@pam', password: 'secret' });
     expect(data).toMatchObject({ username: 'root@pam' });
     expect(data).not.toHaveProperty('ticket');
   });
@@ -43,11 +43,11 @@ describe('login', () => {
     ['wrong password', { username: 'root@pam', password: 'wrong' }],
     ['unknown user', { username: 'nobody@pve', password: 'x' }],
     ['no realm', { username: 'root', password: 'secret' }],
-  ])('%s: the same refusal, three seconds later', async (_what, body) => {
+  ])('returns a generic 401 after three seconds: %s', async (_label, body) => {
     const lab = new Lab();
     const before = lab.clock.now();
-    const refused = await lab.call('POST', '/access/ticket', { body, headers: {} });
-    expect([refused.status, refused.reason, refused.message]).toEqual([
+    const rejected = await lab.call('POST', '/access/ticket', { body, headers: {} });
+    expect([rejected.status, rejected.reason, rejected.message]).toEqual([
       401,
       'authentication failure',
       'authentication failure\n',
@@ -55,7 +55,7 @@ describe('login', () => {
     expect(lab.clock.now() - before).toBe(3000);
   });
 
-  test('a token works with = and blank, and is refused when wrong or expired', async () => {
+  test('accepts both token header formats and rejects invalid or expired tokens', async () => {
     const lab = new Lab(
       createCluster({
         tokens: [
@@ -75,10 +75,10 @@ describe('login', () => {
     expect(await attempt('Bearer x')).toBe('401 No ticket');
   });
 
-  test('a token may not ask for a ticket of its own rights', async () => {
+  test('creates an API token and rejects a duplicate token ID', async () => {
     const lab = new Lab();
-    const made = await lab.call('POST', '/access/users/low@pve/token/mine', { body: { privsep: '0' } });
-    expect(made.data).toMatchObject({ 'full-tokenid': 'low@pve!mine', info: { privsep: '0' } });
+    const created = await lab.call('POST', '/access/users/low@pve/token/mine', { body: { privsep: '0' } });
+    expect(created.data).toMatchObject({ 'full-tokenid': 'low@pve!mine', info: { privsep: '0' } });
     const again = await lab.call('POST', '/access/users/low@pve/token/mine', { body: { privsep: '0' } });
     expect(again.errors).toEqual({ tokenid: 'Token already exists.' });
   });

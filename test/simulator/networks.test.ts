@@ -16,8 +16,8 @@ async function listNames(lab: Lab, path: string, options = {}): Promise<string[]
     .map(({ iface }) => iface);
 }
 
-describe('the network of a node', () => {
-  test('bridges differ from node to node; virtual networks are listed where they reach', async () => {
+describe('node networks', () => {
+  test('lists the bridges and VNets available on each node', async () => {
     const lab = new Lab(createCluster({ nodes, vnets }));
     expect(await listNames(lab, '/nodes/pve1/network?type=any_bridge')).toEqual(['vmbr0', 'vmbr1']);
     expect(await listNames(lab, '/nodes/pve2/network?type=any_bridge')).toEqual(['vmbr0', 'students']);
@@ -27,14 +27,14 @@ describe('the network of a node', () => {
     expect(await listNames(lab, '/nodes/pve2/network?type=bridge')).toEqual(['vmbr9']);
   });
 
-  test('only bridges that the caller may use or see', async () => {
+  test('lists only the bridges that the caller can use or audit', async () => {
     const acl = [{ path: '/sdn/zones/localnetwork/vmbr1', id: 'low@pve', role: 'PVESDNUser' }];
     const lab = new Lab(createCluster({ nodes, vnets, acl }));
     const headers = await lab.login('low@pve', 'low-secret');
     expect(await listNames(lab, '/nodes/pve1/network?type=any_bridge', { headers })).toEqual(['vmbr1']);
   });
 
-  test('a right on a virtual network is one in its own zone', async () => {
+  test('checks SDN.Use on a VNet under the path of its zone', async () => {
     const grant = (path: string, role: string) => ({ path, id: 'low@pve', role });
     const acl = [grant('/vms', 'PVEVMAdmin'), grant('/storage', 'PVEDatastoreUser')];
     const lab = new Lab(createCluster({ nodes, vnets, acl }));
@@ -56,7 +56,7 @@ describe('the network of a node', () => {
 
 describe('users with an @ in their name', () => {
   const user = 'jane.doe@example.com@entra';
-  const makeLab = () =>
+  const createLab = () =>
     new Lab(
       createCluster({
         users: [
@@ -75,28 +75,28 @@ describe('users with an @ in their name', () => {
     );
 
   test.each([
-    ['as it is', `${user}!hub=token-secret`],
+    ['unencoded', `${user}!hub=token-secret`],
     ['encoded', `${encodeURIComponent(`${user}!hub`)}=token-secret`],
-  ])('their token is taken %s', async (_how, text) => {
-    const lab = makeLab();
+  ])('accepts an %s token ID', async (_label, text) => {
+    const lab = createLab();
     const headers = { authorization: `PVEAPIToken=${text}` };
     expect((await lab.call('GET', '/nodes/pve1/qemu/100/config', { headers })).status).toBe(200);
     expect((await lab.call('GET', '/nodes/pve1/qemu/9000/config', { headers })).status).toBe(403);
   });
 
   test.each([
-    ['whole', { username: user, password: 'long-secret' }],
-    ['apart from its realm', { username: 'jane.doe@example.com', realm: 'entra', password: 'long-secret' }],
-  ])('they log in, the name %s', async (_how, body) => {
-    const lab = makeLab();
+    ['including the realm', { username: user, password: 'long-secret' }],
+    ['and realm as separate parameters', { username: 'jane.doe@example.com', realm: 'entra', password: 'long-secret' }],
+  ])('logs in with the user name %s', async (_label, body) => {
+    const lab = createLab();
     const { data } = await lab.call('POST', '/access/ticket', { headers: {}, body });
     const { ticket } = z.object({ ticket: z.string(), username: z.literal(user) }).parse(data);
     const headers = { cookie: `PVEAuthCookie=${encodeURIComponent(ticket)}` };
     expect((await lab.call('GET', '/cluster/status', { headers })).status).toBe(200);
   });
 
-  test('the administration knows them and their realm', async () => {
-    const lab = makeLab();
+  test('supports them in the user, token, realm and ACL endpoints', async () => {
+    const lab = createLab();
     expect((await lab.call('GET', `/access/users/${user}/token/hub`)).data).toMatchObject({ privsep: 1 });
     expect((await lab.call('GET', '/access/domains')).data).toContainEqual({
       realm: 'entra',

@@ -11,8 +11,8 @@ async function getRejection(method: string, path: string, body?: Record<string, 
   return errors;
 }
 
-describe('parameter checks', () => {
-  test('missing, unknown and mistyped parameters are all told at once', async () => {
+describe('parameter validation', () => {
+  test('reports missing, unknown and mistyped parameters together', async () => {
     const errors = await getRejection('POST', '/nodes/pve1/qemu/9000/clone', { bogus: '1', full: 'yes' });
     expect(errors).toEqual({
       bogus: unknown,
@@ -38,7 +38,7 @@ describe('parameter checks', () => {
     ],
     ['GET', '/nodes/pve1/tasks?limit=1&limit=2', { limit: "type check ('integer') failed - got ARRAY" }],
     ['GET', '/nodes/pve1/tasks/garbage/status', { upid: 'unable to parse worker upid' }],
-  ])('%s %s', async (method, path, errors) => {
+  ])('rejects %s %s', async (method, path, errors) => {
     expect(await getRejection(method, path)).toEqual(errors);
   });
 
@@ -79,11 +79,11 @@ describe('parameter checks', () => {
       },
     ],
     [{ force: '1' }, { delete: "missing property - 'force' requires this property" }],
-  ])('PUT config %o', async (body, errors) => {
+  ])('rejects the configuration update %o', async (body, errors) => {
     expect(await getRejection('PUT', '/nodes/pve1/qemu/100/config', body)).toEqual(errors);
   });
 
-  test('JSON bodies may carry numbers, booleans and lists', async () => {
+  test('accepts a numeric query parameter and returns the free VMID as a string', async () => {
     const response = await lab.simulator.handle({
       method: 'GET',
       path: '/api2/json/cluster/nextid?vmid=150',
@@ -92,7 +92,7 @@ describe('parameter checks', () => {
     expect(JSON.parse(response.body)).toEqual({ data: '150' });
   });
 
-  test('what is not simulated answers 501', async () => {
+  test('returns 501 for endpoints that are not simulated', async () => {
     for (const path of ['/nodes/pve1/qemu/100/agent', '/nodes/pve1/nosuch', '/nosuch']) {
       const { status, reason, message } = await lab.call('GET', path);
       expect([status, reason, message]).toEqual([
@@ -103,17 +103,17 @@ describe('parameter checks', () => {
     }
   });
 
-  test('the HTTP layer refuses in plain text', async () => {
+  test('returns HTTP-layer errors as plain text', async () => {
     const headers = { authorization: 'PVEAPIToken=root@pam!full=full-secret' };
     const send = async (method: string, body: string, type: string) => {
       const path = '/api2/json/nodes/pve1/qemu/100';
-      const answer = await lab.simulator.handle({
+      const response = await lab.simulator.handle({
         method,
         path,
         headers: { ...headers, 'content-type': type },
         body,
       });
-      return [answer.status, answer.reason, answer.body];
+      return [response.status, response.reason, response.body];
     };
     const unexpected = "Unexpected content for method 'DELETE'";
     expect(await send('DELETE', 'purge=1', 'application/x-www-form-urlencoded')).toEqual([

@@ -10,8 +10,8 @@ async function onlineFrom(lab: Lab, node: string): Promise<string[]> {
   return open.parse(data).flatMap(({ name, online }) => (online === 1 && name !== undefined ? [name] : []));
 }
 
-describe('a network in two parts', () => {
-  test('each side sees itself, and only the larger one may write', async () => {
+describe('network partition', () => {
+  test('each side sees only its own nodes, and only the majority accepts writes', async () => {
     const lab = new Lab(createCluster({ nodes }));
     await lab.fault({ kind: 'partition', nodes: ['pve1'] });
     expect(await onlineFrom(lab, 'pve1')).toEqual(['pve1']);
@@ -34,7 +34,7 @@ describe('a network in two parts', () => {
     expect((await lab.call('POST', '/pools', { node: 'pve2', body: { poolid: 'p' } })).status).toBe(200);
   });
 
-  test('requests across it fail with 595 and nothing else; its end heals everything', async () => {
+  test('fails only cross-partition requests with 595, and recovers when the partition ends', async () => {
     const lab = new Lab(createCluster({ nodes }));
     await lab.fault({ kind: 'partition', nodes: ['pve1'], reason: 'Connection timed out', afterMs: 30_000 });
     const before = lab.clock.now();
@@ -48,9 +48,9 @@ describe('a network in two parts', () => {
     expect((await lab.call('GET', '/nodes/pve1/qemu', { node: 'pve3' })).status).toBe(200);
   });
 
-  test('guests of the other side keep their figures for five minutes, then they are unknown', async () => {
+  test('reports guests across the partition as unknown after five minutes', async () => {
     const lab = new Lab(createCluster({ nodes }));
-    const seen = async (node: string) => {
+    const getStatus = async (node: string) => {
       const { data } = await lab.call('GET', '/cluster/resources?type=vm', { node });
       return z
         .array(z.object({ vmid: z.number(), status: z.string() }))
@@ -58,10 +58,10 @@ describe('a network in two parts', () => {
         .find(({ vmid }) => vmid === 100)?.status;
     };
     await lab.fault({ kind: 'partition', nodes: ['pve1'] });
-    expect(await seen('pve2')).toBe('stopped');
+    expect(await getStatus('pve2')).toBe('stopped');
     await lab.control({ do: 'pause', ms: 320_000 });
-    expect(await seen('pve2')).toBe('unknown');
-    expect(await seen('pve1')).toBe('stopped');
+    expect(await getStatus('pve2')).toBe('unknown');
+    expect(await getStatus('pve1')).toBe('stopped');
     const rows = await lab.call('GET', '/nodes', { node: 'pve2' });
     expect(rows.data).toMatchObject([
       { node: 'pve1', status: 'offline' },
@@ -70,7 +70,7 @@ describe('a network in two parts', () => {
     ]);
   });
 
-  test('a migration does not get across', async () => {
+  test('aborts a migration across the partition', async () => {
     const lab = new Lab(createCluster({ nodes }));
     await lab.fault({ kind: 'partition', nodes: ['pve3'] });
     const moved = await lab.run('POST', '/nodes/pve1/qemu/100/migrate', { body: { target: 'pve3' } });
@@ -78,33 +78,33 @@ describe('a network in two parts', () => {
     expect(moved.log.join('\n')).toContain("Can't connect to destination address using public key");
   });
 
-  test('a node that is not there is no side of it', async () => {
+  test('rejects a partition that names an unknown node', async () => {
     const lab = new Lab(createCluster({ nodes }));
     await expect(lab.fault({ kind: 'partition', nodes: ['pve9'] })).rejects.toThrow("has no node 'pve9'");
   });
 });
 
-describe('pvedaemon is down, pveproxy runs', () => {
-  test('what runs as root answers 595 with an empty body, logins among it; the rest goes on', async () => {
+describe('pvedaemon outage', () => {
+  test('returns an empty 595 for logins and privileged endpoints but serves other requests', async () => {
     const lab = new Lab();
     await lab.fault({ kind: 'daemon-down', node: 'pve1' });
-    const refusal = { status: 595, reason: 'Connection refused' };
+    const rejection = { status: 595, reason: 'Connection refused' };
     const login = await lab.call('POST', '/access/ticket', {
       headers: {},
       body: { username: 'root@pam', password: 'secret' },
     });
-    expect(login).toMatchObject(refusal);
+    expect(login).toMatchObject(rejection);
     expect(login.raw.body).toBe('');
     expect(login.raw.headers.map(([name]) => name)).not.toContain('Content-Type');
-    expect(await lab.call('GET', '/nodes/pve1/qemu/100/status/current')).toMatchObject(refusal);
+    expect(await lab.call('GET', '/nodes/pve1/qemu/100/status/current')).toMatchObject(rejection);
     expect(await lab.call('POST', '/nodes/pve1/qemu/9000/clone', { body: { newid: '200' } })).toMatchObject(
-      refusal,
+      rejection,
     );
     expect(lab.guest(200)).toBeUndefined();
     expect((await lab.call('GET', '/cluster/resources')).status).toBe(200);
     expect((await lab.call('GET', '/nodes/pve1/qemu/100/config')).status).toBe(200);
-    // Asked of the other node it is the same daemon that is missing.
-    expect(await lab.call('POST', '/nodes/pve1/qemu/100/template', { node: 'pve2' })).toMatchObject(refusal);
+    // A request proxied through another node needs the same daemon.
+    expect(await lab.call('POST', '/nodes/pve1/qemu/100/template', { node: 'pve2' })).toMatchObject(rejection);
     expect(
       (
         await lab.call('POST', '/access/ticket', {
@@ -116,7 +116,7 @@ describe('pvedaemon is down, pveproxy runs', () => {
     ).toBe(200);
   });
 
-  test('rights are looked at before: who may not, is told so', async () => {
+  test('checks permissions before contacting the daemon', async () => {
     const lab = new Lab();
     const headers = await lab.login('low@pve', 'low-secret');
     await lab.fault({ kind: 'daemon-down' });

@@ -3,17 +3,17 @@ import { Lab, createCluster } from './support.ts';
 
 type Acl = NonNullable<Parameters<typeof createCluster>[0]>['acl'];
 
-async function getDenial(acl: Acl, more: Record<string, string> = {}): Promise<string> {
+async function getDenial(acl: Acl, overrides: Record<string, string> = {}): Promise<string> {
   const lab = new Lab(createCluster({ acl, pools: [{ id: 'p1' }] }));
   const headers = await lab.login('low@pve', 'low-secret');
   const reply = await lab.call('POST', '/nodes/pve1/qemu/9000/clone', {
     headers,
-    body: { newid: '160', ...more },
+    body: { newid: '160', ...overrides },
   });
   return reply.reason;
 }
 
-describe('what a clone needs', () => {
+describe('clone privileges', () => {
   const grant = (path: string, role: string) => ({ path, id: 'low@pve', role });
   const source = grant('/vms/9000', 'PVETemplateUser');
   const copy = grant('/vms/160', 'PVEVMAdmin');
@@ -23,25 +23,25 @@ describe('what a clone needs', () => {
   test.each([
     ['nothing', [], 'Permission check failed (/vms/9000, VM.Clone)'],
     ['the source', [source], 'Permission check failed'],
-    ['and the copy', [source, copy], 'Permission check failed (/storage/local, Datastore.AllocateSpace)'],
+    ['the source and new VMID', [source, copy], 'Permission check failed (/storage/local, Datastore.AllocateSpace)'],
     [
-      'and the storage',
+      'the source, new VMID and storage',
       [source, copy, storage],
       'Permission check failed (/sdn/zones/localnetwork/vmbr0, SDN.Use)',
     ],
-    ['and the bridge', [source, copy, storage, bridge], 'OK'],
-  ])('with %s', async (_what, acl, reason) => {
+    ['the source, new VMID, storage and bridge', [source, copy, storage, bridge], 'OK'],
+  ])('checks a clone by a user with access to %s', async (_label, acl, reason) => {
     expect(await getDenial(acl)).toBe(reason);
   });
 
-  test('a pool stands in for the copy', async () => {
+  test('accepts privileges on the target pool in place of the new VMID', async () => {
     const acl = [source, storage, bridge, grant('/pool/p1', 'PVEVMAdmin')];
     expect(await getDenial(acl)).toBe('Permission check failed');
     expect(await getDenial(acl, { pool: 'p1' })).toBe('OK');
     expect(await getDenial(acl, { pool: 'p2' })).toBe('Permission check failed');
   });
 
-  test('a deeper role replaces the inherited one, and NoAccess wins', async () => {
+  test('a role on a deeper path, including NoAccess, overrides the inherited role', async () => {
     const wide = [grant('/', 'PVEAdmin'), bridge];
     expect(await getDenial(wide)).toBe('OK');
     expect(await getDenial([...wide, grant('/vms/9000', 'PVEAuditor')])).toBe(
@@ -52,7 +52,7 @@ describe('what a clone needs', () => {
     );
   });
 
-  test('an entry that does not propagate covers its own path only', async () => {
+  test('a non-propagating ACL entry does not apply to child paths', async () => {
     const acl = [{ ...grant('/vms', 'PVEVMAdmin'), propagate: false }, storage, bridge];
     expect(await getDenial(acl)).toBe('Permission check failed (/vms/9000, VM.Clone)');
   });
@@ -65,7 +65,7 @@ describe('tokens', () => {
   ];
   const headers = { authorization: 'PVEAPIToken=root@pam!sep=sep-secret' };
 
-  test('with privilege separation a token has only what it was given itself', async () => {
+  test('a privilege-separated token has only the privileges granted to it', async () => {
     const lab = new Lab(
       createCluster({
         tokens,
@@ -82,7 +82,7 @@ describe('tokens', () => {
     );
   });
 
-  test('a root token is not root where root itself is asked for', async () => {
+  test('denies root-only options to a token of root@pam', async () => {
     const lab = new Lab();
     const { errors } = await lab.call('DELETE', '/nodes/pve1/qemu/100?skiplock=1');
     expect(errors).toEqual({ skiplock: 'Only root may use this option.' });
@@ -90,7 +90,7 @@ describe('tokens', () => {
     expect(locked.reason).toBe("only root can set 'lock' config");
   });
 
-  test("tasks: a token sees its own, others' need Sys.Audit", async () => {
+  test('requires node privileges to view or stop the tasks of another token', async () => {
     const lab = new Lab(createCluster({ tokens }));
     const { data: upid } = await lab.call('POST', '/nodes/pve1/qemu/100/status/start');
     expect((await lab.call('GET', '/nodes/pve1/tasks?source=all', { headers })).data).toEqual([]);
@@ -102,7 +102,7 @@ describe('tokens', () => {
 });
 
 describe('administration', () => {
-  test('users, roles and ACLs can be made, listed and removed', async () => {
+  test('creates, lists and removes users and ACL entries with a custom role', async () => {
     const lab = new Lab();
     const post = (path: string, body: Record<string, string>) => lab.call('POST', path, { body });
     expect((await post('/access/users', { userid: 'new@pve', password: 'long-enough' })).data).toBeNull();
@@ -127,7 +127,7 @@ describe('administration', () => {
     );
   });
 
-  test('own rights are told for each branch of the tree of ACLs, and for what is in pools', async () => {
+  test('lists effective permissions for every ACL tree level and pool member', async () => {
     const acl = [
       { path: '/', id: 'low@pve', role: 'PVEPoolUser' },
       { path: '/sdn/zones/localnetwork', id: 'root@pam', role: 'PVESDNUser' },
@@ -152,18 +152,18 @@ describe('administration', () => {
         '/sdn/zones/localnetwork',
       ].concat(['/storage', '/storage/tank', '/vms', '/vms/100']),
     );
-    const ask = (userid: string) => lab.call('GET', `/access/permissions?userid=${userid}`, { headers });
-    expect((await ask('low@pve!t1')).data).toEqual({});
-    expect((await ask('root@pam')).reason).toBe('Permission check failed (/access, Sys.Audit)');
+    const request = (userid: string) => lab.call('GET', `/access/permissions?userid=${userid}`, { headers });
+    expect((await request('low@pve!t1')).data).toEqual({});
+    expect((await request('root@pam')).reason).toBe('Permission check failed (/access, Sys.Audit)');
   });
 
-  test('9.x has no VM.Monitor, and knows guest agent rights', async () => {
-    const rights = async (version: string) =>
+  test('replaces VM.Monitor with guest agent privileges in 9.x', async () => {
+    const privileges = async (version: string) =>
       Object.keys(
         (await new Lab(createCluster({ version })).call('GET', '/access/roles/PVEVMAdmin')).data ?? {},
       );
-    expect(await rights('8.4.21')).toContain('VM.Monitor');
-    expect(await rights('9.2.11')).not.toContain('VM.Monitor');
-    expect(await rights('9.2.11')).toContain('VM.GuestAgent.Audit');
+    expect(await privileges('8.4.21')).toContain('VM.Monitor');
+    expect(await privileges('9.2.11')).not.toContain('VM.Monitor');
+    expect(await privileges('9.2.11')).toContain('VM.GuestAgent.Audit');
   });
 });

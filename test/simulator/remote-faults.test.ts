@@ -11,11 +11,11 @@ const rest = '/nodes/south1/qemu/700';
 beforeEach(async () => {
   sites = await Sites.open();
   await sites.clone(9000, 700);
-  // One disk, which takes seconds: there is a middle to break it in.
+  // Keep a single large disk so that the fault triggers midway through its transfer.
   await sites.control({ do: 'set-guest', vmid: 700, config: { ide2: null } });
 });
 
-/** Whether a guest is there, and its lock. */
+/** Returns the guest's lock, `free` if it is unlocked, or `gone` if it does not exist. */
 function describeGuest(site: 'north' | 'south'): string {
   const guest = sites.guest(site, 700);
   return guest ? (guest.lock ?? 'free') : 'gone';
@@ -36,7 +36,7 @@ async function breakAt(at: Break['at'], by: Break['by'], ms = 25_000) {
 
 const ended = 'mtunnel exited unexpectedly';
 
-describe('a transfer that breaks', () => {
+describe('interrupted remote migration', () => {
   test.each<[Break['at'], Break['by'], object]>([
     [
       'opened',
@@ -89,11 +89,11 @@ describe('a transfer that breaks', () => {
     ['sending', 'storage-full', { exit: 'migration aborted', north: 'free', south: 'gone', tunnel: 'OK' }],
     ['configured', 'source-stopped', { exit: 'migration problems', north: 'migrate', south: 'migrate' }],
     ['deleting', 'source-stopped', { exit: 'OK', north: 'gone', south: 'free', tunnel: 'OK' }],
-  ])('%s, %s', async (at, by, expected) => {
+  ])('leaves the expected state if interrupted at %s by %s', async (at, by, expected) => {
     expect(await breakAt(at, by)).toMatchObject(expected);
   });
 
-  test('leaves the half of a disk, or nothing where the target cleaned up', async () => {
+  test('leaves a partial volume unless the target was able to clean up', async () => {
     await breakAt('sending', 'source-stopped');
     expect(sites.volumes('south', 700)).toHaveLength(1);
     await sites.control({ do: 'remove-guest', cluster: 'south', vmid: 700 });
@@ -108,37 +108,37 @@ describe('a transfer that breaks', () => {
     expect(sites.volumes('south', 700)).toEqual([]);
   });
 
-  test('gives up on a network that stays away while an answer is waited for', async () => {
+  test('aborts if a network outage outlasts the command timeout', async () => {
     const { exit, log, north, south } = await breakAt('imported', 'network-cut', 200_000);
     expect([exit, north, south]).toEqual(['migration aborted', 'free', 'create']);
     expect(log).toContainEqual(expect.stringContaining('reading from tunnel failed: got timeout'));
   });
 
-  test('cannot be begun while nothing passes between the clusters', async () => {
+  test('fails to start while the clusters cannot reach each other', async () => {
     await sites.fault({ kind: 'clusters-apart' }, 'south');
     const { reason } = await sites.call('POST', send, { body: sites.parameters() });
     expect(reason).toBe(`500 Can't connect to 10.50.0.11:8006 (No route to host)`);
   });
 });
 
-describe('what a broken transfer leaves at the target', () => {
+describe('leftover guest of an interrupted remote migration', () => {
   beforeEach(async () => {
     await breakAt('sending', 'source-stopped');
   });
 
-  test.each<[Caller]>([['link'], ['root'], ['login']])('is not removed for %s', async (as) => {
+  test.each<[Caller]>([['link'], ['root'], ['login']])('cannot be deleted without skiplock by the %s caller', async (as) => {
     const { exit } = await sites.run('DELETE', rest, { site: 'south', as });
     expect([exit, describeGuest('south')]).toEqual(['VM is locked (create)', 'create']);
   });
 
-  test('is removed for root, who has logged in and skips the lock; its volume stays', async () => {
-    const refused = await sites.call('DELETE', `${rest}?skiplock=1`, { site: 'south' });
-    expect(refused.errors).toEqual({ skiplock: 'Only root may use this option.' });
+  test('can be deleted by root@pam with skiplock, which leaves its volume behind', async () => {
+    const rejected = await sites.call('DELETE', `${rest}?skiplock=1`, { site: 'south' });
+    expect(rejected.errors).toEqual({ skiplock: 'Only root may use this option.' });
     const { exit } = await sites.run('DELETE', `${rest}?skiplock=1`, { site: 'south', as: 'login' });
     expect([exit, describeGuest('south'), sites.volumes('south', 700).length]).toEqual(['OK', 'gone', 1]);
   });
 
-  test('keeps its number taken', async () => {
+  test('blocks another migration to the same VMID', async () => {
     const { exit, log } = await sites.run('POST', send, { body: sites.parameters() });
     expect([exit, log[1]]).toEqual([
       'migration aborted',

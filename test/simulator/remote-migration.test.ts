@@ -8,8 +8,8 @@ beforeEach(async () => {
   sites = await Sites.open();
 });
 
-describe('a guest that goes to another cluster', () => {
-  test('arrives with all that it is, and leaves nothing behind', async () => {
+describe('remote migration', () => {
+  test('transfers the configuration and disks and deletes the source', async () => {
     await sites.clone(9000, 700);
     const before = sites.guest('north', 700)?.config;
     const { exit, log } = await sites.run('POST', send, {
@@ -40,7 +40,7 @@ describe('a guest that goes to another cluster', () => {
     expect([template.exit, sites.guest('south', 500)?.template]).toEqual(['OK', true]);
   });
 
-  test('stays behind locked where it is not to be removed', async () => {
+  test('leaves the source locked if delete is not set', async () => {
     await sites.clone(9000, 700);
     const { exit } = await sites.run('POST', send, { body: sites.parameters({ delete: '0' }) });
     expect([exit, sites.guest('north', 700)?.lock, sites.guest('south', 700)?.lock]).toEqual([
@@ -55,12 +55,12 @@ describe('a guest that goes to another cluster', () => {
     expect(removal.exit).toBe('VM is locked (migrate)');
   });
 
-  test('shows at the target as nothing but a lock while it is on its way', async () => {
+  test('shows only a create lock on the target during the transfer', async () => {
     await sites.clone(9000, 700);
     const { data } = await sites.call('POST', send, { body: sites.parameters({ bwlimit: '102400' }) });
     await sites.control({ do: 'pause', ms: 20_000 });
-    const shown = await sites.call('GET', '/nodes/south1/qemu/700/config', { site: 'south' });
-    expect(shown.data).toEqual({ lock: 'create', digest: expect.any(String) });
+    const response = await sites.call('GET', '/nodes/south1/qemu/700/config', { site: 'south' });
+    expect(response.data).toEqual({ lock: 'create', digest: expect.any(String) });
     expect(sites.guest('north', 700)?.lock).toBe('migrate');
     const { exit, log } = await sites.finish(String(data));
     const progress = log.find((line) => line.startsWith('\r')) ?? '';
@@ -68,12 +68,12 @@ describe('a guest that goes to another cluster', () => {
     expect(progress.split('\r')[5]).toMatch(/^\d+ bytes \(\d+ MB, \d+ MiB\) copied, 5 s, 105 MB\/s$/);
   });
 
-  test('may be a template: then it arrives as one, unless linked clones stand on it', async () => {
+  test('migrates a template unless it has linked clones', async () => {
     const path = '/nodes/north1/qemu/9000/remote_migrate';
     const linked = await sites.run('POST', '/nodes/north1/qemu/9000/clone', { body: { newid: '701' } });
     expect(linked.exit).toBe('OK');
-    const refused = await sites.run('POST', path, { body: sites.parameters() });
-    expect(refused.log).toContainEqual(expect.stringContaining(': referenced by linked clone(s)'));
+    const rejected = await sites.run('POST', path, { body: sites.parameters() });
+    expect(rejected.log).toContainEqual(expect.stringContaining(': referenced by linked clone(s)'));
     const clone = await sites.run('POST', '/nodes/north1/qemu/701/remote_migrate', {
       body: sites.parameters(),
     });
@@ -86,7 +86,7 @@ describe('a guest that goes to another cluster', () => {
     });
   });
 
-  test('takes firmware and TPM along, to a storage of another kind', async () => {
+  test('transfers EFI and TPM state disks to a different storage type', async () => {
     await sites.clone(9001, 702, 'north2');
     const body = sites.parameters({ 'target-storage': 'thin:ceph', 'target-bridge': 'vmbr1:dmz' });
     expect((await sites.run('POST', '/nodes/north2/qemu/702/remote_migrate', { body })).exit).toBe('OK');
@@ -97,7 +97,7 @@ describe('a guest that goes to another cluster', () => {
     ]);
   });
 
-  test('goes the other way as well; a source of 9.2 tells each second in a line of its own', async () => {
+  test('migrates from a 9.2 source, logging one progress line per second', async () => {
     const token = 'link@pve!south=00000000-0000-4000-8000-0000000000b1';
     const endpoint = ['host=10.40.0.12', `apitoken=PVEAPIToken=${token}`];
     const body = sites.parameters({ 'target-storage': 'files', 'target-bridge': 'vmbr0' }, endpoint);
@@ -109,7 +109,7 @@ describe('a guest that goes to another cluster', () => {
     );
   });
 
-  test('finds the other cluster where that listens', async () => {
+  test('reaches the target cluster at its listener address', async () => {
     const addresses = await sites.simulator.listen();
     try {
       const south = addresses.find(({ cluster }) => cluster === 'south');
@@ -117,14 +117,14 @@ describe('a guest that goes to another cluster', () => {
       await sites.clone(9000, 700);
       expect((await sites.run('POST', send, { body: sites.parameters({}, endpoint) })).exit).toBe('OK');
       const wrong = sites.parameters({}, [...endpoint.slice(0, 2), 'fingerprint=AA:BB']);
-      const answer = await sites.call('POST', '/nodes/north1/qemu/9000/remote_migrate', { body: wrong });
-      expect(answer.reason).toBe(`fingerprint '${south?.fingerprint}' not verified, abort!`);
+      const response = await sites.call('POST', '/nodes/north1/qemu/9000/remote_migrate', { body: wrong });
+      expect(response.reason).toBe(`fingerprint '${south?.fingerprint}' not verified, abort!`);
     } finally {
       await sites.simulator.close();
     }
   });
 
-  test('may be a container', async () => {
+  test('migrates a container', async () => {
     await sites.clone(9100, 703, 'north1', 'lxc');
     const { exit, log } = await sites.run('POST', '/nodes/north1/lxc/703/remote_migrate', {
       body: sites.parameters(),
@@ -140,34 +140,34 @@ describe('a guest that goes to another cluster', () => {
   });
 });
 
-describe('what stands in the way', () => {
+describe('remote migration errors', () => {
   test.each([
-    ['another certificate', ['fingerprint=AA:BB'], /^fingerprint 'AB:.*' not verified, abort!$/],
-    ['no fingerprint', ['fingerprint='], /^fingerprint 'AB:.*' not verified, abort!$/],
+    ['a fingerprint mismatch', ['fingerprint=AA:BB'], /^fingerprint 'AB:.*' not verified, abort!$/],
+    ['a missing fingerprint', ['fingerprint='], /^fingerprint 'AB:.*' not verified, abort!$/],
     ['a wrong secret', ['apitoken=PVEAPIToken=link@pve!north=x'], /^401 /],
     ['a token without its prefix', ['apitoken=link@pve!north=x'], /^401 No ticket$/],
-    ['nobody there', ['host=10.50.0.99'], /^500 Can't connect to 10\.50\.0\.99:8006 \(No route to host\)$/],
-  ])('%s is told in the call', async (_, endpoint, reason) => {
+    ['an unreachable host', ['host=10.50.0.99'], /^500 Can't connect to 10\.50\.0\.99:8006 \(No route to host\)$/],
+  ])('reports %s in the response', async (_, endpoint, reason) => {
     await sites.clone(9000, 700);
-    const answer = await sites.call('POST', send, { body: sites.parameters({}, endpoint) });
-    expect([answer.status, answer.reason]).toEqual([500, expect.stringMatching(reason)]);
+    const response = await sites.call('POST', send, { body: sites.parameters({}, endpoint) });
+    expect([response.status, response.reason]).toEqual([500, expect.stringMatching(reason)]);
     expect(sites.guest('north', 700)?.lock).toBeUndefined();
   });
 
   test.each([
     [
-      'a number that is taken',
+      'a VMID conflict',
       { 'target-vmid': '8000' },
       `vmid: unable to create empty VM config - VM 8000 already exists on node 'south1'`,
     ],
-    ['no such storage', { 'target-storage': 'nope' }, `500 storage 'nope' does not exist`],
-    ['no such bridge', { 'target-bridge': 'vmbr9' }, `500 bridge 'vmbr9' does not exist`],
+    ['an unknown storage', { 'target-storage': 'nope' }, `500 storage 'nope' does not exist`],
+    ['an unknown bridge', { 'target-bridge': 'vmbr9' }, `500 bridge 'vmbr9' does not exist`],
     [
-      'a storage that takes no such format',
+      'an unsupported image format',
       { 'target-storage': 'ceph' },
       `unsupported format 'qcow2' for storage type rbd`,
     ],
-  ])('%s is told in the log', async (_, changes, reason) => {
+  ])('reports %s in the task log', async (_, changes, reason) => {
     await sites.clone(9000, 700);
     const { exit, log } = await sites.run('POST', send, { body: sites.parameters(changes) });
     expect([exit, log.at(-2)]).toEqual(['migration aborted', expect.stringContaining(reason)]);
@@ -177,9 +177,9 @@ describe('what stands in the way', () => {
   });
 
   test.each([
-    ['an ISO image in its drive', { ide0: 'local:iso/a.iso,media=cdrom' }, 'local cdrom image'],
-    ['a device of the host', { usb0: 'host=1234:5678' }, `can't migrate VM which uses local devices: usb0`],
-  ])('%s keeps it where it is', async (_, config, reason) => {
+    ['an attached ISO image', { ide0: 'local:iso/a.iso,media=cdrom' }, 'local cdrom image'],
+    ['a host device', { usb0: 'host=1234:5678' }, `can't migrate VM which uses local devices: usb0`],
+  ])('does not migrate a guest with %s', async (_, config, reason) => {
     await sites.clone(9000, 700);
     await sites.control({ do: 'set-guest', vmid: 700, config });
     const { log } = await sites.run('POST', send, { body: sites.parameters({ 'target-storage': 'vault' }) });
@@ -187,26 +187,26 @@ describe('what stands in the way', () => {
     expect(sites.guest('south', 700)).toBeUndefined();
   });
 
-  test('snapshots and high availability do, too', async () => {
+  test('does not migrate a guest that has snapshots or is an HA resource', async () => {
     await sites.clone(9000, 700);
     await sites.control({ do: 'snapshot-guest', vmid: 700, name: 's1' });
     const { log } = await sites.run('POST', send, { body: sites.parameters() });
     expect(log).toContainEqual(expect.stringContaining('remote migration with snapshots not supported yet'));
     await sites.control({ do: 'set-guest', vmid: 700, ha: 'stopped' });
-    const answer = await sites.call('POST', send, { body: sites.parameters() });
-    expect(answer.errors).toEqual({ vmid: 'cannot remote-migrate VM that is configured for HA' });
+    const response = await sites.call('POST', send, { body: sites.parameters() });
+    expect(response.errors).toEqual({ vmid: 'cannot remote-migrate VM that is configured for HA' });
   });
 
-  test('a guest that runs has to be asked for, and is not simulated then', async () => {
+  test('rejects a running guest, with a 501 if online migration is requested', async () => {
     await sites.clone(9000, 700);
     await sites.control({ do: 'set-guest', vmid: 700, running: true });
-    const refused = await sites.call('POST', send, { body: sites.parameters() });
-    expect(refused.reason).toBe(`can't migrate running VM without --online`);
+    const rejected = await sites.call('POST', send, { body: sites.parameters() });
+    expect(rejected.reason).toBe(`can't migrate running VM without --online`);
     expect((await sites.call('POST', send, { body: sites.parameters({ online: '1' }) })).status).toBe(501);
   });
 });
 
-describe('the rights of the token', () => {
+describe('target token privileges', () => {
   const needed = [
     'Sys.Audit',
     'Sys.Incoming',
@@ -223,21 +223,21 @@ describe('the rights of the token', () => {
     'SDN.Use',
   ];
 
-  test.each(needed)('%s is missed by name, and nothing stays at the target', async (missing) => {
+  test.each(needed)('reports a missing %s and leaves nothing on the target', async (missing) => {
     await sites.clone(9000, 700);
     const role = { id: 'TemplateLink', privileges: needed.filter((privilege) => privilege !== missing) };
     await sites.control({ do: 'set-role', cluster: 'south', role });
-    const answer = await sites.call('POST', send, { body: sites.parameters() });
-    const told =
-      answer.status === 200 ? (await sites.finish(String(answer.data))).log.join('\n') : answer.reason;
-    expect(told).toMatch(
+    const response = await sites.call('POST', send, { body: sites.parameters() });
+    const output =
+      response.status === 200 ? (await sites.finish(String(response.data))).log.join('\n') : response.reason;
+    expect(output).toMatch(
       new RegExp(`403 Permission check failed \\(/.*, ${missing.replaceAll('.', String.raw`\.`)}\\)`),
     );
     expect([sites.guest('south', 700), sites.volumes('south', 700)]).toEqual([undefined, []]);
     expect(sites.guest('north', 700)?.lock).toBeUndefined();
   });
 
-  test('are enough when all are there', async () => {
+  test('succeeds with exactly the required privileges', async () => {
     await sites.clone(9000, 700);
     await sites.control({
       do: 'set-role',

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Lab, createCluster } from './support.ts';
 
 describe('resources', () => {
-  test('a conversion shows after the next broadcast', async () => {
+  test('shows a template conversion only after the next broadcast', async () => {
     const lab = new Lab();
     await lab.run('POST', '/nodes/pve1/qemu/100/template');
     const row = async () => (await lab.call('GET', '/cluster/resources?type=vm')).data;
@@ -11,7 +11,7 @@ describe('resources', () => {
     expect(await row()).toContainEqual(expect.objectContaining({ vmid: 100, template: 1 }));
   });
 
-  test('rows are sorted as text and filtered by rights', async () => {
+  test('sorts guests by VMID and filters them by privilege', async () => {
     const acl = [{ path: '/vms/100', id: 'low@pve', role: 'PVEAuditor' }];
     const lab = new Lab(createCluster({ acl }));
     const ids = async (headers?: Record<string, string>) => {
@@ -22,7 +22,7 @@ describe('resources', () => {
     expect(await ids(await lab.login('low@pve', 'low-secret'))).toEqual(['qemu/100']);
   });
 
-  test('nodes show their figures only to who may see them', async () => {
+  test('hides node metrics from callers without Sys.Audit', async () => {
     const lab = new Lab();
     const headers = await lab.login('low@pve', 'low-secret');
     const { data } = await lab.call('GET', '/nodes', { headers });
@@ -39,7 +39,7 @@ describe('resources', () => {
     );
   });
 
-  test('a pool shows what its running guests use together', async () => {
+  test('reports the total usage of the running guests in a pool', async () => {
     const vm = (vmid: number, cores: string, running: boolean) => {
       const config = { cores, memory: '1024' };
       return { vmid, node: 'pve1', name: `vm${vmid}`, running, startedAt: 1_767_225_000, config };
@@ -64,7 +64,7 @@ describe('resources', () => {
     ]);
   });
 
-  test('the next id is the lowest free one within the range', async () => {
+  test('returns the lowest free VMID within the configured range', async () => {
     const lab = new Lab();
     expect((await lab.call('GET', '/cluster/nextid')).data).toBe('101');
     await lab.control({ do: 'set-options', options: { 'next-id': 'lower=9000,upper=9002' } });
@@ -76,7 +76,7 @@ describe('resources', () => {
     });
   });
 
-  test('a stand-alone node has no cluster row', async () => {
+  test('omits the cluster row for a standalone node', async () => {
     const lab = new Lab(createCluster({ name: null, nodes: [{ name: 'pve1', ip: '10.0.0.1' }] }));
     expect((await lab.call('GET', '/cluster/status')).data).toEqual([
       {
@@ -92,39 +92,39 @@ describe('resources', () => {
     ]);
   });
 
-  test('an unknown node is looked up by name, in vain', async () => {
+  test('reports a hostname lookup failure for an unknown node', async () => {
     expect((await new Lab().call('GET', '/nodes/nosuch/qemu')).reason).toBe(
       "hostname lookup 'nosuch' failed - failed to get address info for: nosuch: Name or service not known",
     );
   });
 
-  test('a node that is off keeps what it has, for five minutes', async () => {
+  test('reports the capacity of an offline node for five minutes', async () => {
     const lab = new Lab();
     await lab.fault({ kind: 'node-off', node: 'pve2' });
     const row = async (node: string) => {
       const { data } = await lab.call('GET', '/cluster/resources?type=node', { node: 'pve1' });
-      return Array.isArray(data) ? data.find((one) => one.node === node) : undefined;
+      return Array.isArray(data) ? data.find((entry) => entry.node === node) : undefined;
     };
-    const place = { id: 'node/pve2', type: 'node', node: 'pve2', status: 'offline', 'cgroup-mode': 2 };
+    const base = { id: 'node/pve2', type: 'node', node: 'pve2', status: 'offline', 'cgroup-mode': 2 };
     const capacity = { level: '', maxcpu: 8, maxmem: 34_359_738_368, maxdisk: 107_374_182_400 };
-    expect(await row('pve2')).toEqual({ ...place, ...capacity });
+    expect(await row('pve2')).toEqual({ ...base, ...capacity });
     expect(await row('pve1')).toMatchObject({ ...capacity, status: 'online', uptime: expect.any(Number) });
     await lab.clock.advance(301_000);
-    expect(await row('pve2')).toEqual(place);
+    expect(await row('pve2')).toEqual(base);
   });
 
   test.each([
     ['8.4.21', undefined],
     ['9.2.11', 0],
-  ])('%s tells what a guest costs its host: %s', async (version, memhost) => {
+  ])('%s reports the memhost of a stopped guest as %s', async (version, memhost) => {
     const lab = new Lab(createCluster({ version }));
     const { data } = await lab.call('GET', '/cluster/resources?type=vm');
-    const row = Array.isArray(data) ? data.find((one) => one.vmid === 100) : {};
+    const row = Array.isArray(data) ? data.find((entry) => entry.vmid === 100) : {};
     expect(row).toMatchObject({ status: 'stopped', mem: 0 });
     expect(row.memhost).toBe(memhost);
   });
 
-  test('what a guest costs its host is missing until a guest was ever told about on the node', async () => {
+  test('omits memhost until the node has broadcast guest statistics once', async () => {
     const lab = new Lab(createCluster({ version: '9.2.11', guests: [] }));
     await lab.run('POST', '/nodes/pve1/qemu', { body: { vmid: '150', scsi0: 'local:1' } });
     const row = async () => {

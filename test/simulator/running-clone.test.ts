@@ -7,7 +7,7 @@ const path = '/nodes/pve1/qemu/100/clone';
 
 type Disks = NonNullable<NonNullable<Parameters<typeof createCluster>[0]>['guests']>[number]['disks'];
 
-/** A running VM on a storage that moves 100 MiB a second. */
+/** Creates a running VM on a storage with 100 MiB/s of bandwidth. */
 function createLab(disks: Disks, version = '8.4.21'): Lab {
   const guests = [{ vmid: 100, node: 'pve1', name: 'live', running: true, disks }];
   return new Lab(createCluster({ guests, version }));
@@ -17,7 +17,7 @@ const disk = (key: string, data: number, size = gibi) => ({ key, storage: 'local
 const mirrorLines = (log: readonly string[]) => log.filter((line) => !/^(?:create|Formatting)/.test(line));
 
 describe('a full clone of a running VM', () => {
-  test('goes by drive mirror, with a line a second, and stops the VM for a moment at its end', async () => {
+  test('uses drive mirroring, logs progress every second and briefly suspends the VM', async () => {
     const { exit, log } = await createLab([disk('scsi0', 200 * 1024 ** 2)]).run('POST', path, {
       body: { newid: '101' },
     });
@@ -38,16 +38,16 @@ describe('a full clone of a running VM', () => {
     ]);
   });
 
-  test('with a limit takes the time of the whole virtual size, zeroes too', async () => {
+  test('applies the bandwidth limit to the full virtual size, including zeroes', async () => {
     const lab = createLab([disk('scsi0', 0)]);
-    const began = lab.clock.now();
+    const startedAt = lab.clock.now();
     const { log } = await lab.run('POST', path, { body: { newid: '101', bwlimit: String(10 * 1024) } });
-    expect(Math.round((lab.clock.now() - began) / 1000)).toBe(103);
+    expect(Math.round((lab.clock.now() - startedAt) / 1000)).toBe(103);
     expect(log).toContain('drive mirror is starting for drive-scsi0 with bandwidth limit: 10240 KB/s');
     expect(log).toContain('drive-scsi0: transferred 620.0 MiB of 1.0 GiB (60.55%) in 1m 2s');
   });
 
-  test('keeps the jobs of all drives open until the last is there', async () => {
+  test('keeps all mirror jobs open until the last drive is ready', async () => {
     const lab = createLab([disk('scsi0', 0), disk('scsi1', 0), { ...disk('ide2', 0), cloudinit: true }]);
     const { log } = await lab.run('POST', path, { body: { newid: '101' } });
     // The cloud-init drive comes first, and is not copied.
@@ -66,7 +66,7 @@ describe('a full clone of a running VM', () => {
     ]);
   });
 
-  test('ends its jobs when the last drive is one that is not copied', async () => {
+  test('finishes the mirror jobs if the last drive is a cloud-init drive', async () => {
     const lab = createLab([disk('ide0', 0), { ...disk('scsi1', 0), cloudinit: true }]);
     const { log } = await lab.run('POST', path, { body: { newid: '101' } });
     expect(mirrorLines(log).slice(-6)).toEqual([
@@ -79,7 +79,7 @@ describe('a full clone of a running VM', () => {
     ]);
   });
 
-  test('that breaks cancels its jobs and leaves nothing', async () => {
+  test('cancels the mirror jobs and frees the volumes on failure', async () => {
     const lab = createLab([disk('scsi0', gibi)]);
     await lab.fault({ kind: 'copy-fails' });
     const { exit, log } = await lab.run('POST', path, { body: { newid: '101' } });
@@ -88,7 +88,7 @@ describe('a full clone of a running VM', () => {
     expect(lab.volumes().join()).not.toContain('vm-101');
   });
 
-  test('that is stopped says so', async () => {
+  test('reports an interruption if the task is stopped', async () => {
     const lab = createLab([disk('scsi0', gibi)]);
     const upid = z.string().parse((await lab.call('POST', path, { body: { newid: '101' } })).data);
     await lab.control({ do: 'pause', ms: 2000 });
@@ -98,14 +98,14 @@ describe('a full clone of a running VM', () => {
     );
   });
 
-  test('is not possible with the state of a TPM', async () => {
+  test('is rejected if the VM has a TPM state disk', async () => {
     const lab = createLab([disk('scsi0', 0), { ...disk('tpmstate0', 0, 4 * 1024 ** 2), format: 'raw' }]);
     expect((await lab.call('POST', path, { body: { newid: '101' } })).reason).toBe(
       'cannot clone TPM state while VM is running',
     );
   });
 
-  test('from a snapshot reads the image at rest', async () => {
+  test('copies a snapshot without drive mirroring', async () => {
     const lab = createLab([disk('scsi0', 0)]);
     await lab.control({ do: 'snapshot-guest', vmid: 100, name: 's1' });
     const { log } = await lab.run('POST', path, { body: { newid: '101', snapname: 's1' } });
@@ -114,7 +114,7 @@ describe('a full clone of a running VM', () => {
 });
 
 describe('a clone', () => {
-  test('makes all storages of the source ready before it copies the first drive', async () => {
+  test('activates all source storages before copying the first drive', async () => {
     const disks = [disk('scsi0', 0), { ...disk('scsi1', 0), storage: 'tank' }];
     const lab = new Lab(createCluster({ guests: [{ vmid: 100, node: 'pve1', disks }] }));
     await lab.fault({ kind: 'storage-offline', storage: 'tank' });

@@ -9,7 +9,7 @@ import { readReply, type Reply, seededRandom } from './support.ts';
 
 export type Site = 'north' | 'south';
 
-/** Tokens of the world, by what they are for; the login is root's own, by password. */
+/** The API tokens defined in the world. The `login` caller uses the root@pam password instead. */
 const tokens = {
   root: 'root@pam!full=00000000-0000-4000-8000-0000000000c1',
   hub: 'hub@pve!hub=00000000-0000-4000-8000-0000000000a1',
@@ -25,7 +25,7 @@ export interface Call {
 
 const fingerprint = Array.from({ length: 32 }, () => 'AB').join(':');
 
-/** The world `two-sites` on a driven clock: templates go from the north to the south. */
+/** Simulates the `two-sites` world on a manual clock, for migrations from north to south. */
 export class Sites {
   readonly clock = new ManualClock();
   readonly simulator: Simulator;
@@ -48,7 +48,7 @@ export class Sites {
     return this.#send({ cluster: site, method, path, headers, body });
   }
 
-  /** Runs a call that forks a worker to its end; the exit status and the log. */
+  /** Starts a task, waits for it and returns its exit status and log. */
   async run(
     method: string,
     path: string,
@@ -69,23 +69,23 @@ export class Sites {
     };
   }
 
-  /** Makes a full clone in the north: what is sent. */
+  /** Creates a full clone in the north cluster to use as a migration source. */
   async clone(vmid: number, newid: number, node = 'north1', type = 'qemu'): Promise<void> {
     const path = `/nodes/${node}/${type}/${vmid}/clone`;
     const { exit } = await this.run('POST', path, { body: { newid: String(newid), full: '1' } });
-    if (exit !== 'OK') throw new Error(`the clone ended with ${exit}`);
+    if (exit !== 'OK') throw new Error(`Clone failed with exit status ${exit}`);
   }
 
-  /** The parameters of `remote_migrate` to the south. */
+  /** Builds the `remote_migrate` parameters for the south cluster. */
   parameters(
     changes: Readonly<Record<string, string>> = {},
     endpoint: readonly string[] = [],
   ): Record<string, string> {
     const parts = ['host=10.50.0.11', `apitoken=PVEAPIToken=${tokens.link}`, `fingerprint=${fingerprint}`];
     const keys = new Set(endpoint.map((part) => part.split('=')[0]));
-    const kept = parts.filter((part) => !keys.has(part.split('=')[0]));
+    const retained = parts.filter((part) => !keys.has(part.split('=')[0]));
     return {
-      'target-endpoint': [...kept, ...endpoint].filter((part) => !part.endsWith('=')).join(','),
+      'target-endpoint': [...retained, ...endpoint].filter((part) => !part.endsWith('=')).join(','),
       'target-storage': 'vault',
       'target-bridge': 'lan',
       delete: '1',
@@ -105,7 +105,7 @@ export class Sites {
     return this.#state(site)?.guests.find((guest) => guest.vmid === vmid);
   }
 
-  /** Volumes of a guest's number, and where they are. */
+  /** Lists the IDs of the volumes that a VMID owns. */
   volumes(site: Site, vmid: number): string[] {
     const volumes = this.#state(site)?.volumes ?? [];
     return volumes.filter((volume) => volume.vmid === vmid).map(({ volid }) => volid);
@@ -132,17 +132,17 @@ export class Sites {
       headers: {},
       body,
     });
-    const given = z.object({ ticket: z.string(), CSRFPreventionToken: z.string() }).parse(data);
+    const session = z.object({ ticket: z.string(), CSRFPreventionToken: z.string() }).parse(data);
     return {
-      cookie: `PVEAuthCookie=${encodeURIComponent(given.ticket)}`,
-      csrfpreventiontoken: given.CSRFPreventionToken,
+      cookie: `PVEAuthCookie=${encodeURIComponent(session.ticket)}`,
+      csrfpreventiontoken: session.CSRFPreventionToken,
     };
   }
 
   async #send({ path, body, ...request }: Sending): Promise<Reply> {
     const text = body && new URLSearchParams(body).toString();
-    const answer = this.simulator.handle({ ...request, path: `/api2/json${path}`, body: text });
-    return readReply(await drive(this.clock, answer));
+    const response = this.simulator.handle({ ...request, path: `/api2/json${path}`, body: text });
+    return readReply(await drive(this.clock, response));
   }
 }
 

@@ -28,12 +28,12 @@ const guest = fc.record({
     fc.constantFrom('tags', 'description', 'memory', 'protection'),
     fc.stringMatching(/^[a-z0-9;\n]{1,12}$/),
   ),
-  disks: fc.uniqueArray(disk, { selector: (one) => one.key, maxLength: 3 }),
+  disks: fc.uniqueArray(disk, { selector: (entry) => entry.key, maxLength: 3 }),
 });
 
 const world = fc
   .record({
-    guests: fc.uniqueArray(guest, { selector: (one) => one.vmid, maxLength: 8 }),
+    guests: fc.uniqueArray(guest, { selector: (entry) => entry.vmid, maxLength: 8 }),
     version: fc.constantFrom('7.4-17', '8.4.21', '9.2.11'),
     online: fc.boolean(),
   })
@@ -52,14 +52,14 @@ const world = fc
         users: [{ id: 'low@pve', password: 'x' }],
         tokens: [{ user: 'low@pve', id: 'tok', secret: 'y' }],
         acl: [{ path: '/', id: 'low@pve', role: 'PVEAuditor' }],
-        pools: [{ id: 'p', guests: guests.slice(0, 1).map((one) => one.vmid) }],
+        pools: [{ id: 'p', guests: guests.slice(0, 1).map((entry) => entry.vmid) }],
         guests,
       },
     ],
   }));
 
 describe('snapshot', () => {
-  test('a world that was written out comes back the same', () => {
+  test('round-trips a world through JSON unchanged', () => {
     fc.assert(
       fc.property(world, (input) => {
         const written = JSON.parse(JSON.stringify(start(input).snapshot()));
@@ -70,12 +70,12 @@ describe('snapshot', () => {
     );
   });
 
-  test('work done, tasks and secrets survive', async () => {
+  test('preserves new guests, task history and token secrets', async () => {
     const lab = new Lab();
     await lab.run('POST', '/nodes/pve1/qemu/9000/clone', { body: { newid: '101', full: '1' } });
     const second = start(lab.simulator.snapshot());
     const { clusters } = second.state();
-    expect(clusters[0]?.guests.map((one) => one.vmid)).toContain(101);
+    expect(clusters[0]?.guests.map((entry) => entry.vmid)).toContain(101);
     expect(clusters[0]?.tasks).toEqual([expect.objectContaining({ type: 'qmclone', exitStatus: 'OK' })]);
     const headers = { authorization: 'PVEAPIToken=root@pam!full=full-secret' };
     expect((await second.handle({ method: 'GET', path: '/api2/json/version', headers })).status).toBe(200);

@@ -3,12 +3,12 @@ import { Lab, createCluster } from './support.ts';
 
 type Cluster = NonNullable<Parameters<typeof createCluster>[0]>;
 
-/** Starts guest 100 with these further lines. */
+/** Starts guest 100 with additional configuration options. */
 async function start(
   config: Record<string, string>,
-  more: Cluster = {},
+  overrides: Cluster = {},
 ): Promise<{ exit: string; log: string[] }> {
-  const lab = new Lab(createCluster(more));
+  const lab = new Lab(createCluster(overrides));
   await lab.control({ do: 'set-guest', vmid: 100, config });
   const result = await lab.run('POST', '/nodes/pve1/qemu/100/status/start');
   expect(lab.guest(100)?.running).toBe(result.exit === 'OK');
@@ -25,8 +25,8 @@ const snippet = {
   size: 1,
 };
 
-describe('what a start looks for', () => {
-  test('a bridge, and 8.4 tells it in the log only', async () => {
+describe('VM start checks', () => {
+  test('names a missing bridge only in the task log in 8.4', async () => {
     const { exit, log } = await start({ net0: 'virtio=BC:24:11:00:00:09,bridge=vmbr1' });
     expect(exit).toBe('start failed: QEMU exited with code 1');
     expect(log).toEqual([
@@ -36,7 +36,7 @@ describe('what a start looks for', () => {
     ]);
   });
 
-  test('9.x reads the bridge of a virtio card before QEMU runs', async () => {
+  test('detects the missing bridge of a virtio NIC before starting QEMU in 9.x', async () => {
     const version = '9.2.11';
     expect((await start({ net0: 'virtio=BC:24:11:00:00:09,bridge=vmbr1' }, { version })).exit).toBe(
       "bridge 'vmbr1' does not exist",
@@ -46,14 +46,14 @@ describe('what a start looks for', () => {
     );
   });
 
-  test('a virtual network that reaches the node is as good as a bridge', async () => {
+  test('accepts a VNet as a bridge if it is available on the node', async () => {
     const net0 = 'virtio=BC:24:11:00:00:09,bridge=students';
     const vnets = (nodes: string[]) => [{ id: 'students', zone: 'campus', nodes }];
     expect((await start({ net0 }, { vnets: vnets(['pve1']) })).exit).toBe('OK');
     expect((await start({ net0 }, { vnets: vnets(['pve2']) })).exit).not.toBe('OK');
   });
 
-  test('snippets of cloud-init, when there is a drive for it', async () => {
+  test('requires custom snippets only if the VM has a cloud-init drive', async () => {
     const cicustom = 'user=local:snippets/user.yaml';
     expect((await start({ cicustom, ide2: cloudinit })).exit).toBe(
       "volume 'local:snippets/user.yaml' does not exist",
@@ -65,7 +65,7 @@ describe('what a start looks for', () => {
     );
   });
 
-  test('the hook script', async () => {
+  test('requires the hook script to exist', async () => {
     const hookscript = 'local:snippets/user.yaml';
     expect((await start({ hookscript })).exit).toBe(
       "hookscript error for 100 on pre-start: script 'local:snippets/user.yaml' does not exist",
@@ -78,11 +78,11 @@ describe('what a start looks for', () => {
     ['oldnfs:iso/debian.iso', "storage 'oldnfs' does not exist"],
     ['none', 'OK'],
     ['cdrom', 'OK'],
-  ])('the disc in a CD drive: %s', async (volume, exit) => {
+  ])('checks the CD-ROM medium %s', async (volume, exit) => {
     expect((await start({ sata0: `${volume},media=cdrom` })).exit).toBe(exit);
   });
 
-  test('devices of the host, mapped or not', async () => {
+  test('requires mapped and passed-through devices to exist on the node', async () => {
     expect((await start({ hostpci0: 'mapping=gpu' })).exit).toBe("PCI device mapping not found for 'gpu'");
     expect((await start({ hostpci0: '01:00' })).exit).toBe("no PCI device found for '01:00'");
     expect((await start({ serial0: '/dev/ttyUSB0' })).exit).toBe('no such serial device');
@@ -90,7 +90,7 @@ describe('what a start looks for', () => {
     expect((await start({ hostpci0: '01:00', serial0: '/dev/ttyS0' }, { nodes })).exit).toBe('OK');
   });
 
-  test('the storage still takes images', async () => {
+  test('requires the storage to support disk images', async () => {
     const lab = new Lab();
     await lab.control({ do: 'set-storage', storage: { id: 'local', type: 'dir', content: ['iso'] } });
     expect((await lab.run('POST', '/nodes/pve1/qemu/100/status/start')).exit).toBe(
@@ -99,7 +99,7 @@ describe('what a start looks for', () => {
   });
 });
 
-describe('a volume that is in the way of a new one', () => {
+describe('volume name collisions', () => {
   const template = (storage: string) => ({
     vmid: 9000,
     node: 'pve1',
@@ -134,7 +134,7 @@ describe('a volume that is in the way of a new one', () => {
       "zfs error: cannot create 'tank/vm-101-cloudinit': dataset already exists",
     ],
     ['rbd', 'vm-101-cloudinit', "rbd create 'vm-101-cloudinit' error: rbd: create error: (17) File exists"],
-  ] as const)('%s', async (type, name, refusal) => {
+  ] as const)('fails a clone if its cloud-init volume already exists on %s', async (type, name, rejection) => {
     const lab = new Lab(
       createCluster({
         storages: [{ id: 'store', type, content: ['images'], options: { vgname: 'pve', pool: 'tank' } }],
@@ -151,10 +151,10 @@ describe('a volume that is in the way of a new one', () => {
         ],
       }),
     );
-    const made = await lab.run('POST', '/nodes/pve1/qemu/9000/clone', { body: { newid: '101', full: '1' } });
-    expect(made.exit).toBe(`clone failed: ${refusal}`);
+    const created = await lab.run('POST', '/nodes/pve1/qemu/9000/clone', { body: { newid: '101', full: '1' } });
+    expect(created.exit).toBe(`clone failed: ${rejection}`);
     expect(lab.guest(101)).toBeUndefined();
-    // What was there before stays.
+    // The existing volume is preserved.
     expect(lab.volumes().filter((volume) => volume.includes('101'))).toHaveLength(1);
     const elsewhere = await lab.run('POST', '/nodes/pve1/qemu/9000/clone', {
       body: { newid: '102', full: '1' },
@@ -162,7 +162,7 @@ describe('a volume that is in the way of a new one', () => {
     expect(elsewhere.exit).toBe('OK');
   });
 
-  test('a disk takes the next free number', async () => {
+  test('gives a new disk the next free index', async () => {
     const lab = new Lab(
       createCluster({
         volumes: [
@@ -188,7 +188,7 @@ describe('protection', () => {
   test.each([
     ['scsi0', "can't remove drive 'scsi0' - protection mode enabled"],
     ['unused0', "can't remove unused disk 'local:100/vm-100-disk-9.qcow2' - protection mode enabled"],
-  ])('keeps %s', async (key, reason) => {
+  ])('prevents removing %s from a protected VM', async (key, reason) => {
     const lab = new Lab();
     const config = { protection: '1', unused0: 'local:100/vm-100-disk-9.qcow2' };
     await lab.control({ do: 'set-guest', vmid: 100, config });

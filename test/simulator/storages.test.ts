@@ -4,7 +4,7 @@ import { Lab, createCluster } from './support.ts';
 const gibi = 1024 ** 3;
 type Type = 'dir' | 'nfs' | 'lvmthin' | 'lvm' | 'zfspool' | 'rbd' | 'btrfs';
 
-/** A lab with one storage of the type, a second one to migrate to, and a stopped VM with a disk on the first. */
+/** Creates a cluster with two storages and a stopped VM whose disk is on the first. */
 function createLab(type: Type, second: Type = type, version = '8.4.21'): Lab {
   return new Lab(
     createCluster({
@@ -25,7 +25,7 @@ function createLab(type: Type, second: Type = type, version = '8.4.21'): Lab {
   );
 }
 
-const clone = (newid: string, more: Record<string, string> = {}) => ({ body: { newid, ...more } });
+const clone = (newid: string, overrides: Record<string, string> = {}) => ({ body: { newid, ...overrides } });
 
 describe.each([
   ['dir', 'first:100/base-100-disk-0.qcow2', 'first:100/base-100-disk-0.qcow2/101/vm-101-disk-0.qcow2'],
@@ -34,8 +34,8 @@ describe.each([
   ['zfspool', 'first:base-100-disk-0', 'first:base-100-disk-0/vm-101-disk-0'],
   ['rbd', 'first:base-100-disk-0', 'first:base-100-disk-0/vm-101-disk-0'],
   ['btrfs', 'first:100/base-100-disk-0.raw', 'first:101/vm-101-disk-0.raw'],
-] as const)('%s', (type, base, linked) => {
-  test('templates and linked clones are named after the type', async () => {
+] as const)('%s storage', (type, base, linked) => {
+  test('names base volumes and linked clones according to the storage type', async () => {
     const lab = createLab(type);
     expect((await lab.run('POST', '/nodes/pve1/qemu/100/template')).exit).toBe('OK');
     expect(lab.guest(100)?.config['scsi0']).toBe(`${base},size=1G`);
@@ -46,18 +46,18 @@ describe.each([
     });
   });
 
-  test('a template with linked clones can be removed only where nobody can tell', async () => {
+  test('blocks deleting a template with linked clones if the storage can detect them', async () => {
     const lab = createLab(type);
     await lab.run('POST', '/nodes/pve1/qemu/100/template');
     await lab.run('POST', '/nodes/pve1/qemu/100/clone', clone('101'));
     const { exit } = await lab.run('DELETE', '/nodes/pve1/qemu/100');
-    const isBlind = type === 'lvmthin' || type === 'btrfs';
-    expect(exit).toBe(isBlind ? 'OK' : `base volume '${base}' is still in use by linked cloned`);
+    const ignoresClones = type === 'lvmthin' || type === 'btrfs';
+    expect(exit).toBe(ignoresClones ? 'OK' : `base volume '${base}' is still in use by linked cloned`);
   });
 });
 
 describe('thick LVM', () => {
-  test('a template keeps plain volumes, and only full clones are possible', async () => {
+  test('keeps regular volumes for a template and supports only full clones', async () => {
     const lab = createLab('lvm');
     expect((await lab.run('POST', '/nodes/pve1/qemu/100/template')).exit).toBe('OK');
     expect(lab.guest(100)).toMatchObject({
@@ -71,7 +71,7 @@ describe('thick LVM', () => {
     );
   });
 
-  test('space is taken at creation', async () => {
+  test('allocates the full volume size on creation', async () => {
     const storages = [{ id: 'first', type: 'lvm' as const, total: 3 * gibi }];
     const guests = [{ vmid: 100, node: 'pve1', disks: [{ key: 'scsi0', storage: 'first', size: 2 * gibi }] }];
     const lab = new Lab(createCluster({ storages, guests }));
@@ -80,7 +80,7 @@ describe('thick LVM', () => {
   });
 });
 
-describe('offline migration to another type', () => {
+describe('offline migration between storage types', () => {
   test.each([
     ['dir', 'lvmthin', false],
     ['dir', 'btrfs', true],
@@ -90,7 +90,7 @@ describe('offline migration to another type', () => {
     ['zfspool', 'zfspool', true],
     ['zfspool', 'dir', false],
     ['lvm', 'rbd', true],
-  ] as const)('%s to %s: %s', async (from, to, isPossible) => {
+  ] as const)('supports %s to %s: %s', async (from, to, isPossible) => {
     const lab = createLab(from, to);
     const body = { target: 'pve2', targetstorage: 'second' };
     const { exit, log } = await lab.run('POST', '/nodes/pve1/qemu/100/migrate', { body });
@@ -102,8 +102,8 @@ describe('offline migration to another type', () => {
   });
 });
 
-describe('definitions', () => {
-  test('node restrictions, disabled storages and missing content types', async () => {
+describe('storage definitions', () => {
+  test('enforces node restrictions, the disabled flag and content types', async () => {
     const lab = new Lab(
       createCluster({
         storages: [
@@ -114,8 +114,8 @@ describe('definitions', () => {
         ],
       }),
     );
-    const attempt = async (more: Record<string, string>) =>
-      lab.call('POST', '/nodes/pve1/qemu/9001/clone', clone('101', { full: '1', ...more }));
+    const attempt = async (overrides: Record<string, string>) =>
+      lab.call('POST', '/nodes/pve1/qemu/9001/clone', clone('101', { full: '1', ...overrides }));
     expect((await attempt({ storage: 'tank', target: 'pve2' })).reason).toBe(
       "storage 'tank' is not available on node 'pve2'",
     );
@@ -130,7 +130,7 @@ describe('definitions', () => {
     expect(move.reason).toBe("storage 'tank' is not available on node 'pve2'");
   });
 
-  test('lists and contents', async () => {
+  test('filters the storage list and storage contents', async () => {
     const lab = new Lab();
     const { data } = await lab.call('GET', '/nodes/pve1/storage?content=images&target=pve2');
     expect(data).toEqual([expect.objectContaining({ storage: 'tank', shared: 1, active: 1 })]);
@@ -145,7 +145,7 @@ describe('definitions', () => {
     ]);
   });
 
-  test('a format that the target cannot hold falls back, and the copied data takes space', async () => {
+  test('silently falls back from an unsupported format and counts the copied data as used space', async () => {
     const lab = createLab('dir', 'lvmthin');
     const before = await lab.call('GET', '/nodes/pve1/storage/second/status');
     expect(before.data).toMatchObject({ used: 0 });
@@ -159,16 +159,16 @@ describe('definitions', () => {
   });
 });
 
-test('a format that is not kept is told from 9.2 on', async () => {
+test('logs the fallback from an unsupported format in 9.2', async () => {
   const lab = createLab('dir', 'lvmthin', '9.2.11');
-  const wanted = clone('101', { full: '1', storage: 'second', format: 'qcow2' });
-  const { log } = await lab.run('POST', '/nodes/pve1/qemu/100/clone', wanted);
+  const options = clone('101', { full: '1', storage: 'second', format: 'qcow2' });
+  const { log } = await lab.run('POST', '/nodes/pve1/qemu/100/clone', options);
   expect(log).toContain(
     "format 'qcow2' is not supported by the target storage 'second' - using 'raw' instead",
   );
 });
 
-describe('the status of a storage', () => {
+describe('storage status', () => {
   const lab = new Lab(
     createCluster({
       storages: [
@@ -180,7 +180,7 @@ describe('the status of a storage', () => {
   );
   const status = (id: string) => lab.call('GET', `/nodes/pve1/storage/${id}/status`);
 
-  test('is told of one that is switched off or for other nodes', async () => {
+  test('reports disabled and node-restricted storages as inactive', async () => {
     for (const id of ['off', 'elsewhere']) {
       expect((await status(id)).data).toEqual({
         type: 'dir',
@@ -195,7 +195,7 @@ describe('the status of a storage', () => {
     }
   });
 
-  test('is told in the list too, unless only those that are switched on or hold something are asked for', async () => {
+  test('lists inactive storages unless the enabled or content filter excludes them', async () => {
     const list = async (query: string) => {
       const { data } = await lab.call('GET', `/nodes/pve1/storage${query}`);
       return Array.isArray(data) ? data.map((row) => [row.storage, row.enabled]) : data;
@@ -211,7 +211,7 @@ describe('the status of a storage', () => {
     });
   });
 
-  test('of one that is not there is a fault of the parameter', async () => {
+  test('returns a parameter error for an unknown storage', async () => {
     const { status: code, errors } = await status('nosuch');
     expect([code, errors]).toEqual([400, { storage: 'No such storage.' }]);
   });

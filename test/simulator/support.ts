@@ -10,7 +10,7 @@ type ClusterInput = WorldInput['clusters'][number];
 
 const gibi = 1024 ** 3;
 
-/** Two nodes, a local and a shared storage, a local template, a shared one and an ordinary VM. */
+/** Defines a two-node cluster with a local and a shared storage, a template on each, and a regular VM. */
 export function createCluster(changes: Partial<ClusterInput> = {}): ClusterInput {
   return {
     id: 'lab',
@@ -57,7 +57,7 @@ export function createCluster(changes: Partial<ClusterInput> = {}): ClusterInput
   };
 }
 
-/** The answer of a call: its envelope opened. */
+/** A parsed API response. */
 export interface Reply {
   readonly status: number;
   readonly reason: string;
@@ -73,7 +73,7 @@ const envelope = z.object({
   message: z.string().optional(),
 });
 
-/** A simulator on a driven clock, with a client that may do everything unless told otherwise. */
+/** A simulator on a manual clock, with a client that uses a fully privileged token by default. */
 export class Lab {
   readonly clock = new ManualClock();
   readonly simulator: Simulator;
@@ -86,12 +86,12 @@ export class Lab {
     });
   }
 
-  /** Calls the API and drives the clock until the answer is there. */
+  /** Calls the API and advances the clock until the response arrives. */
   call(method: string, path: string, options: CallOptions = {}): Promise<Reply> {
     return drive(this.clock, this.start(method, path, options));
   }
 
-  /** Sends a call without driving the clock. */
+  /** Calls the API without advancing the clock. */
   async start(method: string, path: string, options: CallOptions = {}): Promise<Reply> {
     const { body, headers = { authorization: 'PVEAPIToken=root@pam!full=full-secret' }, node } = options;
     const text = body === undefined ? undefined : new URLSearchParams(body).toString();
@@ -99,7 +99,7 @@ export class Lab {
     return readReply(raw);
   }
 
-  /** Runs a call that forks a worker to its end; the exit status and the log. */
+  /** Starts a task, waits for it and returns its exit status and log. */
   async run(
     method: string,
     path: string,
@@ -109,7 +109,7 @@ export class Lab {
     return this.finish(z.string().parse(data));
   }
 
-  /** Waits for a task; the exit status and the log. */
+  /** Waits for a task and returns its exit status and log. */
   async finish(upid: string): Promise<{ exit: string; log: string[] }> {
     await this.simulator.control({ do: 'wait-task', upid });
     const base = `/nodes/${upid.split(':')[1]}/tasks/${upid}`;
@@ -132,7 +132,7 @@ export class Lab {
     return this.simulator.control({ do: 'fault-on', fault });
   }
 
-  /** A guest in the simulator's own books. */
+  /** Returns a guest from the simulator's internal state. */
   guest(vmid: number) {
     return this.simulator.state().clusters[0]?.guests.find((guest) => guest.vmid === vmid);
   }
@@ -142,7 +142,7 @@ export class Lab {
     return (clusters[0]?.volumes ?? []).map((volume) => `${volume.node ?? '*'} ${volume.volid}`).toSorted();
   }
 
-  /** Headers of a logged-in user. */
+  /** Logs in and returns the authentication headers. */
   async login(username: string, password: string): Promise<Record<string, string>> {
     const { data } = await this.call('POST', '/access/ticket', { body: { username, password }, headers: {} });
     const { ticket, CSRFPreventionToken } = z
@@ -167,7 +167,7 @@ export function readReply(raw: SimulatorResponse): Reply {
   return { status: raw.status, reason: raw.reason, data, errors, message, raw };
 }
 
-/** The same numbers in every run. */
+/** Returns a deterministic random number generator. */
 export function seededRandom(seed = 7): () => number {
   let state = seed;
   return () => {

@@ -13,8 +13,8 @@ async function fork(lab: Lab, body: Record<string, string>): Promise<string> {
   return upid;
 }
 
-describe('the log of a task as a file', () => {
-  test('is text, with a name that tells which task', async () => {
+describe('task log download', () => {
+  test('returns plain text with a file name that identifies the task', async () => {
     const lab = new Lab();
     const upid = await fork(lab, { newid: '101', full: '1' });
     await lab.control({ do: 'wait-task', upid });
@@ -33,7 +33,7 @@ describe('the log of a task as a file', () => {
     });
   });
 
-  test('is compressed when it is long', async () => {
+  test('compresses a long log', async () => {
     const lab = new Lab();
     const upid = await fork(lab, { newid: '101', full: '1' });
     const { raw } = await lab.call('GET', `/nodes/pve1/tasks/${upid}/log?download=1`);
@@ -42,66 +42,66 @@ describe('the log of a task as a file', () => {
     expect(raw.body).toMatch(/^create full clone[^]*TASK OK\n$/);
   });
 
-  test('is no page of it, and must exist', async () => {
+  test('rejects paging parameters and unknown tasks', async () => {
     const lab = new Lab();
     const upid = await fork(lab, { newid: '101' });
     const { reason } = await lab.call('GET', `/nodes/pve1/tasks/${upid}/log?download=1&limit=5`);
     expect(reason).toBe("'download' cannot be used together with 'start' or 'limit' parameters");
-    const never = 'UPID:pve1:00000001:00000001:6B03594A:qmclone:9000:root@pam:';
-    expect((await lab.call('GET', `/nodes/pve1/tasks/${never}/log?download=1`)).reason).toBe(
-      `Could not open file '/var/log/pve/tasks/A/${never}' - No such file or directory`,
+    const unknownUpid = 'UPID:pve1:00000001:00000001:6B03594A:qmclone:9000:root@pam:';
+    expect((await lab.call('GET', `/nodes/pve1/tasks/${unknownUpid}/log?download=1`)).reason).toBe(
+      `Could not open file '/var/log/pve/tasks/A/${unknownUpid}' - No such file or directory`,
     );
   });
 });
 
-describe('the log of a task that never was', () => {
+describe('log of an unknown task', () => {
   const line = { n: 1, t: 'unable to open file - No such file or directory' };
 
   test.each([
     ['8.4.21', line],
     ['9.2.11', [line]],
-  ])('%s', async (version, expected) => {
-    const never = 'UPID:pve1:00000001:00000001:6B03594A:qmclone:9000:root@pam:';
+  ])('returns a single error line in the format of %s', async (version, expected) => {
+    const unknownUpid = 'UPID:pve1:00000001:00000001:6B03594A:qmclone:9000:root@pam:';
     const lab = new Lab(createCluster({ version }));
-    const { raw } = await lab.call('GET', `/nodes/pve1/tasks/${never}/log`);
+    const { raw } = await lab.call('GET', `/nodes/pve1/tasks/${unknownUpid}/log`);
     expect(JSON.parse(raw.body)).toEqual({ data: expected, total: 1 });
   });
 });
 
-describe('lists of tasks', () => {
+describe('task lists', () => {
   const rows = z.array(z.object({ type: z.string(), user: z.string(), tokenid: z.string().optional() }));
 
-  test('filter by state, and have as many as are asked for', async () => {
+  test('filters by status and user and applies the limit', async () => {
     const lab = new Lab();
     await fork(lab, { newid: '101' });
     await lab.run('POST', '/nodes/pve1/qemu/9000/status/start');
-    const ask = async (query: string) => {
+    const request = async (query: string) => {
       const { raw } = await lab.call('GET', `/nodes/pve1/tasks?${query}`);
       const { data, total } = z
         .object({ data: rows, total: z.number().optional() })
         .parse(JSON.parse(raw.body));
       return [data.map(({ type }) => type), total];
     };
-    expect(await ask('errors=1&statusfilter=ok')).toEqual([['qmstart'], 1]);
-    expect(await ask('statusfilter=ERROR')).toEqual([['qmstart'], 1]);
-    expect(await ask('userfilter=ROOT&limit=0')).toEqual([[], 2]);
+    expect(await request('errors=1&statusfilter=ok')).toEqual([['qmstart'], 1]);
+    expect(await request('statusfilter=ERROR')).toEqual([['qmstart'], 1]);
+    expect(await request('userfilter=ROOT&limit=0')).toEqual([[], 2]);
   });
 
-  test('show a running task of a token under its full name', async () => {
+  test('shows the full token ID as the user while a task is running', async () => {
     const lab = new Lab();
     await lab.call('POST', '/nodes/pve1/qemu/9000/clone', { body: { newid: '101', full: '1' } });
-    const ask = async (source: string) =>
+    const request = async (source: string) =>
       rows.parse((await lab.call('GET', `/nodes/pve1/tasks?source=${source}`)).data);
-    expect(await ask('active')).toEqual([{ type: 'qmclone', user: 'root@pam!full' }]);
+    expect(await request('active')).toEqual([{ type: 'qmclone', user: 'root@pam!full' }]);
     await lab.control({ do: 'wait-all-tasks' });
-    expect(await ask('archive')).toEqual([{ type: 'qmclone', user: 'root@pam', tokenid: 'full' }]);
+    expect(await request('archive')).toEqual([{ type: 'qmclone', user: 'root@pam', tokenid: 'full' }]);
   });
 
-  test('that never was is told before rights are asked for', async () => {
+  test('reports an unknown task before checking privileges', async () => {
     const lab = new Lab();
     const headers = await lab.login('low@pve', 'low-secret');
-    const never = 'UPID:pve1:00000001:00000001:6B03594A:qmclone:9000:root@pam:';
-    const { errors } = await lab.call('DELETE', `/nodes/pve1/tasks/${never}`, { headers });
+    const unknownUpid = 'UPID:pve1:00000001:00000001:6B03594A:qmclone:9000:root@pam:';
+    const { errors } = await lab.call('DELETE', `/nodes/pve1/tasks/${unknownUpid}`, { headers });
     expect(errors).toEqual({ upid: 'no such task' });
   });
 });

@@ -9,7 +9,7 @@ describe('versions', () => {
     ['8.2.4', undefined],
     ['8.4.21', "Configuration file 'nodes/pve1/qemu-server/999.conf' does not exist\n"],
     ['9.2.11', "Configuration file 'nodes/pve1/qemu-server/999.conf' does not exist\n"],
-  ])('%s tells errors in the body only when it is new enough', async (version, message) => {
+  ])('includes the error message in the body only since 8.4 (%s)', async (version, message) => {
     const lab = new Lab(createCluster({ version }));
     const { status, reason, raw } = await lab.call('GET', missing);
     expect(status).toBe(500);
@@ -23,13 +23,13 @@ describe('versions', () => {
     ['8.4.17', 'Authentication failed!'],
     ['9.1.4', 'invalid token value!'],
     ['9.1.5', 'Authentication failed!'],
-  ])('%s refuses a wrong token with "%s"', async (version, reason) => {
+  ])('%s rejects an invalid token with "%s"', async (version, reason) => {
     const lab = new Lab(createCluster({ version }));
     const headers = { authorization: 'PVEAPIToken=root@pam!full=wrong' };
     expect((await lab.call('GET', '/version', { headers })).reason).toBe(reason);
   });
 
-  test('memory is a number in 7.4 and a text later', async () => {
+  test('returns memory as a number in 7.4 and as a string in 9.2', async () => {
     const config = async (version: string) => {
       const guests = [{ vmid: 100, node: 'pve1', config: { memory: '64', cores: '2' } }];
       return (await new Lab(createCluster({ version, guests })).call('GET', '/nodes/pve1/qemu/100/config'))
@@ -39,7 +39,7 @@ describe('versions', () => {
     expect(await config('9.2.11')).toMatchObject({ memory: '64', cores: 2 });
   });
 
-  test('a version lacks the paths and parameters of later ones', async () => {
+  test('rejects endpoints and parameters that were added in later versions', async () => {
     const old = new Lab(createCluster({ version: '7.4-17' }));
     expect((await old.call('PUT', '/pools', { body: { poolid: 'p' } })).reason).toBe(
       "Method 'PUT /pools' not implemented",
@@ -52,7 +52,7 @@ describe('versions', () => {
     expect(data).toEqual([]);
   });
 
-  test('clone logs and wording follow the version', async () => {
+  test('uses version-specific clone logs and error messages', async () => {
     const log = async (version: string) =>
       (
         await new Lab(createCluster({ version })).run('POST', '/nodes/pve1/qemu/9000/clone', {
@@ -61,14 +61,14 @@ describe('versions', () => {
       ).log;
     expect((await log('8.4.21'))[0]).toContain('create linked clone of drive scsi0');
     expect((await log('9.2.11'))[0]).toBe('creating a clone of VM 9000 with ID 101');
-    const refusal = async (version: string) =>
+    const rejection = async (version: string) =>
       (
         await new Lab(createCluster({ version })).call('POST', '/nodes/pve1/qemu/100/clone', {
           body: { newid: '101', full: '0' },
         })
       ).reason;
-    expect(await refusal('7.4-17')).toBe("Linked clone feature is not supported for drive 'scsi0'");
-    expect(await refusal('8.4.21')).toBe(
+    expect(await rejection('7.4-17')).toBe("Linked clone feature is not supported for drive 'scsi0'");
+    expect(await rejection('8.4.21')).toBe(
       "Linked clone feature is not supported for 'local:100/vm-100-disk-0.qcow2' (scsi0)",
     );
   });
@@ -76,19 +76,19 @@ describe('versions', () => {
   test.each([
     ['8.4.21', "can't lock file '/var/lock/qemu-server/lock-101.conf' - got timeout", 10],
     ['9.2.11', 'VM is locked (clone)', 0],
-  ])('%s refuses a change of a guest in the making: %s', async (version, reason, seconds) => {
+  ])('%s rejects a configuration update during a clone with: %s', async (version, reason, seconds) => {
     const lab = new Lab(createCluster({ version }));
     await lab.call('POST', '/nodes/pve1/qemu/9000/clone', {
       body: { newid: '101', full: '1', bwlimit: '1024' },
     });
     for (const method of ['PUT', 'POST']) {
-      const began = lab.clock.now();
-      const refused = await lab.call(method, '/nodes/pve1/qemu/101/config', { body: { cores: '2' } });
-      expect([refused.reason, Math.floor((lab.clock.now() - began) / 1000)]).toEqual([reason, seconds]);
+      const startedAt = lab.clock.now();
+      const rejected = await lab.call(method, '/nodes/pve1/qemu/101/config', { body: { cores: '2' } });
+      expect([rejected.reason, Math.floor((lab.clock.now() - startedAt) / 1000)]).toEqual([reason, seconds]);
     }
   });
 
-  test('bridges need SDN.Use from 8.0 on', async () => {
+  test('requires SDN.Use on bridges since 8.0', async () => {
     const clone = async (version: string) => {
       const lab = new Lab(
         createCluster({

@@ -18,7 +18,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-const places = {
+const providers = {
   SQLite: async () => `file:${join(folder, 'feed.db')}`,
   PostgreSQL: () => postgres.createDatabase('feed'),
 };
@@ -26,61 +26,61 @@ const places = {
 const lab = { id: 'lab', name: 'Lab', host: 'lab.example.org' };
 const template = { name: 'ubuntu', vmid: 9000, clusterId: 'lab', clusterIp: lab.host, node: 'pve1' };
 
-describe.each(Object.entries(places))('the change feed of %s', (_name, createUrl) => {
+describe.each(Object.entries(providers))('the change feed on %s', (_name, createUrl) => {
   let url: string;
   let store: Store;
-  let place: string;
+  let cursor: string;
   beforeAll(async () => {
     url = await createUrl();
     store = await openStore({ url });
-    place = await store.changes.findEnd();
+    cursor = await store.changes.findEnd();
   });
   afterAll(() => store.close());
 
-  /** What is noted since the last look, as texts. */
-  async function readNews(limit = 100) {
-    const after = place;
-    place = await store.changes.findEnd(place);
-    const changed = await store.changes.read({ after, until: place, limit });
+  /** Returns the entries added since the previous call, as sorted strings. */
+  async function readEntries(limit = 100) {
+    const after = cursor;
+    cursor = await store.changes.findEnd(cursor);
+    const changed = await store.changes.read({ after, until: cursor, limit });
     return changed?.map(({ kind, key, clusterId }) => `${kind} ${key} ${clusterId}`).toSorted();
   }
 
-  test('tells each thing once, however often it was written', async () => {
+  test('reports a row once even if it was written several times', async () => {
     const { prisma } = store;
     await prisma.cluster.create({ data: lab });
     const { id } = await prisma.template.create({ data: template });
     await prisma.template.update({ where: { id }, data: { name: 'debian' } });
-    expect(await readNews()).toEqual(['Cluster lab lab', 'Placements lab lab', `Template ${id} lab`]);
-    expect(await readNews()).toEqual([]);
+    expect(await readEntries()).toEqual(['Cluster lab lab', 'Placements lab lab', `Template ${id} lab`]);
+    expect(await readEntries()).toEqual([]);
   });
 
-  test('says nothing of what a scan finds as it was', async () => {
-    const before = place;
+  test('ignores updates that change only the verification time', async () => {
+    const before = cursor;
     await store.prisma.template.updateMany({ data: { lastVerifiedAt: new Date() } });
-    expect(await readNews()).toEqual([]);
-    expect(place).toBe(before);
+    expect(await readEntries()).toEqual([]);
+    expect(cursor).toBe(before);
   });
 
-  test('tells what is gone, and a cluster whose node is another', async () => {
+  test('reports deleted rows, and reports node changes under their cluster', async () => {
     const { prisma } = store;
     const { id } = await prisma.template.findFirstOrThrow();
     await prisma.template.delete({ where: { id } });
     await prisma.node.create({ data: { clusterId: 'lab', name: 'pve1' } });
-    expect(await readNews()).toEqual(['Cluster lab lab', 'Placements lab lab', `Template ${id} lab`]);
+    expect(await readEntries()).toEqual(['Cluster lab lab', 'Placements lab lab', `Template ${id} lab`]);
     await prisma.node.updateMany({ data: { guests: 5 } });
-    expect(await readNews()).toEqual(['Cluster lab lab']);
+    expect(await readEntries()).toEqual(['Cluster lab lab']);
   });
 
-  test('leaves nothing out of a transaction that began earlier and is committed later', async () => {
+  test('includes a transaction that started earlier but committed later', async () => {
     const { prisma } = store;
-    const begun = Promise.withResolvers<void>();
-    const goOn = Promise.withResolvers<void>();
+    const started = Promise.withResolvers<void>();
+    const proceed = Promise.withResolvers<void>();
     const late = store.transaction(async (database) => {
       await database.template.create({ data: { ...template, vmid: 1 } });
-      begun.resolve();
-      await goOn.promise;
+      started.resolve();
+      await proceed.promise;
     });
-    await begun.promise;
+    await started.promise;
     const other = prisma.template
       .create({ data: { ...template, vmid: 2 } })
       .then(({ id }) => `Template ${id} lab`);
@@ -88,34 +88,34 @@ describe.each(Object.entries(places))('the change feed of %s', (_name, createUrl
     const overtakes = store.provider === 'postgresql';
     if (overtakes) {
       const early = await other;
-      expect(await readNews()).toEqual([early]);
-      expect(await readNews()).toEqual([]);
+      expect(await readEntries()).toEqual([early]);
+      expect(await readEntries()).toEqual([]);
     }
-    goOn.resolve();
+    proceed.resolve();
     await late;
     const delayed = overtakes ? [] : [await other];
     const { id } = await prisma.template.findFirstOrThrow({ where: { vmid: 1 } });
-    expect(await readNews()).toEqual([`Template ${id} lab`, ...delayed]);
+    expect(await readEntries()).toEqual([`Template ${id} lab`, ...delayed]);
   });
 
-  test('does not tell too much, nor anything of a place that is not its own', async () => {
+  test('returns undefined if the limit is exceeded or the cursor is invalid', async () => {
     await store.prisma.template.updateMany({ data: { name: 'both' } });
-    expect(await readNews(1)).toBeUndefined();
-    const until = place;
+    expect(await readEntries(1)).toBeUndefined();
+    const until = cursor;
     for (const after of ['', 'x', '0a.1', '0a.5:3:', `${until}0000`, until.replace(/^[^.]+/, '0'), "';--"])
       expect(await store.changes.read({ after, until, limit: 100 }), after).toBeUndefined();
   });
 
-  test('goes on where it was after a restart', async () => {
+  test('resumes from a cursor after a restart', async () => {
     await store.prisma.template.updateMany({ data: { name: 'again' } });
     await store.close();
     store = await openStore({ url });
-    expect(await readNews()).toHaveLength(2);
-    expect(await readNews()).toEqual([]);
+    expect(await readEntries()).toHaveLength(2);
+    expect(await readEntries()).toEqual([]);
   });
 });
 
-test('a migration, which may change everything, begins a new feed', async () => {
+test('starts a new change feed after a migration', async () => {
   const file = join(folder, 'migrated.db');
   const migrations = readBundledMigrations('sqlite');
   migrateSqlite(file, migrations.slice(0, -1));

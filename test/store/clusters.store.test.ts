@@ -12,7 +12,7 @@ afterEach(() => remove());
 
 const lab = { id: 'lab', name: 'Lab', host: '127.0.0.1', port: 8006 };
 
-it('keeps the rows of a cluster that is no longer configured, and marks it', async () => {
+it('marks a removed cluster as unconfigured and retains its templates', async () => {
   await recordConfiguredClusters(store, [lab]);
   await store.prisma.template.create({
     data: { name: 'a', vmid: 100, clusterId: 'lab', clusterIp: lab.host },
@@ -22,7 +22,7 @@ it('keeps the rows of a cluster that is no longer configured, and marks it', asy
   expect(await store.prisma.template.count({ where: { clusterId: 'lab' } })).toBe(1);
 });
 
-it('gives imported rows the cluster that has their host', async () => {
+it('assigns imported templates to the cluster with the same host', async () => {
   await store.prisma.template.create({ data: { name: 'a', vmid: 100, clusterIp: lab.host } });
   await store.prisma.template.create({ data: { name: 'b', vmid: 100, clusterIp: '127.0.0.9' } });
   await recordConfiguredClusters(store, [lab]);
@@ -30,7 +30,7 @@ it('gives imported rows the cluster that has their host', async () => {
   expect(rows.map((row) => row.clusterId)).toEqual(['lab', null]);
 });
 
-it('gives them to the cluster that they name by another of its hosts, or with its port', async () => {
+it('matches imported templates by alternative host or by host and port', async () => {
   const alternatives = [{ host: '127.0.0.2', port: 443 }];
   for (const clusterIp of ['127.0.0.1:8006', '127.0.0.2', '127.0.0.2:443', '127.0.0.2:8006'])
     await store.prisma.template.create({ data: { name: clusterIp, vmid: 100, clusterIp } });
@@ -39,7 +39,7 @@ it('gives them to the cluster that they name by another of its hosts, or with it
   expect(rows.map(({ name }) => name).toSorted()).toEqual(['127.0.0.1:8006', '127.0.0.2', '127.0.0.2:443']);
 });
 
-it('takes what several servers write at the same moment', async () => {
+it('handles concurrent writes from several servers', async () => {
   const many = Array.from({ length: 50 }, (_, index) => ({ ...lab, id: `lab${index}` }));
   await Promise.all(
     [many, many.slice(20), [...many, lab]].map((some) => recordConfiguredClusters(store, some)),
@@ -48,20 +48,20 @@ it('takes what several servers write at the same moment', async () => {
   expect(await store.prisma.cluster.count({ where: { configured: true } })).toBe(51);
 });
 
-it('takes more clusters than an old SQLite could be told of at once', async () => {
+it('records more clusters than the legacy SQLite limit of 999 parameters', async () => {
   const many = Array.from({ length: 1_500 }, (_, index) => ({ ...lab, id: `lab${index}` }));
   await recordConfiguredClusters(store, many);
   await recordConfiguredClusters(store, many.slice(1));
   expect(await store.prisma.cluster.count({ where: { configured: true } })).toBe(1_499);
 });
 
-it('takes over a changed name, host and port', async () => {
+it('updates the name and port of an existing cluster', async () => {
   await recordConfiguredClusters(store, [lab]);
   await recordConfiguredClusters(store, [{ ...lab, name: 'New', port: 443 }]);
   expect(await store.prisma.cluster.findMany()).toMatchObject([{ name: 'New', port: 443, configured: true }]);
 });
 
-it('writes nothing where nothing has changed, and gives rows of a shared host to the first cluster there', async () => {
+it('leaves unchanged clusters untouched and assigns templates of a shared host to the first cluster', async () => {
   const clusters = [lab, { ...lab, id: 'other', port: 443 }];
   await recordConfiguredClusters(store, clusters);
   const before = await store.prisma.cluster.findMany();

@@ -1,4 +1,4 @@
-/** A database that cannot be used for a while: a sentence in the log, and it goes on afterwards. */
+/** Tests the logging of temporary database failures and the recovery from them. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ let store: Store;
 const url = 'file:./hub.db';
 
 beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'hub-fault-'));
+  folder = mkdtempSync(join(tmpdir(), 'hub-errors-'));
   store = await openStore({ url, folder });
 });
 
@@ -31,10 +31,10 @@ async function fail(work: () => Promise<unknown>): Promise<unknown> {
   } catch (error) {
     return error;
   }
-  throw new Error('it succeeded');
+  throw new Error('Expected the operation to fail');
 }
 
-/** The line that a server's log has of an error. */
+/** Returns the line that the server logs for an error. */
 function log(error: unknown): string {
   let text = '';
   const output = new Writable({
@@ -43,12 +43,12 @@ function log(error: unknown): string {
       done();
     },
   });
-  const explain = (fault: unknown) => explainStoreError({ url, folder }, fault);
+  const explain = (cause: unknown) => explainStoreError({ url, folder }, cause);
   createLogger({ level: 'info', format: 'json', output, explain }).error({ err: error }, 'Request failed');
   return text;
 }
 
-it('a full disk is told with the path and what to do, without a stack, and writes go on once there is room', async () => {
+it('logs a full disk with the path and a remedy but no stack trace, then recovers', async () => {
   await store.prisma.$queryRawUnsafe('PRAGMA max_page_count = 1');
   const error = await fail(async () => {
     for (let number = 0; number < 100; number += 1) await write(`${number}`.padEnd(4000, 'x'));
@@ -57,7 +57,7 @@ it('a full disk is told with the path and what to do, without a stack, and write
   expect(JSON.parse(line)).toMatchObject({
     err: {
       code: 'DATABASE_FULL',
-      message: `The database ${join(folder, 'hub.db')} cannot be used: no space is left. Make room on its file system.`,
+      message: `The database ${join(folder, 'hub.db')} cannot be used: the disk is full. Free some disk space.`,
     },
   });
   expect(line).not.toMatch(/stack|node_modules|\\n/);
@@ -65,14 +65,14 @@ it('a full disk is told with the path and what to do, without a stack, and write
   expect(await write('room')).toMatchObject({ name: 'room' });
 });
 
-it('a database that can only be read is told in the same way', async () => {
+it('logs a read-only database with an explanation, then recovers', async () => {
   await store.prisma.$queryRawUnsafe('PRAGMA query_only = 1');
-  expect(log(await fail(() => write('x')))).toContain('it, or its folder, cannot be written');
+  expect(log(await fail(() => write('x')))).toContain('not writable');
   await store.prisma.$queryRawUnsafe('PRAGMA query_only = 0');
   expect(await write('x')).toMatchObject({ name: 'x' });
 });
 
-it('a fault of the program keeps its stack', async () => {
+it('logs programming errors with their stack trace', async () => {
   await write('twice');
   const error = await fail(() => write('twice'));
   expect(explainStoreError({ url, folder }, error)).toBeUndefined();

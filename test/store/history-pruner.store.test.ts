@@ -50,7 +50,7 @@ async function addRun(overrides: Partial<Prisma.ReplicationRunCreateManyInput> =
 /** Adds an expired run with one step and returns the run's ID. */
 async function addStep(overrides: Partial<Prisma.ReplicationStepCreateManyInput>): Promise<number> {
   const runId = await addRun();
-  const data = { runId, clusterId, sourceVmid: 100, targetNode: 'pve2', way: 'LOCAL', name: 'debian' };
+  const data = { runId, clusterId, sourceVmid: 100, targetNode: 'pve2', method: 'LOCAL', name: 'debian' };
   await store.prisma.replicationStep.create({
     data: { ...data, phase: 'DONE', token: randomUUID(), ...overrides },
   });
@@ -67,7 +67,7 @@ function addTemplate(vmid: number, overrides: Partial<Prisma.TemplateCreateManyI
 }
 
 function addAuditEvent(ageMs: number) {
-  return store.prisma.auditEvent.create({ data: { at: new Date(now - ageMs), who: 'admin', what: 'scan' } });
+  return store.prisma.auditEvent.create({ data: { at: new Date(now - ageMs), actor: 'admin', action: 'scan' } });
 }
 
 it('prunes expired runs with their steps, except the latest replication run', async () => {
@@ -88,7 +88,7 @@ it('keeps steps with pending cleanup or removal', async () => {
   await addStep({ phase: 'FAILED' });
   await addStep({ kind: 'REMOVE', phase: 'FAILED', vmid: 204 });
   const kept = [
-    await addStep({ phase: 'TAKING_BACK' }),
+    await addStep({ phase: 'ROLLING_BACK' }),
     await addStep({ phase: 'FAILED', vmid: 201 }),
     await addStep({ kind: 'TRANSFER', phase: 'CANCELLED', vmid: 202 }),
     await addStep({ kind: 'REMOVE', phase: 'FAILED', vmid: 203 }),
@@ -162,7 +162,7 @@ it('keeps changes until webhooks have received them', async () => {
 
 it('keeps expired hub events until webhooks have received them', async () => {
   const { hubEvent, webhook, webhookDelivery } = store.prisma;
-  const add = () => hubEvent.create({ data: { at: new Date(0), kind: 'CLUSTER_RETURNED' } });
+  const add = () => hubEvent.create({ data: { at: new Date(0), kind: 'CLUSTER_RECOVERED' } });
   await add();
   const [pending, unqueued] = [await add(), await add()];
   const deliveries = { create: { changeId: 0, eventId: pending.id } };

@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 afterAll(() => remove());
 
-it('a key gives what it gave first, and is a conflict with another input', async () => {
+it('returns the stored result for a repeated key, or a conflict if the input differs', async () => {
   expect(await findIdempotentResult(store.prisma, request)).toBeUndefined();
   await saveIdempotentResult(store.prisma, request, '[1]');
   expect(await findIdempotentResult(store.prisma, request)).toEqual({ result: '[1]' });
@@ -26,7 +26,7 @@ it('a key gives what it gave first, and is a conflict with another input', async
   });
 });
 
-it('a key is not kept for ever: it is forgotten after 30 days', async () => {
+it('expires an idempotency key after 30 days', async () => {
   const next = { ...request, key: 'b', now: request.now + 30 * day };
   await saveIdempotentResult(store.prisma, next, '[2]');
   expect(await findIdempotentResult(store.prisma, request)).toEqual({ result: '[1]' });
@@ -41,8 +41,8 @@ it.each([
   ['a'.repeat(200), true],
   ['a'.repeat(201), false],
   ['a'.repeat(90_000), false],
-])('the key %.9s… is taken: %s', (key, isTaken) => {
+])('validates the length of an idempotency key (case %#)', (key, isValid) => {
   const check = () => validateIdempotencyKey(key);
-  if (isTaken) expect(check).not.toThrow();
+  if (isValid) expect(check).not.toThrow();
   else expect(check).toThrow('must have 1 to 200 characters');
 });

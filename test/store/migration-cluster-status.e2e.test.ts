@@ -1,4 +1,4 @@
-/** What becomes of an older database: the status of its clusters, and its webhooks with what they are still to be told. */
+/** Tests the migration of cluster status, webhooks and pending deliveries from an older database. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -70,7 +70,7 @@ const expected = {
   never: ['UNREACHABLE', 'UNKNOWN'],
 };
 
-test('SQLite', async () => {
+test('derives the cluster status and preserves webhooks when migrating SQLite', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-status-'));
   const file = join(folder, 'hub.db');
   migrateSqlite(file, before('sqlite'));
@@ -81,7 +81,7 @@ test('SQLite', async () => {
   rmSync(folder, { recursive: true });
 });
 
-test('PostgreSQL', async () => {
+test('derives the cluster status and preserves webhooks when migrating PostgreSQL', async () => {
   const postgres = await startPostgres();
   try {
     const url = await postgres.createDatabase('status');

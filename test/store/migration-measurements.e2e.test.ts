@@ -29,7 +29,7 @@ async function readMeasures(url: string) {
 }
 
 const seenAt = expect.stringMatching(/^2026-11-23T00:00:00\.000(?:Z|\+00:00)$/);
-const kept = [
+const expected = [
   {
     pve1: { seenAt, used: 5 },
     pve2: { seenAt: null, used: null },
@@ -38,18 +38,18 @@ const kept = [
   {},
 ];
 
-test('what was measured before an upgrade is kept, on SQLite', async () => {
+test('preserves node and storage measurements when migrating SQLite', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'hub-measures-'));
   const file = join(folder, 'hub.db');
   migrateSqlite(file, before('sqlite'));
   const database = new Database(file);
   database.exec(writeOld("'2026-11-23T00:00:00.000+00:00'"));
   database.close();
-  expect(await readMeasures(`file:${file}`)).toEqual(kept);
+  expect(await readMeasures(`file:${file}`)).toEqual(expected);
   rmSync(folder, { recursive: true });
 });
 
-test('and on PostgreSQL', async () => {
+test('preserves node and storage measurements when migrating PostgreSQL', async () => {
   const server = await startPostgres();
   try {
     const url = await server.createDatabase('measures');
@@ -58,7 +58,7 @@ test('and on PostgreSQL', async () => {
     await client.connect();
     await client.query(writeOld("'2026-11-23 00:00:00'"));
     await client.end();
-    expect(await readMeasures(url)).toEqual(kept);
+    expect(await readMeasures(url)).toEqual(expected);
   } finally {
     await server.stop();
   }

@@ -19,7 +19,9 @@ const before = (provider: string): Migration[] => {
 
 const at = "'2026-11-23 00:00:00'";
 const recipe = (text: string) => `'{"recipe":${text}}'`;
-/** Run 1: a guest cloned and migrated, one handed over, one cloned in place, a removal, one with a source step. */
+/**
+ * Steps of run 1: clone and migrate, clone to the target, clone in place, removal, clone from another step.
+ */
 const steps: readonly (readonly [string, string, string, number, number])[] = [
   ["'pve1'", "'pve2'", recipe('{"cloneTarget":false}'), 16_000, 12_000],
   ["'pve1'", "'pve2'", recipe('{"cloneTarget":true}'), 8_000, 8_000],
@@ -57,7 +59,7 @@ const figures = {
   ],
 };
 
-test('bytes of guests that were counted twice become those of the guest, on SQLite', async () => {
+test('corrects double-counted bytes when migrating SQLite', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'hub-progress-'));
   const file = join(folder, 'hub.db');
   migrateSqlite(file, before('sqlite'));
@@ -68,7 +70,7 @@ test('bytes of guests that were counted twice become those of the guest, on SQLi
   rmSync(folder, { recursive: true });
 });
 
-test('and on PostgreSQL', async () => {
+test('corrects double-counted bytes when migrating PostgreSQL', async () => {
   const server = await startPostgres();
   try {
     const url = await server.createDatabase('progress');

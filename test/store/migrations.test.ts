@@ -6,25 +6,25 @@ import { readMigrations, selectPendingMigrations, type Migration } from '../../s
 const prisma = join(import.meta.dirname, '..', '..', 'prisma');
 const migration = (name: string): Migration => ({ name, sql: '', checksum: `sum-${name}` });
 
-describe('selectPending', () => {
-  it('leaves out what was applied', () => {
+describe('selectPendingMigrations', () => {
+  it('skips applied migrations', () => {
     const all = [migration('1'), migration('2')];
     expect(selectPendingMigrations(all, [{ name: '1', checksum: 'sum-1' }])).toEqual([migration('2')]);
   });
 
-  it('refuses a database of a newer version', () => {
-    expect(() => selectPendingMigrations([], [{ name: '9', checksum: 'x' }])).toThrow(/does not know/);
+  it('rejects a database from a newer version', () => {
+    expect(() => selectPendingMigrations([], [{ name: '9', checksum: 'x' }])).toThrow(/unknown migration/);
   });
 
-  it('refuses a migration that was applied in another form', () => {
+  it('rejects an applied migration with a different checksum', () => {
     expect(() => selectPendingMigrations([migration('1')], [{ name: '1', checksum: 'other' }])).toThrow(
-      /another form/,
+      /checksum/,
     );
   });
 });
 
 describe('the migrations', () => {
-  it('are the same steps for both providers', () => {
+  it('have the same names for SQLite and PostgreSQL', () => {
     const names = (provider: string) =>
       readMigrations(join(prisma, provider, 'migrations')).map(({ name }) => name);
     expect(names('postgresql')).toEqual(names('sqlite'));

@@ -15,21 +15,21 @@ afterAll(async () => {
   await postgres.stop();
 });
 
-test('what one process tells the others hear at once, also after their connections were cut', async () => {
-  const [one, other] = stores;
-  const heard: string[] = [];
-  const stop = other?.notifications.listen((word) => heard.push(word));
-  // Whoever begins to listen is told that something may have been missed.
-  await expect.poll(() => heard).toEqual(['']);
-  await one?.notifications.send('replication/lab');
-  await expect.poll(() => heard).toEqual(['', 'replication/lab']);
+test('delivers notifications to other processes, including after a reconnect', async () => {
+  const [sender, listener] = stores;
+  const received: string[] = [];
+  const stop = listener?.notifications.listen((payload) => received.push(payload));
+  // An empty payload on connect signals that notifications may have been missed.
+  await expect.poll(() => received).toEqual(['']);
+  await sender?.notifications.send('replication/lab');
+  await expect.poll(() => received).toEqual(['', 'replication/lab']);
 
-  await one?.prisma.$queryRawUnsafe(
+  await sender?.prisma.$queryRawUnsafe(
     'SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE query = $1',
     heartbeatQuery,
   );
-  await expect.poll(() => heard).toEqual(['', 'replication/lab', '']);
-  await one?.notifications.send('servers');
-  await expect.poll(() => heard.at(-1)).toBe('servers');
+  await expect.poll(() => received).toEqual(['', 'replication/lab', '']);
+  await sender?.notifications.send('servers');
+  await expect.poll(() => received.at(-1)).toBe('servers');
   stop?.();
 });

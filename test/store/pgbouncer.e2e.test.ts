@@ -1,4 +1,4 @@
-/** A store behind a pgbouncer in transaction mode, as it is configured in different places. */
+/** Tests the database connection through PgBouncer in common configurations. */
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { isUnchanged, type TableVersions } from '../../src/store/revision.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
@@ -22,7 +22,7 @@ afterAll(async () => {
   await server.stop();
 });
 
-/** Writes here and elsewhere, and looks whether what was kept from before is old then. */
+/** Asserts that writes through either store change the table versions that `store` sees. */
 async function expectFresh(store: Store, other: Store): Promise<void> {
   const read = () => store.revision.current();
   const isNew = (before: TableVersions) => !isUnchanged(['templates'], before, read());
@@ -40,15 +40,15 @@ async function expectFresh(store: Store, other: Store): Promise<void> {
   }
 }
 
-describe('behind a pgbouncer in transaction mode', () => {
-  it('a store says at the start which parameter is missing', async () => {
+describe('behind PgBouncer', () => {
+  it('suggests pgbouncer=true if startup parameters are rejected', async () => {
     const url = strict.place(await server.createDatabase('refused'));
     const opening = openStore({ url });
     await expect(opening).rejects.toMatchObject({ code: 'DATABASE_POOLER' });
     await expect(opening).rejects.toThrow(/unsupported startup parameter: \w+_timeout.*\n.*pgbouncer=true/);
   });
 
-  it('what was kept gets old with the parameter', async () => {
+  it('detects writes in transaction mode with pgbouncer=true', async () => {
     const url = await server.createDatabase('flagged');
     const warn = vi.fn();
     const store = await openStore({ url: `${strict.place(url)}?pgbouncer=true`, warn });
@@ -58,7 +58,7 @@ describe('behind a pgbouncer in transaction mode', () => {
     await Promise.all([store.close(), other.close()]);
   });
 
-  it('what was kept gets old without it as well, where pgbouncer ignores the settings, and that is told', async () => {
+  it('detects writes and logs a warning in transaction mode without pgbouncer=true', async () => {
     const url = await server.createDatabase('ignored');
     const warn = vi.fn();
     const store = await openStore({ url: lenient.place(url), warn });
@@ -68,7 +68,7 @@ describe('behind a pgbouncer in transaction mode', () => {
     await Promise.all([store.close(), other.close()]);
   });
 
-  it('in session mode all is heard', async () => {
+  it('detects writes without a warning in session mode', async () => {
     const url = await server.createDatabase('session');
     const session = await startPgbouncer(url, [ignoring, 'pool_mode = session']);
     const warn = vi.fn();

@@ -16,14 +16,14 @@ beforeAll(async () => {
 afterAll(() => server.stop());
 
 describe('a store on PostgreSQL', () => {
-  it('is migrated once by four servers that start together', async () => {
+  it('applies migrations once if four servers start concurrently', async () => {
     const url = await server.createDatabase('together');
     const stores = await Promise.all([1, 2, 3, 4].map(() => openStore({ url })));
     expect(stores.filter((store) => store.appliedMigrations.length > 0)).toHaveLength(1);
     await Promise.all(stores.map((store) => store.close()));
   });
 
-  it('compares all texts by code point, whatever the locale of the database', async () => {
+  it('uses the C collation for text columns regardless of the database locale', async () => {
     const store = await openStore({ url: await server.createDatabase('texts') });
     const others = await store.prisma.$queryRaw`
       SELECT table_name, column_name FROM information_schema.columns
@@ -33,18 +33,18 @@ describe('a store on PostgreSQL', () => {
     await store.close();
   });
 
-  it('keeps rows as the SQLite one does', async () => {
+  it('applies the same defaults and unique constraints as SQLite', async () => {
     const store = await openStore({ url: await server.createDatabase('rows') });
     const row = { name: 'a', vmid: 100, clusterIp: '127.0.0.1', node: 'pve1', diskBytes: 5n };
-    const made = await store.prisma.template.create({ data: row });
-    expect(made).toMatchObject({ ...row, state: 'PRESENT', isReplica: false, lastVerifiedAt: null });
+    const created = await store.prisma.template.create({ data: row });
+    expect(created).toMatchObject({ ...row, state: 'PRESENT', isReplica: false, lastVerifiedAt: null });
     await expect(store.prisma.template.create({ data: row })).rejects.toMatchObject({ code: 'P2002' });
     await store.close();
   });
 
-  it('waits for no server that stands still in the middle of a transaction', async () => {
+  it('is not blocked indefinitely by a server that hangs in a transaction', async () => {
     const url = await server.createDatabase('still');
-    const [store, still] = [
+    const [store, stalled] = [
       await openStore({ url }),
       await openStore({ url: `${url}?idle_in_transaction_session_timeout=500` }),
     ];
@@ -52,7 +52,7 @@ describe('a store on PostgreSQL', () => {
     await store.prisma.lease.create({ data: { ...where, owner: 'still', expiresAt: new Date(0) } });
     const awake = Promise.withResolvers<void>();
     const holding = Promise.withResolvers<void>();
-    const writing = still.transaction(async (database) => {
+    const writing = stalled.transaction(async (database) => {
       await database.lease.update({ where, data: { owner: 'still' } });
       holding.resolve();
       await awake.promise;
@@ -63,11 +63,11 @@ describe('a store on PostgreSQL', () => {
     awake.resolve();
     await expect(writing).rejects.toThrow();
     expect(await store.prisma.lease.findUnique({ where })).toMatchObject({ owner: 'other' });
-    await Promise.all([store.close(), still.close()]);
+    await Promise.all([store.close(), stalled.close()]);
   });
 
-  it.each(['a statement of Prisma', 'a raw statement'])(
-    'does a transaction again that was broken off for a deadlock at %s',
+  it.each(['a Prisma query', 'a raw statement'])(
+    'retries a transaction after a deadlock in %s',
     async (kind) => {
       const store = await openStore({ url: await server.createDatabase(`deadlock ${kind.length}`) });
       for (const name of ['a', 'b'])
@@ -95,7 +95,7 @@ describe('a store on PostgreSQL', () => {
     },
   );
 
-  it('does a transaction again that cannot be put in order with another one, where PostgreSQL is as strict', async () => {
+  it('retries a transaction after a serialization failure', async () => {
     const url = await server.createDatabase('strict');
     const strict = `${url}?options=${encodeURIComponent('-c default_transaction_isolation=serializable')}`;
     const store = await openStore({ url: strict });
@@ -115,7 +115,7 @@ describe('a store on PostgreSQL', () => {
     await store.close();
   });
 
-  it('does a transaction again whose connection was cut before the end', async () => {
+  it('retries a transaction that lost its connection before the commit', async () => {
     const store = await openStore({ url: await server.createDatabase('broken') });
     let tries = 0;
     const written = store.transaction(async (database) => {
@@ -130,7 +130,7 @@ describe('a store on PostgreSQL', () => {
     await store.close();
   });
 
-  it('reads again where its connections were cut', async () => {
+  it('retries reads after its connections are terminated', async () => {
     const url = await server.createDatabase('cut');
     const [store, other] = [
       await openStore({ url: `${url}?application_name=cut` }),
@@ -147,9 +147,9 @@ describe('a store on PostgreSQL', () => {
   });
 
   it.each(['', '?pgbouncer=true'])(
-    'has a new revision of a table after each write, own or another server’s%s',
-    async (words) => {
-      const url = (await server.createDatabase(`revision${words.length}`)) + words;
+    'changes the table version after a write by any server (URL suffix "%s")',
+    async (suffix) => {
+      const url = (await server.createDatabase(`revision${suffix.length}`)) + suffix;
       const [store, other] = [await openStore({ url }), await openStore({ url })];
       const read = () => store.revision.current();
       const isNew = (before: TableVersions) => !isUnchanged(['templates'], before, read());
@@ -171,14 +171,14 @@ describe('a store on PostgreSQL', () => {
     ['?statement_timeout=120000', 135_000],
     ['?statement_timeout=1000&idle_in_transaction_session_timeout=20000', 35_000],
     ['?statement_timeout=0', 0],
-  ])('waits for an answer longer than PostgreSQL lets anything take: %s', (words, timeout) => {
-    const { stream } = createClientConfig(`postgresql://hub@127.0.0.1/hub${words}`);
+  ])('sets a socket timeout longer than the PostgreSQL timeouts (URL suffix "%s")', (suffix, timeout) => {
+    const { stream } = createClientConfig(`postgresql://hub@127.0.0.1/hub${suffix}`);
     const socket = stream?.();
     expect(socket).toHaveProperty('timeout', timeout);
     socket?.destroy();
   });
 
-  it('outlives connections that break while nobody listens to them', async () => {
+  it('survives the loss of a checked-out connection without an error listener', async () => {
     const pool = new pg.Pool(createPoolConfig(await server.createDatabase('unheard')));
     const taken = await pool.connect();
     const broken = new Promise((resolve) => taken.once('end', resolve));
@@ -190,7 +190,7 @@ describe('a store on PostgreSQL', () => {
     await pool.end();
   });
 
-  it('tells of steps that changed more than their progress', async () => {
+  it('distinguishes progress updates from other step changes', async () => {
     const { prisma, revision, close } = await openStore({ url: await server.createDatabase('progress') });
     await prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: 'lab' } });
     await createStep({ prisma }, 'lab');
@@ -208,7 +208,7 @@ describe('a store on PostgreSQL', () => {
     await close();
   });
 
-  it('keeps what was read from other tables than those that are written', async () => {
+  it('does not change the versions of tables that were not written', async () => {
     const url = await server.createDatabase('tables');
     const [store, other] = [await openStore({ url }), await openStore({ url })];
     await vi.waitUntil(() => store.revision.current() === store.revision.current(), { timeout: 5_000 });

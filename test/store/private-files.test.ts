@@ -22,7 +22,7 @@ function readMode(path: string): string {
   return (statSync(join(folder, path)).mode & 0o777).toString(8);
 }
 
-it('a new database, its WAL and its folders are for their owner only', async () => {
+it('creates the database, its WAL and its directories with owner-only permissions', async () => {
   const store = await openStore({ url: 'file:./new/data/hub.db', folder });
   await store.prisma.lease.create({ data: { name: 'any', owner: 'x', expiresAt: new Date(0) } });
   const files = readdirSync(join(folder, 'new/data'));
@@ -41,13 +41,13 @@ it('restricts an existing world-readable database and its WAL to their owner', a
   await Promise.all([store.close(), older.close()]);
 });
 
-it('a clusters file that every user can read is warned of, one in a closed folder is not', () => {
+it('warns about a world-readable clusters file unless its directory is private', () => {
   const file = join(folder, 'clusters.json');
   const load = () => loadConfig({ environment: {}, folder });
   writeFileSync(file, '[]', { mode: 0o644 });
   expect(load()).toMatchObject({ openFiles: [], warnings: [] });
   chmodSync(folder, 0o755);
-  const warning = `${file} holds secrets, and every user of this machine can read it: chmod 600 ${file}`;
+  const warning = `${file} contains secrets and is readable by all users. Run: chmod 600 ${file}`;
   expect(load()).toMatchObject({ openFiles: [file], warnings: [warning] });
   chmodSync(file, 0o600);
   expect(load()).toMatchObject({ openFiles: [], warnings: [] });

@@ -12,7 +12,7 @@ afterAll(() => remove());
 
 const lease = { name: 'taken', owner: 'test', expiresAt: new Date(0) };
 
-it('a transaction that finds a unique row taken is done again, five times in all', async () => {
+it('attempts a transaction up to five times on unique constraint violations', async () => {
   let tries = 0;
   const take = (until: number) =>
     store.transaction(async (database) => {
@@ -26,9 +26,9 @@ it('a transaction that finds a unique row taken is done again, five times in all
 });
 
 it.each([
-  ['a row that is not there', () => store.prisma.lease.findUniqueOrThrow({ where: { name: 'nobody' } })],
-  ['a fault of its own', () => Promise.reject(new Error('P2034'))],
-])('a transaction that fails for %s is not done again', async (_why, fail) => {
+  ['a missing row', () => store.prisma.lease.findUniqueOrThrow({ where: { name: 'nobody' } })],
+  ['an application error', () => Promise.reject(new Error('P2034'))],
+])('does not retry a transaction that fails because of %s', async (_why, fail) => {
   let tries = 0;
   const work = () => {
     tries += 1;

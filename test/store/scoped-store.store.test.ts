@@ -25,17 +25,17 @@ beforeAll(async () => {
 });
 afterAll(() => opened.remove());
 
-test('a relation to one row leads to nothing of another cluster', async () => {
+test('hides rows of other clusters in to-one relations', async () => {
   const orderBy = { vmid: 'asc' } as const;
   const selected = await prisma.template.findMany({ orderBy, select: { class: { select: { name: true } } } });
-  expect(selected.map((one) => one.class?.name)).toEqual(['our class', undefined]);
+  expect(selected.map((template) => template.class?.name)).toEqual(['our class', undefined]);
   const included = await prisma.template.findMany({ orderBy, include: { class: true } });
-  expect(included.map((one) => one.class?.name)).toEqual(['our class', undefined]);
-  const one = await prisma.template.findFirstOrThrow({ where: { vmid: 2 }, include: { class: true } });
-  expect(one).toMatchObject({ name: 'b', class: null });
+  expect(included.map((template) => template.class?.name)).toEqual(['our class', undefined]);
+  const template = await prisma.template.findFirstOrThrow({ where: { vmid: 2 }, include: { class: true } });
+  expect(template).toMatchObject({ name: 'b', class: null });
 });
 
-test('a relation to several rows, and their number, too', async () => {
+test('hides rows of other clusters in to-many relations and their counts', async () => {
   const found = await prisma.class.findUniqueOrThrow({
     where: { id: classIds.ours },
     include: {
@@ -49,13 +49,13 @@ test('a relation to several rows, and their number, too', async () => {
   expect(found._count).toEqual({ templates: 1 });
 });
 
-test('rows of another cluster are not there', async () => {
+test('hides rows of other clusters in top-level queries', async () => {
   expect(await prisma.class.findUnique({ where: { id: classIds.theirs } })).toBeNull();
   expect(await prisma.template.count()).toBe(2);
 });
 
 test('no read operation returns rows of a table that is reserved for administrators', async () => {
-  const data = { at: new Date(0), who: 'ada', what: 'replicate' };
+  const data = { at: new Date(0), actor: 'ada', action: 'replicate' };
   const { id } = await opened.store.prisma.auditEvent.create({ data });
   expect(await prisma.auditEvent.findUnique({ where: { id } })).toBeNull();
   expect(await prisma.auditEvent.findFirst({ where: { OR: [{ id }] } })).toBeNull();

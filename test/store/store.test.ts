@@ -25,20 +25,20 @@ async function open(): Promise<Store> {
 }
 
 describe('openStore', () => {
-  it('creates the folder and the schema, and finds nothing to do the second time', async () => {
+  it('creates the directory and applies migrations only on the first open', async () => {
     const first = await open();
     expect(first.appliedMigrations.length).toBeGreaterThan(0);
     expect((await open()).appliedMigrations).toEqual([]);
   });
 
-  it('is in WAL mode with foreign keys, and SQLite itself waits for no lock', async () => {
+  it('enables WAL mode and foreign keys and disables the busy timeout', async () => {
     const { prisma } = await open();
     expect(await prisma.$queryRawUnsafe('PRAGMA journal_mode')).toEqual([{ journal_mode: 'wal' }]);
     expect(await prisma.$queryRawUnsafe('PRAGMA foreign_keys')).toMatchObject([{ foreign_keys: 1n }]);
     expect(await prisma.$queryRawUnsafe('PRAGMA busy_timeout')).toMatchObject([{ timeout: 0n }]);
   });
 
-  it('counts writes to steps that changed more than their progress by themselves', async () => {
+  it('distinguishes progress updates from other step changes', async () => {
     const { prisma, revision } = await open();
     await prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: 'lab' } });
     await createStep({ prisma }, 'lab');
@@ -74,7 +74,7 @@ describe('openStore', () => {
     expect(await other.prisma.template.count()).toBe(1);
   });
 
-  it('keeps the unique constraint of the original description, in each cluster', async () => {
+  it('rejects a duplicate address, node and VMID within a cluster', async () => {
     const { prisma } = await open();
     const row = { name: 'a', vmid: 100, clusterIp: '127.0.0.1', node: 'pve1' };
     await prisma.cluster.createMany({
@@ -87,7 +87,7 @@ describe('openStore', () => {
     }
   });
 
-  it('takes back a transaction that fails', async () => {
+  it('rolls back a failed transaction', async () => {
     const store = await open();
     const work = store.transaction(async (database) => {
       await database.template.create({ data: { name: 'a', vmid: 100 } });
@@ -97,7 +97,7 @@ describe('openStore', () => {
     expect(await store.prisma.template.count()).toBe(0);
   });
 
-  it('counts the writes to each table, whoever writes, and keeps the triggers over further starts', async () => {
+  it('tracks writes per table from any connection, including after reopening', async () => {
     const [store, other] = [await open(), await open()];
     const before = store.revision.current();
     await other.prisma.template.create({ data: { name: 'a', vmid: 100 } });
@@ -109,7 +109,7 @@ describe('openStore', () => {
     expect(isUnchanged(['templates'], after, store.revision.current())).toBe(false);
   });
 
-  it('counts what a deletion takes along', async () => {
+  it('changes the version of a table on cascading deletes', async () => {
     const { prisma, revision } = await open();
     await prisma.cluster.create({
       data: { id: 'lab', name: 'Lab', host: '127.0.0.1', nodes: { create: { name: 'pve1' } } },
@@ -119,7 +119,7 @@ describe('openStore', () => {
     expect(isUnchanged(['nodes'], before, revision.current())).toBe(false);
   });
 
-  it('has a new revision after each committed write of any process, and only then', async () => {
+  it('changes the revision on committed writes from any connection, but not on reads', async () => {
     const [store, other] = [await open(), await open()];
     const before = store.revision.current();
     await store.prisma.template.count();

@@ -7,7 +7,7 @@ import { openStore } from '../../src/store/store.ts';
 
 const rounds = 60;
 
-it('lets two processes read and then write in their transactions, and loses nothing', async () => {
+it('loses no updates when two processes run read-then-write transactions', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'hub-two-'));
   const url = `file:${join(folder, 'hub.db')}`;
   const store = await openStore({ url });

@@ -1,36 +1,36 @@
-/** What a browser ended at. */
+/** The final response after all redirects. */
 export interface VisitedPage {
   readonly url: string;
   readonly status: number;
   readonly headers: Headers;
   readonly text: string;
-  /** Every address that it was sent to on the way. */
+  /** Redirect targets, in order. */
   readonly way: readonly string[];
 }
 
-/** As much of a browser as signing in takes: it keeps cookies, and goes where it is sent. */
+/** A minimal browser for sign-in tests that stores cookies and follows redirects. */
 export class Browser {
   readonly cookies = new Map<string, string>();
-  /** Lines that set them, as they came. */
+  /** All Set-Cookie headers received. */
   readonly set: string[] = [];
 
-  /** Opens a page as somebody does who types its address. */
+  /** Navigates to a URL and follows redirects. */
   async open(url: string): Promise<VisitedPage> {
     const way: string[] = [];
-    let here = url;
+    let current = url;
     for (let step = 0; step < 20; step += 1) {
-      const response = await this.send(here, { headers: { accept: 'text/html,*/*;q=0.8' } });
+      const response = await this.send(current, { headers: { accept: 'text/html,*/*;q=0.8' } });
       const location = response.headers.get('location');
       const text = await response.text();
       if (location === null)
-        return { url: here, status: response.status, headers: response.headers, text, way };
-      here = new URL(location, here).href;
-      way.push(here);
+        return { url: current, status: response.status, headers: response.headers, text, way };
+      current = new URL(location, current).href;
+      way.push(current);
     }
-    throw new Error(`sent round in a circle: ${way.slice(-2).join(' ')}`);
+    throw new Error(`Too many redirects: ${way.slice(-2).join(' ')}`);
   }
 
-  /** One request, as a page's script sends it. */
+  /** Sends one request with cookies, without following redirects. */
   async send(url: string, init: RequestInit = {}): Promise<Response> {
     const headers = new Headers(init.headers);
     if (this.cookies.size > 0)

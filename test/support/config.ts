@@ -1,8 +1,8 @@
 import type { Config } from '../../src/config/config.ts';
 import { sqlPlanner } from './sql-planner.ts';
 
-/** The configuration of a hub on loopback that does nothing by itself, and says nothing; `given` says what is to be otherwise. */
-export function createTestConfig(given: Partial<Config> & Pick<Config, 'databaseUrl' | 'clusters'>): Config {
+/** Creates a configuration for a loopback server with background jobs and logging disabled. */
+export function createTestConfig(overrides: Partial<Config> & Pick<Config, 'databaseUrl' | 'clusters'>): Config {
   return {
     host: '127.0.0.1',
     port: 0,
@@ -22,6 +22,6 @@ export function createTestConfig(given: Partial<Config> & Pick<Config, 'database
     streams: { each: 1000, all: 2000 },
     connections: 10_000,
     warnings: [],
-    ...given,
+    ...overrides,
   };
 }

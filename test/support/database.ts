@@ -4,13 +4,12 @@ import { join } from 'node:path';
 import pg from 'pg';
 import { openStore } from '../../src/store/store.ts';
 
-/** The PostgreSQL that was started for all tests; undefined for those whose stores are files of SQLite. */
+/** URL of the shared PostgreSQL server. Undefined in the SQLite tiers. */
 const server = process.env['TEST_STORE'] === 'postgresql' ? process.env['TEST_POSTGRESQL'] : undefined;
 
-/** Whether the stores of this run of the tests lie on PostgreSQL. */
 const isOnPostgresql = server !== undefined;
 
-/** The key of its secrets: SQLite makes one of its own, PostgreSQL has to be given one. */
+/** Encryption keys. PostgreSQL requires a configured key, whereas one is generated for SQLite. */
 export const secretKeys = isOnPostgresql ? ['a key of the tests'] : undefined;
 
 /** Returns the URL of an empty, migrated database: `file`, or a new database in the PostgreSQL tier. */
@@ -40,16 +39,16 @@ async function migrateSqlite(): Promise<Buffer> {
   return contents;
 }
 
-/** Migrating takes longer than most tests: it is done once in each process, and copied. */
+/** Migrates a template database once per process, because migrating takes longer than most tests. */
 function createTemplateDatabase(url: string): Promise<string> {
   const name = `pattern_${process.pid}`;
-  const make = async () => {
+  const create = async () => {
     await createDatabase(url, { name, like: 'template1' });
     const store = await openStore({ url: getDatabaseUrl(url, name) });
     await store.close();
     return name;
   };
-  return (templateDatabase ??= make());
+  return (templateDatabase ??= create());
 }
 
 async function createDatabase(url: string, { name, like }: { name: string; like: string }): Promise<void> {

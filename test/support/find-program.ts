@@ -1,16 +1,13 @@
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-/**
- * The file of a program that this machine has from elsewhere: where `setting` says, or on the PATH under one of the
- * `names`, or in one of the other `folders`. Undefined where it has none.
- */
+/** Finds an executable at the path in `setting`, or under one of `names` on the PATH or in `folders`. */
 export function findProgram(
   names: readonly string[],
   { setting = '', folders = [] }: { setting?: string | undefined; folders?: readonly string[] },
 ): string | undefined {
-  const places = [...(process.env['PATH'] ?? '').split(delimiter), ...folders];
-  return [setting, ...places.flatMap((folder) => names.map((name) => join(folder, name)))].find(isExecutable);
+  const directories = [...(process.env['PATH'] ?? '').split(delimiter), ...folders];
+  return [setting, ...directories.flatMap((folder) => names.map((name) => join(folder, name)))].find(isExecutable);
 }
 
 function isExecutable(path: string): boolean {

@@ -3,57 +3,55 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { exportJWK, generateKeyPair, SignJWT, type CryptoKey, type JWK, type JWTPayload } from 'jose';
 import { Provider } from 'oidc-provider';
 
-/** A real OpenID provider on loopback, where whoever comes is signed in as `user`. */
+/** A real OpenID provider on loopback that signs in every visitor as `user`. */
 export interface TestIssuer {
   readonly url: string;
-  /** Who signs in next: the subject of one of the accounts. */
+  /** Subject of the account for the next sign-in. */
   user: string;
-  /** A bearer token as the provider itself gives it, with these claims. */
+  /** Requests a bearer token with extra claims from the token endpoint. */
   obtain(claims?: JWTPayload): Promise<string>;
-  /** One signed with the provider's key: it lasts a minute and is for the hub, unless told otherwise. */
+  /** Signs a token with the provider's key. By default it has the test audience and expires in one minute. */
   sign(claims?: JWTPayload): Promise<string>;
-  /** Its public key, as everybody can read it. */
   publicKey(): Promise<JWK>;
-  /** Signs with another key from now on. */
+  /** Replaces the signing key. */
   rotate(): Promise<void>;
   close(): Promise<void>;
 }
 
-/** What the tests' hubs are called by their issuer, and know of it. */
+/** Audience and client credentials of the server under test. */
 export const audience = 'urn:template-hub';
 export const client = { id: 'hub', secret: 'the secret that the hub has from its issuer' };
 
 export interface IssuerInput {
-  /** Claims of people, by their subject. */
+  /** User claims by subject. */
   readonly accounts?: Readonly<Record<string, JWTPayload>>;
-  /** Default: any free one. */
+  /** Defaults to a free port. */
   readonly port?: number;
 }
 
 interface Keys {
   readonly kid: string;
   readonly secret: CryptoKey;
-  readonly open: JWK;
-  readonly whole: JWK;
+  readonly publicJwk: JWK;
+  readonly privateJwk: JWK;
 }
 
-/** Starts one. */
 export async function startIssuer({ accounts = {}, port = 0 }: IssuerInput = {}): Promise<TestIssuer> {
-  let answer: (request: IncomingMessage, response: ServerResponse) => void = () => undefined;
-  const server = createServer((request, response) => answer(request, response)).listen(port, '127.0.0.1');
+  let handler: (request: IncomingMessage, response: ServerResponse) => void = () => undefined;
+  const server = createServer((request, response) => handler(request, response)).listen(port, '127.0.0.1');
   await once(server, 'listening');
   const address = server.address();
   if (address === null || typeof address === 'string') throw new TypeError('no port');
   const url = `http://127.0.0.1:${address.port}`;
-  const asked: { user: string; claims: JWTPayload } = { user: 'ada', claims: {} };
+  const state: { user: string; claims: JWTPayload } = { user: 'ada', claims: {} };
   let keys = await createKeys('first');
   const serve = () => {
-    const provider = createProvider({ url, keys, accounts, readClaims: () => asked.claims });
+    const provider = createProvider({ url, keys, accounts, readClaims: () => state.claims });
     const callback = provider.callback();
-    answer = (request, response) => {
+    handler = (request, response) => {
       if (!request.url?.startsWith('/interaction/')) return void callback(request, response);
       return void provider.interactionFinished(request, response, {
-        login: { accountId: asked.user },
+        login: { accountId: state.user },
         consent: {},
       });
     };
@@ -62,13 +60,13 @@ export async function startIssuer({ accounts = {}, port = 0 }: IssuerInput = {})
   return {
     url,
     get user() {
-      return asked.user;
+      return state.user;
     },
     set user(subject) {
-      asked.user = subject;
+      state.user = subject;
     },
     obtain: async (claims = {}) => {
-      asked.claims = claims;
+      state.claims = claims;
       const response = await fetch(`${url}/token`, {
         method: 'POST',
         headers: { authorization: `Basic ${btoa(`${client.id}:${encodeURIComponent(client.secret)}`)}` },
@@ -83,7 +81,7 @@ export async function startIssuer({ accounts = {}, port = 0 }: IssuerInput = {})
         .setProtectedHeader({ alg: 'RS256', kid: keys.kid })
         .sign(keys.secret);
     },
-    publicKey: async () => keys.open,
+    publicKey: async () => keys.publicJwk,
     rotate: async () => {
       keys = await createKeys('second');
       serve();
@@ -99,8 +97,8 @@ export async function startIssuer({ accounts = {}, port = 0 }: IssuerInput = {})
 async function createKeys(kid: string): Promise<Keys> {
   const { privateKey, publicKey } = await generateKeyPair('RS256', { extractable: true });
   const named = { kid, alg: 'RS256', use: 'sig' };
-  const [open, whole] = [await exportJWK(publicKey), await exportJWK(privateKey)];
-  return { kid, secret: privateKey, open: { ...open, ...named }, whole: { ...whole, ...named } };
+  const [publicJwk, privateJwk] = [await exportJWK(publicKey), await exportJWK(privateKey)];
+  return { kid, secret: privateKey, publicJwk: { ...publicJwk, ...named }, privateJwk: { ...privateJwk, ...named } };
 }
 
 function createProvider({
@@ -115,13 +113,13 @@ function createProvider({
   readClaims: () => JWTPayload;
 }): Provider {
   return new Provider(url, {
-    jwks: { keys: [keys.whole] },
+    jwks: { keys: [keys.privateJwk] },
     cookies: { keys: ['of the tests'] },
     clients: [
       {
         client_id: client.id,
         client_secret: client.secret,
-        // A native one may come back to any port of loopback.
+        // A native client may redirect to any loopback port.
         application_type: 'native',
         redirect_uris: ['http://127.0.0.1/auth/callback'],
         grant_types: ['authorization_code', 'client_credentials'],
@@ -138,7 +136,7 @@ function createProvider({
         getResourceServerInfo: () => ({ scope: '', audience, accessTokenFormat: 'jwt' }),
       },
     },
-    // Nobody is asked whether the hub may know who they are.
+    // Skip the consent prompt.
     loadExistingGrant: async (context) => {
       const { oidc } = context;
       const grant = new oidc.provider.Grant({

@@ -1,5 +1,9 @@
-/** An option that is a number of something. @throws {RangeError} when it is no whole number. */
+/**
+ * Parses a count from an option.
+ *
+ * @throws {RangeError} If the value is not a non-negative integer.
+ */
 export function parseCount(text: string): number {
   if (/^\d+$/.test(text)) return Number(text);
-  throw new RangeError(`${text} is no whole number`);
+  throw new RangeError(`Expected a non-negative integer, got ${text}`);
 }

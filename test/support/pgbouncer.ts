@@ -7,20 +7,22 @@ import { findProgram } from './find-program.ts';
 import { asNobody, chownToNobody, waitUntilReady } from './postgres.ts';
 import { reservePort } from './reserve-port.ts';
 
-/** A pgbouncer of a test's own, on loopback, in transaction mode: each transaction may get another connection. */
+/**
+ * A temporary PgBouncer in transaction mode, in which each transaction may use a different server connection.
+ */
 export interface Pgbouncer {
-  /** The URL of a database there, by that of the PostgreSQL behind it. */
+  /** Rewrites a PostgreSQL URL to connect through this PgBouncer. */
   place(url: string): string;
   stop(): Promise<void>;
 }
 
-/** The program: PGBOUNCER, or on the PATH, or where Debian has it; undefined where this machine has none. */
+/** Debian installs PgBouncer in /usr/sbin, which may not be on the PATH. */
 const pgbouncerPath = findProgram(['pgbouncer'], {
   setting: process.env['PGBOUNCER'],
   folders: ['/usr/sbin'],
 });
 
-/** Starts a pgbouncer before the PostgreSQL server of a URL; `settings` are lines of its configuration. */
+/** Starts PgBouncer in front of a PostgreSQL server. `settings` are extra lines for pgbouncer.ini. */
 export async function startPgbouncer(url: string, settings: readonly string[] = []): Promise<Pgbouncer> {
   if (pgbouncerPath === undefined)
     throw new Error('PgBouncer was not found. Install pgbouncer, or set PGBOUNCER to its executable.');

@@ -1,4 +1,4 @@
-/** Before all tests whose stores lie on PostgreSQL: starts the one that they share. */
+/** Starts the server that all tests of the PostgreSQL tier share. */
 import { startPostgres } from './postgres.ts';
 
 export default async function startForAll(): Promise<() => Promise<void>> {

@@ -16,35 +16,37 @@ import pg from 'pg';
 import { findProgram } from './find-program.ts';
 import { reservePort } from './reserve-port.ts';
 
-/** A PostgreSQL server of a test's own, on loopback, in a temporary folder. */
+/** A temporary PostgreSQL server on loopback. */
 export interface PostgresServer {
-  /** A connection URL for a database of that name, which is created first. */
+  /** Creates a database and returns its URL. */
   createDatabase(name: string): Promise<string>;
-  /** Ends it, keeping its data; the answer starts it again at the same address. */
+  /** Stops the server and keeps its data. Returns a function that restarts it on the same port. */
   pause(): Promise<() => Promise<void>>;
-  /** Starts a server that follows this one, which is away meanwhile. It is to be stopped first. */
+  /**
+   * Starts a standby. The primary is stopped briefly to copy its data. Stop the standby before the primary.
+   */
   startStandby(): Promise<PostgresStandby>;
   stop(): Promise<void>;
 }
 
-/** A server that shows what another one has, a moment later. */
+/** An asynchronous streaming standby. */
 export interface PostgresStandby extends Pick<PostgresServer, 'pause' | 'stop'> {
-  /** The URL of a database there, by that of the one that it follows. */
+  /** Rewrites a URL of the primary to connect to the standby. */
   place(url: string): string;
 }
 
-/** The user `nobody`: PostgreSQL and pgbouncer refuse to run as root. */
+/** UID of the unprivileged user. PostgreSQL and PgBouncer cannot run as root. */
 const nobody = 65_534;
 export const asNobody = process.getuid?.() === 0 ? { uid: nobody, gid: nobody } : {};
 
-/** Lets programs that run as that user read and write what this one made. */
+/** Transfers files to the unprivileged user if this process runs as root. */
 export function chownToNobody(...files: readonly string[]): void {
   if (asNobody.uid !== undefined) for (const file of files) chownSync(file, nobody, nobody);
 }
 
 /**
- * The server's program: POSTGRES, or on the PATH, or Debian's newest; undefined where this machine has none. Its
- * companions lie beside it.
+ * The server executable, from POSTGRES, the PATH or the newest Debian package. `initdb` is in the same
+ * directory.
  */
 const postgresPath = findProgram(['postgres'], {
   setting: process.env['POSTGRES'],
@@ -58,7 +60,7 @@ function listDebianFolders(): string[] {
   return newestFirst.map((version) => join(versions, version, 'bin'));
 }
 
-/** Starts the machine's PostgreSQL with a folder and a port of its own. */
+/** Starts the installed PostgreSQL with a temporary data directory and a reserved port. */
 export async function startPostgres(): Promise<PostgresServer> {
   if (postgresPath === undefined)
     throw new Error(
@@ -94,10 +96,10 @@ export async function startPostgres(): Promise<PostgresServer> {
   };
 }
 
-async function startStandby(first: RunningServer, place: ServerLocation): Promise<PostgresStandby> {
-  writeFileSync(join(place.data, 'standby.signal'), '');
+async function startStandby(first: RunningServer, location: ServerLocation): Promise<PostgresStandby> {
+  writeFileSync(join(location.data, 'standby.signal'), '');
   const source = `primary_conninfo=host=127.0.0.1 port=${first.port} user=hub`;
-  const standby = await runServer(place, ['-c', source]);
+  const standby = await runServer(location, ['-c', source]);
   return {
     place: (url) => url.replace(`:${first.port}/`, `:${standby.port}/`),
     pause: standby.pause,
@@ -108,7 +110,7 @@ async function startStandby(first: RunningServer, place: ServerLocation): Promis
 }
 
 interface ServerLocation {
-  /** Folders of the binaries, of the socket, and of the data. */
+  /** Directory of the executables. `folder` holds the socket, and `data` is the data directory. */
   readonly binaries: string;
   readonly folder: string;
   readonly data: string;
@@ -116,7 +118,7 @@ interface ServerLocation {
 
 interface RunningServer extends Pick<PostgresServer, 'pause'> {
   readonly port: number;
-  /** The URL of a database. */
+  /** Returns the URL of a database. */
   name(database: string): string;
 }
 
@@ -153,8 +155,8 @@ async function runServer(
 }
 
 /**
- * Most servers are set up to order texts as people do, and nothing of ours may depend on that. PostgreSQL 14 can do so
- * only by a locale of the machine, which may have none.
+ * Selects a linguistic collation, as most production servers have, to expose code that depends on the sort
+ * order. PostgreSQL 14 would need an operating system locale for that, which may not be installed.
  */
 function chooseLocale(initdb: string): string[] {
   const { stdout } = spawnSync(initdb, ['--version'], { encoding: 'utf8' });
@@ -169,7 +171,7 @@ function initialise(initdb: string, data: string, folder: string): void {
   if (result.status !== 0) throw new Error(`initdb failed: ${result.stderr}`, { cause: result.error });
 }
 
-/** Waits until a database answers that was just started. */
+/** Waits until a newly started server accepts queries. */
 export async function waitUntilReady(url: string, server: ChildProcess): Promise<void> {
   for (let attempt = 1; ; attempt += 1) {
     try {

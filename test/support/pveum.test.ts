@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
 import { runShell, type SendAsRoot } from './pveum.ts';
 
-/** Keeps what is sent; refuses what `refused` names. */
-function keep(refused: readonly string[] = []) {
+/** Creates a fake API that records requests and fails the listed ones. */
+function createFakeApi(rejected: readonly string[] = []) {
   const sent: unknown[] = [];
   const send: SendAsRoot = async (method, path, parameters) => {
     sent.push([method, path, parameters]);
-    const isRefused = refused.includes(`${method} ${path}`);
-    return { status: isRefused ? 500 : 200, reason: 'no', data: { '/': { 'VM.Audit': 1 } } };
+    const isRejected = rejected.includes(`${method} ${path}`);
+    return { status: isRejected ? 500 : 200, reason: 'no', data: { '/': { 'VM.Audit': 1 } } };
   };
   return { sent, send };
 }
 
-it('sends what a command says', async () => {
-  const { sent, send } = keep();
+it('translates pveum commands into API requests', async () => {
+  const { sent, send } = createFakeApi();
   await runShell('pveum role add Hub -privs "VM.Audit VM.Clone"', send);
   await runShell("pveum acl modify / -token 'a@pve!b' -role Hub   # all", send);
   await runShell('pveum user token add a@pve b --privsep 0', send);
@@ -24,28 +24,28 @@ it('sends what a command says', async () => {
   ]);
 });
 
-it('tries the alternative only where the first fails', async () => {
+it('runs the command after || only if the first command fails', async () => {
   const line = 'pveum role add Hub -privs "A.B" || pveum role modify Hub -append 1 -privs "A.B"';
-  const well = keep();
-  expect((await runShell(line, well.send)).code).toBe(0);
-  expect(well.sent).toHaveLength(1);
-  const refused = keep(['POST /access/roles']);
-  expect((await runShell(line, refused.send)).code).toBe(0);
-  expect(refused.sent[1]).toEqual(['PUT', '/access/roles/Hub', { append: '1', privs: 'A.B' }]);
+  const accepted = createFakeApi();
+  expect((await runShell(line, accepted.send)).code).toBe(0);
+  expect(accepted.sent).toHaveLength(1);
+  const rejected = createFakeApi(['POST /access/roles']);
+  expect((await runShell(line, rejected.send)).code).toBe(0);
+  expect(rejected.sent[1]).toEqual(['PUT', '/access/roles/Hub', { append: '1', privs: 'A.B' }]);
 });
 
-it('puts in what a command prints', async () => {
-  const { sent, send } = keep();
-  const shown = "pveum user permissions 'a@pve' --path / | grep -oE '[A-Z]+([.][A-Z][a-z]+)+' | tr '\\n' ' '";
-  await runShell(`pveum role add Hub -privs "Sys.Audit $(${shown})" || pveum user add b@pve`, send);
+it('substitutes the output of $(...)', async () => {
+  const { sent, send } = createFakeApi();
+  const output = "pveum user permissions 'a@pve' --path / | grep -oE '[A-Z]+([.][A-Z][a-z]+)+' | tr '\\n' ' '";
+  await runShell(`pveum role add Hub -privs "Sys.Audit $(${output})" || pveum user add b@pve`, send);
   expect(sent).toEqual([
     ['GET', '/access/permissions', { userid: 'a@pve', path: '/' }],
     ['POST', '/access/roles', { roleid: 'Hub', privs: 'Sys.Audit VM.Audit ' }],
   ]);
 });
 
-it('filters by grep', async () => {
-  const { sent, send } = keep();
+it('filters output through grep', async () => {
+  const { sent, send } = createFakeApi();
   const line = (pattern: string) =>
     `pveum user permissions 'a@pve' | grep -E '${pattern}' || pveum user add b@pve`;
   expect((await runShell(line('VM[.]|x'), send)).output).toBe('/ VM.Audit (*)\n');
@@ -55,8 +55,8 @@ it('filters by grep', async () => {
 });
 
 it.each(['rm -rf /', 'pveum frob', 'pveum role add X --force', 'pveum role add X | sort'])(
-  'knows no %s',
+  'rejects the unsupported command %s',
   async (line) => {
-    await expect(runShell(line, keep().send)).rejects.toThrow(/no such/);
+    await expect(runShell(line, createFakeApi().send)).rejects.toThrow(/no such/);
   },
 );

@@ -1,6 +1,6 @@
 /**
- * Runs `pveum` commands as a shell on a node would, each against the API: just enough of both for the commands that the
- * README and `hub doctor` give. Whatever else it is given is an error, so that no command passes unread.
+ * Emulates enough of a shell and `pveum` to run the commands from the documentation and `hub doctor` against
+ * the API. Unsupported commands throw, so that none is silently ignored.
  */
 
 /** Sends a request as root@pam. */
@@ -18,9 +18,9 @@ export interface ShellOutcome {
 interface Command {
   readonly usage: readonly string[];
   readonly method: string;
-  path(words: readonly string[]): string;
-  parameters?(words: readonly string[]): Record<string, string>;
-  /** Options that it takes, of which a beginning that fits no other is enough. */
+  path(args: readonly string[]): string;
+  parameters?(args: readonly string[]): Record<string, string>;
+  /** Supported options. An unambiguous prefix is accepted. */
   readonly options?: readonly string[];
   show?(data: unknown): string;
 }
@@ -70,7 +70,7 @@ const commands: readonly Command[] = [
   },
 ];
 
-/** As `pveum user permissions` prints them. */
+/** Formats permissions like `pveum user permissions`. */
 function showPermissions(data: unknown): string {
   const paths = Object.entries(data ?? {}).flatMap(([path, held]) =>
     Object.entries(held ?? {}).map(([name, below]) => `${path} ${name}${below ? ' (*)' : ''}`),
@@ -78,7 +78,7 @@ function showPermissions(data: unknown): string {
   return [...paths, "Permissions marked with '(*)' have the 'propagate' flag set."].join('\n');
 }
 
-/** One line of a shell: commands joined by `||`, pipes of `grep` and `tr`, and `$(…)` within. */
+/** Runs a shell line. Supports `||`, `$(…)`, and pipes into `grep` and `tr`. */
 export async function runShell(line: string, send: SendAsRoot): Promise<ShellOutcome> {
   let outcome: ShellOutcome = { code: 1, output: '' };
   for (const alternative of splitOutside(await substitute(line, send), '||')) {
@@ -88,7 +88,7 @@ export async function runShell(line: string, send: SendAsRoot): Promise<ShellOut
   return outcome;
 }
 
-/** Puts in what the commands of `$(…)` print. */
+/** Replaces each `$(…)` with the output of its command. */
 async function substitute(line: string, send: SendAsRoot): Promise<string> {
   const parts = line.split(/\$\(((?:'[^']*'|[^'()])*)\)/);
   const texts = parts.map(async (part, index) =>
@@ -104,12 +104,12 @@ async function runPipe(text: string, send: SendAsRoot): Promise<ShellOutcome> {
   return outcome;
 }
 
-function runFilter(words: readonly string[], input: string): ShellOutcome {
-  const [name, first, second = ''] = words;
+function runFilter(args: readonly string[], input: string): ShellOutcome {
+  const [name, first, second = ''] = args;
   if (name === 'tr' && first === '\\n' && second === ' ')
     return { code: 0, output: input.replaceAll('\n', ' ') };
   if (name !== 'grep' || (first !== '-E' && first !== '-oE'))
-    throw new Error(`no such filter: ${words.join(' ')}`);
+    throw new Error(`no such filter: ${args.join(' ')}`);
   const found = input.split('\n').flatMap((line) => {
     if (first === '-E') return new RegExp(second).test(line) ? [line] : [];
     return [...line.matchAll(new RegExp(second, 'g'))].map(([match]) => match);
@@ -117,36 +117,36 @@ function runFilter(words: readonly string[], input: string): ShellOutcome {
   return { code: found.length > 0 ? 0 : 1, output: found.map((line) => `${line}\n`).join('') };
 }
 
-async function runCommand([program, ...words]: readonly string[], send: SendAsRoot): Promise<ShellOutcome> {
+async function runCommand([program, ...args]: readonly string[], send: SendAsRoot): Promise<ShellOutcome> {
   const command = commands.find(({ usage }) =>
-    usage.every((word, index) => (word.startsWith('<') ? words[index] !== undefined : word === words[index])),
+    usage.every((word, index) => (word.startsWith('<') ? args[index] !== undefined : word === args[index])),
   );
-  if (program !== 'pveum' || !command) throw new Error(`no such command: ${program} ${words.join(' ')}`);
+  if (program !== 'pveum' || !command) throw new Error(`no such command: ${program} ${args.join(' ')}`);
   const { usage, method, path, parameters, options = [], show } = command;
-  const given = usage.flatMap((word, index) => (word.startsWith('<') ? [words[index] ?? ''] : []));
-  const sent = { ...parameters?.(given), ...readOptions(words.slice(usage.length), options) };
-  const { status, reason, data } = await send(method, path(given), sent);
+  const provided = usage.flatMap((word, index) => (word.startsWith('<') ? [args[index] ?? ''] : []));
+  const sent = { ...parameters?.(provided), ...readOptions(args.slice(usage.length), options) };
+  const { status, reason, data } = await send(method, path(provided), sent);
   return status === 200 ? { code: 0, output: show?.(data) ?? '' } : { code: 255, output: reason };
 }
 
-/** Options and their values, `-name` or `--name`; one without a value is switched on. */
-function readOptions(words: readonly string[], known: readonly string[]): Record<string, string> {
+/** Parses `-name` and `--name` options. An option without a value is set to `1`. */
+function readOptions(args: readonly string[], supported: readonly string[]): Record<string, string> {
   const found: Record<string, string> = {};
-  for (let index = 0; index < words.length; index += 1) {
-    const name = /^--?([a-z]+)$/.exec(words[index] ?? '')?.[1];
-    const fits = known.filter((option) => name !== undefined && option.startsWith(name));
-    const [option] = fits;
-    if (option === undefined || fits.length > 1) throw new Error(`no such option: ${words[index]}`);
-    const value = words[index + 1];
+  for (let index = 0; index < args.length; index += 1) {
+    const name = /^--?([a-z]+)$/.exec(args[index] ?? '')?.[1];
+    const matches = supported.filter((option) => name !== undefined && option.startsWith(name));
+    const [option] = matches;
+    if (option === undefined || matches.length > 1) throw new Error(`no such option: ${args[index]}`);
+    const value = args[index + 1];
     const hasValue = value !== undefined && !value.startsWith('-');
     found[option] = hasValue ? value : '1';
     if (hasValue) index += 1;
   }
-  // The API takes lists with commas as well as with blanks.
+  // Lists need no conversion, because the API accepts both commas and spaces.
   return found;
 }
 
-/** Parts of a line between separators that stand outside quotes. */
+/** Splits a line at unquoted separators. */
 function splitOutside(line: string, separator: '|' | '||'): string[] {
   const parts = [''];
   for (const token of line.match(/'[^']*'|"[^"]*"|\|\||\||[^'"|]+/g) ?? []) {
@@ -156,11 +156,11 @@ function splitOutside(line: string, separator: '|' | '||'): string[] {
   return parts;
 }
 
-/** Words as a shell parts them, quotes taken off, comments left out. */
+/** Splits a command into arguments, removing quotes and comments. */
 function splitArguments(text: string): string[] {
-  const words: string[] = [];
+  const args: string[] = [];
   for (const [word] of text.trim().matchAll(/#.*$|(?:'[^']*'|"[^"]*"|[^\s'"#]+)+/g)) {
-    if (!word.startsWith('#')) words.push(word.replaceAll(/'([^']*)'|"([^"]*)"/g, '$1$2'));
+    if (!word.startsWith('#')) args.push(word.replaceAll(/'([^']*)'|"([^"]*)"/g, '$1$2'));
   }
-  return words;
+  return args;
 }

@@ -1,7 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Clock } from '../../src/lib/clock.ts';
 
-/** Real time, `speed` times as fast; the same in every process, so that their clocks agree. */
+/**
+ * Creates a clock that runs at `speed` times real time. Its fixed origin keeps separate processes in sync.
+ */
 export function createScaledClock(speed: number): Clock {
   const origin = Date.UTC(2026, 0, 1);
   return {

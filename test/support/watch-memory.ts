@@ -1,16 +1,16 @@
-/** Watches the memory of this process: `stop` tells by how many bytes it was above the beginning at most. */
+/** Samples the resident memory of this process. `stop` returns the peak increase in bytes. */
 export function watchMemory(): { stop: () => number } {
-  const beginning = process.memoryUsage.rss();
-  let most = beginning;
-  const look = () => {
-    most = Math.max(most, process.memoryUsage.rss());
+  const baseline = process.memoryUsage.rss();
+  let peak = baseline;
+  const sample = () => {
+    peak = Math.max(peak, process.memoryUsage.rss());
   };
-  const timer = setInterval(look, 5);
+  const timer = setInterval(sample, 5);
   return {
     stop: () => {
       clearInterval(timer);
-      look();
-      return most - beginning;
+      sample();
+      return peak - baseline;
     },
   };
 }

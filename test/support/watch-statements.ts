@@ -3,25 +3,27 @@ import pg from 'pg';
 import { heartbeatQuery } from '../../src/store/postgresql/listener.ts';
 
 /**
- * Tells of each statement that this process gives to SQLite or PostgreSQL, whoever prepared it and when; of PostgreSQL
- * with the server's port. @returns what ends that.
+ * Reports every SQL statement that this process executes, including previously prepared ones. For PostgreSQL,
+ * also reports the server port.
+ *
+ * @returns A function that stops watching.
  */
-export function watchStatements(tell: (text: string, port?: unknown) => void): () => void {
+export function watchStatements(listener: (text: string, port?: unknown) => void): () => void {
   const database = new Database(':memory:');
   const statement: unknown = Object.getPrototypeOf(database.prepare('SELECT 1'));
   database.close();
   if (typeof statement !== 'object' || statement === null)
     throw new TypeError('statements have no prototype');
-  const tellText = (text: unknown, port?: unknown) => {
-    // By this one a store on PostgreSQL looks all the time whether its connection is still there.
-    if (typeof text === 'string' && text !== heartbeatQuery) tell(text, port);
+  const report = (text: unknown, port?: unknown) => {
+    // Ignore the periodic PostgreSQL connection check.
+    if (typeof text === 'string' && text !== heartbeatQuery) listener(text, port);
   };
   const ends = ['run', 'all', 'get', 'iterate'].map((method) =>
-    precede(statement, method, (self) => tellText(readProperty(self, 'source'))),
+    intercept(statement, method, (self) => report(readProperty(self, 'source'))),
   );
   ends.push(
-    precede(pg.Client.prototype, 'query', (self, first) =>
-      tellText(readProperty(first, 'text') ?? first, readProperty(self, 'port')),
+    intercept(pg.Client.prototype, 'query', (self, first) =>
+      report(readProperty(first, 'text') ?? first, readProperty(self, 'port')),
     ),
   );
   return () => {
@@ -33,17 +35,17 @@ function readProperty(value: unknown, name: string): unknown {
   return typeof value === 'object' && value !== null ? Reflect.get(value, name) : undefined;
 }
 
-/** Lets something be done before a method; the answer makes it as it was. */
-function precede(
+/** Installs a hook before a method and returns a function that removes it. */
+function intercept(
   prototype: object,
   method: string,
   before: (self: unknown, first: unknown) => void,
 ): () => void {
   const original: unknown = Reflect.get(prototype, method);
   if (typeof original !== 'function') throw new TypeError(`no method ${method}`);
-  Reflect.set(prototype, method, function goOn(this: unknown, ...given: unknown[]): unknown {
-    before(this, given[0]);
-    return Reflect.apply(original, this, given);
+  Reflect.set(prototype, method, function intercepted(this: unknown, ...args: unknown[]): unknown {
+    before(this, args[0]);
+    return Reflect.apply(original, this, args);
   });
   return () => void Reflect.set(prototype, method, original);
 }

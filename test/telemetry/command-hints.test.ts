@@ -3,7 +3,7 @@ import { detectCommandName, createProcessContext } from '../../src/cli/context.t
 import { createProgram } from '../../src/cli/program.ts';
 import { rewriteCommandHints, cliCommandNames } from '../../src/telemetry/command-hints.ts';
 
-test('every command can be named in a hint', () => {
+test('recognizes every CLI command in hints', () => {
   const names = createProgram(createProcessContext()).commands.map((command) => command.name());
   expect(cliCommandNames.toSorted()).toEqual(names.toSorted());
 });
@@ -12,13 +12,13 @@ test.each([
   ['hub', 'See: hub doctor'],
   ['template-hub', 'See: template-hub doctor'],
   ['/checkout/bin/template-hub.js', 'See: npm run -s hub -- doctor'],
-])('a program that was started as %s hints: %s', (script, expected) => {
+])('rewrites the hint for a program started as %s to "%s"', (script, expected) => {
   const reader = { ownCommand: detectCommandName(script) };
   expect(rewriteCommandHints('See: hub doctor', reader)).toBe(expected);
-  expect(rewriteCommandHints(expected, reader), 'once is enough').toBe(expected);
+  expect(rewriteCommandHints(expected, reader), 'rewriting is idempotent').toBe(expected);
 });
 
 test.each(['Template Hub scans', 'the hub is closed', 'template-hub scan', './hub scan', 'github class'])(
-  '%s is no hint',
+  'leaves "%s" unchanged',
   (text) => expect(rewriteCommandHints(text, { ownCommand: 'other' })).toBe(text),
 );

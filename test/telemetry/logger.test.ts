@@ -10,7 +10,7 @@ function capture(isTTY = false) {
   return { output, read: () => chunks.join('') };
 }
 
-it('writes one JSON line an event', () => {
+it('writes one JSON line per event', () => {
   const { output, read } = capture();
   const logger = createLogger({ level: 'info', format: 'auto', output });
   logger.info({ clusterId: 'lab' }, 'Template replication startup');
@@ -25,7 +25,7 @@ it('writes one JSON line an event', () => {
   });
 });
 
-it('replaces secrets by ***', () => {
+it('replaces secrets with ***', () => {
   const { output, read } = capture();
   const logger = createLogger({ level: 'info', format: 'json', output });
   logger.info(
@@ -36,7 +36,7 @@ it('replaces secrets by ***', () => {
   expect(JSON.parse(read())).toMatchObject({ password: '***', key: '***' });
 });
 
-it('is pretty on a terminal', async () => {
+it('pretty-prints on a terminal', async () => {
   const { output, read } = capture(true);
   createLogger({ level: 'info', format: 'auto', output }).info('Template replication startup');
   await new Promise((resolve) => setImmediate(resolve));
@@ -45,7 +45,7 @@ it('is pretty on a terminal', async () => {
 });
 
 it.each(['json', 'pretty'] as const)(
-  'as %s shows texts of clusters without control characters',
+  'strips control characters in the %s format',
   async (format) => {
     const { output, read } = capture();
     const logger = createLogger({ level: 'info', format, output });
@@ -59,7 +59,7 @@ it.each(['json', 'pretty'] as const)(
   },
 );
 
-it('goes on when a line cannot be written', () => {
+it('does not throw if the output is closed', () => {
   const { output } = capture();
   const logger = createLogger({ level: 'info', format: 'json', output });
   output.destroy(new Error('the reader is gone'));

@@ -11,11 +11,11 @@ it.each([
   ['first\r\nsecond\tthird', 'first second third'],
   ['bell\u0007 back\b', 'bell back'],
   ['abc\u202Efdp.exe', 'abcfdp.exe'],
-])('%j is shown as %j', (text, shown) => {
+])('sanitizes %j to %j', (text, shown) => {
   expect(toPrintable(text)).toBe(shown);
 });
 
-it('leaves no control character, whatever comes, and is the same the second time', () => {
+it('removes all control characters and is idempotent', () => {
   const unit = fc.constantFrom(
     '\u001B',
     '[',
@@ -39,6 +39,6 @@ it('leaves no control character, whatever comes, and is the same the second time
   );
 });
 
-it('keeps the lines of a text that has several', () => {
+it('toPrintableLines preserves line breaks', () => {
   expect(toPrintableLines('one\r\n\u001B[1mtwo\u001B[0m\nthree')).toBe('one\ntwo\nthree');
 });

@@ -1,9 +1,8 @@
-/** Traces of a hub, as a receiver of OpenTelemetry gets them from the real program. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { findSample, createTempFolder, runHub, startHub } from '../cli/support.ts';
 import { startOtlpReceiver, type OtlpReceiver, type ReceivedSpan } from './support/otlp-receiver.ts';
 
-const place = createTempFolder();
+const temp = createTempFolder();
 let receiver: OtlpReceiver;
 
 beforeAll(async () => {
@@ -11,31 +10,31 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await receiver.close();
-  place.remove();
+  temp.remove();
 });
 
-const patient = { timeout: 120_000 };
+const longTimeout = { timeout: 120_000 };
 
-/** Names of a span and of all above it. */
-function nameLine(span: ReceivedSpan): string[] {
+/** Returns the span names from the root of the trace to this span. */
+function listAncestry(span: ReceivedSpan): string[] {
   const parent = receiver.findParent(span);
-  return parent ? [...nameLine(parent), span.name] : [span.name];
+  return parent ? [...listAncestry(parent), span.name] : [span.name];
 }
 
 it(
-  'a replication: each call to Proxmox below its task, step and run, with their numbers',
-  patient,
+  'nests Proxmox request spans under their task, step and run, with their IDs as attributes',
+  longTimeout,
   async () => {
     const environment = { OTEL_EXPORTER_OTLP_ENDPOINT: receiver.url, OTEL_SERVICE_NAME: 'my-hub' };
     const { code, stderr } = await runHub(['demo', '--exit-when-settled', '--port', '0'], {
-      folder: place.folder,
+      folder: temp.folder,
       environment,
     });
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     const clones = receiver.spans.filter(({ name }) => name === 'POST /nodes/{node}/qemu/{vmid}/clone');
     expect(clones.length).toBeGreaterThan(0);
     for (const clone of clones) {
-      const [run, step] = nameLine(clone);
+      const [run, step] = listAncestry(clone);
       expect([run, step]).toEqual(['run REPLICATION', expect.stringMatching(/^step /)]);
       expect(clone.attributes).toMatchObject({
         'template_hub.run': expect.any(Number),
@@ -48,7 +47,7 @@ it(
       const [task] = receiver.spans.filter(
         (span) => span.name === 'task' && span.attributes['template_hub.upid'] === upid,
       );
-      if (!task) throw new Error(`nobody waited for ${upid}`);
+      if (!task) throw new Error(`No task span found for ${upid}`);
       expect(receiver.findParent(task)?.spanId).toBe(receiver.findParent(clone)?.spanId);
       const polls = receiver.spans.filter((span) => receiver.findParent(span)?.spanId === task.spanId);
       expect(polls.map(({ name }) => name)).toContain('GET /nodes/{node}/tasks/{upid}/status');
@@ -60,11 +59,11 @@ it(
 );
 
 it(
-  'requests go on with the trace of who sent them; probes, inputs and tokens are not told',
-  patient,
+  "continues the client's trace and omits probes, inputs and tokens",
+  longTimeout,
   async () => {
     const apiToken = 'a-token-that-no-trace-may-ever-tell';
-    await runHub(['import', findSample('lab_portal')], { folder: place.folder });
+    await runHub(['import', findSample('lab_portal')], { folder: temp.folder });
     const environment = {
       OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: `${receiver.url}/v1/traces`,
       OFFLINE: 'true',
@@ -72,7 +71,7 @@ it(
       LOG_FORMAT: 'json',
       API_TOKEN: apiToken,
     };
-    const server = startHub(['serve'], { folder: place.folder, environment });
+    const server = startHub(['serve'], { folder: temp.folder, environment });
     const [, url = ''] = await server.waitFor(/"url":"([^"]+)"/);
     const traceId = 'abcdef0123456789abcdef0123456789';
     const headers = {
@@ -90,14 +89,14 @@ it(
     server.kill();
     expect(await server.ended).toMatchObject({ code: 0 });
     const found = receiver.spans.filter((span) => span.traceId === traceId);
-    const told = found.map(({ name, parentSpanId, attributes }) => [
+    const summaries = found.map(({ name, parentSpanId, attributes }) => [
       name,
       parentSpanId,
       attributes['template_hub.route_class'],
       attributes['http.response.status_code'],
     ]);
     const byName = ['GET /api/templates/by-name/:name', '0123456789abcdef', 'rest', 200];
-    expect(told).toEqual([
+    expect(summaries).toEqual([
       ['POST /graphql', '0123456789abcdef', 'graphql', 200],
       byName,
       byName,
@@ -108,7 +107,7 @@ it(
   },
 );
 
-it('a receiver that is away is told once, and keeps nobody from ending', patient, async () => {
+it('logs an unreachable collector once and still shuts down cleanly', longTimeout, async () => {
   const environment = {
     OTEL_EXPORTER_OTLP_ENDPOINT: 'http://127.0.0.1:9',
     OTEL_BSP_SCHEDULE_DELAY: '100',
@@ -116,13 +115,13 @@ it('a receiver that is away is told once, and keeps nobody from ending', patient
     PORT: '0',
     LOG_FORMAT: 'json',
   };
-  const server = startHub(['serve'], { folder: place.folder, environment });
+  const server = startHub(['serve'], { folder: temp.folder, environment });
   const [, url = ''] = await server.waitFor(/"url":"([^"]+)"/);
   await (await fetch(`${url}/api/templates`)).text();
-  await server.waitFor(/Traces cannot be sent/);
+  await server.waitFor(/Trace export failed/);
   await (await fetch(`${url}/api/templates`)).text();
   server.kill();
   const { code, stdout } = await server.ended;
   expect(code).toBe(0);
-  expect(stdout.match(/Traces cannot be sent/g)).toHaveLength(1);
+  expect(stdout.match(/Trace export failed/g)).toHaveLength(1);
 });

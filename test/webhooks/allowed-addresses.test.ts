@@ -1,4 +1,4 @@
-/** Where webhooks are sent to: what an administrator allows, judged anew for each connection. */
+/** Tests the webhook address restrictions, which are checked for every connection. */
 import type { LookupAddress } from 'node:dns';
 import { createServer as createSocketServer } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -22,89 +22,89 @@ afterEach(() => receiver.close());
 
 const port = () => new URL(receiver.url).port;
 
-describe('without WEBHOOK_ALLOW', () => {
+describe('without WEBHOOK_ALLOWED_HOSTS', () => {
   it.each(['127.0.0.1', 'localhost', '[::ffff:127.0.0.1]', '2130706433', '0x7f.1', '127.1', '0.0.0.0'])(
-    '%s is refused, and nothing is connected',
+    'rejects %s without sending a request',
     async (host) => {
       const send = createWebhookTransport(createAddressRule([]));
       await expect(send({ ...request, url: `http://${host}:${port()}/` })).rejects.toThrow(
-        /is a private, loopback or link-local address, or reserved: nothing was sent.*WEBHOOK_ALLOW/,
+        /is a private, loopback, link-local or reserved address, so nothing was sent.*WEBHOOK_ALLOWED_HOSTS/,
       );
       expect(receiver.requests).toHaveLength(0);
     },
   );
 });
 
-describe('a name', () => {
-  /** A name server that answers what it is told, another thing each time. */
-  function serveName(...answers: string[][]) {
-    const asked: string[] = [];
+describe('webhook host names', () => {
+  /** Creates a fake DNS resolver that returns each result in turn and then repeats the last one. */
+  function createResolver(...results: string[][]) {
+    const lookups: string[] = [];
     const lookUp = (host: string): Promise<LookupAddress[]> => {
-      asked.push(host);
-      const found = answers[Math.min(asked.length, answers.length) - 1] ?? [];
+      lookups.push(host);
+      const found = results[Math.min(lookups.length, results.length) - 1] ?? [];
       return Promise.resolve(found.map((address) => ({ address, family: 4 })));
     };
-    return { asked, lookUp };
+    return { lookups, lookUp };
   }
 
   const url = () => `http://rebound.example.org:${port()}/`;
 
-  it('that stands for another address at each look-up leads to what was judged, and is looked up once', async () => {
-    const rebinding = serveName(['8.8.8.8'], ['127.0.0.1']);
-    const judged: string[] = [];
+  it('resolves a name only once per connection to prevent DNS rebinding', async () => {
+    const rebinding = createResolver(['8.8.8.8'], ['127.0.0.1']);
+    const checked: string[] = [];
     const rule = (address: string) => {
-      judged.push(address);
+      checked.push(address);
       return false;
     };
     const send = createWebhookTransport(rule, rebinding.lookUp);
-    await expect(send({ ...request, url: url() })).rejects.toThrow('rebound.example.org stands for 8.8.8.8');
-    expect(judged).toEqual(['8.8.8.8']);
-    expect(rebinding.asked).toEqual(['rebound.example.org']);
+    await expect(send({ ...request, url: url() })).rejects.toThrow('rebound.example.org resolves to 8.8.8.8');
+    expect(checked).toEqual(['8.8.8.8']);
+    expect(rebinding.lookups).toEqual(['rebound.example.org']);
   });
 
-  it('is looked up and judged for each connection, also after one that was allowed', async () => {
-    const rebinding = serveName(['127.0.0.1'], ['127.0.0.1'], ['10.0.0.1']);
+  it('resolves and checks the name again for every connection', async () => {
+    const rebinding = createResolver(['127.0.0.1'], ['127.0.0.1'], ['10.0.0.1']);
     const send = createWebhookTransport(createAddressRule(['127.0.0.1']), rebinding.lookUp);
     expect(await send({ ...request, url: url() })).toEqual({ status: 204 });
     expect(await send({ ...request, url: url() })).toEqual({ status: 204 });
-    await expect(send({ ...request, url: url() })).rejects.toThrow('stands for 10.0.0.1');
-    expect(rebinding.asked).toHaveLength(3);
+    await expect(send({ ...request, url: url() })).rejects.toThrow('resolves to 10.0.0.1');
+    expect(rebinding.lookups).toHaveLength(3);
     expect(receiver.requests).toHaveLength(2);
   });
 
-  it('that stands for a public and a private address is refused', async () => {
-    const { lookUp } = serveName(['8.8.8.8', '127.0.0.1']);
+  it('rejects a name that resolves to both a public and a private address', async () => {
+    const { lookUp } = createResolver(['8.8.8.8', '127.0.0.1']);
     const send = createWebhookTransport(createAddressRule([]), lookUp);
-    await expect(send({ ...request, url: url() })).rejects.toThrow('stands for 127.0.0.1');
+    await expect(send({ ...request, url: url() })).rejects.toThrow('resolves to 127.0.0.1');
   });
 
-  it('may stand for anything where WEBHOOK_ALLOW has it', async () => {
+  it('allows any address for a name in WEBHOOK_ALLOWED_HOSTS', async () => {
     const send = createWebhookTransport(
       createAddressRule(['Rebound.example.org']),
-      serveName(['127.0.0.1']).lookUp,
+      createResolver(['127.0.0.1']).lookUp,
     );
     expect(await send({ ...request, url: url() })).toEqual({ status: 204 });
   });
 });
 
-it('a redirect is not followed', async () => {
+it('does not follow redirects', async () => {
   receiver.react = () => ({ status: 307, location: `${receiver.url}/elsewhere` });
   expect(await sendToLoopback({ ...request, url: receiver.url })).toEqual({ status: 307 });
   expect(receiver.requests).toHaveLength(1);
 });
 
-describe('what a test tells of an answer', () => {
-  const told = 'swordfish of somebody else';
+describe('webhook test results', () => {
+  const content = 'confidential swordfish';
 
   it.each([
-    ['a body', `HTTP/1.1 500 ${told}\r\nx-more: ${told}\r\ncontent-length: ${told.length}\r\n\r\n${told}`],
-    ['another protocol', `220 ${told}\r\n`],
-    ['a half header', `HTTP/1.1 200 OK\r\n${told}`],
-    ['a broken header', `HTTP/1.1 200 OK\r\n${told}\r\n\r\n`],
-  ])('holds nothing of %s', async (_what, answer) => {
+    ['a body', `HTTP/1.1 500 ${content}\r\nx-more: ${content}\r\ncontent-length: ${content.length}\r\n\r\n${content}`],
+    ['another protocol', `220 ${content}\r\n`],
+    ['a truncated header', `HTTP/1.1 200 OK\r\n${content}`],
+    ['a malformed header', `HTTP/1.1 200 OK\r\n${content}\r\n\r\n`],
+  ])('does not reveal response content from %s', async (_name, response) => {
     const server = createSocketServer((socket) => {
       socket.on('error', () => undefined);
-      socket.once('data', () => socket.end(answer));
+      socket.once('data', () => socket.end(response));
     }).listen(0, '127.0.0.1');
     await new Promise((resolve) => server.once('listening', resolve));
     const address = server.address();

@@ -15,7 +15,7 @@ afterAll(() => outbox.close());
 
 const silent = () => undefined;
 
-/** Starts the sender of one life; it dies where its life ends. */
+/** Starts a sender that crashes at the kill point of `life`. */
 function boot(life: Life, send: WebhookTransport) {
   const sender = createWebhookSender({
     store: life.watchStore(outbox.store),
@@ -42,7 +42,9 @@ async function waitUntilDelivered(webhookId: number, count: number): Promise<voi
   }
 }
 
-/** Lets a sender die at its `point`-th await, and another one go on. Answers what was sent, and whether it died. */
+/**
+ * Runs two senders and kills one at await number `point`. Returns the requests and whether the kill happened.
+ */
 async function killAt(point: number) {
   const sent: { delivery: string; change: number }[] = [];
   const send: WebhookTransport = async ({ headers, body }) => {
@@ -63,7 +65,7 @@ async function killAt(point: number) {
   return { sent, changes, killed };
 }
 
-test('wherever one of two servers dies, each change arrives, in order, and twice at most for its death', async () => {
+test('delivers all changes in order with at most one duplicate if a server crashes at any point', async () => {
   let point = 1;
   for (let died = true; died; point += 1) {
     const { sent, changes, killed } = await killAt(point);
@@ -71,7 +73,7 @@ test('wherever one of two servers dies, each change arrives, in order, and twice
     const where = `killed at point ${point}`;
     expect([...new Set(sent.map(({ change }) => change))], where).toEqual(changes);
     expect(new Set(sent.map(({ delivery }) => delivery)).size, where).toBe(changes.length);
-    // One more for the answer 500, one more for the death.
+    // Allow one retry for the HTTP 500 response and one for the crash.
     expect(sent.length, where).toBeLessThanOrEqual(changes.length + 2);
     const order = sent.map(({ change }) => change);
     expect(order, where).toEqual([...order].sort((a, b) => a - b));

@@ -38,17 +38,17 @@ function readChanges(requests = receiver.requests): number[] {
   return requests.map(({ body }) => messageSchema.parse(JSON.parse(body)).change.databaseId);
 }
 
-async function areAllOver(): Promise<boolean> {
+async function allFinished(): Promise<boolean> {
   const deliveries = await outbox.deliveries();
-  return deliveries.length > 0 && deliveries.every((one) => one.deliveredAt ?? one.failedAt);
+  return deliveries.length > 0 && deliveries.every((delivery) => delivery.deliveredAt ?? delivery.failedAt);
 }
 
-test('a change is sent once, signed, with what the documentation promises', async () => {
+test('sends a change once, signed and in the documented format', async () => {
   await outbox.addChanges({ name: 'before the webhook' });
   const webhook = await outbox.createWebhook(receiver.url);
   const [id] = await outbox.addChanges({ kind: 'MOVED', vmid: 900, node: 'pve2', fromNode: 'pve1' });
   outbox.startSender();
-  await outbox.until(areAllOver);
+  await outbox.until(allFinished);
   const [request, ...others] = receiver.requests;
   const [delivery] = await outbox.deliveries();
   expect(others).toEqual([]);
@@ -69,12 +69,12 @@ test('a change is sent once, signed, with what the documentation promises', asyn
   expect(delivery).toMatchObject({ attempts: 1, lastStatus: 204, lastError: null, notBefore: null });
 });
 
-test('changes arrive in order, however many transactions queue them', async () => {
+test('delivers changes in order even if they are queued in several batches', async () => {
   await outbox.service.create({ url: receiver.url, secret, kinds: ['REMOVED'] });
   const at = new Date(outbox.clock.now());
   const data = Array.from({ length: 1100 }, (_, index) => ({
     at,
-    kind: index % 100 === 7 ? ('REMOVED' as const) : ('APPEARED' as const),
+    kind: index % 100 === 7 ? ('REMOVED' as const) : ('DISCOVERED' as const),
     vmid: 100 + index,
     name: `template-${index}`,
   }));
@@ -84,33 +84,33 @@ test('changes arrive in order, however many transactions queue them', async () =
   expect(readChanges()).toEqual(Array.from({ length: 11 }, (_, index) => 100 * index + 8));
 });
 
-test('only the kinds and the cluster that are wanted are sent', async () => {
+test('sends only changes that match the kinds and cluster of the webhook', async () => {
   const { prisma } = outbox.store;
   await prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: '127.0.0.2', port: 8006 } });
-  const wanted = { url: receiver.url, secret, kinds: ['VANISHED' as const], clusterId: 'lab' };
-  const { id } = await outbox.service.create(wanted);
-  await outbox.addChanges({ kind: 'MOVED' }, { kind: 'VANISHED', clusterId: 'school' });
-  const [vanished] = await outbox.addChanges({ kind: 'VANISHED' });
-  await outbox.addChanges({ kind: 'RETURNED' });
+  const input = { url: receiver.url, secret, kinds: ['MISSING' as const], clusterId: 'lab' };
+  const { id } = await outbox.service.create(input);
+  await outbox.addChanges({ kind: 'MOVED' }, { kind: 'MISSING', clusterId: 'school' });
+  const [vanished] = await outbox.addChanges({ kind: 'MISSING' });
+  await outbox.addChanges({ kind: 'REAPPEARED' });
   outbox.startSender();
-  await outbox.until(areAllOver);
+  await outbox.until(allFinished);
   expect(readChanges()).toEqual([vanished]);
   expect((await prisma.webhook.findUniqueOrThrow({ where: { id } })).cursor).toBe(4);
 });
 
-test('a receiver that fails is tried again, and later changes wait for it', async () => {
+test('retries a failed delivery before sending later changes', async () => {
   receiver.react = (_request, before) => (before < 3 ? 500 : 200);
   await outbox.createWebhook(receiver.url);
   const [first, second] = await outbox.addChanges({}, {});
   outbox.startSender();
-  await outbox.until(areAllOver);
+  await outbox.until(allFinished);
   expect(readChanges()).toEqual([first, first, first, first, second]);
   expect(new Set(receiver.requests.slice(0, 4).map(({ delivery, body }) => delivery + body)).size).toBe(1);
   expect(receiver.requests.every((request) => isSigned(request, secret))).toBe(true);
   expect((await outbox.deliveries()).map(({ attempts }) => attempts)).toEqual([4, 1]);
 });
 
-test('a receiver that is away gets everything when it is there again', async () => {
+test('delivers all pending changes when an unreachable receiver recovers', async () => {
   const { port } = new URL(receiver.url);
   await outbox.createWebhook(receiver.url);
   await receiver.close();
@@ -120,11 +120,11 @@ test('a receiver that is away gets everything when it is there again', async () 
   const [waiting] = await outbox.deliveries();
   expect(waiting).toMatchObject({ lastStatus: null, lastError: expect.stringContaining('ECONNREFUSED') });
   receiver = await startReceiver(Number(port));
-  await outbox.until(areAllOver);
+  await outbox.until(allFinished);
   expect(readChanges()).toEqual(changes);
 });
 
-test('a receiver that does not answer in time is tried again', async () => {
+test('retries a delivery that times out', async () => {
   receiver.react = (_request, before) => (before === 0 ? 'hang' : 200);
   await outbox.createWebhook(receiver.url);
   await outbox.addChanges({});
@@ -132,16 +132,16 @@ test('a receiver that does not answer in time is tried again', async () => {
   await outbox.until(async () => (await outbox.deliveries()).some(({ lastError }) => lastError));
   const [slow] = await outbox.deliveries();
   expect(slow).toMatchObject({ attempts: 1, lastStatus: null, lastError: expect.stringContaining('within') });
-  await outbox.until(areAllOver);
+  await outbox.until(allFinished);
   expect(new Set(readChanges()).size).toBe(1);
 });
 
-test('a delivery that fails too often is given up, and the next one is sent', async () => {
+test('marks a delivery as failed after the last attempt and sends the next one', async () => {
   receiver.react = ({ body }) => (body.includes('"poison"') ? 422 : 200);
   await outbox.createWebhook(receiver.url);
   const [bad, good] = await outbox.addChanges({ name: 'poison' }, {});
   outbox.startSender({ retry: { attempts: 3, firstMs: 1000, maxMs: 2000 } });
-  await outbox.until(areAllOver);
+  await outbox.until(allFinished);
   expect(readChanges()).toEqual([bad, bad, bad, good]);
   const [failed, delivered] = await outbox.deliveries();
   expect(failed).toMatchObject({ attempts: 3, deliveredAt: null, lastStatus: 422 });
@@ -149,25 +149,25 @@ test('a delivery that fails too often is given up, and the next one is sent', as
   expect(delivered?.deliveredAt).not.toBeNull();
 });
 
-test('redirects are not followed', async () => {
+test('fails a delivery instead of following a redirect', async () => {
   const elsewhere = await startReceiver();
   receiver.react = () => ({ status: 307, location: elsewhere.url });
   await outbox.createWebhook(receiver.url);
   await outbox.addChanges({});
   outbox.startSender({ retry: { attempts: 1, firstMs: 1, maxMs: 1 } });
-  await outbox.until(areAllOver);
+  await outbox.until(allFinished);
   expect(elsewhere.requests).toEqual([]);
   const [delivery] = await outbox.deliveries();
   expect(delivery).toMatchObject({ lastStatus: 307, lastError: expect.stringContaining('final URL') });
   await elsewhere.close();
 });
 
-test('a receiver that is gone (410) is not told any more', async () => {
+test('disables a webhook whose receiver responds with 410', async () => {
   receiver.react = () => 410;
   const { id } = await outbox.createWebhook(receiver.url);
   await outbox.addChanges({}, {});
   outbox.startSender();
-  await outbox.until(areAllOver);
+  await outbox.until(allFinished);
   await outbox.addChanges({});
   await outbox.clock.advance(60_000);
   expect(receiver.requests).toHaveLength(1);
@@ -182,7 +182,7 @@ test('a receiver that is gone (410) is not told any more', async () => {
   ]);
 });
 
-test('a slow receiver does not keep others waiting', async () => {
+test('a slow receiver does not delay other webhooks', async () => {
   const other = await startReceiver();
   receiver.react = () => 'hang';
   await outbox.createWebhook(receiver.url);
@@ -193,17 +193,17 @@ test('a slow receiver does not keep others waiting', async () => {
   await other.close();
 });
 
-test('a nudge wakes the sender before its time', async () => {
+test('wake() triggers delivery before the next poll', async () => {
   await outbox.createWebhook(receiver.url);
   const sender = outbox.startSender({ intervals: { pollMs: 1e12 } });
   await outbox.clock.advance(1);
   await outbox.addChanges({});
   sender.wake();
-  await outbox.until(areAllOver);
+  await outbox.until(allFinished);
   expect(receiver.requests).toHaveLength(1);
 });
 
-test('deliveries that are over are deleted after 30 days, others stay', async () => {
+test('deletes finished deliveries after 30 days and retains pending ones', async () => {
   const day = 86_400_000;
   receiver.react = ({ body }) => (body.includes('"poison"') ? 500 : 200);
   await outbox.createWebhook(receiver.url);
@@ -218,17 +218,17 @@ test('deliveries that are over are deleted after 30 days, others stay', async ()
   expect((await outbox.deliveries())[0]?.deliveredAt).toBeNull();
 });
 
-test('the secret is in no log and no stored error', async () => {
+test('never writes the secret to logs or stored errors', async () => {
   receiver.react = (_request, before) => (before % 2 === 0 ? 500 : 200);
   await outbox.createWebhook(receiver.url);
   await outbox.addChanges({}, {});
   outbox.startSender({ retry: { attempts: 1, firstMs: 1, maxMs: 1 } });
-  await outbox.until(areAllOver);
-  expect(outbox.log()).toContain('given up');
+  await outbox.until(allFinished);
+  expect(outbox.log()).toContain('failed permanently');
   expect(outbox.log() + JSON.stringify(await outbox.deliveries())).not.toContain(secret);
 });
 
-test('the last word of the old address (410) does not switch off a webhook that was moved meanwhile', async () => {
+test('does not disable a webhook for a 410 response from its previous URL', async () => {
   const fresh = await startReceiver();
   const { id } = await outbox.createWebhook(receiver.url);
   const changes = await outbox.addChanges({}, {});
@@ -237,7 +237,7 @@ test('the last word of the old address (410) does not switch off a webhook that 
     return 410;
   };
   outbox.startSender();
-  await outbox.until(areAllOver);
+  await outbox.until(allFinished);
   expect(receiver.requests).toHaveLength(1);
   expect(readChanges(fresh.requests)).toEqual(changes);
   expect(await outbox.store.prisma.webhook.findUniqueOrThrow({ where: { id } })).toMatchObject({
@@ -247,7 +247,7 @@ test('the last word of the old address (410) does not switch off a webhook that 
 });
 
 test.each(['url', 'secret'] as const)(
-  'a webhook whose %s was put right is told at once of what waits, with all tries before it',
+  'retries immediately and resets the attempt count when the %s is updated',
   async (key) => {
     const right = { url: `${receiver.url}/right`, secret: `${secret}, a better one` };
     const isRight = (request: ReceivedRequest) =>
@@ -261,7 +261,7 @@ test.each(['url', 'secret'] as const)(
     await outbox.service.update(id, { [key]: right[key] });
     await outbox.until(() => receiver.requests.length > 1);
     expect(outbox.clock.now() - before).toBeLessThan(10_000);
-    await outbox.until(areAllOver);
+    await outbox.until(allFinished);
     const deliveries = await outbox.deliveries();
     expect(deliveries.map(({ lastStatus, attempts }) => [lastStatus, attempts])).toEqual([
       [200, 2],

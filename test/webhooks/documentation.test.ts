@@ -18,19 +18,19 @@ const headers = Object.fromEntries(
 );
 const body = find(/^(\{"delivery".*\})$/m);
 
-test('the example is what is sent', async () => {
+test('the documented change example matches the actual request', async () => {
   const at = new Date('2026-01-01T00:00:00.000Z');
   const nowhere = { templateId: null, runId: null, detail: null };
-  const place = { clusterId: 'lab', vmid: 900, name: 'debian-12', node: 'pve2', fromNode: 'pve1' };
+  const location = { clusterId: 'lab', vmid: 900, name: 'debian-12', node: 'pve2', fromNode: 'pve1' };
   const message = createChangeMessage(
     { id: 4711, webhookId: 1 },
-    { id: 90210, at, kind: 'MOVED', ...place, ...nowhere },
+    { id: 90210, at, kind: 'MOVED', ...location, ...nowhere },
   );
   expect(message).toEqual({ id: '4711', event: 'MOVED', body });
   expect(await captureHeaders(message, secret, at.getTime())).toMatchObject(headers);
 });
 
-test('the example of an event is what is sent', () => {
+test('the documented event example matches the actual body', () => {
   const at = new Date('2026-01-01T00:05:00.000Z');
   const kind = 'CLUSTER_UNREACHABLE' as const;
   const event = { id: 7, at, kind, clusterId: 'lab', runId: null, outcome: null };
@@ -38,10 +38,10 @@ test('the example of an event is what is sent', () => {
   const why = { code: 'UNREACHABLE', message: 'pve1 does not answer' };
   const message = createEventMessage({ id: 4712, webhookId: 1 }, { ...event, ...why, ...ofNoFamily });
   expect(message.body).toBe(find(/^(\{"delivery":"4712".*\})$/m));
-  for (const word of Object.keys(HubEventKind)) expect(page).toContain(`\`${word}\``);
+  for (const name of Object.keys(HubEventKind)) expect(page).toContain(`\`${name}\``);
 });
 
-test('the code for receivers takes what is genuine and recent, and nothing else', async () => {
+test('the documented receiver code accepts only recent, correctly signed messages', async () => {
   // A data: module cannot resolve package names.
   const library = pathToFileURL(createRequire(import.meta.url).resolve('standardwebhooks')).href;
   const code = find(/```js\n(.*?)```/s).replace('standardwebhooks', library);

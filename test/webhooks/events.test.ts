@@ -1,4 +1,4 @@
-/** Events of clusters and runs on their way to webhooks. */
+/** Tests the delivery of cluster and run events to webhooks. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createWebhookSender } from '../../src/webhooks/sender.ts';
 import { createWebhookService } from '../../src/webhooks/service.ts';
@@ -21,12 +21,12 @@ afterEach(async () => {
   await receiver.close();
 });
 
-const happened = (kind: 'RUN_FAILED' | 'CLUSTER_UNREACHABLE', clusterId = 'lab') =>
+const addEvent = (kind: 'RUN_FAILED' | 'CLUSTER_UNREACHABLE', clusterId = 'lab') =>
   outbox.store.prisma.hubEvent.create({
     data: { at: new Date(outbox.clock.now()), kind, clusterId, code: 'X' },
   });
 
-test('a run that is over is told after what it made', async () => {
+test('sends RUN_FINISHED after the template changes of the run', async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }) });
   const { store, clock, random } = laboratory;
   await createWebhookService({ store, clock, send: sendToLoopback }).create({ url: receiver.url, secret });
@@ -35,12 +35,12 @@ test('a run that is over is told after what it made', async () => {
     await laboratory.settle(laboratory.boot());
     sender.start();
     await expect.poll(() => receiver.requests.map(({ event }) => event)).toContain('RUN_FINISHED');
-    const told = receiver.requests.map(({ event }) => event);
-    expect(told.indexOf('RUN_FINISHED')).toBeGreaterThan(told.lastIndexOf('REPLICATED'));
+    const received = receiver.requests.map(({ event }) => event);
+    expect(received.indexOf('RUN_FINISHED')).toBeGreaterThan(received.lastIndexOf('REPLICATED'));
     const { body = '' } = receiver.requests.find(({ event }) => event === 'RUN_FINISHED') ?? {};
     expect(JSON.parse(body)).toMatchObject({
       change: null,
-      happened: { clusterId: 'lab', runId: 1, outcome: 'SUCCEEDED', code: null, message: null },
+      data: { clusterId: 'lab', runId: 1, outcome: 'SUCCEEDED', code: null, message: null },
     });
   } finally {
     await sender.stop();
@@ -48,15 +48,15 @@ test('a run that is over is told after what it made', async () => {
   }
 });
 
-test('a webhook is told of the events and the clusters that it names, each once', async () => {
+test('sends each event that matches the webhook filters exactly once', async () => {
   const { service, store, until } = outbox;
   await store.prisma.cluster.create({ data: { id: 'lab', name: 'lab', host: 'lab.test' } });
   await service.create({ url: receiver.url, secret, events: ['RUN_FAILED'], clusterId: 'lab' });
   await outbox.addChanges({});
-  await happened('RUN_FAILED');
-  await happened('CLUSTER_UNREACHABLE');
-  await happened('RUN_FAILED', 'other');
-  await happened('RUN_FAILED');
+  await addEvent('RUN_FAILED');
+  await addEvent('CLUSTER_UNREACHABLE');
+  await addEvent('RUN_FAILED', 'other');
+  await addEvent('RUN_FAILED');
   outbox.startSender();
   outbox.startSender();
   await until(() => receiver.requests.length >= 2);
@@ -65,19 +65,19 @@ test('a webhook is told of the events and the clusters that it names, each once'
   expect(new Set(receiver.requests.map(({ delivery }) => delivery)).size).toBe(2);
 });
 
-test('one that names nothing is told of everything from now on', async () => {
-  await happened('RUN_FAILED');
+test('sends all new changes and events to a webhook without filters', async () => {
+  await addEvent('RUN_FAILED');
   await outbox.createWebhook(receiver.url);
   await outbox.addChanges({});
-  await happened('CLUSTER_UNREACHABLE');
+  await addEvent('CLUSTER_UNREACHABLE');
   outbox.startSender();
   await outbox.until(() => receiver.requests.length >= 2);
-  expect(receiver.requests.map(({ event }) => event)).toEqual(['APPEARED', 'CLUSTER_UNREACHABLE']);
+  expect(receiver.requests.map(({ event }) => event)).toEqual(['DISCOVERED', 'CLUSTER_UNREACHABLE']);
 });
 
-test('an event that is no longer in the store is given up', async () => {
+test('fails a delivery whose event was deleted', async () => {
   await outbox.createWebhook(receiver.url);
-  await happened('RUN_FAILED');
+  await addEvent('RUN_FAILED');
   receiver.react = () => 500;
   outbox.startSender();
   await outbox.until(() => receiver.requests.length === 1);

@@ -6,26 +6,26 @@ import { serializeKinds, matchesChange, matchesEvent } from '../../src/webhooks/
 const kind = fc.constantFrom(...Object.values(ChangeKind));
 const eventKind = fc.constantFrom(...Object.values(HubEventKind));
 
-test('a webhook wants the kinds that it names, all when it names none, of its cluster or of all', () => {
+test('matches changes by kind and cluster, and treats an empty filter as a wildcard', () => {
   fc.assert(
     fc.property(
       fc.array(kind),
       kind,
       fc.option(fc.constantFrom('lab', 'school')),
       fc.option(fc.constantFrom('lab', 'school')),
-      (kinds, happened, wantedCluster, clusterId) => {
-        const wants = matchesChange(
+      (kinds, changeKind, wantedCluster, clusterId) => {
+        const matches = matchesChange(
           { kinds: serializeKinds(kinds), events: '', clusterId: wantedCluster },
-          { kind: happened, clusterId },
+          { kind: changeKind, clusterId },
         );
-        const ofKind = kinds.length === 0 || kinds.includes(happened);
-        expect(wants).toBe(ofKind && (wantedCluster === null || wantedCluster === clusterId));
+        const ofKind = kinds.length === 0 || kinds.includes(changeKind);
+        expect(matches).toBe(ofKind && (wantedCluster === null || wantedCluster === clusterId));
       },
     ),
   );
 });
 
-test('one that names only changes is told of no event, and the other way round; one that names nothing of both', () => {
+test('matches only the listed changes and events unless both lists are empty', () => {
   fc.assert(
     fc.property(fc.array(kind), fc.array(eventKind), kind, eventKind, (kinds, events, change, event) => {
       const webhook = { kinds: serializeKinds(kinds), events: serializeKinds(events), clusterId: null };
@@ -38,6 +38,6 @@ test('one that names only changes is told of no event, and the other way round; 
   );
 });
 
-test('kinds are stored once each, sorted', () => {
-  expect(serializeKinds(['REMOVED', 'APPEARED', 'REMOVED'])).toBe('APPEARED,REMOVED');
+test('serializes kinds sorted and without duplicates', () => {
+  expect(serializeKinds(['REMOVED', 'DISCOVERED', 'REMOVED'])).toBe('DISCOVERED,REMOVED');
 });

@@ -6,7 +6,7 @@ import { buildWorld } from '../features/replication/support/small-world.ts';
 import { isSigned, startReceiver, type Receiver } from './support/receiver.ts';
 import { sendToLoopback } from './support/send-to-loopback.ts';
 
-const secret = 'a secret of the tests that nobody else knows';
+const secret = 'webhook secret for tests';
 
 let receiver: Receiver;
 
@@ -16,7 +16,7 @@ beforeEach(async () => {
 
 afterEach(() => receiver.close());
 
-test('what a scan sees and a run makes is told, in the order it happened', async () => {
+test('delivers the changes from a scan and a replication run in order', async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 1, shared: 1 }) });
   const { store, clock, random } = laboratory;
   await createWebhookService({ store, clock, send: sendToLoopback }).create({ url: receiver.url, secret });
@@ -36,7 +36,7 @@ test('what a scan sees and a run makes is told, in the order it happened', async
     await laboratory.settle(server);
     sender.wake();
     const changes = await store.prisma.templateChange.findMany({ orderBy: { id: 'asc' } });
-    expect(new Set(changes.map(({ kind }) => kind))).toEqual(new Set(['APPEARED', 'REPLICATED']));
+    expect(new Set(changes.map(({ kind }) => kind))).toEqual(new Set(['DISCOVERED', 'REPLICATED']));
     const expected = [...changes.map(({ kind }) => kind), 'RUN_FINISHED'];
     await expect.poll(() => receiver.requests.map(({ event }) => event)).toEqual(expected);
     expect(receiver.requests.every((request) => isSigned(request, secret))).toBe(true);

@@ -4,46 +4,46 @@ import { parseWebhookInput, createWebhookSchema } from '../../src/webhooks/input
 
 const secret = '0123456789abcdef';
 
-function findFault(input: { url: string; secret: string }): { field: readonly string[]; message: string } {
+function getValidationError(input: { url: string; secret: string }): { field: readonly string[]; message: string } {
   try {
     parseWebhookInput(createWebhookSchema, input);
   } catch (error) {
     if (error instanceof WebhookError && error.code === 'INVALID_INPUT') return error;
     throw error;
   }
-  throw new Error('it was taken');
+  throw new Error('Expected the input to be rejected');
 }
 
 test.each([
-  ['example.org/hook', 'whole URL'],
-  ['', 'whole URL'],
+  ['example.org/hook', 'absolute URL'],
+  ['', 'absolute URL'],
   ['ftp://example.org/hook', 'http'],
   ['file:///etc/passwd', 'http'],
   ['javascript:alert(1)', 'http'],
-  ['https://user:word@example.org/', 'no user and password'],
+  ['https://user:word@example.org/', 'user name or password'],
   ['https://example.org/#part', 'fragment'],
   ['https://example.org/a\r\nx: y', 'control characters'],
   ['https://example.org/\u0007', 'control characters'],
   ['https://exa\u009bmple.org/', 'control characters'],
   ['https://example.org/\u202e', 'control characters'],
-  [' https://example.org/', 'blanks'],
+  [' https://example.org/', 'whitespace'],
   [`https://example.org/${'a'.repeat(2000)}`, '2000'],
-])('the URL %s is refused', (url, reason) => {
-  const fault = findFault({ url, secret });
-  expect(fault.field).toEqual(['url']);
-  expect(fault.message).toContain(reason);
+])('rejects the URL %s', (url, reason) => {
+  const error = getValidationError({ url, secret });
+  expect(error.field).toEqual(['url']);
+  expect(error.message).toContain(reason);
 });
 
 test.each(['https://example.org/hook?key=1', 'http://10.0.0.5:8080/', 'http://[::1]:80/hook'])(
-  'the URL %s is taken',
+  'accepts the URL %s',
   (url) => expect(parseWebhookInput(createWebhookSchema, { url, secret }).url).toBe(url),
 );
 
 test.each(['', 'short', '0123456789abcde', 'x'.repeat(201)])(
-  'the secret %s is refused, and not repeated',
+  'rejects the secret %s without echoing it',
   (bad) => {
-    const fault = findFault({ url: 'https://example.org', secret: bad });
-    expect(fault.field).toEqual(['secret']);
-    if (bad) expect(fault.message).not.toContain(bad);
+    const error = getValidationError({ url: 'https://example.org', secret: bad });
+    expect(error.field).toEqual(['secret']);
+    if (bad) expect(error.message).not.toContain(bad);
   },
 );

@@ -20,14 +20,14 @@ afterEach(async () => {
 
 const intervals = { claimMs: 3_600_000 };
 
-test('two servers on one store send each change once, never two at the same time to one receiver', async () => {
-  let underWay = 0;
-  let most = 0;
+test('two servers send each change once and never call the same receiver concurrently', async () => {
+  let inFlight = 0;
+  let peak = 0;
   receiver.react = async () => {
-    underWay += 1;
-    most = Math.max(most, underWay);
+    inFlight += 1;
+    peak = Math.max(peak, inFlight);
     await new Promise((resolve) => setImmediate(resolve));
-    underWay -= 1;
+    inFlight -= 1;
     return 200;
   };
   await outbox.createWebhook(receiver.url);
@@ -37,25 +37,25 @@ test('two servers on one store send each change once, never two at the same time
     await outbox.addChanges({}, {}, {});
     await outbox.until(() => receiver.requests.length >= round * 3);
   }
-  await outbox.until(async () => (await outbox.deliveries()).filter((one) => one.deliveredAt).length === 15);
-  expect(most).toBe(1);
+  await outbox.until(async () => (await outbox.deliveries()).filter((delivery) => delivery.deliveredAt).length === 15);
+  expect(peak).toBe(1);
   const deliveries = receiver.requests.map(({ delivery }) => Number(delivery));
   expect(deliveries).toEqual([...new Set(deliveries)].sort((a, b) => a - b));
   expect(deliveries).toHaveLength(15);
 });
 
-test('of many claims at the same moment one is given', async () => {
+test('grants only one of several concurrent claims on a delivery', async () => {
   const { store, clock } = outbox;
   const { id: webhookId } = await outbox.createWebhook(receiver.url);
   await outbox.addChanges({}, {});
   await Promise.all([enqueueDeliveries({ store, clock }), enqueueDeliveries({ store, clock })]);
   expect(await outbox.deliveries()).toHaveLength(2);
   const claim = { webhookId, now: clock.now(), claimMs: 30_000 };
-  const given = await Promise.all(Array.from({ length: 10 }, () => claimNextDelivery(store, claim)));
-  expect(given.filter((one) => one !== undefined)).toHaveLength(1);
+  const claimed = await Promise.all(Array.from({ length: 10 }, () => claimNextDelivery(store, claim)));
+  expect(claimed.filter((delivery) => delivery !== undefined)).toHaveLength(1);
 });
 
-test('what a server had sent when it died is sent again under the same id, and order is kept', async () => {
+test('resends an in-flight delivery with the same ID and in order after a server crash', async () => {
   await outbox.createWebhook(receiver.url);
   const [first, second] = await outbox.addChanges({}, {});
   let die = () => {};
@@ -82,7 +82,7 @@ test('what a server had sent when it died is sent again under the same id, and o
   expect((await outbox.deliveries()).map(({ lastError }) => lastError)).toEqual([null, null]);
 });
 
-test('a try that is broken off by a stop is done at the next start, without waiting for its claim', async () => {
+test('retries a delivery interrupted by shutdown without waiting for its claim to expire', async () => {
   receiver.react = (_request, before) => (before === 0 ? 'hang' : 200);
   await outbox.createWebhook(receiver.url);
   await outbox.addChanges({});

@@ -9,12 +9,12 @@ import { openStore } from '../../src/store/store.ts';
 import { createLogger } from '../../src/telemetry/logger.ts';
 import { startReceiver } from './support/receiver.ts';
 
-const secret = 'a secret of the tests that nobody else knows';
+const secret = 'webhook secret for tests';
 const document = `mutation ($input: CreateWebhookInput!) {
   createWebhook(input: $input) { webhook { databaseId } userErrors { message } }
 }`;
 
-test('a whole server without Proxmox tells what others write, also what was written while it was down', async () => {
+test('an offline server delivers changes from other processes, including those written while it was down', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-offline-'));
   const databaseUrl = `file:${join(folder, 'hub.db')}`;
   const receiver = await startReceiver();
@@ -23,16 +23,16 @@ test('a whole server without Proxmox tells what others write, also what was writ
   let hub = await boot();
   const other = await openStore({ url: databaseUrl });
   const write = (name: string) =>
-    other.prisma.templateChange.create({ data: { at: new Date(), kind: 'APPEARED', vmid: 900, name } });
-  const told = () => receiver.requests.map(({ body }) => /"name":"(\w+)"/.exec(body)?.[1]);
+    other.prisma.templateChange.create({ data: { at: new Date(), kind: 'DISCOVERED', vmid: 900, name } });
+  const received = () => receiver.requests.map(({ body }) => /"name":"(\w+)"/.exec(body)?.[1]);
 
   await createWebhook(hub.server.url, receiver.url);
   await write('first');
-  await expect.poll(told, { timeout: 20_000 }).toEqual(['first']);
+  await expect.poll(received, { timeout: 20_000 }).toEqual(['first']);
   await hub.stop();
   await write('second');
   hub = await boot();
-  await expect.poll(told, { timeout: 20_000 }).toEqual(['first', 'second']);
+  await expect.poll(received, { timeout: 20_000 }).toEqual(['first', 'second']);
 
   await hub.stop();
   await other.close();

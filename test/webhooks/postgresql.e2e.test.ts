@@ -19,30 +19,30 @@ afterAll(() => server.stop());
 
 test('two servers on PostgreSQL send each change once, in order', async () => {
   const url = await server.createDatabase('sending');
-  const [here, there] = [await openOutbox(url), await openOutbox(url)];
+  const [first, second] = [await openOutbox(url), await openOutbox(url)];
   const receiver = await startReceiver();
   receiver.react = (_request, before) => (before === 1 ? 500 : 200);
-  await here.createWebhook(receiver.url);
-  const changes = await there.addChanges({}, {}, {}, {});
-  here.startSender({ intervals: { claimMs: 3_600_000 } });
-  there.startSender({ intervals: { claimMs: 3_600_000 } });
-  const isOver = async () => (await here.deliveries()).filter((one) => one.deliveredAt).length === 4;
-  await Promise.all([here.until(isOver), there.until(isOver)]);
-  const told = receiver.requests.map(({ body }) => Number(/"databaseId":(\d+)/.exec(body)?.[1]));
-  expect([...new Set(told)]).toEqual(changes);
-  expect(told).toHaveLength(5);
-  await Promise.all([here.close(), there.close()]);
+  await first.createWebhook(receiver.url);
+  const changes = await second.addChanges({}, {}, {}, {});
+  first.startSender({ intervals: { claimMs: 3_600_000 } });
+  second.startSender({ intervals: { claimMs: 3_600_000 } });
+  const allDelivered = async () => (await first.deliveries()).filter((delivery) => delivery.deliveredAt).length === 4;
+  await Promise.all([first.until(allDelivered), second.until(allDelivered)]);
+  const received = receiver.requests.map(({ body }) => Number(/"databaseId":(\d+)/.exec(body)?.[1]));
+  expect([...new Set(received)]).toEqual(changes);
+  expect(received).toHaveLength(5);
+  await Promise.all([first.close(), second.close()]);
   await receiver.close();
 });
 
-test('a change that is committed after one with a higher id is not passed over', async () => {
+test('does not skip a change that commits after a change with a higher ID', async () => {
   const url = await server.createDatabase('late');
   const outbox = await openOutbox(url);
   await outbox.createWebhook('http://127.0.0.1:9/');
   const writer = new pg.Client({ connectionString: url });
   await writer.connect();
   await writer.query('BEGIN');
-  const row = `VALUES (now(), 'APPEARED', 100, 'late') RETURNING id`;
+  const row = `VALUES (now(), 'DISCOVERED', 100, 'late') RETURNING id`;
   const late = await writer.query<{ id: number }>(
     `INSERT INTO template_changes (at, kind, vmid, name) ${row}`,
   );
@@ -65,7 +65,7 @@ async function isWaitingForLock(url: string): Promise<boolean> {
   return rows.length > 0;
 }
 
-test('without SECRET_KEY a secret is refused, and not kept in the clear', async () => {
+test('rejects a webhook secret instead of storing it in plaintext if SECRET_KEY is not set', async () => {
   const hub = await startHub({
     databaseUrl: await server.createDatabase('without_key'),
     empty: true,
@@ -79,7 +79,7 @@ test('without SECRET_KEY a secret is refused, and not kept in the clear', async 
   const { data } = await hub.query(document, { input });
   const error = { code: 'SECRET_KEY_MISSING', field: ['input', 'secret'] };
   expect(data).toMatchObject({ createWebhook: { userErrors: [error] } });
-  expect(JSON.stringify(data)).toMatch(/set SECRET_KEY/);
+  expect(JSON.stringify(data)).toMatch(/Set SECRET_KEY/);
   expect(await hub.store.prisma.webhook.count()).toBe(0);
   await hub.close();
 });

@@ -10,7 +10,7 @@ afterEach(async () => {
   server = undefined;
 });
 
-/** Starts a server that behaves in some way, and sends to it. */
+/** Starts a server with the given listener and sends it a webhook request. */
 async function sendTo(
   listener: RequestListener,
   options: { timeLimitMs?: number; signal?: AbortSignal } = {},
@@ -31,30 +31,30 @@ async function sendTo(
 }
 
 test.each([200, 204, 302, 404, 500, 503])(
-  'status %i is answered as it is, after one request',
+  'returns status %i without retrying or redirecting',
   async (status) => {
     let requests = 0;
-    const answer = await sendTo((_request, response) => {
+    const response = await sendTo((_request, response) => {
       requests += 1;
       response.writeHead(status, { location: '/elsewhere' }).end();
     });
-    expect(answer).toEqual({ status });
+    expect(response).toEqual({ status });
     expect(requests).toBe(1);
   },
 );
 
-test('an answer without end is not read to its end', async () => {
-  const answer = await sendTo((_request, response) => {
+test('stops reading an endless response body', async () => {
+  const response = await sendTo((_request, response) => {
     const pour = () => {
       while (response.write('x'.repeat(16_384)));
     };
     response.on('drain', pour);
     pour();
   });
-  expect(answer).toEqual({ status: 200 });
+  expect(response).toEqual({ status: 200 });
 });
 
-test('an answer that trickles is over with the time limit', async () => {
+test('times out on a slow response body', async () => {
   const sending = sendTo(
     (_request, response) => {
       const timer = setInterval(() => response.write('x'), 20);
@@ -65,25 +65,25 @@ test('an answer that trickles is over with the time limit', async () => {
   await expect(sending).rejects.toThrow('within 0.2 s');
 });
 
-test('a connection that breaks is told in words, before an answer and within it', async () => {
-  await expect(sendTo((request) => request.socket.destroy())).rejects.toThrow('No whole answer');
+test('reports a connection that closes before or during the response', async () => {
+  await expect(sendTo((request) => request.socket.destroy())).rejects.toThrow('request failed');
   server?.close();
   const half = sendTo((request, response) => {
     response.writeHead(200, { 'content-length': 100 }).write('half');
     setImmediate(() => request.socket.destroy());
   });
-  await expect(half).rejects.toThrow(/answer/);
+  await expect(half).rejects.toThrow(/request failed|closed the connection/);
 });
 
-test('an abort rejects with its reason', async () => {
+test('rejects with the abort reason when aborted', async () => {
   const end = new AbortController();
   const reason = new Error('the server stops');
   const sending = sendTo(() => end.abort(reason), { signal: end.signal });
   await expect(sending).rejects.toBe(reason);
 });
 
-test('nobody at the address is told in words', async () => {
+test('reports a refused connection', async () => {
   const { signal } = new AbortController();
   const request = { url: 'http://[::1]:1/', headers: {}, body: '', timeLimitMs: 10_000, signal };
-  await expect(sendToLoopback(request)).rejects.toThrow('No whole answer from the receiver');
+  await expect(sendToLoopback(request)).rejects.toThrow('request failed');
 });

@@ -3,12 +3,12 @@ import type { TadaDocumentNode } from 'gql.tada';
 import { z } from 'zod';
 import { CommandFailed } from '../errors.ts';
 
-/** Template Hub as commands see it: its GraphQL API, in this process or at a running server. */
+/** A client for the GraphQL API, either in-process or on a remote server. */
 export interface ApiClient {
   /**
    * Executes an operation and returns its data.
    *
-   * @throws {CommandFailed} when there is no answer or it holds errors.
+   * @throws {CommandFailed} If the request fails or the response contains errors.
    */
   request<Data, Input extends Variables>(
     document: TadaDocumentNode<Data, Input>,
@@ -34,7 +34,7 @@ const resultSchema = z.object({
 /**
  * Returns the data of a GraphQL response.
  *
- * @throws {CommandFailed} with the first error's code, or SERVER_ANSWER if a selected field is missing.
+ * @throws {CommandFailed} with the first error's code, or INVALID_RESPONSE if a selected field is missing.
  */
 export function readResult<Data, Input>(result: unknown, document: TadaDocumentNode<Data, Input>): Data {
   const parsed = resultSchema.safeParse(result);
@@ -49,7 +49,7 @@ export function readResult<Data, Input>(result: unknown, document: TadaDocumentN
   const missing = new Set(findMissingFields(document, data ?? {}));
   if (missing.size > 0) {
     const message = `The response is missing fields (${[...missing].join(', ')}). Check that the server and the CLI have the same version.`;
-    throw new CommandFailed('SERVER_ANSWER', message, { cause: parsed.error });
+    throw new CommandFailed('INVALID_RESPONSE', message, { cause: parsed.error });
   }
   // Scalar values are not validated: the server serializes them according to its schema.
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
@@ -76,7 +76,7 @@ function findMissingFields({ definitions }: DocumentNode, data: object): string[
   return visit(operation, data);
 }
 
-/** Fails with the first of a payload's errors. */
+/** Throws a `CommandFailed` with the first error's code if a mutation returned user errors. */
 export function throwOnUserErrors(errors: readonly { code: string; message: string }[]): void {
   const [first] = errors;
   if (first) throw new CommandFailed(first.code, errors.map((error) => error.message).join('\n'));

@@ -9,9 +9,9 @@ import type { ApiClient } from './client.ts';
 import { connectRemoteApi } from './remote.ts';
 
 export interface ApiOptions extends SettingOptions {
-  /** Address of a running server; without it the database is used directly. */
+  /** URL of a running server. If omitted, the command opens the database directly. */
   readonly server?: string;
-  /** Its token may be sent in the clear. */
+  /** Allows sending the token over unencrypted HTTP. */
   readonly plainHttp?: boolean;
   readonly json?: boolean;
 }
@@ -19,26 +19,26 @@ export interface ApiOptions extends SettingOptions {
 /** Adds `--server`, `--database`, `--clusters` and `--json`. */
 export function addApiOptions(command: Command): Command {
   command
-    .option('--server <url>', 'ask a running server instead of the database (API_TOKEN is sent)')
-    .option('--plain-http', 'send the token to another machine without HTTPS, too');
+    .option('--server <url>', 'use a running server instead of the database (authenticates with API_TOKEN)')
+    .option('--plain-http', 'allow sending the token to a remote host without HTTPS');
   return addStoreOptions(command).option('--json', 'print JSON');
 }
 
-/** What a command does through the API, beyond reading the store. */
+/** Capabilities that a command needs in addition to database access. */
 interface ApiRequirements {
-  /** Proxmox: without a server the work is done by this process, unless a server on the same database is at it already. */
+  /** Executes jobs in this process, unless a server on the same database is already executing them. */
   readonly runsJobs?: boolean;
-  /** Nothing is to be begun: it only decides what is. */
+  /** Loads the cluster configuration and clients without executing jobs. */
   readonly needsClusters?: boolean;
 }
 
-/** Opens the API for one command: of a running server, or on the database itself. */
+/** Runs `work` with a local or remote API client, then closes the client. */
 export async function withApi<T>(
   options: ApiOptions,
-  surroundings: CliContext & ApiRequirements,
+  context: CliContext & ApiRequirements,
   work: (api: ApiClient) => Promise<T>,
 ): Promise<T> {
-  const api = await openApi(options, surroundings);
+  const api = await openApi(options, context);
   try {
     return await work(api);
   } finally {
@@ -46,31 +46,31 @@ export async function withApi<T>(
   }
 }
 
-function openApi(options: ApiOptions, surroundings: CliContext & ApiRequirements): Promise<ApiClient> {
+function openApi(options: ApiOptions, context: CliContext & ApiRequirements): Promise<ApiClient> {
   if (options.server !== undefined) {
-    const token = requireSecrets(surroundings)['API_TOKEN']?.trim();
+    const token = requireSecrets(context)['API_TOKEN']?.trim();
     const apiToken = token ? new Secret(token) : undefined;
     return Promise.resolve(
       connectRemoteApi({
         url: options.server,
         apiToken,
         plainHttp: options.plainHttp,
-        signal: surroundings.signal,
+        signal: context.signal,
       }),
     );
   }
-  const { runsJobs, needsClusters } = surroundings;
+  const { runsJobs, needsClusters } = context;
   return runsJobs || needsClusters
-    ? openApplicationApi(options, surroundings)
-    : openStoreOnlyApi(options, surroundings);
+    ? openApplicationApi(options, context)
+    : openStoreOnlyApi(options, context);
 }
 
-/** Only the store: neither clusters nor credentials are needed. */
-async function openStoreOnlyApi(options: ApiOptions, surroundings: CliContext): Promise<ApiClient> {
-  const environment = overrideEnvironment(surroundings.environment, options);
+/** Opens a database-only API, which needs no cluster credentials. */
+async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promise<ApiClient> {
+  const environment = overrideEnvironment(context.environment, options);
   const { databaseUrl, webhookAllow, secretKeys } = loadStoreConfig({
     environment,
-    folder: surroundings.folder,
+    folder: context.folder,
   });
   const { openStore } = await import('../../store/store.ts');
   const { createLocalApi } = await import('./local.ts');
@@ -80,11 +80,11 @@ async function openStoreOnlyApi(options: ApiOptions, surroundings: CliContext): 
   const { createWebhookService } = await import('../../webhooks/service.ts');
   const store = await openStore({
     url: databaseUrl,
-    folder: surroundings.folder,
+    folder: context.folder,
     mustExist: true,
     secretKeys: secretKeys.map((key) => key.reveal()),
   });
-  const { clock } = surroundings;
+  const { clock } = context;
   const send = createWebhookTransport(createAddressRule(webhookAllow));
   const services = {
     webhooks: createWebhookService({ store, clock, send }),
@@ -94,27 +94,27 @@ async function openStoreOnlyApi(options: ApiOptions, surroundings: CliContext): 
 }
 
 /**
- * A composed hub that listens nowhere and asks for nothing by itself; where the command needs work to be done, it takes
- * up what is queued. Warnings and errors go to the error output.
+ * Opens a full in-process instance without an HTTP listener or scheduled work. It executes queued jobs if
+ * `runsJobs` is set, and logs warnings and errors to stderr.
  */
 async function openApplicationApi(
   options: ApiOptions,
-  surroundings: CliContext & ApiRequirements,
+  context: CliContext & ApiRequirements,
 ): Promise<ApiClient> {
-  const settings = loadSettings(surroundings, options);
+  const settings = loadSettings(context, options);
   const config = {
     ...settings,
-    // For one answer no standby is watched.
+    // Monitoring a standby is not worthwhile for a single command.
     databaseReadUrl: undefined,
     replicateAtStart: false,
     scanInterval: 0,
     replicationInterval: 0,
   };
-  const logger = createLogger({ level: 'warn', format: settings.log.format, output: surroundings.stderr });
+  const logger = createLogger({ level: 'warn', format: settings.log.format, output: context.stderr });
   const { createTemplateHub } = await import('../../app/main.ts');
   const { createLocalApi } = await import('./local.ts');
-  const { clock, random, folder } = surroundings;
+  const { clock, random, folder } = context;
   const hub = await createTemplateHub({ config, logger, folder, clock, random });
-  if (surroundings.runsJobs) await hub.replicator?.start();
+  if (context.runsJobs) await hub.replicator?.start();
   return createLocalApi({ store: hub.store, services: hub.services, clock, close: () => hub.stop() });
 }

@@ -12,7 +12,7 @@ import type { Store } from '../../store/store.ts';
 import { readResult, type ApiClient } from './client.ts';
 import { parseResponse } from './graphql.ts';
 
-/** The API on a store of this process, without limits of pages, cost and time. */
+/** Creates an in-process API client with no page size, cost or time limits. */
 export function createLocalApi(options: {
   store: Store;
   services: Services;
@@ -31,7 +31,7 @@ export function createLocalApi(options: {
         clock,
         server,
         caller: systemCaller,
-        origin: null,
+        clientAddress: null,
         audit,
         unlimited: true,
         trigger: 'COMMAND',
@@ -44,7 +44,7 @@ export function createLocalApi(options: {
   };
 }
 
-/** The rows are in the store; a command's output is its own. */
+/** Keeps audit events out of the command's output. They are still saved to the database. */
 const silentLogger = { info: () => undefined, warn: () => undefined };
 
 /** Converts a result to the values that a remote server would return. */

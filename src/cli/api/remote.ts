@@ -8,20 +8,19 @@ import { CommandFailed } from '../errors.ts';
 import { readResult, type ApiClient } from './client.ts';
 import { parseResponse } from './graphql.ts';
 
-/** Which server is asked, and as whom. */
 export interface RemoteApiOptions {
-  /** What it said it listens on, with or without `/graphql`. */
+  /** The server URL, with or without `/graphql`. */
   readonly url: string;
   readonly apiToken?: Secret;
-  /** A token may be sent over plain HTTP, where whoever is on the way can read it. */
+  /** Allows sending the token over unencrypted HTTP. */
   readonly plainHttp?: boolean;
   readonly signal: AbortSignal;
 }
 
 /**
- * The API of a running server.
+ * Creates an API client for a running server.
  *
- * @throws {CommandFailed} SERVER_URL | TOKEN_IN_THE_CLEAR
+ * @throws {CommandFailed} `SERVER_URL` or `TOKEN_IN_THE_CLEAR`.
  */
 export function connectRemoteApi(options: RemoteApiOptions): ApiClient {
   const endpoint = resolveEndpoint(options.url);
@@ -41,30 +40,29 @@ export function connectRemoteApi(options: RemoteApiOptions): ApiClient {
   };
 }
 
-const passwordInUrlMessage = `--server must hold no password: the list of processes shows it to everybody.
-Set API_TOKEN instead, or API_TOKEN_FILE to a file with the token.`;
+const passwordInUrlMessage = `--server must not contain credentials, because they are visible in the process list.\nSet API_TOKEN or API_TOKEN_FILE instead.`;
 
 function resolveEndpoint(url: string): string {
-  const place = parseEndpoint(url);
-  const given = url.includes('://') ? url : `http://${place ? formatEndpoint(place) : url}`;
-  if (!URL.canParse(given)) throw new CommandFailed('SERVER_URL', `--server ${url} is no address`);
-  const endpoint = new URL(given);
+  const address = parseEndpoint(url);
+  const absoluteUrl = url.includes('://') ? url : `http://${address ? formatEndpoint(address) : url}`;
+  if (!URL.canParse(absoluteUrl)) throw new CommandFailed('SERVER_URL', `--server ${url} is not a valid URL`);
+  const endpoint = new URL(absoluteUrl);
   if (endpoint.password || endpoint.username) throw new CommandFailed('SERVER_URL', passwordInUrlMessage);
   if (endpoint.pathname === '/') endpoint.pathname = '/graphql';
   return endpoint.href;
 }
 
-/** A token that is sent to another machine in the clear is everybody's on the way. */
+/** Rejects plain HTTP to remote hosts, because the token could be intercepted. */
 function assertSecureTransport(endpoint: string): void {
   const { protocol, hostname } = new URL(endpoint);
   if (protocol === 'https:' || isLoopback(hostname.replace(/^\[|\]$/g, ''))) return;
-  const message = `The token is not sent to ${endpoint}: without HTTPS whoever is on the way can read it. Give an https:// address, or --plain-http if the way is safe.`;
+  const message = `Cannot send the token to ${endpoint} because the connection is not encrypted.\nUse an https:// URL, or pass --plain-http on a trusted network.`;
   throw new CommandFailed('TOKEN_IN_THE_CLEAR', message);
 }
 
 async function send(endpoint: string, request: RequestInit): Promise<Response> {
   try {
-    // Whoever it leads to is to be asked by name: the token is for this server.
+    // Do not follow redirects: the token is intended for this server only.
     return await fetch(endpoint, { ...request, redirect: 'manual' });
   } catch (error) {
     if (request.signal?.aborted) throw new CommandFailed('INTERRUPTED', 'Interrupted.', { cause: error });
@@ -75,43 +73,43 @@ async function send(endpoint: string, request: RequestInit): Promise<Response> {
 
 function describeConnectionError(endpoint: string, cause: unknown): string {
   const code = cause instanceof Error && 'code' in cause ? String(cause.code) : '';
-  if (code === 'ERR_SSL_WRONG_VERSION_NUMBER') return `${endpoint} speaks no HTTPS: give an http:// address.`;
+  if (code === 'ERR_SSL_WRONG_VERSION_NUMBER') return `${endpoint} does not support HTTPS. Use an http:// URL.`;
   if (/SELF_SIGNED|ISSUER|LEAF_SIGNATURE/.test(code))
-    return `The certificate of ${endpoint} is not trusted here: name it, or its authority, by NODE_EXTRA_CA_CERTS=<file>.`;
-  const isHalfHeard = code === 'UND_ERR_SOCKET' && endpoint.startsWith('http:');
-  const advice = isHalfHeard
-    ? 'If it speaks HTTPS, give an https:// address.'
-    : 'Is the server running there?';
-  return `${endpoint} does not answer: ${describeError(cause)}. ${advice}`;
+    return `The certificate of ${endpoint} is not trusted. Add the certificate or its CA with NODE_EXTRA_CA_CERTS=<file>.`;
+  const mayRequireHttps = code === 'UND_ERR_SOCKET' && endpoint.startsWith('http:');
+  const advice = mayRequireHttps
+    ? 'If the server uses HTTPS, use an https:// URL.'
+    : 'Check that the server is running.';
+  return `Cannot connect to ${endpoint}: ${describeError(cause)}. ${advice}`;
 }
 
 async function readJson(response: Response, endpoint: string): Promise<unknown> {
-  const elsewhere = response.headers.get('location');
-  if (response.status >= 300 && response.status < 400 && elsewhere !== null) {
-    const message = `${endpoint} sends its clients to ${elsewhere}: if that is the server, name it with --server`;
+  const location = response.headers.get('location');
+  if (response.status >= 300 && response.status < 400 && location !== null) {
+    const message = `${endpoint} redirects to ${location}. If you trust that URL, pass it to --server.`;
     throw new CommandFailed('SERVER_REDIRECTS', message);
   }
   const text = await response.text();
   try {
-    const answer = parseResponse(text);
+    const body = parseResponse(text);
     if (response.status === 401 || response.status === 403)
-      throw authError(response.status, answer, endpoint);
-    if (response.status === 429) throw rateLimitError(answer, endpoint);
-    return answer;
+      throw authError(response.status, body, endpoint);
+    if (response.status === 429) throw rateLimitError(body, endpoint);
+    return body;
   } catch (error) {
     if (error instanceof CommandFailed) throw error;
-    const message = `${endpoint} answers ${response.status} and no JSON: is it Template Hub?`;
-    throw new CommandFailed('SERVER_ANSWER', message, { cause: error });
+    const message = `${endpoint} returned a non-JSON response (HTTP ${response.status}). Check that the URL points to Template Hub.`;
+    throw new CommandFailed('INVALID_RESPONSE', message, { cause: error });
   }
 }
 
 const authErrorSchema = z.object({ error: z.string() });
 
-/** It was asked too much; when to ask again is a part of its words. */
-function rateLimitError(answer: unknown, endpoint: string): CommandFailed {
-  const { error, errors } = rateLimitSchema.parse(answer);
-  const told = error ?? errors?.[0]?.message ?? 'ask again later';
-  return new CommandFailed('TOO_MANY_REQUESTS', `${endpoint} answers no more for now: ${told}`);
+/** Creates the error for HTTP 429. The server's message says when to retry. */
+function rateLimitError(body: unknown, endpoint: string): CommandFailed {
+  const { error, errors } = rateLimitSchema.parse(body);
+  const reason = error ?? errors?.[0]?.message ?? 'try again later';
+  return new CommandFailed('TOO_MANY_REQUESTS', `Rate limited by ${endpoint}: ${reason}`);
 }
 
 const rateLimitSchema = z.object({
@@ -119,9 +117,9 @@ const rateLimitSchema = z.object({
   errors: z.array(z.object({ message: z.string() })).optional(),
 });
 
-/** In the server's own words: the token may have expired, for example. */
-function authError(status: 401 | 403, answer: unknown, endpoint: string): CommandFailed {
-  const told = authErrorSchema.safeParse(answer).data?.error ?? 'it gives no reason';
+/** Creates the error for HTTP 401 or 403, including the server's reason. */
+function authError(status: 401 | 403, body: unknown, endpoint: string): CommandFailed {
+  const reason = authErrorSchema.safeParse(body).data?.error ?? 'no reason given';
   const code = status === 401 ? 'UNAUTHENTICATED' : 'FORBIDDEN';
-  return new CommandFailed(code, `${endpoint} lets nobody in: ${told}. A command sends API_TOKEN.`);
+  return new CommandFailed(code, `Access to ${endpoint} denied: ${reason}. Check API_TOKEN.`);
 }

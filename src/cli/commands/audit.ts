@@ -12,45 +12,44 @@ import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
 interface AuditOptions extends ApiOptions {
   readonly limit: number;
-  /** Milliseconds before now. */
+  /** Maximum event age in milliseconds. */
   readonly since?: number;
-  readonly who?: string;
-  readonly what?: string;
+  readonly actor?: string;
+  readonly action?: string;
   readonly outcome?: AuditOutcome;
 }
 
-/** `hub audit`: who did what. */
-export function registerAudit(program: Command, surroundings: CliContext): void {
+export function registerAudit(program: Command, context: CliContext): void {
   const command = program
     .command('audit')
-    .description('who did what, or was refused it, the newest first')
-    .option('--limit <number>', 'how many, at most 100', parsePositiveInt, 20)
-    .option('--since <duration>', 'only of the last time, such as 12h or 30d', parseDurationArgument)
-    .option('--who <name>', 'only of a token of this name')
-    .option('--what <word>', 'only this, such as replicate')
-    .option('--outcome <word>', 'done, failed, refused or begun', parseOutcome);
-  addApiOptions(command).action((options: AuditOptions) => printAudit(options, surroundings));
+    .description('show the audit log, newest first')
+    .option('--limit <number>', 'number of events to show, up to 100', parsePositiveInt, 20)
+    .option('--since <duration>', 'maximum event age, such as 12h or 30d', parseDurationArgument)
+    .option('--actor <name>', 'filter by token or user name')
+    .option('--action <name>', 'filter by action, such as replicate')
+    .option('--outcome <outcome>', 'filter by outcome: done, failed, denied or started', parseOutcome);
+  addApiOptions(command).action((options: AuditOptions) => printAudit(options, context));
 }
 
 function parseOutcome(text: string): AuditOutcome {
-  const outcome = Object.values(AuditOutcome).find((one) => one === text.toUpperCase());
+  const outcome = Object.values(AuditOutcome).find((entry) => entry === text.toUpperCase());
   if (outcome) return outcome;
-  throw new InvalidArgumentError('It must be done, failed, refused or begun.');
+  throw new InvalidArgumentError('Expected done, failed, denied or started.');
 }
 
 type AuditEventView = ResultOf<typeof auditDocument>['auditEvents']['nodes'][number];
 
 const auditDocument = graphql(`
-  query ($first: Int, $who: String, $what: String, $outcome: AuditOutcome, $since: DateTime) {
-    auditEvents(first: $first, who: $who, what: $what, outcome: $outcome, since: $since) {
+  query ($first: Int, $actor: String, $action: String, $outcome: AuditOutcome, $since: DateTime) {
+    auditEvents(first: $first, actor: $actor, action: $action, outcome: $outcome, since: $since) {
       nodes {
         databaseId
         at
-        who
+        actor
         tokenId
         role
-        origin
-        what
+        clientAddress
+        action
         input
         outcome
         code
@@ -61,39 +60,39 @@ const auditDocument = graphql(`
   }
 `);
 
-async function printAudit(options: AuditOptions, surroundings: CliContext): Promise<void> {
-  const events = await withApi(options, surroundings, (api) => readEvents(api, options, surroundings));
-  if (options.json) return writeJson(surroundings.stdout, events);
-  writeBlocks(surroundings, describeEvents(events));
+async function printAudit(options: AuditOptions, context: CliContext): Promise<void> {
+  const events = await withApi(options, context, (api) => readEvents(api, options, context));
+  if (options.json) return writeJson(context.stdout, events);
+  writeBlocks(context, describeEvents(events));
 }
 
 async function readEvents(
   api: ApiClient,
-  { limit, since, who, what, outcome }: AuditOptions,
+  { limit, since, actor, action, outcome }: AuditOptions,
   { clock }: CliContext,
 ): Promise<AuditEventView[]> {
   const from = since === undefined ? undefined : new Date(clock.now() - since).toISOString();
-  const variables = { first: Math.min(limit, 100), who, what, outcome, since: from };
+  const variables = { first: Math.min(limit, 100), actor, action, outcome, since: from };
   return (await api.request(auditDocument, variables)).auditEvents.nodes;
 }
 
 function describeEvents(events: readonly AuditEventView[]): Block[] {
-  if (events.length === 0) return ['Nothing of the kind was done.'];
-  const rows = events.map((one) => [
-    toDateCell(one.at),
-    one.who,
-    one.origin,
-    one.count === 1 ? one.what : `${one.what} (${one.count} times)`,
-    formatOutcome(one),
-    one.runId,
+  if (events.length === 0) return ['No audit events found.'];
+  const rows = events.map((entry) => [
+    toDateCell(entry.at),
+    entry.actor,
+    entry.clientAddress,
+    entry.count === 1 ? entry.action : `${entry.action} (${entry.count} times)`,
+    formatOutcome(entry),
+    entry.runId,
   ]);
   return [
-    createTable(['when', 'who', 'from', 'what', 'outcome', 'run'], rows),
+    createTable(['time', 'actor', 'address', 'action', 'outcome', 'run'], rows),
     pluralize(events.length, 'event'),
   ];
 }
 
 function formatOutcome({ outcome, code }: AuditEventView): Text {
-  const words = formatEnum(code ?? outcome);
-  return outcome === 'DONE' ? styled('green', words) : styled(outcome === 'BEGUN' ? 'yellow' : 'red', words);
+  const label = formatEnum(code ?? outcome);
+  return outcome === 'DONE' ? styled('green', label) : styled(outcome === 'STARTED' ? 'yellow' : 'red', label);
 }

@@ -2,12 +2,11 @@ import { Argument, type Command } from 'commander';
 import type { CliContext } from '../context.ts';
 import { writeText } from '../output/writer.ts';
 
-/** `hub completion bash|zsh`: a script for the shell. */
 export function registerCompletion(program: Command, { stdout }: CliContext): void {
   program
     .command('completion')
-    .description('print the completion script for a shell')
-    .addArgument(new Argument('<shell>', 'which shell').choices(['bash', 'zsh']))
+    .description('print a shell completion script')
+    .addArgument(new Argument('<shell>', 'shell name').choices(['bash', 'zsh']))
     .addHelpText('after', '\nExample, in ~/.bashrc:\n  eval "$(template-hub completion bash)"\n')
     .action((shell: string) => {
       const words = listCompletions(program);
@@ -20,7 +19,7 @@ export function registerCompletion(program: Command, { stdout }: CliContext): vo
     });
 }
 
-/** What may follow each chain of commands: subcommands and options. */
+/** Maps each command path to its subcommands and options. */
 function listCompletions(command: Command, path = ''): Map<string, string[]> {
   const options = command.options.flatMap((option) => option.long ?? []);
   const own = [...command.commands.map((sub) => sub.name()), ...options, '--help'];

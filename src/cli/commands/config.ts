@@ -12,37 +12,36 @@ interface ConfigOptions extends SettingOptions {
   readonly json?: boolean;
 }
 
-/** `hub config …`: what the configuration says. */
-export function registerConfig(program: Command, surroundings: CliContext): void {
-  const group = program.command('config').description('what the configuration says');
-  const check = group.command('check').description('check environment and clusters file, all faults at once');
+export function registerConfig(program: Command, context: CliContext): void {
+  const group = program.command('config').description('validate or print the configuration');
+  const check = group.command('check').description('validate the environment and the clusters file');
   addStoreOptions(check)
     .option('--json', 'print JSON')
-    .action((options: ConfigOptions) => checkConfig(options, surroundings));
-  const print = group.command('print').description('show what is in force, secrets as ***');
+    .action((options: ConfigOptions) => checkConfig(options, context));
+  const print = group.command('print').description('print the effective configuration with secrets redacted');
   addStoreOptions(print)
     .option('--json', 'print JSON')
-    .action((options: ConfigOptions) => printConfig(options, surroundings));
+    .action((options: ConfigOptions) => printConfig(options, context));
 }
 
-function checkConfig(options: ConfigOptions, surroundings: CliContext): void {
-  const { clusters, warnings } = loadSettings(surroundings, options);
-  if (options.json) return writeJson(surroundings.stdout, { clusters: clusters.length, warnings });
-  for (const warning of warnings) writeLine(surroundings.stdout, `warning: ${warning}`);
-  if (clusters.length === 0) writeLine(surroundings.stdout, `warning: ${noClustersError().message}`);
-  writeLine(surroundings.stdout, `The configuration holds: ${pluralize(clusters.length, 'cluster')}.`);
+function checkConfig(options: ConfigOptions, context: CliContext): void {
+  const { clusters, warnings } = loadSettings(context, options);
+  if (options.json) return writeJson(context.stdout, { clusters: clusters.length, warnings });
+  for (const warning of warnings) writeLine(context.stdout, `warning: ${warning}`);
+  if (clusters.length === 0) writeLine(context.stdout, `warning: ${noClustersError().message}`);
+  writeLine(context.stdout, `Configuration is valid: ${pluralize(clusters.length, 'cluster')}.`);
 }
 
-function printConfig(options: ConfigOptions, surroundings: CliContext): void {
-  const config = loadSettings(surroundings, options);
+function printConfig(options: ConfigOptions, context: CliContext): void {
+  const config = loadSettings(context, options);
   const { databaseUrl, databaseReadUrl } = config;
-  const shown = {
+  const redacted = {
     ...config,
     databaseUrl: redactUrl(databaseUrl),
     databaseReadUrl: databaseReadUrl && redactUrl(databaseReadUrl),
   };
-  if (options.json) return writeJson(surroundings.stdout, shown);
-  for (const line of describeConfig(shown)) writeLine(surroundings.stdout, line);
+  if (options.json) return writeJson(context.stdout, redacted);
+  for (const line of describeConfig(redacted)) writeLine(context.stdout, line);
 }
 
 function describeConfig(config: Config): string[] {
@@ -53,15 +52,15 @@ function describeConfig(config: Config): string[] {
       .filter(([, value]) => value !== undefined)
       .map(([name, value]) => `${name.padEnd(20)} ${formatValue(value)}`),
     ...clusters.map(({ id, host, port, alternatives = [], user, token, tls }) => {
-      const places = [{ host, port }, ...alternatives].map(formatEndpoint).join(', ');
+      const endpoints = [{ host, port }, ...alternatives].map(formatEndpoint).join(', ');
       const login = token ? 'token ***' : `user ${user ?? ''}`;
-      return `cluster ${id.padEnd(12)} ${places}, ${login}, tls ${tls.mode}`;
+      return `cluster ${id.padEnd(12)} ${endpoints}, ${login}, tls ${tls.mode}`;
     }),
     ...warnings.map((warning) => `warning: ${warning}`),
   ];
 }
 
-/** A setting as one word where it is one; secrets show themselves as `***`. */
+/** Formats strings and redacted secrets without quotes, and other values as JSON. */
 function formatValue(value: unknown): string {
   return typeof value === 'string' ? value : JSON.stringify(value).replace(/^"(\*\*\*)"$/, '$1');
 }

@@ -31,50 +31,49 @@ interface DoctorOptions extends SettingOptions {
 
 const marks = { ok: styled('green', '✓'), warn: styled('yellow', '!'), fail: styled('red', '✗') } as const;
 
-/** `hub doctor`: what keeps replication from working, and the commands that put it right. */
-export function registerDoctor(program: Command, surroundings: CliContext): void {
+export function registerDoctor(program: Command, context: CliContext): void {
   const command = program
     .command('doctor')
-    .description('find what keeps replication from working, and what puts it right')
-    .option('--cluster <id>', 'only this cluster')
+    .description('diagnose problems and suggest fixes')
+    .option('--cluster <id>', 'limit to this cluster')
     .option('--json', 'print JSON');
-  addStoreOptions(command).action((options: DoctorOptions) => runDoctor(options, surroundings));
+  addStoreOptions(command).action((options: DoctorOptions) => runDoctor(options, context));
 }
 
-async function runDoctor(options: DoctorOptions, surroundings: CliContext): Promise<void> {
-  const config = loadSettings(surroundings, options);
+async function runDoctor(options: DoctorOptions, context: CliContext): Promise<void> {
+  const config = loadSettings(context, options);
   const clusters = selectConfiguredClusters(config, options.cluster);
-  const privacy = checkFilePermissions(config.openFiles ?? []);
-  const judgeBooks = await checkDatabaseState(options, surroundings);
-  const policies = await readStoredPolicies(config, surroundings.folder);
-  const links = config.links?.length ? await tryFetchLinkPlans(options, surroundings) : [];
-  const diagnoses = await withDuplicateClusterGuard(config.clusters, surroundings, (guard) =>
+  const fileChecks = checkFilePermissions(config.openFiles ?? []);
+  const getDatabaseChecks = await checkDatabaseState(options, context);
+  const policies = await readStoredPolicies(config, context.folder);
+  const links = config.links?.length ? await tryFetchLinkPlans(options, context) : [];
+  const diagnoses = await withDuplicateClusterGuard(config.clusters, context, (guard) =>
     Promise.all(
       clusters.map(async (cluster): Promise<Diagnosis> => {
-        const look = (client: ProxmoxClient) => diagnoseCluster(cluster, client, policies.get(cluster.id));
-        const checks = await withDiagnosticClient(cluster, { ...surroundings, guard }, look);
-        const leading = checkLinks(links.filter(({ fromClusterId }) => fromClusterId === cluster.id));
+        const diagnose = (client: ProxmoxClient) => diagnoseCluster(cluster, client, policies.get(cluster.id));
+        const checks = await withDiagnosticClient(cluster, { ...context, guard }, diagnose);
+        const linkChecks = checkLinks(links.filter(({ fromClusterId }) => fromClusterId === cluster.id));
         return {
           clusterId: cluster.id,
-          checks: [...checks, ...leading, ...judgeBooks(cluster.id), ...privacy],
+          checks: [...checks, ...linkChecks, ...getDatabaseChecks(cluster.id), ...fileChecks],
         };
       }),
     ),
   );
-  if (options.json) writeJson(surroundings.stdout, diagnoses);
-  else for (const diagnosis of diagnoses) printDiagnosis(diagnosis, surroundings);
+  if (options.json) writeJson(context.stdout, diagnoses);
+  else for (const diagnosis of diagnoses) printDiagnosis(diagnosis, context);
   const failed = diagnoses.flatMap(({ checks }) => checks).filter((check) => check.level === 'fail').length;
-  if (failed > 0) throw new CommandFailed('NOT_WELL', `${failed} of the checks failed`);
+  if (failed > 0) throw new CommandFailed('CHECKS_FAILED', `${failed} of the checks failed`);
 }
 
-function printDiagnosis({ clusterId, checks }: Diagnosis, surroundings: CliContext): void {
+function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliContext): void {
   const commands = [...new Set(checks.flatMap((check) => check.commands ?? []))];
   const rows = checks.map(({ level, subject, message }) => [marks[level], subject, message]);
-  writeBlocks(surroundings, [
+  writeBlocks(context, [
     [styled('bold', clusterId)],
     createTable(['', 'check', 'finding'], rows),
-    // Whole, however long they are: they are to be copied.
-    ...(commands.length > 0 ? ['To put it right:', ...commands.map((command) => `  ${command}`)] : []),
+    // Commands are never truncated, so that users can copy them.
+    ...(commands.length > 0 ? ['Suggested fixes:', ...commands.map((command) => `  ${command}`)] : []),
   ]);
 }
 
@@ -82,11 +81,11 @@ const databaseStateDocument = graphql(`
   {
     families {
       name
-      remarks
+      warnings
     }
     clusters {
       clusterId
-      looseGuests {
+      leftoverGuests {
         vmid
         name
         node
@@ -106,17 +105,17 @@ const databaseStateDocument = graphql(`
  */
 async function checkDatabaseState(
   options: SettingOptions,
-  surroundings: CliContext,
+  context: CliContext,
 ): Promise<(clusterId: string) => DoctorCheck[]> {
   try {
-    const { clusters, families } = await withApi(options, surroundings, (api) =>
+    const { clusters, families } = await withApi(options, context, (api) =>
       api.request(databaseStateDocument, {}),
     );
-    const guests = new Map(clusters.map(({ clusterId, looseGuests }) => [clusterId, looseGuests]));
-    const warnings = families.flatMap(({ name, remarks }) =>
-      remarks.map((message): DoctorCheck => ({ level: 'warn', subject: `family ${name}`, message })),
+    const guests = new Map(clusters.map(({ clusterId, leftoverGuests }) => [clusterId, leftoverGuests]));
+    const familyChecks = families.flatMap(({ name, warnings }) =>
+      warnings.map((message): DoctorCheck => ({ level: 'warn', subject: `family ${name}`, message })),
     );
-    return (clusterId) => [...checkLeftoverGuests(clusterId, guests.get(clusterId) ?? []), ...warnings];
+    return (clusterId) => [...checkLeftoverGuests(clusterId, guests.get(clusterId) ?? []), ...familyChecks];
   } catch (error) {
     if (!(error instanceof DatabaseError)) throw error;
     const level = error.code === 'DATABASE_MISSING' ? 'ok' : 'fail';
@@ -125,10 +124,10 @@ async function checkDatabaseState(
   }
 }
 
-/** Has both ends of all links looked at. That takes a store; one that is not there is not made for a look. */
-async function tryFetchLinkPlans(options: SettingOptions, surroundings: CliContext): Promise<LinkPlanView[]> {
+/** Fetches the plans for all links. Returns no plans rather than creating a missing database. */
+async function tryFetchLinkPlans(options: SettingOptions, context: CliContext): Promise<LinkPlanView[]> {
   try {
-    await withApi(options, surroundings, (api) =>
+    await withApi(options, context, (api) =>
       api.request(
         graphql(`
           {
@@ -138,7 +137,7 @@ async function tryFetchLinkPlans(options: SettingOptions, surroundings: CliConte
         {},
       ),
     );
-    return await fetchLinkPlans(options, surroundings);
+    return await fetchLinkPlans(options, context);
   } catch (error) {
     if (error instanceof DatabaseError) return [];
     throw error;
@@ -146,14 +145,14 @@ async function tryFetchLinkPlans(options: SettingOptions, surroundings: CliConte
 }
 
 /**
- * The policies that were set by `hub replicate policy set` or the API, by cluster id: they hold instead of those of the clusters
- * file. None where there is no database to read; `examineBooks` tells of that.
+ * Reads the stored policies, which override the clusters file, by cluster ID. Returns an empty map if the
+ * database is unavailable; `checkDatabaseState` reports that error.
  */
 async function readStoredPolicies(
   { databaseUrl: url }: Pick<Config, 'databaseUrl'>,
   folder: string,
 ): Promise<ReadonlyMap<string, ReplicationPolicy>> {
-  // Only here: no other command is to load the store for it.
+  // Imported lazily so that other commands do not load the database driver.
   const { openStore } = await import('../../store/store.ts');
   let store: Store;
   try {
@@ -175,7 +174,7 @@ async function readStoredPolicies(
   }
 }
 
-/** Warns of files with secrets that every user of this machine can read. */
+/** Warns about world-readable files that contain secrets. */
 function checkFilePermissions(openFiles: readonly string[]): DoctorCheck[] {
   return openFiles.map((file) => ({
     level: 'warn',

@@ -16,34 +16,33 @@ interface SaveOptions extends ApiOptions {
   readonly dryRun?: boolean;
 }
 
-/** `hub family …`: lines of templates, their versions and channels. */
-export function registerFamily(program: Command, surroundings: CliContext): void {
-  const group = program.command('family').description('lines of templates, their versions and channels');
-  addApiOptions(group.command('list').description('all families')).action((options: ApiOptions) =>
-    printFamilies(options, surroundings),
+export function registerFamily(program: Command, context: CliContext): void {
+  const group = program.command('family').description('manage template families, versions and channels');
+  addApiOptions(group.command('list').description('list families')).action((options: ApiOptions) =>
+    printFamilies(options, context),
   );
   const show = group
     .command('show')
-    .description('the versions and channels of a family')
-    .argument('<family>', 'its name');
-  addApiOptions(show).action((name: string, options: ApiOptions) => printFamily(name, options, surroundings));
+    .description("show a family's versions and channels")
+    .argument('<family>', 'family name');
+  addApiOptions(show).action((name: string, options: ApiOptions) => printFamily(name, options, context));
   const save = group
     .command('save')
-    .description('make a family, or change the one of its name')
-    .argument('<file>', 'JSON in the form of the clusters file')
-    .option('--dry-run', 'only show what would belong to it');
-  addApiOptions(save).action((file: string, options: SaveOptions) => saveFamily(file, options, surroundings));
+    .description('create or update a family')
+    .argument('<file>', 'JSON family definition, as in the clusters file')
+    .option('--dry-run', 'show the matching templates without saving');
+  addApiOptions(save).action((file: string, options: SaveOptions) => saveFamily(file, options, context));
   const remove = group
     .command('remove')
-    .description('forget a family with its versions and channels; its templates stay')
-    .argument('<family>', 'its name');
+    .description('remove a family, keeping its templates')
+    .argument('<family>', 'family name');
   addApiOptions(remove).action((name: string, options: ApiOptions) =>
-    removeFamily(name, options, surroundings),
+    removeFamily(name, options, context),
   );
-  registerChannelCommands(group, surroundings);
+  registerChannelCommands(group, context);
 }
 
-async function printFamilies(options: ApiOptions, surroundings: CliContext): Promise<void> {
+async function printFamilies(options: ApiOptions, context: CliContext): Promise<void> {
   const document = graphql(
     `
       {
@@ -54,25 +53,25 @@ async function printFamilies(options: ApiOptions, surroundings: CliContext): Pro
     `,
     [familyFields],
   );
-  const { families } = await withApi(options, surroundings, (api) => api.request(document, {}));
-  if (options.json) writeJson(surroundings.stdout, families);
-  else writeBlocks(surroundings, describeFamilies(families));
+  const { families } = await withApi(options, context, (api) => api.request(document, {}));
+  if (options.json) writeJson(context.stdout, families);
+  else writeBlocks(context, describeFamilies(families));
 }
 
-async function printFamily(name: string, options: ApiOptions, surroundings: CliContext): Promise<void> {
-  const { family } = await withApi(options, surroundings, (api) => api.request(familyDocument, { name }));
+async function printFamily(name: string, options: ApiOptions, context: CliContext): Promise<void> {
+  const { family } = await withApi(options, context, (api) => api.request(familyDocument, { name }));
   if (!family)
-    throw new CommandFailed('FAMILY_NOT_FOUND', `there is no family ${name}; see: hub family list`);
-  if (options.json) writeJson(surroundings.stdout, family);
-  else writeBlocks(surroundings, describeFamilyDetails(family));
+    throw new CommandFailed('FAMILY_NOT_FOUND', `Family ${name} not found. See: hub family list`);
+  if (options.json) writeJson(context.stdout, family);
+  else writeBlocks(context, describeFamilyDetails(family));
 }
 
 const removesOriginalsSchema = z.object({ removeOriginals: z.literal(true) });
 const removalNote =
-  'Originals of its retired versions are removed, each after some days: hub replicate plan names them.';
+  'Originals of retired versions will be removed after a grace period. See: hub replicate plan';
 
-async function saveFamily(file: string, options: SaveOptions, surroundings: CliContext): Promise<void> {
-  const input = { rules: readRules(resolve(surroundings.folder, file)), dryRun: options.dryRun ?? false };
+async function saveFamily(file: string, options: SaveOptions, context: CliContext): Promise<void> {
+  const input = { rules: readRules(resolve(context.folder, file)), dryRun: options.dryRun ?? false };
   const document = graphql(`
     mutation ($input: SaveFamilyInput!) {
       payload: saveFamily(input: $input) {
@@ -81,7 +80,7 @@ async function saveFamily(file: string, options: SaveOptions, surroundings: CliC
           vmid
           name
           version
-          keptBy
+          claimedBy
         }
         userErrors {
           code
@@ -90,28 +89,27 @@ async function saveFamily(file: string, options: SaveOptions, surroundings: CliC
       }
     }
   `);
-  const { payload } = await withApi(options, { ...surroundings, needsClusters: true }, (api) =>
+  const { payload } = await withApi(options, { ...context, needsClusters: true }, (api) =>
     api.request(document, { input }),
   );
   throwOnUserErrors(payload.userErrors);
   const found = payload.members ?? [];
-  if (options.json) return writeJson(surroundings.stdout, found);
-  const rows = found.map(({ version, name, vmid, clusterId, keptBy }) => [
-    version ?? (keptBy === null ? 'none' : `kept by ${keptBy}`),
+  if (options.json) return writeJson(context.stdout, found);
+  const rows = found.map(({ version, name, vmid, clusterId, claimedBy }) => [
+    version ?? (claimedBy === null ? 'none' : `claimed by ${claimedBy}`),
     name,
     vmid,
     clusterId,
   ]);
-  writeBlocks(surroundings, [
+  writeBlocks(context, [
     found.length === 0
-      ? 'No original belongs to it.'
+      ? 'No originals match this family.'
       : createTable(['version', 'name', 'vmid', 'cluster'], rows),
     ...(removesOriginalsSchema.safeParse(JSON.parse(input.rules)).success ? [removalNote] : []),
-    ...(options.dryRun ? ['Nothing was stored.'] : []),
+    ...(options.dryRun ? ['Nothing was saved (--dry-run).'] : []),
   ]);
 }
 
-/** @throws {CommandFailed} */
 function readRules(file: string): string {
   try {
     return readFileSync(file, 'utf8');
@@ -120,7 +118,7 @@ function readRules(file: string): string {
   }
 }
 
-async function removeFamily(name: string, options: ApiOptions, surroundings: CliContext): Promise<void> {
+async function removeFamily(name: string, options: ApiOptions, context: CliContext): Promise<void> {
   const document = graphql(`
     mutation ($input: RemoveFamilyInput!) {
       payload: removeFamily(input: $input) {
@@ -132,12 +130,12 @@ async function removeFamily(name: string, options: ApiOptions, surroundings: Cli
       }
     }
   `);
-  const { payload } = await withApi(options, { ...surroundings, needsClusters: true }, (api) =>
+  const { payload } = await withApi(options, { ...context, needsClusters: true }, (api) =>
     api.request(document, { input: { name } }),
   );
   throwOnUserErrors(payload.userErrors);
-  if (options.json) writeJson(surroundings.stdout, { name });
-  else writeBlocks(surroundings, [`The family ${name} is forgotten; its templates stay.`]);
+  if (options.json) writeJson(context.stdout, { name });
+  else writeBlocks(context, [`Removed family ${name}. Its templates were kept.`]);
 }
 
 interface MoveOptions extends ApiOptions {
@@ -146,46 +144,46 @@ interface MoveOptions extends ApiOptions {
   readonly dryRun?: boolean;
 }
 
-/** `hub family promote`, `rollback` and `revoke`. */
-function registerChannelCommands(group: Command, surroundings: CliContext): void {
+/** Registers `hub family promote`, `rollback` and `revoke`. */
+function registerChannelCommands(group: Command, context: CliContext): void {
   const promote = group
     .command('promote')
     .description('point a channel to a version')
-    .argument('<family>', 'name of the family')
-    .argument('<version>', 'the version')
-    .argument('<channel>', 'the channel, for example stable')
-    .option('--force', 'also to a version that is not ready');
+    .argument('<family>', 'family name')
+    .argument('<version>', 'version to promote')
+    .argument('<channel>', 'channel name, such as stable')
+    .option('--force', 'promote even if the version is not ready');
   addMoveOptions(promote).action((family: string, version: string, channel: string, options: MoveOptions) => {
     const input = { family, version, channel, force: options.force ?? false, ...toMoveInput(options) };
-    return moveChannel((api) => api.request(promoteDocument, { input }), { options, surroundings });
+    return moveChannel((api) => api.request(promoteDocument, { input }), { options, context });
   });
   const rollback = group
     .command('rollback')
-    .description('point a channel to what it pointed to before')
-    .argument('<family>', 'name of the family')
-    .argument('<channel>', 'the channel');
+    .description('revert a channel to its previous version')
+    .argument('<family>', 'family name')
+    .argument('<channel>', 'channel name');
   addMoveOptions(rollback).action((family: string, channel: string, options: MoveOptions) =>
     moveChannel(
       (api) => api.request(rollbackDocument, { input: { family, channel, ...toMoveInput(options) } }),
       {
         options,
-        surroundings,
+        context,
       },
     ),
   );
   const revoke = group
     .command('revoke')
-    .description('revoke a version: nobody is given it any more')
-    .argument('<family>', 'name of the family')
-    .argument('<version>', 'the version');
+    .description('revoke a version so that lookups no longer return it')
+    .argument('<family>', 'family name')
+    .argument('<version>', 'version to revoke');
   addMoveOptions(revoke).action((family: string, version: string, options: MoveOptions) =>
-    revokeVersion({ family, version }, options, surroundings),
+    revokeVersion({ family, version }, options, context),
   );
 }
 
 function addMoveOptions(command: Command): Command {
   return addApiOptions(
-    command.option('--reason <text>', 'why').option('--dry-run', 'only say what would be done'),
+    command.option('--reason <text>', 'reason to record for this change').option('--dry-run', 'show the result without making changes'),
   );
 }
 
@@ -229,22 +227,22 @@ function toMoveInput({ reason, dryRun = false }: MoveOptions) {
 
 async function moveChannel(
   send: (api: ApiClient) => Promise<ResultOf<typeof promoteDocument>>,
-  { options, surroundings }: { options: MoveOptions; surroundings: CliContext },
+  { options, context }: { options: MoveOptions; context: CliContext },
 ): Promise<void> {
-  const { payload } = await withApi(options, { ...surroundings, needsClusters: true }, send);
+  const { payload } = await withApi(options, { ...context, needsClusters: true }, send);
   throwOnUserErrors(payload.userErrors);
-  if (options.json) return writeJson(surroundings.stdout, payload.moved);
+  if (options.json) return writeJson(context.stdout, payload.moved);
   const { family, channel, fromVersion, toVersion } = payload.moved ?? {};
   const before = fromVersion ? ` (was ${fromVersion})` : '';
-  writeBlocks(surroundings, [
-    `${family}@${channel} ${options.dryRun ? 'would be' : 'is'} ${toVersion}${before}.`,
+  writeBlocks(context, [
+    `${family}@${channel} ${options.dryRun ? 'would point' : 'now points'} to ${toVersion}${before}.`,
   ]);
 }
 
 async function revokeVersion(
-  about: { family: string; version: string },
+  target: { family: string; version: string },
   options: MoveOptions,
-  surroundings: CliContext,
+  context: CliContext,
 ): Promise<void> {
   const document = graphql(`
     mutation ($input: RevokeVersionInput!) {
@@ -262,29 +260,28 @@ async function revokeVersion(
       }
     }
   `);
-  const input = { ...about, reason: options.reason ?? '', dryRun: options.dryRun ?? false };
-  const { payload } = await withApi(options, { ...surroundings, needsClusters: true }, (api) =>
+  const input = { ...target, reason: options.reason ?? '', dryRun: options.dryRun ?? false };
+  const { payload } = await withApi(options, { ...context, needsClusters: true }, (api) =>
     api.request(document, { input }),
   );
   throwOnUserErrors(payload.userErrors);
-  if (options.json) return writeJson(surroundings.stdout, payload.revocation);
+  if (options.json) return writeJson(context.stdout, payload.revocation);
   const { channels = [], classIds = [] } = payload.revocation ?? {};
-  const { family, version } = about;
-  writeBlocks(surroundings, [
+  const { family, version } = target;
+  writeBlocks(context, [
     `Version ${version} of ${family} ${options.dryRun ? 'would be' : 'is'} revoked.`,
     ...channels.map(
-      (channel) => `${channel} points to it: move it with hub family rollback ${family} ${channel}`,
+      (channel) => `Channel ${channel} still points to this version. Run: hub family rollback ${family} ${channel}`,
     ),
-    ...(classIds.length === 0 ? [] : [`Classes were made from it: ${classIds.join(', ')}`]),
+    ...(classIds.length === 0 ? [] : [`Classes created from this version: ${classIds.join(', ')}`]),
   ]);
 }
 
-/** What commands ask of a family. */
 const familyFields = graphql(`
   fragment FamilyFields on Family {
     name
-    isInFile
-    remarks
+    managedByConfig
+    warnings
     channels {
       name
       version
@@ -324,9 +321,9 @@ export const familyDocument = graphql(
 
 export type FamilyView = NonNullable<ResultOf<typeof familyDocument>['family']>;
 
-/** Families for people: a table with where their channels point. */
+/** Formats families and their channels as a table. */
 function describeFamilies(families: readonly Omit<FamilyView, 'versions'>[]): Block[] {
-  if (families.length === 0) return ['There are no families. Make one: hub family save <file>'];
+  if (families.length === 0) return ['No families found. Create one with: hub family save <file>'];
   const rows = families.map(({ name, channels }) => [
     name,
     channels.map((channel) => `${channel.name} ${channel.version ?? '–'}`).join(', '),
@@ -334,9 +331,9 @@ function describeFamilies(families: readonly Omit<FamilyView, 'versions'>[]): Bl
   return [createTable(['family', 'channels'], rows)];
 }
 
-/** A family for people: its versions, the newest first, with the channels that point to them. */
-function describeFamilyDetails({ channels, versions, remarks }: FamilyView): Block[] {
-  if (versions.length === 0) return ['It has no versions yet.', ...remarks];
+/** Formats a family's versions, newest first, with the channels that point to them. */
+function describeFamilyDetails({ channels, versions, warnings }: FamilyView): Block[] {
+  if (versions.length === 0) return ['This family has no versions yet.', ...warnings];
   const rows = versions.map(({ name, state, readySince, revokedReason, originals }) => [
     name,
     revokedReason === null ? formatEnum(state) : `${formatEnum(state)}: ${revokedReason}`,
@@ -347,11 +344,11 @@ function describeFamilyDetails({ channels, versions, remarks }: FamilyView): Blo
   return [
     createTable(['version', 'state', 'ready since', 'channels', 'originals'], rows),
     ...describeRevokedClones(versions),
-    ...remarks,
+    ...warnings,
   ];
 }
 
-/** What still runs on versions that were revoked. */
+/** Lists the guests that were cloned from revoked versions. */
 function describeRevokedClones(versions: FamilyView['versions']): Block[] {
   const rows = versions.flatMap(({ name: version, clones }) =>
     clones.map(({ vmid, name, node, clusterId, linked }) => [
@@ -359,12 +356,12 @@ function describeRevokedClones(versions: FamilyView['versions']): Block[] {
       name,
       `${node} in ${clusterId}`,
       version,
-      linked ? 'linked' : 'full, or not told',
+      linked ? 'linked' : 'full or unknown',
     ]),
   );
   if (rows.length === 0) return [];
   return [
-    'Cloned from versions that were revoked:',
+    'Guests cloned from revoked versions:',
     createTable(['vmid', 'name', 'node', 'version', 'clone'], rows),
   ];
 }

@@ -20,45 +20,44 @@ interface ImportCommandOptions extends SettingOptions {
   readonly json?: boolean;
 }
 
-/** `hub import <file>`: takes over a database of the Python system. */
-export function registerImport(program: Command, surroundings: CliContext): void {
+export function registerImport(program: Command, context: CliContext): void {
   const command = program
     .command('import')
-    .description('take over the database of the Python system (lab_portal.db)')
-    .argument('<file>', 'the database; it is only read')
-    .option('--dry-run', 'only say what would be taken')
+    .description('import a legacy database (lab_portal.db)')
+    .argument('<file>', 'legacy database file (opened read-only)')
+    .option('--dry-run', 'show what would be imported')
     .option('--json', 'print the report as JSON');
   addStoreOptions(command).action((file: string, options: ImportCommandOptions) =>
-    importFile(resolve(surroundings.folder, file), options, surroundings),
+    importFile(resolve(context.folder, file), options, context),
   );
 }
 
 async function importFile(
   file: string,
   options: ImportCommandOptions,
-  surroundings: CliContext,
+  context: CliContext,
 ): Promise<void> {
-  const environment = overrideEnvironment(surroundings.environment, options);
-  const { databaseUrl, clusters } = loadStoreConfig({ environment, folder: surroundings.folder });
+  const environment = overrideEnvironment(context.environment, options);
+  const { databaseUrl, clusters } = loadStoreConfig({ environment, folder: context.folder });
   const { importLegacy } = await import('../../features/legacy-import/index.ts');
   const { openStore } = await import('../../store/store.ts');
-  const place = options.dryRun ? copyDatabase(databaseUrl, surroundings.folder) : { url: databaseUrl };
+  const target = options.dryRun ? copyDatabase(databaseUrl, context.folder) : { url: databaseUrl };
   try {
-    const store = await openStore({ url: place.url, folder: surroundings.folder });
+    const store = await openStore({ url: target.url, folder: context.folder });
     try {
-      const { clock } = surroundings;
+      const { clock } = context;
       const report = await importLegacy({ file, store, clusters, dryRun: options.dryRun ?? false, clock });
-      if (options.json) writeJson(surroundings.stdout, report);
-      else for (const line of describeImport(report)) writeLine(surroundings.stdout, line);
+      if (options.json) writeJson(context.stdout, report);
+      else for (const line of describeImport(report)) writeLine(context.stdout, line);
     } finally {
       await store.close();
     }
   } finally {
-    if (place.folder) rmSync(place.folder, { recursive: true });
+    if (target.folder) rmSync(target.folder, { recursive: true });
   }
 }
 
-/** A dry run must not even create or migrate the store: it looks at a copy. */
+/** Copies a SQLite database to a temporary directory, so that a dry run cannot create or migrate it. */
 function copyDatabase(url: string, folder: string): { url: string; folder?: string } {
   const location = parseDatabaseUrl(url, folder);
   if (location.provider !== 'sqlite') return { url };
@@ -70,18 +69,17 @@ function copyDatabase(url: string, folder: string): { url: string; folder?: stri
   return { url: `file:${copy}`, folder: copies };
 }
 
-/** Rows of one kind of note that are shown before the rest is only counted. */
+/** Maximum number of notes printed per category. */
 const maxNotes = 20;
 
-/** An import's report for people, line by line. */
 function describeImport(report: ImportReport): string[] {
-  const verb = report.dryRun ? 'Would take' : 'Took';
+  const verb = report.dryRun ? 'Would import' : 'Imported';
   return [
-    `${verb} from ${report.file}: ${listCounts(report.taken)}`,
-    ...describeCounts('Completed in the store', report.completed),
-    ...describeCounts('There already', report.unchanged),
-    ...describeNotes('Mended', report.mended),
-    ...describeNotes('Left', report.left),
+    `${verb} from ${report.file}: ${listCounts(report.created)}`,
+    ...describeCounts('Updated', report.updated),
+    ...describeCounts('Unchanged', report.unchanged),
+    ...describeNotes('Repaired', report.repaired),
+    ...describeNotes('Skipped', report.skipped),
     ...describeCandidates(report.candidates),
     ...(report.dryRun ? ['Nothing was written (--dry-run).'] : []),
   ];
@@ -92,7 +90,7 @@ function listCounts({ clusters, templates, classes, machines }: ImportCounts): s
     pluralize(clusters, 'cluster'),
     pluralize(templates, 'template'),
     pluralize(classes, 'class', 'classes'),
-    pluralize(machines, 'machine'),
+    pluralize(machines, 'VM'),
   ].join(', ');
 }
 
@@ -110,17 +108,17 @@ function describeNotes(title: string, notes: readonly ImportNote[]): string[] {
   return [
     `${title}:`,
     ...lines.slice(0, maxNotes),
-    ...(rest > 0 ? [`  … and ${rest} more (--json has all)`] : []),
+    ...(rest > 0 ? [`  … and ${rest} more (use --json to see all)`] : []),
   ];
 }
 
 function describeCandidates(candidates: readonly ReplicaCandidate[]): string[] {
   if (candidates.length === 0) return [];
   return [
-    'Copies made by the old naming, to be adopted or removed (they are never cloned again):',
+    'Copies with legacy names (never replicated; adopt or remove them):',
     ...candidates.map(
-      (one) =>
-        `  ${one.vmid} on ${one.node ?? 'unknown'} of ${one.clusterIp ?? 'unknown'}: ${one.chain.join(' ← ')}`,
+      (candidate) =>
+        `  ${candidate.vmid} on ${candidate.node ?? 'unknown'} of ${candidate.clusterIp ?? 'unknown'}: ${candidate.chain.join(' ← ')}`,
     ),
   ];
 }

@@ -4,7 +4,7 @@ import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
-import { formatBytes, formatEnum, formatState } from '../output/format.ts';
+import { formatBytes, getPlacementLabel, formatPlacementState } from '../output/format.ts';
 import { createTable } from '../output/table.ts';
 import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
@@ -13,31 +13,30 @@ interface PlanOptions extends LinkPlanOptions {
   readonly all?: boolean;
 }
 
-/** `hub link …`: templates that go from cluster to cluster. */
-export function registerLink(program: Command, surroundings: CliContext): void {
-  const group = program.command('link').description('templates that go from cluster to cluster');
+export function registerLink(program: Command, context: CliContext): void {
+  const group = program.command('link').description('inspect cross-cluster replication links');
   addApiOptions(
-    group.command('list').description('all links, what came over them, and what is on its way'),
-  ).action((options: ApiOptions) => printLinks(options, surroundings));
-  addLinkFilterOptions(group.command('plan').description('what the next pass would send, and why not more'))
-    .option('--all', 'show what is in place or not wanted as well')
-    .action((options: PlanOptions) => printPlans(options, surroundings));
+    group.command('list').description('list links with their copies and active transfers'),
+  ).action((options: ApiOptions) => printLinks(options, context));
+  addLinkFilterOptions(group.command('plan').description('show planned and blocked transfers'))
+    .option('--all', 'include synced and excluded templates')
+    .action((options: PlanOptions) => printPlans(options, context));
   addLinkFilterOptions(
     group
       .command('check')
-      .description('whether links could send: ways in, rights, storages; nothing is copied'),
-  ).action((options: PlanOptions) => checkLinks(options, surroundings));
+      .description('check endpoints, privileges and storages without copying'),
+  ).action((options: PlanOptions) => checkLinks(options, context));
 }
 
 function addLinkFilterOptions(command: Command): Command {
   return addApiOptions(
     command
-      .option('--from <id>', 'only links from this cluster')
-      .option('--to <id>', 'only links to this cluster'),
+      .option('--from <id>', 'filter by source cluster')
+      .option('--to <id>', 'filter by target cluster'),
   );
 }
 
-async function printLinks(options: ApiOptions, surroundings: CliContext): Promise<void> {
+async function printLinks(options: ApiOptions, context: CliContext): Promise<void> {
   const document = graphql(
     `
       {
@@ -48,33 +47,33 @@ async function printLinks(options: ApiOptions, surroundings: CliContext): Promis
     `,
     [linkFields],
   );
-  const { links } = await withApi(options, { ...surroundings, needsClusters: true }, (api) =>
+  const { links } = await withApi(options, { ...context, needsClusters: true }, (api) =>
     api.request(document, {}),
   );
-  if (options.json) writeJson(surroundings.stdout, links);
-  else writeBlocks(surroundings, describeLinks(links));
+  if (options.json) writeJson(context.stdout, links);
+  else writeBlocks(context, describeLinks(links));
 }
 
-async function printPlans(options: PlanOptions, surroundings: CliContext): Promise<void> {
-  const plans = await fetchLinkPlans(options, surroundings);
-  if (options.json) writeJson(surroundings.stdout, plans);
+async function printPlans(options: PlanOptions, context: CliContext): Promise<void> {
+  const plans = await fetchLinkPlans(options, context);
+  if (options.json) writeJson(context.stdout, plans);
   else
     writeBlocks(
-      surroundings,
+      context,
       plans.flatMap((plan) => describeLinkPlan(plan, options.all ?? false)),
     );
 }
 
-async function checkLinks(options: PlanOptions, surroundings: CliContext): Promise<void> {
-  const plans = await fetchLinkPlans(options, surroundings);
-  if (options.json) writeJson(surroundings.stdout, plans);
-  else writeBlocks(surroundings, plans.flatMap(describeEndpoints));
-  const closed = plans.filter(isBlocked);
-  if (closed.length > 0) throw new CommandFailed('NOT_WELL', `${closed.length} of the links cannot send now`);
+async function checkLinks(options: PlanOptions, context: CliContext): Promise<void> {
+  const plans = await fetchLinkPlans(options, context);
+  if (options.json) writeJson(context.stdout, plans);
+  else writeBlocks(context, plans.flatMap(describeEndpoints));
+  const blocked = plans.filter(isBlocked);
+  if (blocked.length > 0) throw new CommandFailed('CHECKS_FAILED', `${blocked.length} of the links failed the check`);
 }
 
-function isBlocked({ errorCode, entries }: LinkPlanView): boolean {
-  return errorCode !== null || entries.every(({ fault }) => fault !== null);
+function isBlocked({ errorCode, endpoints }: LinkPlanView): boolean {
+  return errorCode !== null || endpoints.every(({ error }) => error !== null);
 }
 
 /** The fields that commands print with `--json`. */
@@ -82,7 +81,7 @@ const linkFields = graphql(`
   fragment LinkFields on ClusterLink {
     fromClusterId
     toClusterId
-    entries
+    endpoints
     copies {
       vmid
     }
@@ -103,10 +102,10 @@ export const linkPlanFields = graphql(`
     toClusterId
     errorCode
     errorMessage
-    entries {
+    endpoints {
       address
       node
-      fault
+      error
     }
     lines {
       sourceVmid
@@ -127,44 +126,44 @@ export const linkPlanFields = graphql(`
 
 export type LinkPlanView = ResultOf<typeof linkPlanFields>;
 
-/** All links, and what only an administrator can clear away. */
+/** Formats links as a table, with warnings about leftovers that need manual cleanup. */
 function describeLinks(links: readonly ResultOf<typeof linkFields>[]): Block[] {
-  if (links.length === 0) return ['No links: write them into the clusters file (docs/links.md).'];
-  const rows = links.map(({ fromClusterId, toClusterId, entries, copies, transfers }) => [
+  if (links.length === 0) return ['No links are configured. See docs/guides/cross-cluster-replication.md.'];
+  const rows = links.map(({ fromClusterId, toClusterId, endpoints, copies, transfers }) => [
     fromClusterId,
     toClusterId,
-    entries.join(', '),
+    endpoints.join(', '),
     copies.length,
     transfers.length,
   ]);
   const left = new Set(links.flatMap(({ leftovers }) => leftovers.flatMap(({ reason }) => reason ?? [])));
   return [
-    createTable(['from', 'to', 'by', 'copies', 'on the way'], rows),
+    createTable(['from', 'to', 'endpoints', 'copies', 'in progress'], rows),
     ...[...left].map((reason) => createNote(styled('yellow', '!'), reason)),
   ];
 }
 
-/** What would be sent, and why not more. `all` = also what is in place or not wanted. */
+/** Formats planned and blocked transfers. `all` includes synced and excluded templates. */
 function describeLinkPlan(plan: LinkPlanView, all: boolean): Block[] {
   const { lines, errorMessage } = plan;
   const isWork = ({ bytes, state }: LinkPlanView['lines'][number]) =>
-    bytes !== null || state === 'BEING_MADE';
-  const shown = lines.filter((line) => all || isWork(line));
+    bytes !== null || state === 'IN_PROGRESS';
+  const visible = lines.filter((line) => all || isWork(line));
   const bytes = lines.reduce((sum, line) => sum + (line.bytes ?? 0n), 0n);
   const work = lines.filter(isWork).length;
   const sum =
-    errorMessage ?? (work > 0 ? `${work} to send, ${formatBytes(bytes)}` : 'everything is in place');
-  const quiet = new Set(['NOT_WANTED', 'PRESENT']);
+    errorMessage ?? (work > 0 ? `${work} to transfer, ${formatBytes(bytes)}` : 'everything is synced');
+  const quiet = new Set(['EXCLUDED', 'PRESENT']);
   const stuck = lines.filter((line) => line.reason !== null && (all || !quiet.has(line.state)));
   const warnings = new Set(lines.flatMap((line) => line.warnings.map(({ message }) => message)));
   return [
     [styled('bold', formatLinkName(plan)), `: ${sum}`],
     createTable(
-      ['vmid', 'name', 'state', 'there', 'node', 'size'],
-      shown.map(({ sourceVmid, sourceName, state, vmid, node, bytes: size }) => [
+      ['vmid', 'name', 'state', 'target vmid', 'node', 'size'],
+      visible.map(({ sourceVmid, sourceName, state, vmid, node, bytes: size }) => [
         sourceVmid,
         sourceName,
-        formatState(state),
+        formatPlacementState(state),
         vmid,
         node,
         size === null ? null : formatBytes(size),
@@ -173,22 +172,22 @@ function describeLinkPlan(plan: LinkPlanView, all: boolean): Block[] {
     ...(errorMessage === null || all ? stuck : []).map(({ state, sourceName, sourceVmid, reason }) =>
       createNote(
         styled('yellow', '!'),
-        `${formatEnum(state)}: ${sourceName} (${sourceVmid}): ${reason ?? ''}`,
+        `${getPlacementLabel(state)}: ${sourceName} (${sourceVmid}): ${reason ?? ''}`,
       ),
     ),
     ...[...warnings].map((message) => createNote(styled('yellow', '!'), `warning: ${message}`)),
   ];
 }
 
-/** Whether a link could send, and what is to be done where it could not. */
+/** Formats the check result for each endpoint of a link. */
 function describeEndpoints(plan: LinkPlanView): Block[] {
-  const { entries, errorMessage } = plan;
+  const { endpoints, errorMessage } = plan;
   return [
     [styled('bold', formatLinkName(plan)), errorMessage === null ? '' : `: ${errorMessage}`],
-    ...entries.map(({ address, node, fault }) =>
-      fault === null
-        ? createNote(styled('green', '✓'), `${address} (${node ?? ''}) can be entered`)
-        : createNote(styled('red', '✗'), `${address}: ${fault}`),
+    ...endpoints.map(({ address, node, error }) =>
+      error === null
+        ? createNote(styled('green', '✓'), `${address} (${node ?? ''}) is accessible`)
+        : createNote(styled('red', '✗'), `${address}: ${error}`),
     ),
   ];
 }
@@ -197,7 +196,7 @@ function formatLinkName({ fromClusterId, toClusterId }: LinkPlanView): string {
   return `${fromClusterId} → ${toClusterId}`;
 }
 
-/** The ends of links; all where none is given. */
+/** Optional filters by source and target cluster ID. */
 export interface LinkPlanOptions extends ApiOptions {
   readonly from?: string;
   readonly to?: string;
@@ -220,13 +219,13 @@ const planLinksDocument = graphql(
   [linkPlanFields],
 );
 
-/** Has both ends of links looked at, and answers what the next pass would send. @throws CommandFailed */
+/** Inspects both clusters of each link and returns the transfers planned for the next run. */
 export async function fetchLinkPlans(
   { from, to, ...options }: LinkPlanOptions,
-  surroundings: CliContext,
+  context: CliContext,
 ): Promise<LinkPlanView[]> {
   const input = { fromClusterId: from, toClusterId: to };
-  const { planLinks } = await withApi(options, { ...surroundings, needsClusters: true }, (api) =>
+  const { planLinks } = await withApi(options, { ...context, needsClusters: true }, (api) =>
     api.request(planLinksDocument, { input }),
   );
   throwOnUserErrors(planLinks.userErrors);

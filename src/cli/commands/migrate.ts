@@ -11,36 +11,36 @@ interface MigrateOptions extends ApiOptions {
   readonly timeout?: number;
 }
 
-/** `hub migrate`: what the Python system's migration script did. */
-export function registerMigrate(program: Command, surroundings: CliContext): void {
+/** Registers `hub migrate`, which replaces the legacy application's migration script. */
+export function registerMigrate(program: Command, context: CliContext): void {
   const command = program
     .command('migrate')
-    .description('bring the store up to date: schema, scan, replicate, statistics')
-    .option('--scan-only', 'copy nothing')
-    .addHelpText('after', '\nIt may be repeated at any time: what is in place stays as it is.\n');
-  addApiOptions(addWatchOptions(command)).action((options: MigrateOptions) => migrate(options, surroundings));
+    .description('migrate the database, then scan and replicate')
+    .option('--scan-only', 'skip replication')
+    .addHelpText('after', '\nThis command is safe to repeat. Synced replicas are left unchanged.\n');
+  addApiOptions(addWatchOptions(command)).action((options: MigrateOptions) => migrate(options, context));
 }
 
-async function migrate(options: MigrateOptions, surroundings: CliContext): Promise<void> {
-  await withApi(options, { ...surroundings, runsJobs: true }, async (api) => {
+async function migrate(options: MigrateOptions, context: CliContext): Promise<void> {
+  await withApi(options, { ...context, runsJobs: true }, async (api) => {
     const scans = await scanClusters(api);
     if (!options.json)
       printScan(
         scans.filter((scan) => scan.error === undefined),
         options,
-        surroundings,
+        context,
       );
     const runs = options.scanOnly
       ? []
-      : await followRuns(api, await requestRuns(api, {}), { options, surroundings });
+      : await followRuns(api, await requestRuns(api, {}), { options, context });
     const stats = await readStats(api);
-    if (options.json) writeJson(surroundings.stdout, { scans, runs, stats });
-    else writeBlocks(surroundings, describeStats(stats));
+    if (options.json) writeJson(context.stdout, { scans, runs, stats });
+    else writeBlocks(context, describeStats(stats));
     assertRunsSucceeded(runs);
     printScan(
       scans.filter((scan) => scan.error !== undefined),
       { ...options, json: false },
-      surroundings,
+      context,
     );
   });
 }

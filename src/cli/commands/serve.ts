@@ -17,54 +17,53 @@ interface ServeOptions extends SettingOptions {
   readonly json?: boolean;
 }
 
-/** `hub serve`: the server, until it is asked to end. */
-export function registerServe(program: Command, surroundings: CliContext): void {
+export function registerServe(program: Command, context: CliContext): void {
   const command = program
     .command('serve')
-    .description('serve GraphQL and REST, scan the clusters and replicate what is missing')
-    .option('--offline', 'serve the store and never contact Proxmox')
-    .option('--host <address>', 'instead of HOST (127.0.0.1)')
-    .option('--port <number>', 'instead of PORT (8080); 0 for any free one')
-    .option('--log-level <level>', 'instead of LOG_LEVEL (info)')
-    .option('--json', 'log JSON, and say {"url": …} first once it listens');
-  addStoreOptions(command).action((options: ServeOptions) => serve(options, surroundings));
+    .description('start the API server and background replication')
+    .option('--offline', 'serve stored data without contacting Proxmox')
+    .option('--host <address>', 'listen address (default: HOST or 127.0.0.1)')
+    .option('--port <number>', 'listen port, 0 for any (default: PORT or 8080)')
+    .option('--log-level <level>', 'log level (default: LOG_LEVEL or info)')
+    .option('--json', 'log as JSON and print {"url": …} when listening');
+  addStoreOptions(command).action((options: ServeOptions) => serve(options, context));
 }
 
-async function serve(options: ServeOptions, surroundings: CliContext): Promise<void> {
-  const config = loadSettings(surroundings, options);
+async function serve(options: ServeOptions, context: CliContext): Promise<void> {
+  const config = loadSettings(context, options);
   if (config.clusters.length === 0 && !config.offline)
-    throw noClustersError('; or serve what the database has: hub serve --offline');
+    throw noClustersError('; or serve stored data with: hub serve --offline');
   const format = options.json ? 'json' : config.log.format;
-  const { clock, random, folder } = surroundings;
+  const { clock, random, folder } = context;
   const explain = (error: unknown) => explainStoreError({ url: config.databaseUrl, folder }, error);
-  const logger = createLogger({ level: config.log.level, format, output: surroundings.stdout, explain });
+  const logger = createLogger({ level: config.log.level, format, output: context.stdout, explain });
   const { createTemplateHub } = await import('../../app/main.ts');
-  const { signal } = surroundings;
-  const tracing = await loadTracing(surroundings.environment, logger);
-  const open = (given: Config) =>
-    createTemplateHub({ config: given, logger, folder, clock, random, tracing, signal });
+  const { signal } = context;
+  const tracing = await loadTracing(context.environment, logger);
+  const open = (settings: Config) =>
+    createTemplateHub({ config: settings, logger, folder, clock, random, tracing, signal });
   const hub = await openWithRetry({ config, logger, clock, random, signal, open });
   try {
     if (!hub) return;
     const { url } = await hub.start();
-    if (options.json) writeJson(surroundings.stdout, { url });
-    logger.info({ url, graphql: `${url}/graphql`, offline: config.offline }, 'Template Hub listens');
-    const readAgain = () => void reload(hub, { logger, load: () => loadSettings(surroundings, options) });
-    surroundings.onHangUp?.(readAgain);
-    const unwatch = watchFiles(config.certificate?.files ?? [], readAgain);
+    if (options.json) writeJson(context.stdout, { url });
+    logger.info({ url, graphql: `${url}/graphql`, offline: config.offline }, 'Template Hub is listening');
+    const triggerReload = () => void reload(hub, { logger, load: () => loadSettings(context, options) });
+    context.onHangUp?.(triggerReload);
+    const unwatch = watchFiles(config.certificate?.files ?? [], triggerReload);
     signal.addEventListener('abort', unwatch);
     await waitForAbort(signal);
-    logger.info('Template Hub ends');
+    logger.info('Template Hub is shutting down');
   } finally {
     await hub?.stop();
     await tracing.close();
   }
 }
 
-/** How often it is looked whether a certificate was renewed, milliseconds. */
+/** Interval between checks for a renewed certificate. */
 const filePollIntervalMs = 5000;
 
-/** Calls `changed` when one of the files is another; returns what ends that. */
+/** Watches files for changes and returns a function that stops watching. */
 function watchFiles(files: readonly string[], changed: () => void): () => void {
   for (const file of files) watchFile(file, { interval: filePollIntervalMs, persistent: false }, changed);
   return () => {
@@ -72,7 +71,7 @@ function watchFiles(files: readonly string[], changed: () => void): () => void {
   };
 }
 
-/** Reads the clusters file and the certificates it names again. With a fault in them everything stays as it was. */
+/** Reloads the clusters file and certificates. Keeps the current configuration if they are invalid. */
 async function reload(
   hub: TemplateHub,
   { logger, load }: { logger: Logger; load: () => Config },
@@ -83,53 +82,51 @@ async function reload(
     for (const warning of config.warnings) logger.warn(warning);
     const changes = await hub.reload(config);
     for (const change of changes) logger.info({ change }, 'Configuration changed');
-    logger.info({ changes: changes.length }, 'Configuration read again');
+    logger.info({ changes: changes.length }, 'Configuration reloaded');
   } catch (error) {
-    logger.warn({ reason: describeError(error) }, 'Configuration cannot be read again; the former one stays');
+    logger.warn({ reason: describeError(error) }, 'Failed to reload the configuration; keeping the previous one');
   }
 }
 
-/** What opening a hub takes. */
 export interface OpenWithRetryOptions extends Pick<CliContext, 'clock' | 'random' | 'signal'> {
   readonly config: Config;
   readonly logger: Logger;
   open(config: Config): Promise<TemplateHub>;
 }
 
-/** Between two tries, milliseconds. */
 const backOff = { firstMs: 1000, maxMs: 10_000 };
 
 /**
- * Opens a hub, and tries again for as long as its database does not answer; /livez and /readyz are answered meanwhile.
- * Undefined: the process was asked to end first.
+ * Opens the application, retrying while the database is unreachable and serving `/livez` and `/readyz` in the
+ * meantime. Returns undefined if `signal` aborts first.
  */
 async function openWithRetry(options: OpenWithRetryOptions): Promise<TemplateHub | undefined> {
   const { config, logger, clock, random, signal, open } = options;
-  let waiting: StartupServer | undefined;
-  let told = '';
+  let startupServer: StartupServer | undefined;
+  let lastReason = '';
   try {
     for (let failures = 1; !signal.aborted; failures += 1) {
       try {
-        return await open({ ...config, port: waiting?.port ?? config.port });
+        return await open({ ...config, port: startupServer?.port ?? config.port });
       } catch (error) {
         if (signal.aborted) break;
         if (!isDatabaseUnreachable(error)) throw error;
-        // Loaded here: most commands need nothing of the server.
+        // Imported lazily because most commands do not need the server.
         const { openStartupServer } = await import('../../server/startup-server.ts');
-        waiting ??= await openStartupServer(config);
+        startupServer ??= await openStartupServer(config);
         const reason = error.message.replaceAll('\n', ' ');
-        if (reason !== told) logger.warn({ port: waiting.port }, `${reason} The server waits for it.`);
-        told = reason;
+        if (reason !== lastReason) logger.warn({ port: startupServer.port }, `${reason} Waiting for the database.`);
+        lastReason = reason;
       }
       await clock.sleep(computeBackoff(failures, backOff, random), signal).catch(ignoreAbort(signal));
     }
     return undefined;
   } finally {
-    await waiting?.close();
+    await startupServer?.close();
   }
 }
 
-/** Everything else that is wrong with a database does not pass by itself. */
+/** Detects the only transient database error. Other errors are not worth retrying. */
 function isDatabaseUnreachable(error: unknown): error is HubError {
   return error instanceof HubError && error.code === 'DATABASE_UNREACHABLE';
 }

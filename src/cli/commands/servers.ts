@@ -7,22 +7,21 @@ import { pluralize } from '../output/format.ts';
 import { createTable, toDateCell } from '../output/table.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 
-/** `hub servers`: who shares the clusters of the database. */
-export function registerServers(program: Command, surroundings: CliContext): void {
+export function registerServers(program: Command, context: CliContext): void {
   const command = program
     .command('servers')
-    .description('which servers share the clusters of the database, and who works on which');
+    .description('list running servers and their clusters');
   addApiOptions(command).action(async (options: ApiOptions) => {
-    const servers = await withApi(options, surroundings, listServers);
-    if (options.json) return writeJson(surroundings.stdout, servers);
-    const rows = servers.map(({ host, process, startedAt, clusters }) => [
+    const servers = await withApi(options, context, listServers);
+    if (options.json) return writeJson(context.stdout, servers);
+    const rows = servers.map(({ host, pid, startedAt, clusters }) => [
       host,
-      process,
+      pid,
       toDateCell(startedAt),
       clusters.join(', '),
     ]);
-    writeBlocks(surroundings, [
-      ...(rows.length > 0 ? [createTable(['server', 'process', 'since', 'works on'], rows)] : []),
+    writeBlocks(context, [
+      ...(rows.length > 0 ? [createTable(['server', 'pid', 'started', 'clusters'], rows)] : []),
       pluralize(servers.length, 'server'),
     ]);
   });
@@ -33,7 +32,7 @@ async function listServers(api: ApiClient) {
     {
       servers {
         host
-        process
+        pid
         startedAt
         clusters {
           clusterId

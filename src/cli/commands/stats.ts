@@ -38,32 +38,30 @@ const statsDocument = graphql(`
 
 type StatsResult = ResultOf<typeof statsDocument>;
 
-/** The figures, and how the clusters are that they are of. */
+/** Template statistics and the status of the clusters that they cover. */
 export interface StatsView extends Readonly<StatsResult['stats']> {
   readonly clusters: StatsResult['clusters'];
 }
 
-/** `hub stats`: how many templates of which kind, and where. */
-export function registerStats(program: Command, surroundings: CliContext): void {
+export function registerStats(program: Command, context: CliContext): void {
   const command = program
     .command('stats')
-    .description('how many templates of which kind, and where')
-    .option('--cluster <id>', 'of this cluster');
+    .description('show template counts by type and node')
+    .option('--cluster <id>', 'filter by cluster');
   addApiOptions(command).action(async (options: StatsOptions) => {
-    const stats = await withApi(options, surroundings, (api) => readStats(api, options.cluster));
-    if (options.json) writeJson(surroundings.stdout, stats);
-    else writeBlocks(surroundings, describeStats(stats));
+    const stats = await withApi(options, context, (api) => readStats(api, options.cluster));
+    if (options.json) writeJson(context.stdout, stats);
+    else writeBlocks(context, describeStats(stats));
   });
 }
 
-/** The figures of one cluster or all. */
+/** Fetches statistics for one cluster or all clusters. */
 export async function readStats(api: ApiClient, clusterId?: string): Promise<StatsView> {
   const { stats, clusters } = await api.request(statsDocument, { clusterId });
   const counted = clusters.filter((cluster) => clusterId === undefined || cluster.clusterId === clusterId);
   return { ...stats, clusters: counted };
 }
 
-/** The figures for people. */
 export function describeStats(stats: StatsView): Block[] {
   const { originalTemplates, replicaTemplates, classTemplates, missingTemplates } = stats;
   const parts = [
@@ -72,7 +70,7 @@ export function describeStats(stats: StatsView): Block[] {
     pluralize(classTemplates, 'class template'),
   ];
   const missing = missingTemplates > 0 ? `, ${missingTemplates} of them missing` : '';
-  const rows = stats.templatesByNode.map((one) => [one.node ?? 'unknown', one.count, formatSize(one.bytes)]);
+  const rows = stats.templatesByNode.map((entry) => [entry.node ?? 'unknown', entry.count, formatSize(entry.bytes)]);
   const size = formatSize(stats.totalBytes);
   return [
     createTable(['node', 'templates', 'size'], rows),
@@ -81,20 +79,20 @@ export function describeStats(stats: StatsView): Block[] {
   ];
 }
 
-/** Sizes are known once a scan has seen the disks: imported templates have none yet. */
+/** Formats a size, or returns null if it is unknown. Imported templates have no size until scanned. */
 function formatSize(bytes: bigint): string | null {
   return bytes === 0n ? null : formatBytes(bytes);
 }
 
 const statusWarnings: Readonly<Record<ClusterStatus, string | undefined>> = {
   ONLINE: undefined,
-  DEGRADED: 'is degraded: of what its last scan did not see, the figures are old.',
-  UNREACHABLE: 'is unreachable: its figures are those of before.',
-  NEVER_SCANNED: 'was never scanned.',
+  DEGRADED: 'is degraded; some counts may be out of date.',
+  UNREACHABLE: 'is unreachable; showing the last known counts.',
+  NEVER_SCANNED: 'has never been scanned.',
 };
 
-/** Why the figures may be others. */
+/** Warns if a cluster's statistics may be out of date. */
 function describeStatusWarning({ clusterId, status }: StatsResult['clusters'][number]): Block[] {
-  const doubt = statusWarnings[status];
-  return doubt === undefined ? [] : [createNote(styled('yellow', '!'), `${clusterId} ${doubt}`)];
+  const warning = statusWarnings[status];
+  return warning === undefined ? [] : [createNote(styled('yellow', '!'), `${clusterId} ${warning}`)];
 }

@@ -18,52 +18,51 @@ interface ListOptions extends ApiOptions {
   readonly role?: 'original' | 'replica' | 'class';
 }
 
-/** `hub template …`: where templates are. */
-export function registerTemplate(program: Command, surroundings: CliContext): void {
-  const group = program.command('template').description('where templates are');
+export function registerTemplate(program: Command, context: CliContext): void {
+  const group = program.command('template').description('list, inspect and resolve templates');
   const list = group
     .command('list')
-    .description('all templates, or those that fit')
-    .option('--cluster <id>', 'of this cluster')
-    .option('--node <name>', 'on this node')
-    .option('--name <name>', 'of exactly this name')
-    .option('--vmid <number>', 'with this VMID', parseVmidArgument)
-    .option('--role <role>', 'original, replica or class', parseRole)
+    .description('list templates')
+    .option('--cluster <id>', 'filter by cluster')
+    .option('--node <name>', 'filter by node')
+    .option('--name <name>', 'filter by exact name')
+    .option('--vmid <number>', 'filter by VMID', parseVmidArgument)
+    .option('--role <role>', 'filter by role: original, replica or class', parseRole)
     .addHelpText('after', '\nExample:\n  hub template list --node pve1 --role replica\n');
-  addApiOptions(list).action((options: ListOptions) => printList(options, surroundings));
+  addApiOptions(list).action((options: ListOptions) => printList(options, context));
   const show = group
     .command('show')
-    .description('everything known of the templates with a VMID')
+    .description('show details of the templates with a VMID')
     .argument('<vmid>', 'VMID', parseVmidArgument)
-    .option('--cluster <id>', 'of this cluster');
+    .option('--cluster <id>', 'filter by cluster');
   addApiOptions(show).action((vmid: number, options: ListOptions) =>
-    printTemplate(vmid, options, surroundings),
+    printTemplate(vmid, options, context),
   );
   const nodes = group
     .command('nodes')
-    .description('the nodes that have an original or a replica of it')
+    .description('list the nodes that have an original or its replicas')
     .argument('<vmid>', "the original's VMID", parseVmidArgument)
-    .option('--cluster <id>', 'of this cluster');
+    .option('--cluster <id>', 'filter by cluster');
   addApiOptions(nodes).action((vmid: number, options: ListOptions) =>
-    printNodes(vmid, options, surroundings),
+    printNodes(vmid, options, context),
   );
-  registerResolve(group, surroundings);
+  registerResolve(group, context);
 }
 
 function parseRole(text: string): string {
   if (/^(original|replica|class)$/.test(text)) return text;
-  throw new InvalidArgumentError('It must be original, replica or class.');
+  throw new InvalidArgumentError('Expected original, replica or class.');
 }
 
-async function printList(options: ListOptions, surroundings: CliContext): Promise<void> {
-  const templates = await findTemplates(options, surroundings);
-  if (options.json) return writeJson(surroundings.stdout, templates);
-  writeBlocks(surroundings, describeTemplates(templates));
+async function printList(options: ListOptions, context: CliContext): Promise<void> {
+  const templates = await findTemplates(options, context);
+  if (options.json) return writeJson(context.stdout, templates);
+  writeBlocks(context, describeTemplates(templates));
 }
 
 /** @throws {CommandFailed} CLUSTER_NOT_FOUND, NODE_NOT_FOUND */
-async function findTemplates(options: ListOptions, surroundings: CliContext): Promise<TemplateView[]> {
-  return withApi(options, surroundings, async (api) => {
+async function findTemplates(options: ListOptions, context: CliContext): Promise<TemplateView[]> {
+  return withApi(options, context, async (api) => {
     const templates = await listTemplates(api, buildFilter(options));
     if (templates.length === 0) await assertClusterAndNodeExist(api, options);
     return templates;
@@ -82,14 +81,14 @@ function buildFilter(options: ListOptions): TemplateFilter {
   };
 }
 
-async function printTemplate(vmid: number, options: ListOptions, surroundings: CliContext): Promise<void> {
-  const templates = await findTemplates({ ...options, vmid }, surroundings);
+async function printTemplate(vmid: number, options: ListOptions, context: CliContext): Promise<void> {
+  const templates = await findTemplates({ ...options, vmid }, context);
   if (templates.length === 0)
-    throw new CommandFailed('TEMPLATE_NOT_FOUND', `no template has the VMID ${vmid}`);
-  if (options.json) return writeJson(surroundings.stdout, templates);
-  const now = surroundings.clock.now();
+    throw new CommandFailed('TEMPLATE_NOT_FOUND', `No template found with VMID ${vmid}.`);
+  if (options.json) return writeJson(context.stdout, templates);
+  const now = context.clock.now();
   writeBlocks(
-    surroundings,
+    context,
     templates.flatMap((template) => describeTemplateDetails(template, now)),
   );
 }
@@ -113,33 +112,33 @@ const distributionDocument = graphql(`
   }
 `);
 
-async function printNodes(vmid: number, options: ListOptions, surroundings: CliContext): Promise<void> {
+async function printNodes(vmid: number, options: ListOptions, context: CliContext): Promise<void> {
   const variables = { vmid, clusterId: options.cluster };
-  const answer = await withApi(options, surroundings, async (api) => {
+  const result = await withApi(options, context, async (api) => {
     const found = await api.request(distributionDocument, variables);
     if (!found.nodeDistribution) await assertClusterAndNodeExist(api, options);
     return found;
   });
-  const distribution = answer.nodeDistribution;
-  if (!distribution) throw new CommandFailed('TEMPLATE_NOT_FOUND', `no original has the VMID ${vmid}`);
-  if (options.json) return writeJson(surroundings.stdout, distribution);
+  const distribution = result.nodeDistribution;
+  if (!distribution) throw new CommandFailed('TEMPLATE_NOT_FOUND', `No original found with VMID ${vmid}.`);
+  if (options.json) return writeJson(context.stdout, distribution);
   const where = distribution.clusterId ?? distribution.clusterIp ?? 'no cluster';
-  const rows = distribution.nodes.map((one) => [
-    one.node ?? 'unknown',
-    one.vmid,
-    one.name,
-    one.isOriginal ? 'original' : 'replica',
-    toDateCell(one.lastVerifiedAt),
+  const rows = distribution.nodes.map((entry) => [
+    entry.node ?? 'unknown',
+    entry.vmid,
+    entry.name,
+    entry.isOriginal ? 'original' : 'replica',
+    toDateCell(entry.lastVerifiedAt),
   ]);
-  writeBlocks(surroundings, [
-    `${distribution.templateName} (${vmid}) of ${where}`,
+  writeBlocks(context, [
+    `${distribution.templateName} (${vmid}) in ${where}`,
     createTable(['node', 'vmid', 'name', 'role', 'seen'], rows),
   ]);
   const others = distribution.otherClusters.join(', ');
   if (others)
     writeLine(
-      surroundings.stderr,
-      `Other clusters have an original ${vmid} as well: ${others} (choose with --cluster)`,
+      context.stderr,
+      `Other clusters also have an original with VMID ${vmid}: ${others} (select one with --cluster)`,
     );
 }
 
@@ -162,36 +161,36 @@ const resolveDocument = graphql(`
   }
 `);
 
-/** `hub template resolve`: the VMID to clone from, and nothing else. */
-function registerResolve(group: Command, surroundings: CliContext): void {
+/** Registers `hub template resolve`, which prints only a VMID for use in scripts. */
+function registerResolve(group: Command, context: CliContext): void {
   const resolve = group
     .command('resolve')
-    .description('the VMID to clone from, and nothing else')
-    .argument('<family@channel>', 'a family with a channel or a version; latest when there is none')
-    .option('--node <name>', 'the node where the clone is to be')
-    .option('--cluster <id>', 'its cluster')
+    .description('print the VMID to clone from')
+    .argument('<family@channel>', 'family and channel or version (default channel: latest)')
+    .option('--node <name>', 'target node for the clone')
+    .option('--cluster <id>', 'target cluster for the clone')
     .addHelpText(
       'after',
       '\nExample:\n  qm clone $(hub template resolve ubuntu-24.04@stable --node pve3) 1234\n',
     );
   addApiOptions(resolve).action((name: string, options: ResolveOptions) =>
-    printVmid(name, options, surroundings),
+    printVmid(name, options, context),
   );
 }
 
-async function printVmid(name: string, options: ResolveOptions, surroundings: CliContext): Promise<void> {
+async function printVmid(name: string, options: ResolveOptions, context: CliContext): Promise<void> {
   const { node, cluster: clusterId } = options;
   if (node === undefined && clusterId === undefined)
-    throw new UsageError('say where the clone is to be: --node <name> or --cluster <id>');
+    throw new UsageError("Specify the clone's target with --node <name> or --cluster <id>.");
   const [family = '', ...rest] = name.split('@');
   const channel = rest.join('@') || 'latest';
-  const { resolveTemplate: found } = await withApi(options, surroundings, (api) =>
+  const { resolveTemplate: found } = await withApi(options, context, (api) =>
     api.request(resolveDocument, { family, channel, node, clusterId }),
   );
   if (found.vmid === null)
-    throw new CommandFailed(found.reasonCode ?? 'TEMPLATE_NOT_FOUND', found.reason ?? 'there is none');
-  if (options.json) writeJson(surroundings.stdout, found);
-  else writeLine(surroundings.stdout, String(found.vmid));
+    throw new CommandFailed(found.reasonCode ?? 'TEMPLATE_NOT_FOUND', found.reason ?? 'No matching template found.');
+  if (options.json) writeJson(context.stdout, found);
+  else writeLine(context.stdout, String(found.vmid));
 }
 
 const templateFields = graphql(`
@@ -243,7 +242,7 @@ const pageDocument = graphql(
 
 export type TemplateFilter = VariablesOf<typeof pageDocument>['where'];
 
-/** All templates that fit a filter of the API, page after page. */
+/** Fetches every page of the templates that match a filter. */
 async function listTemplates(api: ApiClient, where: TemplateFilter): Promise<TemplateView[]> {
   const templates: TemplateView[] = [];
   let after: string | null = null;
@@ -255,9 +254,9 @@ async function listTemplates(api: ApiClient, where: TemplateFilter): Promise<Tem
   return templates;
 }
 
-/** Templates for people: a table, and how many of which kind they are. */
+/** Formats templates as a table with totals by role. */
 function describeTemplates(templates: readonly TemplateView[]): Block[] {
-  if (templates.length === 0) return ['No template fits.'];
+  if (templates.length === 0) return ['No templates found.'];
   return [
     createTable(
       ['vmid', 'name', 'cluster', 'node', 'role', 'state', 'size', 'seen'],
@@ -281,39 +280,39 @@ function templateRow(template: TemplateView): Cell[] {
 }
 
 function summarizeTemplates(templates: readonly TemplateView[]): string {
-  const roles = { original: 'originals', replica: 'replicas', class: 'of classes' } as const;
-  const parts = Object.entries(roles).flatMap(([role, words]) => {
+  const labels = { original: 'original', replica: 'replica', class: 'class template' };
+  const parts = Object.entries(labels).flatMap(([role, label]) => {
     const amount = templates.filter((template) => getRole(template) === role).length;
-    return amount === 0 ? [] : [role === 'class' ? `${amount} ${words}` : pluralize(amount, role, words)];
+    return amount === 0 ? [] : [pluralize(amount, label)];
   });
   const bytes = templates.reduce((sum, { diskBytes }) => sum + (diskBytes ?? 0n), 0n);
-  // Of imported templates no size is known before a scan has seen them.
+  // Imported templates have no size until they are scanned.
   const size = bytes === 0n ? [] : [formatBytes(bytes)];
   return `${pluralize(templates.length, 'template')}: ${[...parts, ...size].join(', ')}`;
 }
 
-/** Everything of a template, one fact a line. */
+/** Formats a template with one property per line. */
 function describeTemplateDetails(template: TemplateView, now: number): Block[] {
   const size = template.diskBytes === null ? null : formatBytes(template.diskBytes);
-  const moment = (time: string | null) =>
+  const formatTime = (time: string | null) =>
     time === null ? null : `${formatRelative(new Date(time), now)} (${time})`;
-  const facts: readonly (readonly [string, string | null])[] = [
+  const properties: readonly (readonly [string, string | null])[] = [
     ['cluster', template.clusterId ?? template.clusterIp],
     ['node', template.node],
     ['role', formatRole(template)],
     ['source node', template.isReplica ? template.sourceNode : null],
     ['state', formatEnum(template.state)],
-    ['kind', template.kind === 'LXC' ? 'container' : 'virtual machine'],
+    ['kind', template.kind === 'LXC' ? 'container' : 'VM'],
     ['disks', size],
     ['storages', template.storages.join(', ') || null],
-    ['linked clones', template.linkedClones === false ? 'not possible' : null],
-    ['seen', moment(template.lastVerifiedAt)],
-    ['missing since', moment(template.missingSince)],
+    ['linked clones', template.linkedClones === false ? 'not supported' : null],
+    ['seen', formatTime(template.lastVerifiedAt)],
+    ['missing since', formatTime(template.missingSince)],
   ];
-  const known = facts.filter(([, value]) => value !== null);
+  const present = properties.filter(([, value]) => value !== null);
   return [
     `${template.name} (${template.vmid})`,
-    ...known.map(([name, value]) => `  ${name.padEnd(14)} ${value ?? ''}`),
+    ...present.map(([name, value]) => `  ${name.padEnd(14)} ${value ?? ''}`),
   ];
 }
 

@@ -45,31 +45,30 @@ const listDocument = graphql(
   [tokenFields],
 );
 
-/** All tokens, in the order they were made. */
+/** Lists all tokens, oldest first. */
 async function listTokens(api: ApiClient): Promise<TokenView[]> {
   const tokens: TokenView[] = [];
   for (let after: string | null = null; ;) {
-    const answer: ResultOf<typeof listDocument> = await api.request(listDocument, { after });
-    tokens.push(...answer.apiTokens.nodes);
-    const { hasNextPage, endCursor } = answer.apiTokens.pageInfo;
+    const page: ResultOf<typeof listDocument> = await api.request(listDocument, { after });
+    tokens.push(...page.apiTokens.nodes);
+    const { hasNextPage, endCursor } = page.apiTokens.pageInfo;
     if (!hasNextPage) return tokens;
     after = endCursor;
   }
 }
 
-/** Tokens for people. */
 function describeTokens(tokens: readonly TokenView[]): Block[] {
   return [
     createTable(
       ['token', 'name', 'role', 'clusters', 'state', 'expires', 'last used'],
-      tokens.map((one) => [
-        one.databaseId,
-        one.name,
-        formatEnum(one.role),
-        one.clusterIds?.join(', ') ?? 'all',
-        formatTokenState(one.state),
-        toDateCell(one.expiresAt),
-        toDateCell(one.lastUsedAt),
+      tokens.map((entry) => [
+        entry.databaseId,
+        entry.name,
+        formatEnum(entry.role),
+        entry.clusterIds?.join(', ') ?? 'all',
+        formatTokenState(entry.state),
+        toDateCell(entry.expiresAt),
+        toDateCell(entry.lastUsedAt),
       ]),
     ),
     pluralize(tokens.length, 'token'),
@@ -83,69 +82,67 @@ function formatTokenState(state: string): Text {
 interface TokenOptions extends ApiOptions {
   readonly role: Role;
   readonly cluster?: string[];
-  /** Milliseconds from now. */
+  /** Token lifetime in milliseconds. */
   readonly expires?: number;
 }
 
 const dayMs = 86_400_000;
-/** How long a token is good unless told, milliseconds. */
 const defaultLifetimeMs = 90 * dayMs;
 
 const createHelp = `
-Roles: viewer reads; operator also scans, replicates and deploys; admin also
-decides on policies, removals, tokens and webhooks. The token is shown this
-once. The first one closes a server that answered everybody on this machine.
+A viewer can read. An operator can also scan, replicate and deploy. An admin can
+also manage policies, removals, tokens and webhooks. The token is shown only
+once. Creating the first token turns on authentication.
 
 Examples:
   hub token create grafana
-  hub token create "Terraform of the lab" --role operator --cluster lab
+  hub token create terraform --role operator --cluster lab
   hub token create me --role admin --expires 30d
 `;
 
-/** `hub token …`: who may ask, and what. */
-export function registerToken(program: Command, surroundings: CliContext): void {
-  const group = program.command('token').description('who may ask, and what');
+export function registerToken(program: Command, context: CliContext): void {
+  const group = program.command('token').description('manage API tokens');
   const create = group
     .command('create')
-    .description('make a token, and show it this once')
-    .argument('<name>', 'whose it is, or what it is for')
+    .description('create a token and print its secret')
+    .argument('<name>', "name of the token's owner or purpose")
     .option('--role <role>', 'viewer, operator or admin', parseRole, 'VIEWER')
-    .option('--cluster <id...>', 'there are only these clusters for its owner')
+    .option('--cluster <id...>', 'restrict the token to these clusters')
     .option(
       '--expires <duration>',
-      'good for so long, such as 12h or 30d (default: 90d)',
+      'lifetime, such as 12h or 30d (default: 90d)',
       parseDurationArgument,
     )
     .addHelpText('after', createHelp);
   addApiOptions(create).action((name: string, options: TokenOptions) =>
-    createToken(name, options, surroundings),
+    createToken(name, options, context),
   );
-  addApiOptions(group.command('list').description('all tokens')).action((options: ApiOptions) =>
-    printTokens(options, surroundings),
+  addApiOptions(group.command('list').description('list tokens')).action((options: ApiOptions) =>
+    printTokens(options, context),
   );
   const revoke = group
     .command('revoke')
-    .description('take a token away for good')
-    .argument('<token>', 'number of the token', parsePositiveInt);
-  addApiOptions(revoke).action((id: number, options: ApiOptions) => revokeToken(id, options, surroundings));
+    .description('permanently revoke a token')
+    .argument('<token>', 'token ID', parsePositiveInt);
+  addApiOptions(revoke).action((id: number, options: ApiOptions) => revokeToken(id, options, context));
   const rotate = group
     .command('rotate')
-    .description('give a token another secret, and show it this once')
-    .argument('<token>', 'number of the token', parsePositiveInt)
+    .description("replace a token's secret and print the new one")
+    .argument('<token>', 'token ID', parsePositiveInt)
     .option(
       '--expires <duration>',
-      'good for so long from now on; as before when absent',
+      'new lifetime from now (default: unchanged)',
       parseDurationArgument,
     );
   addApiOptions(rotate).action((id: number, options: Omit<TokenOptions, 'role'>) =>
-    rotateToken(id, options, surroundings),
+    rotateToken(id, options, context),
   );
 }
 
 function parseRole(text: string): Role {
-  const role = roles.find((one) => one === text.toUpperCase());
+  const role = roles.find((entry) => entry === text.toUpperCase());
   if (role) return role;
-  throw new InvalidArgumentError('It must be viewer, operator or admin.');
+  throw new InvalidArgumentError('Expected viewer, operator or admin.');
 }
 
 const createDocument = graphql(
@@ -199,57 +196,57 @@ const revokeDocument = graphql(
   [tokenFields],
 );
 
-async function createToken(name: string, options: TokenOptions, surroundings: CliContext): Promise<void> {
+async function createToken(name: string, options: TokenOptions, context: CliContext): Promise<void> {
   const { role, cluster: clusterIds, expires = defaultLifetimeMs } = options;
-  const input = { name, role, clusterIds, expiresAt: toExpiryTime(expires, surroundings) };
-  await issueToken((api) => api.request(createDocument, { input }), options, surroundings);
+  const input = { name, role, clusterIds, expiresAt: toExpiryTime(expires, context) };
+  await issueToken((api) => api.request(createDocument, { input }), options, context);
 }
 
 async function rotateToken(
   id: number,
   options: Omit<TokenOptions, 'role'>,
-  surroundings: CliContext,
+  context: CliContext,
 ): Promise<void> {
   const { expires } = options;
-  const expiresAt = expires === undefined ? undefined : toExpiryTime(expires, surroundings);
+  const expiresAt = expires === undefined ? undefined : toExpiryTime(expires, context);
   const input = { id: String(id), expiresAt };
-  await issueToken((api) => api.request(rotateDocument, { input }), options, surroundings);
+  await issueToken((api) => api.request(rotateDocument, { input }), options, context);
 }
 
-function toExpiryTime(life: number, { clock }: CliContext): string {
-  return new Date(clock.now() + life).toISOString();
+function toExpiryTime(lifetimeMs: number, { clock }: CliContext): string {
+  return new Date(clock.now() + lifetimeMs).toISOString();
 }
 
 async function issueToken(
   send: (api: ApiClient) => Promise<ResultOf<typeof createDocument>>,
   options: ApiOptions,
-  surroundings: CliContext,
+  context: CliContext,
 ): Promise<void> {
-  const { payload } = await withApi(options, surroundings, send);
+  const { payload } = await withApi(options, context, send);
   throwOnUserErrors(payload.userErrors);
   const { token, apiToken } = payload;
-  if (options.json) return writeJson(surroundings.stdout, { ...apiToken, token });
-  writeBlocks(surroundings, [
+  if (options.json) return writeJson(context.stdout, { ...apiToken, token });
+  writeBlocks(context, [
     ...describeTokens(apiToken ? [apiToken] : []).slice(0, 1),
-    'Its text, shown this once:',
+    'Token (shown only once):',
     token ?? '',
-    'It is sent as "Authorization: Bearer <text>";',
-    'commands with --server take it from API_TOKEN.',
+    'Send it as "Authorization: Bearer <token>",',
+    'or set API_TOKEN for commands that use --server.',
   ]);
 }
 
-async function revokeToken(id: number, options: ApiOptions, surroundings: CliContext): Promise<void> {
-  const { payload } = await withApi(options, surroundings, (api) =>
+async function revokeToken(id: number, options: ApiOptions, context: CliContext): Promise<void> {
+  const { payload } = await withApi(options, context, (api) =>
     api.request(revokeDocument, { input: { id: String(id) } }),
   );
   throwOnUserErrors(payload.userErrors);
-  if (options.json) writeJson(surroundings.stdout, payload.apiToken);
-  else writeBlocks(surroundings, [`Token ${id} is revoked; what is watched with it ends within 5 s.`]);
+  if (options.json) writeJson(context.stdout, payload.apiToken);
+  else writeBlocks(context, [`Revoked token ${id}. Its subscriptions will close within 5 seconds.`]);
 }
 
-async function printTokens(options: ApiOptions, surroundings: CliContext): Promise<void> {
-  const tokens = await withApi(options, surroundings, listTokens);
-  if (options.json) return writeJson(surroundings.stdout, tokens);
-  const hint = 'There are no tokens. Make one: hub token create <name> --role admin';
-  writeBlocks(surroundings, tokens.length > 0 ? describeTokens(tokens) : [hint]);
+async function printTokens(options: ApiOptions, context: CliContext): Promise<void> {
+  const tokens = await withApi(options, context, listTokens);
+  if (options.json) return writeJson(context.stdout, tokens);
+  const hint = 'No tokens found. Create one with: hub token create <name> --role admin';
+  writeBlocks(context, tokens.length > 0 ? describeTokens(tokens) : [hint]);
 }

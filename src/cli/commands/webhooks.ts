@@ -16,61 +16,60 @@ import { styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
 const createHelp = `
-The secret signs the messages. It is taken from the file, else from the
-environment's WEBHOOK_SECRET, else made up and shown this once.
+Messages are signed with the secret from --secret-file or WEBHOOK_SECRET. If
+neither is set, a secret is generated and shown only once.
 
 Examples:
   hub webhook create https://portal.example.org/hub
-  hub webhook create https://portal.example.org --kind replicated vanished
+  hub webhook create https://portal.example.org --kind replicated missing
   hub webhook create https://chat.example.org --event run_failed
 `;
 
-/** `hub webhook …`: who is told of what happens. */
-export function registerWebhook(program: Command, surroundings: CliContext): void {
-  const group = program.command('webhook').description('who is told of what happens');
-  addApiOptions(group.command('list').description('all webhooks')).action((options: ApiOptions) =>
-    printWebhooks(options, surroundings),
+export function registerWebhook(program: Command, context: CliContext): void {
+  const group = program.command('webhook').description('manage webhooks');
+  addApiOptions(group.command('list').description('list webhooks')).action((options: ApiOptions) =>
+    printWebhooks(options, context),
   );
   const show = group
     .command('show')
-    .description('a webhook, and what it was told')
-    .argument('<webhook>', 'number of the webhook', parsePositiveInt)
-    .option('--limit <number>', 'how many deliveries, at most 100', parsePositiveInt, 20);
+    .description('show a webhook and its recent deliveries')
+    .argument('<webhook>', 'webhook ID', parsePositiveInt)
+    .option('--limit <number>', 'number of deliveries to show, up to 100', parsePositiveInt, 20);
   addApiOptions(show).action((id: number, options: WebhookOptions) =>
-    printWebhook(id, options, surroundings),
+    printWebhook(id, options, context),
   );
   const create = addWebhookOptions(
-    group.command('create').description('tell an address what happens from now on'),
+    group.command('create').description('create a webhook'),
   )
-    .argument('<url>', 'http or https, without user and password')
+    .argument('<url>', 'HTTP or HTTPS URL, without credentials')
     .addHelpText('after', createHelp);
   addApiOptions(create).action((url: string, options: WebhookOptions) =>
-    createWebhook(url, options, surroundings),
+    createWebhook(url, options, context),
   );
-  const update = addWebhookOptions(group.command('update').description('change a webhook'))
-    .argument('<webhook>', 'number of the webhook', parsePositiveInt)
-    .option('--url <url>', 'another address')
-    .option('--all-kinds', 'of every kind of change and of event')
-    .option('--all-clusters', 'of every cluster')
-    .option('--on', 'tell it what happens from now on')
-    .option('--off', 'tell it nothing more, nor what waits');
+  const update = addWebhookOptions(group.command('update').description('update a webhook'))
+    .argument('<webhook>', 'webhook ID', parsePositiveInt)
+    .option('--url <url>', 'new URL')
+    .option('--all-kinds', 'subscribe to all changes and events')
+    .option('--all-clusters', 'subscribe to all clusters')
+    .option('--enable', 'enable the webhook')
+    .option('--disable', 'disable the webhook and cancel pending deliveries');
   addApiOptions(update).action((id: number, options: WebhookOptions) =>
-    updateWebhook(id, options, surroundings),
+    updateWebhook(id, options, context),
   );
-  registerTestAndDelete(group, surroundings);
+  registerTestAndDelete(group, context);
 }
 
-function registerTestAndDelete(group: Command, surroundings: CliContext): void {
-  const small = [
-    ['test', 'send a message at once and show what the receiver did', testWebhook],
-    ['delete', 'delete a webhook; what waits is not sent', deleteWebhook],
+function registerTestAndDelete(group: Command, context: CliContext): void {
+  const commands = [
+    ['test', 'send a test message and show the result', testWebhook],
+    ['delete', 'delete a webhook and its pending deliveries', deleteWebhook],
   ] as const;
-  for (const [name, description, run] of small) {
+  for (const [name, description, run] of commands) {
     const command = group
       .command(name)
       .description(description)
-      .argument('<webhook>', 'number of the webhook', parsePositiveInt);
-    addApiOptions(command).action((id: number, options: ApiOptions) => run(id, options, surroundings));
+      .argument('<webhook>', 'webhook ID', parsePositiveInt);
+    addApiOptions(command).action((id: number, options: ApiOptions) => run(id, options, context));
   }
 }
 
@@ -78,45 +77,45 @@ function addWebhookOptions(command: Command): Command {
   return command
     .option(
       '--kind <kind...>',
-      'of these kinds of changes, such as replicated',
+      'template changes to send, such as replicated',
       collectEnumValues(ChangeKind),
     )
     .option(
       '--event <kind...>',
-      'of these kinds of events, such as run_failed',
+      'events to send, such as run_failed',
       collectEnumValues(HubEventKind),
     )
-    .option('--cluster <id>', 'only of this cluster')
-    .option('--secret-file <path>', 'a file that holds the secret');
+    .option('--cluster <id>', 'limit to this cluster')
+    .option('--secret-file <path>', 'read the signing secret from this file');
 }
 
 function collectEnumValues(kinds: object) {
   return (text: string, before: readonly string[] | undefined): string[] => {
     const kind = text.toUpperCase().replaceAll('-', '_');
     if (Object.hasOwn(kinds, kind)) return [...(before ?? []), kind];
-    const known = Object.keys(kinds).map((word) => word.toLowerCase());
-    throw new InvalidArgumentError(`It must be one of ${known.join(', ')}.`);
+    const choices = Object.keys(kinds).map((word) => word.toLowerCase());
+    throw new InvalidArgumentError(`Expected one of ${choices.join(', ')}.`);
   };
 }
 
-async function printWebhooks(options: ApiOptions, surroundings: CliContext): Promise<void> {
-  const webhooks = await withApi(options, surroundings, listWebhooks);
-  if (options.json) return writeJson(surroundings.stdout, webhooks);
-  const hint = 'There are no webhooks. Make one: hub webhook create <url>';
-  writeBlocks(surroundings, webhooks.length > 0 ? describeWebhooks(webhooks) : [hint]);
+async function printWebhooks(options: ApiOptions, context: CliContext): Promise<void> {
+  const webhooks = await withApi(options, context, listWebhooks);
+  if (options.json) return writeJson(context.stdout, webhooks);
+  const hint = 'No webhooks found. Create one with: hub webhook create <url>';
+  writeBlocks(context, webhooks.length > 0 ? describeWebhooks(webhooks) : [hint]);
 }
 
 async function printWebhook(
   webhookId: number,
   options: WebhookOptions,
-  surroundings: CliContext,
+  context: CliContext,
 ): Promise<void> {
   const first = Math.min(options.limit ?? 20, 100);
-  const found = await withApi(options, surroundings, (api) => findWebhook(api, webhookId, first));
+  const found = await withApi(options, context, (api) => findWebhook(api, webhookId, first));
   if (!found)
-    throw new CommandFailed('WEBHOOK_NOT_FOUND', `There is no webhook ${webhookId}. See: hub webhook list`);
-  if (options.json) writeJson(surroundings.stdout, found);
-  else writeBlocks(surroundings, describeWebhookDetails(found));
+    throw new CommandFailed('WEBHOOK_NOT_FOUND', `Webhook ${webhookId} not found. See: hub webhook list`);
+  if (options.json) writeJson(context.stdout, found);
+  else writeBlocks(context, describeWebhookDetails(found));
 }
 
 /** The fields that commands print with `--json`. */
@@ -135,7 +134,6 @@ export const webhookFields = graphql(`
 export type WebhookView = ResultOf<typeof webhookFields>;
 export type WebhookDetails = ResultOf<typeof detailsDocument>['webhooks'][number];
 
-/** All webhooks. */
 async function listWebhooks(api: ApiClient): Promise<WebhookView[]> {
   const document = graphql(
     `
@@ -181,7 +179,7 @@ const detailsDocument = graphql(
   [webhookFields],
 );
 
-/** One webhook with its latest deliveries; undefined where there is none of this number. */
+/** Fetches a webhook with its recent deliveries, or returns undefined if it does not exist. */
 async function findWebhook(
   api: ApiClient,
   webhookId: number,
@@ -191,33 +189,32 @@ async function findWebhook(
   return webhooks.find(({ databaseId }) => databaseId === webhookId);
 }
 
-/** Webhooks for people. */
 function describeWebhooks(webhooks: readonly WebhookView[]): Block[] {
   if (webhooks.length === 0) return [];
   return [
     createTable(
-      ['webhook', 'url', 'told of', 'cluster', 'state', 'made'],
-      webhooks.map((one) => [
-        one.databaseId,
-        one.url,
-        [...one.kinds, ...one.events].map(formatEnum).join(', ') || 'all',
-        one.clusterId ?? 'all',
-        one.active ? styled('green', 'on') : styled('yellow', 'off'),
-        toDateCell(one.createdAt),
+      ['webhook', 'url', 'events', 'cluster', 'state', 'created'],
+      webhooks.map((webhook) => [
+        webhook.databaseId,
+        webhook.url,
+        [...webhook.kinds, ...webhook.events].map(formatEnum).join(', ') || 'all',
+        webhook.clusterId ?? 'all',
+        webhook.active ? styled('green', 'enabled') : styled('yellow', 'disabled'),
+        toDateCell(webhook.createdAt),
       ]),
     ),
     pluralize(webhooks.length, 'webhook'),
   ];
 }
 
-/** A webhook with what it was told. */
-function describeWebhookDetails(one: WebhookDetails): Block[] {
-  const deliveries = one.deliveries.nodes;
+/** Formats a webhook with a table of its deliveries. */
+function describeWebhookDetails(webhook: WebhookDetails): Block[] {
+  const deliveries = webhook.deliveries.nodes;
   return [
-    ...describeWebhooks([one]).slice(0, 1),
+    ...describeWebhooks([webhook]).slice(0, 1),
     '',
     createTable(
-      ['delivery', 'told', 'of', 'state', 'tries', 'status', 'error', 'queued'],
+      ['delivery', 'event', 'subject', 'state', 'attempts', 'status', 'error', 'queued'],
       deliveries.map((delivery) => [
         delivery.databaseId,
         ...deliverySubjectCells(delivery),
@@ -229,12 +226,12 @@ function describeWebhookDetails(one: WebhookDetails): Block[] {
       ]),
     ),
     deliveries.length === 0
-      ? 'Nothing was told yet.'
+      ? 'No deliveries yet.'
       : pluralize(deliveries.length, 'delivery', 'deliveries'),
   ];
 }
 
-/** What was told, and of which template, run or cluster. */
+/** Returns a delivery's event kind and the template, run or cluster that it concerns. */
 function deliverySubjectCells({
   change,
   event,
@@ -244,7 +241,6 @@ function deliverySubjectCells({
   return [formatEnum(event.kind), event.runId === null ? event.clusterId : `run ${event.runId}`];
 }
 
-/** Options of the commands about webhooks. */
 export interface WebhookOptions extends ApiOptions {
   readonly kind?: InputOf<typeof createDocument>['kinds'];
   readonly event?: InputOf<typeof createDocument>['events'];
@@ -253,12 +249,11 @@ export interface WebhookOptions extends ApiOptions {
   readonly url?: string;
   readonly allKinds?: boolean;
   readonly allClusters?: boolean;
-  readonly on?: boolean;
-  readonly off?: boolean;
+  readonly enable?: boolean;
+  readonly disable?: boolean;
   readonly limit?: number;
 }
 
-/** Bytes of a file that holds a secret. */
 const maxSecretBytes = 10_000;
 
 const createDocument = graphql(
@@ -295,55 +290,54 @@ const updateDocument = graphql(
   [webhookFields],
 );
 
-/** Makes a webhook, with a secret that is given or made up. */
-async function createWebhook(url: string, options: WebhookOptions, surroundings: CliContext): Promise<void> {
-  const given = readSecret(options, surroundings);
-  const secret = given ?? `whsec_${randomBytes(24).toString('base64')}`;
+/** Creates a webhook, generating a secret if none is provided. */
+async function createWebhook(url: string, options: WebhookOptions, context: CliContext): Promise<void> {
+  const providedSecret = readSecret(options, context);
+  const secret = providedSecret ?? `whsec_${randomBytes(24).toString('base64')}`;
   const input = { url, secret, kinds: options.kind, events: options.event, clusterId: options.cluster };
-  const { payload } = await withApi(options, surroundings, (api) => api.request(createDocument, { input }));
+  const { payload } = await withApi(options, context, (api) => api.request(createDocument, { input }));
   throwOnUserErrors(payload.userErrors);
-  const made = payload.webhook;
+  const created = payload.webhook;
   if (options.json)
-    return writeJson(surroundings.stdout, { ...made, ...(given === undefined && { secret }) });
-  writeBlocks(surroundings, [
-    ...describeWebhooks(made ? [made] : []).slice(0, 1),
-    ...(given === undefined ? [`Its secret, shown this once: ${secret}`] : []),
-    `Try it: hub webhook test ${made?.databaseId ?? ''}`,
+    return writeJson(context.stdout, { ...created, ...(providedSecret === undefined && { secret }) });
+  writeBlocks(context, [
+    ...describeWebhooks(created ? [created] : []).slice(0, 1),
+    ...(providedSecret === undefined ? [`Secret (shown only once): ${secret}`] : []),
+    `Test it with: hub webhook test ${created?.databaseId ?? ''}`,
   ]);
 }
 
-/** Changes what is given of a webhook. */
 async function updateWebhook(
   webhookId: number,
   options: WebhookOptions,
-  surroundings: CliContext,
+  context: CliContext,
 ): Promise<void> {
-  if (options.on && options.off) throw new UsageError('It is either --on or --off.');
+  if (options.enable && options.disable) throw new UsageError('Specify either --enable or --disable, not both.');
   const changes = {
     url: options.url,
-    secret: readSecret(options, surroundings),
+    secret: readSecret(options, context),
     kinds: options.allKinds ? [] : options.kind,
     events: options.allKinds ? [] : options.event,
     clusterId: options.allClusters ? null : options.cluster,
-    active: options.on ? true : options.off ? false : undefined,
+    active: options.enable ? true : options.disable ? false : undefined,
   };
   if (Object.values(changes).every((value) => value === undefined))
     throw new UsageError(
-      'Say what is to change: --url, --kind, --event, --cluster, --secret-file, --on or --off.',
+      'Specify at least one change: --url, --kind, --event, --cluster, --secret-file, --enable or --disable.',
     );
   const input = { id: String(webhookId), ...changes };
-  const { payload } = await withApi(options, surroundings, (api) => api.request(updateDocument, { input }));
+  const { payload } = await withApi(options, context, (api) => api.request(updateDocument, { input }));
   throwOnUserErrors(payload.userErrors);
   const changed = payload.webhook;
-  if (options.json) writeJson(surroundings.stdout, changed);
-  else writeBlocks(surroundings, describeWebhooks(changed ? [changed] : []).slice(0, 1));
+  if (options.json) writeJson(context.stdout, changed);
+  else writeBlocks(context, describeWebhooks(changed ? [changed] : []).slice(0, 1));
 }
 
-/** The secret is no argument: those are seen by every user of the machine. */
-function readSecret({ secretFile }: WebhookOptions, surroundings: CliContext): string | undefined {
+/** Reads the secret from a file or the environment, because arguments are visible in the process list. */
+function readSecret({ secretFile }: WebhookOptions, context: CliContext): string | undefined {
   if (secretFile !== undefined)
-    return readTextFile(resolve(surroundings.folder, secretFile), maxSecretBytes).trim();
-  return requireSecrets(surroundings)['WEBHOOK_SECRET']?.trim() || undefined;
+    return readTextFile(resolve(context.folder, secretFile), maxSecretBytes).trim();
+  return requireSecrets(context)['WEBHOOK_SECRET']?.trim() || undefined;
 }
 
 const testDocument = graphql(`
@@ -362,20 +356,20 @@ const testDocument = graphql(`
   }
 `);
 
-/** Sends a test message, and fails when the receiver does not take it. */
-async function testWebhook(webhookId: number, options: ApiOptions, surroundings: CliContext): Promise<void> {
-  const answer = await withApi(options, surroundings, (api) =>
+/** Sends a test message. @throws {CommandFailed} `NOT_DELIVERED` if delivery fails. */
+async function testWebhook(webhookId: number, options: ApiOptions, context: CliContext): Promise<void> {
+  const result = await withApi(options, context, (api) =>
     api.request(testDocument, { input: { id: String(webhookId) } }),
   );
-  throwOnUserErrors(answer.testWebhook.userErrors);
-  const outcome = answer.testWebhook.test;
-  if (options.json) writeJson(surroundings.stdout, outcome);
+  throwOnUserErrors(result.testWebhook.userErrors);
+  const outcome = result.testWebhook.test;
+  if (options.json) writeJson(context.stdout, outcome);
   else if (outcome?.delivered)
-    writeBlocks(surroundings, [`The receiver took it (${outcome.status ?? 'no status'}).`]);
+    writeBlocks(context, [`Test message delivered (${outcome.status ?? 'no status'}).`]);
   if (!outcome?.delivered)
     throw new CommandFailed(
       'NOT_DELIVERED',
-      `The receiver did not take it: ${outcome?.error ?? 'no answer'}`,
+      `Test delivery failed: ${outcome?.error ?? 'no response'}`,
     );
 }
 
@@ -391,16 +385,15 @@ const deleteDocument = graphql(`
   }
 `);
 
-/** Deletes a webhook. */
 async function deleteWebhook(
   webhookId: number,
   options: ApiOptions,
-  surroundings: CliContext,
+  context: CliContext,
 ): Promise<void> {
-  const answer = await withApi(options, surroundings, (api) =>
+  const result = await withApi(options, context, (api) =>
     api.request(deleteDocument, { input: { id: String(webhookId) } }),
   );
-  throwOnUserErrors(answer.deleteWebhook.userErrors);
-  if (options.json) writeJson(surroundings.stdout, { deleted: webhookId });
-  else writeBlocks(surroundings, [`Webhook ${webhookId} is deleted.`]);
+  throwOnUserErrors(result.deleteWebhook.userErrors);
+  if (options.json) writeJson(context.stdout, { deleted: webhookId });
+  else writeBlocks(context, [`Deleted webhook ${webhookId}.`]);
 }

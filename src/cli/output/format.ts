@@ -2,12 +2,12 @@ import { filesize } from 'filesize';
 import prettyMs from 'pretty-ms';
 import { styled, type Text } from './text.ts';
 
-/** `1 step`, `2 steps`. */
-export function pluralize(amount: number, one: string, many = `${one}s`): string {
-  return `${amount} ${amount === 1 ? one : many}`;
+/** Formats a count with its noun: `1 step`, `2 steps`. */
+export function pluralize(amount: number, singular: string, plural = `${singular}s`): string {
+  return `${amount} ${amount === 1 ? singular : plural}`;
 }
 
-/** A word of the API (`NOT_POSSIBLE`) as people write it. */
+/** Formats an enum value for display: `ROLLING_BACK` becomes `rolling back`. */
 export function formatEnum(code: string): string {
   return code.toLowerCase().replaceAll('_', ' ');
 }
@@ -19,22 +19,34 @@ const warningStates = new Set([
   'CANCELLED',
   'OUTDATED',
   'ORPHANED',
-  'NOT_POSSIBLE',
+  'BLOCKED',
   'UNKNOWN',
-  'TAKING_BACK',
+  'ROLLING_BACK',
 ]);
 
-/** A state of the API, in the colour of what it means. */
-export function formatState(code: string): Text {
-  const words = formatEnum(code);
-  if (successStates.has(code)) return styled('green', words);
-  if (errorStates.has(code)) return styled('red', words);
-  return warningStates.has(code) ? styled('yellow', words) : words;
+/** Formats a state, colored by severity. */
+export function formatState(code: string, label = formatEnum(code)): Text {
+  if (successStates.has(code)) return styled('green', label);
+  if (errorStates.has(code)) return styled('red', label);
+  return warningStates.has(code) ? styled('yellow', label) : label;
+}
+
+const placementLabels: Readonly<Record<string, string>> = { PRESENT: 'synced', IN_PROGRESS: 'copying' };
+
+/** Returns the name that the dashboard and documentation use for a placement state. */
+export function getPlacementLabel(state: string): string {
+  return placementLabels[state] ?? formatEnum(state);
+}
+
+export function formatPlacementState(state: string): Text {
+  return formatState(state, getPlacementLabel(state));
 }
 
 const secondsPerDay = 86_400;
 
-/** A moment for people, seen from `now` (epoch milliseconds): `just now`, `5m ago`, `in 2h`; the date where it is long ago. */
+/**
+ * Formats a time relative to `now` (epoch milliseconds), such as `5m ago`, or as a date from 30 days away.
+ */
 export function formatRelative(time: Date, now: number): string {
   const seconds = Math.round((now - time.getTime()) / 1000);
   const distance = Math.abs(seconds);
@@ -60,15 +72,15 @@ export function formatSeconds(seconds: number): string {
   return whole > 0 ? prettyMs(whole * 1000, { unitCount: 2 }) : '0s';
 }
 
-/** Bytes on their way. */
+/** Progress of a transfer, in bytes. */
 export interface TransferProgress {
   readonly done: bigint;
   readonly total: bigint;
-  /** Null or 0 when nothing comes just now. */
+  /** Null or 0 while no data is being transferred. */
   readonly bytesPerSecond?: number | null;
 }
 
-/** `1.2 GiB of 8.0 GiB`, and of one unit `1.2 of 8.0 GiB`; empty where nothing is to be copied. */
+/** Formats progress such as `1.2 of 8.0 GiB`. Returns an empty string if there is nothing to copy. */
 export function formatBytesDone({ done, total }: TransferProgress): string {
   if (total === 0n) return '';
   const [amount = '', unit] = formatBytes(done).split(' ');
@@ -76,24 +88,24 @@ export function formatBytesDone({ done, total }: TransferProgress): string {
   return `${whole.endsWith(` ${unit ?? ''}`) ? amount : `${amount} ${unit ?? ''}`} of ${whole}`;
 }
 
-/** `105 MiB/s`; empty where nothing comes. */
+/** Formats a rate such as `105 MiB/s`. Returns an empty string if the transfer is idle. */
 export function formatRate({ bytesPerSecond }: TransferProgress): string {
   return bytesPerSecond ? `${formatBytes(bytesPerSecond)}/s` : '';
 }
 
-/** `1m 10s left`; empty where nobody can tell. */
+/** Formats an estimate such as `1m 10s left`. Returns an empty string if it is unknown. */
 export function formatTimeRemaining({ done, total, bytesPerSecond }: TransferProgress): string {
   if (!bytesPerSecond || total <= done) return '';
   return `${formatSeconds(Number(total - done) / bytesPerSecond)} left`;
 }
 
-/** `1.2 of 8.0 GiB, 105 MiB/s, 1m 10s left`; what is not known is left out. */
+/** Formats a summary such as `1.2 of 8.0 GiB, 105 MiB/s, 1m 10s left`, omitting unknown parts. */
 export function formatTransfer(transfer: TransferProgress): string {
   if (transfer.total === 0n) return '';
   return joinParts([formatBytesDone(transfer), formatRate(transfer), formatTimeRemaining(transfer)]);
 }
 
-/** Parts that are not empty, with commas between them. */
+/** Joins the non-empty parts with commas. */
 export function joinParts(parts: readonly string[]): string {
   return parts.filter((part) => part !== '').join(', ');
 }

@@ -16,14 +16,14 @@ import {
 import { styled, renderLine, type Line } from './text.ts';
 import { writeLine } from './writer.ts';
 
-/** Bars on a terminal, plain lines elsewhere. */
+/** Creates a view that draws progress bars on a terminal and prints plain lines otherwise. */
 export function createProgressView(output: TextOutput, clock: Clock): ProgressView {
   // A pseudo-terminal may report a size of zero, in which log-update draws nothing.
   const hasSize = output.columns !== 0 && output.rows !== 0;
   return output.isTTY && hasSize ? createBarView(output, clock) : createPlainView(output);
 }
 
-/** What a progress view shows of a step: rows of the store and answers of the API both fit. */
+/** The step fields needed to display progress, common to database rows and API results. */
 export interface StepView {
   readonly id: number | string;
   readonly name: string;
@@ -33,12 +33,12 @@ export interface StepView {
   readonly percent: number;
   readonly bytesDone: bigint;
   readonly bytesTotal: bigint;
-  /** Null when nothing is copied just now. */
+  /** Null while no data is being copied. */
   readonly bytesPerSecond: number | null;
   readonly errorMessage?: string | null;
 }
 
-/** Where a step makes its copy; what goes to another cluster is told by its place there. */
+/** Formats a step's target node, including the cluster for cross-cluster transfers. */
 export function formatStepTarget(step: {
   readonly targetNode: string;
   readonly remoteClusterId: string | null;
@@ -49,35 +49,27 @@ export function formatStepTarget(step: {
   return remoteNode === null ? remoteClusterId : `${remoteNode} (${remoteClusterId})`;
 }
 
-/** Shows steps as they go. */
+/** Displays live step progress. */
 export interface ProgressView {
   show(step: StepView): void;
-  /** A line above whatever moves. */
+  /** Prints a permanent line above the progress bars. */
   log(line: string): void;
-  /** Shows what has not been shown yet, and stops. */
+  /** Stops rendering and clears the progress bars. */
   end(): void;
 }
 
-/** Phases after which a step does not move any more. */
 const terminalPhases = new Set(['DONE', 'FAILED', 'CANCELLED']);
 
 function isTerminalPhase(phase: string): boolean {
   return terminalPhases.has(phase);
 }
 
-/** Characters of a bar. */
 const barLength = 10;
-/** Less of a name is not shown. */
 const minTitleWidth = 12;
-/** So many steps have a bar of their own. */
 const maxBars = 10;
-/** Between two drawings, milliseconds. */
 const drawIntervalMs = 100;
 
-/**
- * A bar for each step under way with bytes, rate and time left, and one for all together; what has ended becomes a line
- * above. No line is wider than the terminal.
- */
+/** Draws a bar for each active step and one for the total. Finished steps are logged above the bars. */
 function createBarView(output: TextOutput, clock: Clock): ProgressView {
   const update = createLogUpdate(output);
   let bars: readonly Line[] = [];
@@ -90,21 +82,21 @@ function createBarView(output: TextOutput, clock: Clock): ProgressView {
     showBars();
   };
   const steps = new Map<StepView['id'], StepView>();
-  const over = new AbortController();
+  const stopped = new AbortController();
   let drawnAt = Number.NEGATIVE_INFINITY;
-  let isAwaited = false;
+  let isDrawScheduled = false;
   const draw = () => {
-    isAwaited = false;
+    isDrawScheduled = false;
     drawnAt = clock.now();
     bars = renderBars([...steps.values()], output.columns ?? 80);
     showBars();
   };
-  /** Many steps may change in one moment: they are drawn together. */
+  /** Throttles drawing so that simultaneous updates share one redraw. */
   const drawSoon = () => {
-    if (isAwaited) return;
-    isAwaited = true;
+    if (isDrawScheduled) return;
+    isDrawScheduled = true;
     const wait = Math.max(0, drawIntervalMs - (clock.now() - drawnAt));
-    clock.sleep(wait, over.signal).then(draw, () => undefined);
+    clock.sleep(wait, stopped.signal).then(draw, () => undefined);
   };
   return {
     show: (step) => {
@@ -116,7 +108,7 @@ function createBarView(output: TextOutput, clock: Clock): ProgressView {
     },
     log,
     end: () => {
-      over.abort();
+      stopped.abort();
       bars = [];
       update.clear();
       update.done();
@@ -125,25 +117,25 @@ function createBarView(output: TextOutput, clock: Clock): ProgressView {
 }
 
 function renderBars(steps: readonly StepView[], width: number): Line[] {
-  const moving = steps.filter(({ phase }) => phase !== 'PLANNED' && !isTerminalPhase(phase));
-  const sums = sumSteps(steps);
+  const active = steps.filter(({ phase }) => phase !== 'PLANNED' && !isTerminalPhase(phase));
+  const totals = sumSteps(steps);
   const total = fitBar(
-    { percent: totalPercent(sums), title: 'total', details: describeTotalsBriefly(sums) },
+    { percent: totalPercent(totals), title: 'total', details: describeTotalsBriefly(totals) },
     width,
   );
-  const shown = moving.slice(0, maxBars).map((step) => renderStepBar(step, width));
-  const hidden = moving.length - shown.length;
+  const shown = active.slice(0, maxBars).map((step) => renderStepBar(step, width));
+  const hidden = active.length - shown.length;
   return [
     ...shown,
     ...(hidden > 0 ? [`… and ${hidden} more`] : []),
-    ...(sums.ended < sums.steps ? [total] : []),
+    ...(totals.ended < totals.steps ? [total] : []),
   ];
 }
 
 function renderStepBar(step: StepView, width: number): string {
   const { bytesDone: done, bytesTotal: total, bytesPerSecond, errorMessage, percent } = step;
   const transfer = { done, total, bytesPerSecond };
-  const [share, pace, left] = [
+  const [copied, rate, left] = [
     formatBytesDone(transfer),
     formatRate(transfer),
     formatTimeRemaining(transfer),
@@ -152,30 +144,29 @@ function renderStepBar(step: StepView, width: number): string {
   const title = `${toPrintable(step.name)} → ${toPrintable(step.targetNode)}`;
   const details = errorMessage
     ? [`${phase}: ${toPrintable(errorMessage)}`]
-    : [joinParts([share, pace, left]), joinParts([share, left]), left || share, ''].map((words) =>
-        `${phase}  ${words}`.trimEnd(),
+    : [joinParts([copied, rate, left]), joinParts([copied, left]), left || copied, ''].map((detailText) =>
+        `${phase}  ${detailText}`.trimEnd(),
       );
   return fitBar({ percent, title, details }, width);
 }
 
-/** What a line tells. */
 interface BarContent {
   readonly percent: number;
   readonly title: string;
-  /** The same in fewer and fewer words. */
+  /** Alternative descriptions, from longest to shortest. */
   readonly details: readonly string[];
 }
 
-/** A line of at most `width` columns: with as many words as there is room for, and in need a shorter title. */
+/** Fits a bar into `width` columns, shortening the details first and then the title. */
 function fitBar({ percent, title, details }: BarContent, width: number): string {
   const bar = drawBar(percent);
-  const room = width - stringWidth(bar) - 4;
-  const fitting = details.find((words) => stringWidth(title) + stringWidth(words) <= room);
-  const words = fitting ?? details.at(-1) ?? '';
-  const shownTitle = cliTruncate(title, Math.max(minTitleWidth, room - stringWidth(words)), {
+  const available = width - stringWidth(bar) - 4;
+  const fitting = details.find((detailText) => stringWidth(title) + stringWidth(detailText) <= available);
+  const detailText = fitting ?? details.at(-1) ?? '';
+  const shownTitle = cliTruncate(title, Math.max(minTitleWidth, available - stringWidth(detailText)), {
     position: 'middle',
   });
-  return cliTruncate(`${bar}  ${shownTitle}  ${words}`.trimEnd(), width);
+  return cliTruncate(`${bar}  ${shownTitle}  ${detailText}`.trimEnd(), width);
 }
 
 function drawBar(percent: number): string {
@@ -184,7 +175,6 @@ function drawBar(percent: number): string {
   return `${'█'.repeat(full)}${'░'.repeat(barLength - full)} ${String(whole).padStart(3)}%`;
 }
 
-/** How a step ended, as one line. */
 function describeFinishedStep({ phase, name, targetNode, errorMessage }: StepView): Line {
   if (phase === 'DONE') return [styled('green', '✓'), ` ${name} → ${targetNode}`];
   const reason = errorMessage ? `: ${errorMessage}` : '';
@@ -192,10 +182,7 @@ function describeFinishedStep({ phase, name, targetNode, errorMessage }: StepVie
   return [styled('red', '✗'), ` ${name} → ${targetNode}${reason}`];
 }
 
-/**
- * One line whenever a step reaches another phase or another quarter of its bytes, and one for all together whenever
- * those reach another quarter.
- */
+/** Prints a line when a step changes phase, and at every 25% of step or total progress. */
 function createPlainView(output: TextOutput): ProgressView {
   const steps = new Map<StepView['id'], StepView>();
   const shown = new Map<StepView['id'], string>();
@@ -207,11 +194,11 @@ function createPlainView(output: TextOutput): ProgressView {
     writeLine(output, describeStep(step));
   };
   const showSums = () => {
-    const sums = sumSteps(steps.values());
-    const reached = Math.floor(totalPercent(sums) / 25);
-    if (sums.steps < 2 || reached <= quarter) return;
+    const totals = sumSteps(steps.values());
+    const reached = Math.floor(totalPercent(totals) / 25);
+    if (totals.steps < 2 || reached <= quarter) return;
     quarter = reached;
-    writeLine(output, `${'total'.padEnd(11)} ${formatPercent(totalPercent(sums))}  ${describeTotals(sums)}`);
+    writeLine(output, `${'total'.padEnd(11)} ${formatPercent(totalPercent(totals))}  ${describeTotals(totals)}`);
   };
   return {
     show: (step) => {
@@ -231,61 +218,59 @@ function describeStep(step: StepView): string {
   const { bytesDone: done, bytesTotal: total, errorMessage, phase } = step;
   const transfer = formatTransfer({ done, total, bytesPerSecond: step.bytesPerSecond });
   const detail = errorMessage && phase !== 'DONE' ? errorMessage : transfer;
-  const words = `${formatEnum(phase).padEnd(11)} ${formatPercent(step.percent)}`;
-  return `${words}  ${step.name} → ${step.targetNode}${detail ? `  (${detail})` : ''}`;
+  const detailText = `${formatEnum(phase).padEnd(11)} ${formatPercent(step.percent)}`;
+  return `${detailText}  ${step.name} → ${step.targetNode}${detail ? `  (${detail})` : ''}`;
 }
 
 function formatPercent(percent: number): string {
   return `${String(Math.floor(percent)).padStart(3)}%`;
 }
 
-/** All steps that a view has seen, taken together. */
 export interface StepTotals {
   readonly steps: number;
   readonly ended: number;
   readonly bytesDone: bigint;
   readonly bytesTotal: bigint;
-  /** Of all copies under way. */
+  /** Combined rate of all active copies. */
   readonly bytesPerSecond: number;
 }
 
-/** Adds steps up. */
 function sumSteps(steps: Iterable<StepView>): StepTotals {
-  let sums = { steps: 0, ended: 0, bytesDone: 0n, bytesTotal: 0n, bytesPerSecond: 0 };
+  let totals = { steps: 0, ended: 0, bytesDone: 0n, bytesTotal: 0n, bytesPerSecond: 0 };
   for (const step of steps) {
     const hasEnded = isTerminalPhase(step.phase);
-    // What failed or was cancelled will not come any more.
+    // Exclude the remaining bytes of failed and cancelled steps from the total.
     const isLost = hasEnded && step.phase !== 'DONE';
-    sums = {
-      steps: sums.steps + 1,
-      ended: sums.ended + (hasEnded ? 1 : 0),
-      bytesDone: sums.bytesDone + step.bytesDone,
-      bytesTotal: sums.bytesTotal + (isLost ? step.bytesDone : step.bytesTotal),
-      bytesPerSecond: sums.bytesPerSecond + (hasEnded ? 0 : (step.bytesPerSecond ?? 0)),
+    totals = {
+      steps: totals.steps + 1,
+      ended: totals.ended + (hasEnded ? 1 : 0),
+      bytesDone: totals.bytesDone + step.bytesDone,
+      bytesTotal: totals.bytesTotal + (isLost ? step.bytesDone : step.bytesTotal),
+      bytesPerSecond: totals.bytesPerSecond + (hasEnded ? 0 : (step.bytesPerSecond ?? 0)),
     };
   }
-  return sums;
+  return totals;
 }
 
-/** Percent of the bytes, or of the steps where nothing is copied. */
+/** Computes overall progress by bytes, or by step count if no data is copied. */
 function totalPercent({ steps, ended, bytesDone, bytesTotal }: StepTotals): number {
   if (bytesTotal > 0n) return Number((bytesDone * 100n) / bytesTotal);
   return steps > 0 ? Math.floor((ended * 100) / steps) : 0;
 }
 
-/** `3 of 8 steps, 56.4 of 94.0 GiB, 410 MiB/s, 1m 32s left`; what is not known is left out. */
-function describeTotals(sums: StepTotals): string {
-  return joinParts([countSteps(sums), formatTransfer(toTransfer(sums))]);
+/** Formats totals such as `3 of 8 steps, 56.4 of 94.0 GiB, 410 MiB/s, 1m 32s left`. */
+function describeTotals(totals: StepTotals): string {
+  return joinParts([countSteps(totals), formatTransfer(toTransfer(totals))]);
 }
 
-/** The same in fewer and fewer words. */
-function describeTotalsBriefly(sums: StepTotals): string[] {
-  const transfer = toTransfer(sums);
+/** Returns alternative descriptions of the totals, from longest to shortest. */
+function describeTotalsBriefly(totals: StepTotals): string[] {
+  const transfer = toTransfer(totals);
   return [
-    describeTotals(sums),
+    describeTotals(totals),
     joinParts([formatBytesDone(transfer), formatRate(transfer), formatTimeRemaining(transfer)]),
     joinParts([formatBytesDone(transfer), formatTimeRemaining(transfer)]),
-    countSteps(sums),
+    countSteps(totals),
   ];
 }
 

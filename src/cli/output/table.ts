@@ -6,51 +6,46 @@ import type { TextOutput } from '../context.ts';
 import { formatRelative } from './format.ts';
 import { createNote, mapText, plainText, renderNote, renderText, styled, type Text } from './text.ts';
 
-/** A cell: a text, a number (set to the right), a moment (shown from now), or nothing. */
+/** A table cell. Numbers are right-aligned and dates are shown as relative times. */
 export type Cell = Text | number | bigint | boolean | Date | null | undefined;
 
-/** A table as data; how wide it becomes is decided where it is written. */
+/** Table contents. Column widths are computed during rendering. */
 export interface Table {
   readonly headings: readonly string[];
   readonly rows: readonly (readonly Cell[])[];
 }
 
-/** A table. Columns without any value are left out when it is written. */
+/** Creates a table. Empty columns are omitted when it is rendered. */
 export function createTable(headings: readonly string[], rows: readonly (readonly Cell[])[]): Table {
   return { headings, rows };
 }
 
-/** A moment of the API as a cell. */
+/** Converts an ISO 8601 timestamp to a cell. */
 export function toDateCell(time: string | null | undefined): Date | null {
   return time ? new Date(time) : null;
 }
 
-/** Nothing is to be seen in such a cell. */
 function isEmptyCell(cell: Cell): boolean {
   return cell === null || cell === undefined || cell === '';
 }
 
-/** What a column needs, in terminal columns. */
+/** Width requirements of a table column, in terminal columns. */
 export interface ColumnWidths {
-  /** The longest of its texts. */
+  /** Width of the longest value. */
   readonly natural: number;
-  /** The least in which it can still be read; `natural` where it is not to be wrapped. */
+  /** Minimum readable width. Equals `natural` for columns that must not wrap. */
   readonly least: number;
 }
 
-/** Between two columns. */
 export const columnGap = 2;
 
-/**
- * Widths with which columns fit into `width`: the widest give way first, one at a time, down to their least. Undefined
- * when that is not enough.
- */
-export function fitColumns(needs: readonly ColumnWidths[], width: number): number[] | undefined {
-  const room = width - columnGap * (needs.length - 1);
-  const widths = needs.map((need) => need.natural);
-  let excess = sum(widths) - room;
+/** Shrinks the widest columns until the table fits `width`. Returns undefined if it cannot fit. */
+export function fitColumns(columns: readonly ColumnWidths[], width: number): number[] | undefined {
+  const available = width - columnGap * (columns.length - 1);
+  const widths = columns.map((column) => column.natural);
+  let excess = sum(widths) - available;
   while (excess > 0) {
-    const widest = findWidest(needs, widths);
+    const widest = findWidest(columns, widths);
     if (widest === undefined) return undefined;
     widths[widest] = (widths[widest] ?? 0) - 1;
     excess -= 1;
@@ -58,9 +53,9 @@ export function fitColumns(needs: readonly ColumnWidths[], width: number): numbe
   return widths;
 }
 
-function findWidest(needs: readonly ColumnWidths[], widths: readonly number[]): number | undefined {
+function findWidest(columns: readonly ColumnWidths[], widths: readonly number[]): number | undefined {
   let widest: number | undefined;
-  for (const [index, { least }] of needs.entries()) {
+  for (const [index, { least }] of columns.entries()) {
     const width = widths[index] ?? 0;
     if (width > least && (widest === undefined || width > (widths[widest] ?? 0))) widest = index;
   }
@@ -71,23 +66,20 @@ function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, number) => total + number, 0);
 }
 
-/** Where and when a table is shown. */
 export interface RenderOptions {
   readonly output: TextOutput;
-  /** Columns of the terminal; undefined where nothing limits a line. */
+  /** Terminal width in columns, or undefined for no limit. */
   readonly width: number | undefined;
   /** Epoch milliseconds. */
   readonly now: number;
 }
 
-/** A column that is shown. */
 interface Column {
   readonly heading: string;
   readonly cells: readonly Text[];
   readonly alignRight: boolean;
 }
 
-/** A text is not wrapped into less than this. */
 const minColumnWidth = 12;
 
 const noBorders = {
@@ -109,17 +101,16 @@ const noBorders = {
 };
 
 /**
- * A table as lines. Texts are wrapped until it fits; where even that does not help, each row becomes lines of its own,
- * one for each value.
+ * Renders a table, wrapping cells to fit. Falls back to one line per value if the table is still too wide.
  */
-export function renderTable(table: Table, place: RenderOptions): string[] {
-  const columns = readColumns(table, place);
+export function renderTable(table: Table, options: RenderOptions): string[] {
+  const columns = readColumns(table, options);
   if (columns.length === 0 || table.rows.length === 0) return [];
-  const widths = fitColumns(columns.map(measure), place.width ?? Number.POSITIVE_INFINITY);
-  return widths ? renderColumns(columns, widths, place) : renderRecords(columns, place);
+  const widths = fitColumns(columns.map(measure), options.width ?? Number.POSITIVE_INFINITY);
+  return widths ? renderColumns(columns, widths, options) : renderRecords(columns, options);
 }
 
-/** The columns that have a value in any row. */
+/** Formats the non-empty columns. */
 function readColumns({ headings, rows }: Table, { now }: RenderOptions): Column[] {
   return headings.flatMap((heading, index) => {
     const cells = rows.map((row) => row[index]);
@@ -170,13 +161,13 @@ function renderColumns(
     .map((line) => line.trimEnd());
 }
 
-function renderRecords(columns: readonly Column[], place: RenderOptions): string[] {
+function renderRecords(columns: readonly Column[], options: RenderOptions): string[] {
   const longest = Math.max(...columns.map(({ heading }) => heading.length));
   const count = columns[0]?.cells.length ?? 0;
   return Array.from({ length: count }, (_, row) => [
     ...(row > 0 ? [''] : []),
     ...columns.flatMap(({ heading, cells }) =>
-      renderNote(createNote(styled('bold', heading.padEnd(longest + 1)), plainText(cells[row] ?? '')), place),
+      renderNote(createNote(styled('bold', heading.padEnd(longest + 1)), plainText(cells[row] ?? '')), options),
     ),
   ]).flat();
 }

@@ -4,16 +4,16 @@ import { RequestError } from '../live/client.ts';
 import { graphql, type ResultOf } from '../live/graphql.ts';
 import { queryTexts as texts } from '../texts/common.ts';
 
-/** Something that the server is to do; it answers what is wrong, nothing when it was done. */
+/** A server operation that resolves to its errors, or to an empty list on success. */
 export type Action = () => Promise<readonly FieldError[]>;
 
-/** Has things done, one at a time: whether that is under way, and what was wrong with the last. */
+/** Runs actions and tracks the busy state and the errors of the latest action. */
 export function useAction() {
   const [state, setState] = useState<{ isBusy: boolean; errors: readonly FieldError[] }>({
     isBusy: false,
     errors: [],
   });
-  /** Whether it was done. */
+  /** Resolves to true on success. */
   const run = async (action: Action): Promise<boolean> => {
     setState({ isBusy: true, errors: [] });
     const errors = await action().catch(toFieldErrors);
@@ -23,10 +23,10 @@ export function useAction() {
   return { ...state, run };
 }
 
-/** An answer that did not come is told like one that says what is wrong. */
+/** Converts a failed request to form errors. Rethrows anything but a `RequestError`. */
 export function toFieldErrors(error: unknown): FieldError[] {
   if (!(error instanceof RequestError)) throw error;
-  const message = error.code === 'SERVER_AWAY' ? texts.notDone : error.message;
+  const message = error.code === 'SERVER_UNAVAILABLE' ? texts.noResponse : error.message;
   return [{ message, field: null }];
 }
 
@@ -37,7 +37,7 @@ interface ActionButtonProps {
   readonly isDisabled?: boolean;
 }
 
-/** A button that has something done at once, and tells beside it when that was not possible. */
+/** Renders a button that runs an action without confirmation and shows any errors next to it. */
 export function ActionButton({ action, children, isPrimary, isDisabled }: ActionButtonProps) {
   const { isBusy, errors, run } = useAction();
   return (
@@ -55,7 +55,7 @@ export function ActionButton({ action, children, isPrimary, isDisabled }: Action
   );
 }
 
-/** What the caller of a mutation can mend. */
+/** Mutation errors that the user can correct. */
 export const userErrorFields = graphql(`
   fragment UserErrors on UserError {
     code
@@ -66,10 +66,10 @@ export const userErrorFields = graphql(`
 
 export type UserError = ResultOf<typeof userErrorFields>;
 
-/** What is wrong, and with which field of the input. */
+/** An error message and the path of the input field it refers to. */
 export type FieldError = Pick<UserError, 'field' | 'message'>;
 
-/** What is wrong with what was entered, all of it; fields of forms tell their own beside them. */
+/** Lists all errors of a form or action. */
 export function UserErrors({ errors }: { errors: readonly FieldError[] }) {
   if (errors.length === 0) return null;
   return (

@@ -2,12 +2,12 @@ import { createContext, type ComponentChildren } from 'preact';
 import { useContext, useId } from 'preact/hooks';
 import type { FieldError } from './action.tsx';
 
-/** What is wrong with the form around: each field tells its own. */
+/** Errors of the enclosing form. Each field displays the errors that match its name. */
 export const FieldErrorsContext = createContext<readonly FieldError[]>([]);
 
-/** A value of a form, and how it is changed. */
+/** Connects a form value to an input component. */
 export interface FieldBinding<Value> {
-  /** Its place in the input of the mutation, such as `limits.perCluster`: what is wrong with it is told by that. */
+  /** Path in the mutation input, such as `limits.perCluster`. Used to match errors to the field. */
   readonly name: string;
   readonly label: string;
   readonly hint?: string;
@@ -15,10 +15,9 @@ export interface FieldBinding<Value> {
   change(value: Value): void;
 }
 
-/** Label and hint of each value of a form. */
 export type FieldTexts<Form> = Readonly<Record<keyof Form, readonly [label: string, hint?: string]>>;
 
-/** Makes fields of the values of a form. */
+/** Returns a function that creates the binding for a named form field. */
 export function bindForm<Form extends object>(
   form: Form,
   change: (form: Form) => void,
@@ -30,21 +29,20 @@ export function bindForm<Form extends object>(
   };
 }
 
-/** What is wrong with a field or a part of it. */
-export function findFieldErrors(complaints: readonly FieldError[], name: string): FieldError[] {
-  return complaints.filter(({ field }) => field && `.${field.join('.')}.`.includes(`.${name}.`));
+/** Returns the errors of a field, including those of its nested fields. */
+export function findFieldErrors(fieldErrors: readonly FieldError[], name: string): FieldError[] {
+  return fieldErrors.filter(({ field }) => field && `.${field.join('.')}.`.includes(`.${name}.`));
 }
 
 type FieldWrapperProps = Pick<FieldBinding<unknown>, 'name' | 'hint'> & { children: ComponentChildren };
 
-/** Hint of a field, and what is wrong with it. */
 function FieldMessages({ id, name, hint }: Omit<FieldWrapperProps, 'children'> & { id?: string }) {
-  const complaints = findFieldErrors(useContext(FieldErrorsContext), name);
+  const fieldErrors = findFieldErrors(useContext(FieldErrorsContext), name);
   return (
     <small id={id}>
       {hint}
-      {complaints.map(({ message }) => (
-        <strong key={message} class="fault">
+      {fieldErrors.map(({ message }) => (
+        <strong key={message} class="field-error">
           {message}
         </strong>
       ))}
@@ -52,7 +50,7 @@ function FieldMessages({ id, name, hint }: Omit<FieldWrapperProps, 'children'> &
   );
 }
 
-/** Several inputs under one name. */
+/** Groups several inputs under one label. */
 export function FieldGroup({ name, label, hint, children }: FieldWrapperProps & { label: string }) {
   return (
     <fieldset class="field">
@@ -67,11 +65,10 @@ interface TextFieldProps extends FieldBinding<string> {
   readonly type?: 'text' | 'time' | 'url' | 'date';
   readonly inputMode?: 'numeric' | 'decimal';
   readonly isRequired?: boolean;
-  /** What is offered while typing. */
+  /** Autocomplete suggestions. */
   readonly choices?: readonly string[];
 }
 
-/** A line of text. */
 export function TextField(props: TextFieldProps) {
   const { name, label, hint, value, change, type = 'text', inputMode, isRequired, choices } = props;
   const id = useId();
@@ -101,10 +98,8 @@ export function TextField(props: TextFieldProps) {
   );
 }
 
-/** Values with what they are called. */
 export type OptionLabels<Value extends string> = Readonly<Record<Value, string>>;
 
-/** One of several values. */
 export function SelectField<Value extends string>(
   props: FieldBinding<Value> & { labels: OptionLabels<Value> },
 ) {
@@ -121,8 +116,8 @@ export function SelectField<Value extends string>(
           if (isOption(labels, currentTarget.value)) change(currentTarget.value);
         }}
       >
-        {Object.entries(labels).map(([word, text]) => (
-          <option key={word} value={word}>
+        {Object.entries(labels).map(([option, text]) => (
+          <option key={option} value={option}>
             {String(text)}
           </option>
         ))}
@@ -132,7 +127,6 @@ export function SelectField<Value extends string>(
   );
 }
 
-/** Yes or no. */
 export function CheckField({ name, label, hint, value, change }: FieldBinding<boolean>) {
   return (
     <div class="field">
@@ -149,24 +143,24 @@ export function CheckField({ name, label, hint, value, change }: FieldBinding<bo
   );
 }
 
-/** Any of several values. */
+/** Renders a checkbox group for selecting multiple values. */
 export function ChecksField<Value extends string>(
   props: FieldBinding<readonly Value[]> & { labels: OptionLabels<Value> },
 ) {
-  const { value, change, labels, ...frame } = props;
-  const toggle = (word: string) => {
-    if (!isOption(labels, word)) return;
-    change(value.includes(word) ? value.filter((other) => other !== word) : [...value, word]);
+  const { value, change, labels, ...groupProps } = props;
+  const toggle = (option: string) => {
+    if (!isOption(labels, option)) return;
+    change(value.includes(option) ? value.filter((other) => other !== option) : [...value, option]);
   };
   return (
-    <FieldGroup {...frame}>
+    <FieldGroup {...groupProps}>
       <div class="checks">
-        {Object.entries(labels).map(([word, text]) => (
-          <label key={word} class="check">
+        {Object.entries(labels).map(([option, text]) => (
+          <label key={option} class="check">
             <input
               type="checkbox"
-              checked={value.some((chosen) => chosen === word)}
-              onChange={() => toggle(word)}
+              checked={value.some((selected) => selected === option)}
+              onChange={() => toggle(option)}
             />
             {String(text)}
           </label>

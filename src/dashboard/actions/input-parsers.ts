@@ -1,6 +1,6 @@
-/** Lists and numbers as they are typed into fields of forms. */
+/** Parsers for lists and numbers entered in text fields. */
 
-/** Texts that commas part. */
+/** Splits a comma-separated list and drops empty items. */
 export function parseList(text: string): string[] {
   return text
     .split(',')
@@ -8,13 +8,13 @@ export function parseList(text: string): string[] {
     .filter(Boolean);
 }
 
-/** 0 where there is no whole number that the API knows: no field takes it, and the server says what it would. */
+/** Parses a GraphQL `Int`. Returns 0 for invalid input, leaving the server to report the valid range. */
 export function parseInteger(text: string): number {
   const value = Number(text);
   return Number.isInteger(value) && value < 2 ** 31 ? value : 0;
 }
 
-/** A range of VMIDs; none where both ends are empty. */
+/** Parses a VMID range. Returns null if both bounds are empty. */
 export function parseVmidRange(first: string, last: string): { first: number; last: number } | null {
   return first.trim() || last.trim() ? { first: parseInteger(first), last: parseInteger(last) } : null;
 }

@@ -6,39 +6,38 @@ import { sheetTexts as texts } from '../texts/common.ts';
 import { useAction, UserErrors, type Action, type UserError } from './action.tsx';
 import { FieldErrorsContext } from './fields.tsx';
 
-/** What a mutation answered: what it did or would do, or what to mend first. */
+/** The result of a mutation or its dry run. */
 export interface ActionResult<Plan> {
   readonly userErrors: readonly UserError[];
   readonly plan: Plan;
-  /** Number of the run that does it. */
+  /** Database ID of the run that the mutation started. */
   readonly runNumber?: number;
 }
 
-/** How an action is asked for. */
 export interface ActionRequest {
-  /** Only answer what would be done. */
+  /** Return the plan without executing it. */
   readonly dryRun: boolean;
-  /** One for a sheet: pressed twice, or sent again, it is done once. */
+  /** Generated once per dialog, so that a repeated submission runs only once. */
   readonly idempotencyKey: string;
-  /** What was typed as a confirmation. */
+  /** Confirmation text entered by the user. */
   readonly confirm?: string;
 }
 
 interface ActionSheetProps<Plan> {
   readonly title: string;
-  /** What the button says; what destroys says so. */
+  /** Label of the submit button. */
   readonly start?: string;
   readonly isDestructive?: boolean;
-  /** What is to be typed before it can begin; undefined where nothing is. */
+  /** Returns the name the user must type to confirm, or undefined if no confirmation is required. */
   nameToConfirm?(plan: Plan): string | undefined;
-  /** Whether anything is left to be done by this plan. */
+  /** Returns whether the plan contains any changes. */
   hasWork?(plan: Plan): boolean;
-  submit(asking: ActionRequest): Promise<ActionResult<Plan>>;
+  submit(request: ActionRequest): Promise<ActionResult<Plan>>;
   describe(plan: Plan): ComponentChildren;
   onClose(): void;
 }
 
-/** What an action would do, told by the server before it is done, and the button that does it. */
+/** Shows a dialog that previews an action with a dry run before the user starts it. */
 export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
   const {
     title,
@@ -51,33 +50,33 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
     onClose,
   } = props;
   const key = useRef(crypto.getRandomValues(new Uint32Array(4)).join('-'));
-  const [outcome, setOutcome] = useState<ActionResult<Plan>>();
-  const [fault, setFault] = useState<string>();
-  const [phase, setPhase] = useState<'planning' | 'planned' | 'starting' | 'begun'>('planning');
+  const [result, setResult] = useState<ActionResult<Plan>>();
+  const [failure, setFailure] = useState<string>();
+  const [phase, setPhase] = useState<'planning' | 'planned' | 'starting' | 'started'>('planning');
   const [typed, setTyped] = useState('');
 
   const request = async (dryRun: boolean) => {
     setPhase(dryRun ? 'planning' : 'starting');
-    setFault(undefined);
+    setFailure(undefined);
     try {
-      const answered = await submit({ dryRun, idempotencyKey: key.current, confirm: typed || undefined });
-      setOutcome(answered);
-      setPhase(dryRun || answered.userErrors.length > 0 ? 'planned' : 'begun');
+      const response = await submit({ dryRun, idempotencyKey: key.current, confirm: typed || undefined });
+      setResult(response);
+      setPhase(dryRun || response.userErrors.length > 0 ? 'planned' : 'started');
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
-      setFault(error.message);
+      setFailure(error.message);
       setPhase('planned');
     }
   };
   useEffect(() => void request(true), []);
 
-  const confirmName = outcome && nameToConfirm?.(outcome.plan);
+  const confirmName = result && nameToConfirm?.(result.plan);
   const isReady =
     phase === 'planned' &&
-    outcome !== undefined &&
-    (hasWork?.(outcome.plan) ?? outcome.userErrors.length === 0) &&
+    result !== undefined &&
+    (hasWork?.(result.plan) ?? result.userErrors.length === 0) &&
     (confirmName === undefined || typed === confirmName);
-  const action = phase !== 'begun' && (
+  const action = phase !== 'started' && (
     <button
       type="button"
       class={isDestructive ? 'danger' : 'primary'}
@@ -91,17 +90,17 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
     <Sheet title={title} onClose={onClose} actions={action}>
       <div aria-live="polite">
         {phase === 'planning' && <p class="loading">{texts.planning}</p>}
-        {fault !== undefined && <p class="notice bad">{fault}</p>}
-        {outcome && <UserErrors errors={outcome.userErrors} />}
-        {outcome && phase !== 'begun' && describe(outcome.plan)}
-        {phase === 'begun' && (
+        {failure !== undefined && <p class="notice bad">{failure}</p>}
+        {result && <UserErrors errors={result.userErrors} />}
+        {result && phase !== 'started' && describe(result.plan)}
+        {phase === 'started' && (
           <p class="notice good">
             {texts.started}{' '}
-            {outcome?.runNumber !== undefined && <a href={`/runs/${outcome.runNumber}`}>{texts.seeRun}</a>}
+            {result?.runNumber !== undefined && <a href={`/runs/${result.runNumber}`}>{texts.seeRun}</a>}
           </p>
         )}
       </div>
-      {confirmName !== undefined && phase !== 'begun' && (
+      {confirmName !== undefined && phase !== 'started' && (
         <label class="field">
           {texts.confirm(confirmName)}
           <input value={typed} onInput={({ currentTarget }) => setTyped(currentTarget.value)} />
@@ -113,7 +112,7 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
 
 interface FormSheetProps {
   readonly title: string;
-  /** What the button says. */
+  /** Label of the submit button. */
   readonly start: string;
   readonly isDestructive?: boolean;
   readonly children: ComponentChildren;
@@ -121,7 +120,7 @@ interface FormSheetProps {
   onClose(): void;
 }
 
-/** A small form, or a question, over the page; it closes when what it is for was done. */
+/** Shows a form or confirmation dialog that closes when its action succeeds. */
 export function FormSheet({ title, start, isDestructive, children, action, onClose }: FormSheetProps) {
   const { isBusy, errors, run } = useAction();
   const form = useId();

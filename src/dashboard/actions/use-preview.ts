@@ -1,25 +1,24 @@
 import { useEffect, useState } from 'preact/hooks';
 import { toFieldErrors, type FieldError } from './action.tsx';
 
-/** What a plan is, or what is wrong with the input that it was asked for. */
+/** A plan, or the validation errors that prevented planning. */
 export interface PreviewResult<Plan> {
   readonly plan: Plan | null;
   readonly errors: readonly FieldError[];
 }
 
-/** What an input would lead to. While it is asked what was known before stays. */
+/** Preview state. The previous result stays available while the next one loads. */
 export interface Preview<Plan> extends PreviewResult<Plan> {
   readonly isLoading: boolean;
 }
 
-/** How a preview is asked for. */
 interface PreviewOptions<Input, Plan> {
   load(input: Input): Promise<PreviewResult<Plan>>;
-  /** Milliseconds that the input has to stay the same before. */
+  /** Debounce delay in milliseconds. */
   readonly delay: number;
 }
 
-/** Asks what an input would lead to, again with each change; nothing without an input. */
+/** Loads a preview whenever the input changes. An undefined input clears the preview. */
 export function usePreview<Input, Plan>(
   input: Input | undefined,
   { load, delay }: PreviewOptions<Input, Plan>,
@@ -30,19 +29,19 @@ export function usePreview<Input, Plan>(
       setPreview({ plan: null, errors: [], isLoading: false });
       return undefined;
     }
-    let isWanted = true;
+    let isCurrent = true;
     setPreview((before) => ({ ...before, isLoading: true }));
-    const foresee = async () => {
+    const refresh = async () => {
       const next = await load(input).catch((error: unknown) => ({
         plan: null,
         errors: toFieldErrors(error),
       }));
-      // Something else may have been typed meanwhile.
-      if (isWanted) setPreview({ ...next, isLoading: false });
+      // Discard the response if the input changed in the meantime.
+      if (isCurrent) setPreview({ ...next, isLoading: false });
     };
-    const timer = setTimeout(() => void foresee(), delay);
+    const timer = setTimeout(() => void refresh(), delay);
     return () => {
-      isWanted = false;
+      isCurrent = false;
       clearTimeout(timer);
     };
   }, [JSON.stringify(input)]);

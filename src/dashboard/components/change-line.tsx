@@ -1,7 +1,7 @@
 import type { ChangeRow } from '../live/fragments.ts';
 import { changeTexts as texts } from '../texts/changes.ts';
 
-/** "debian-12 was copied to alpha3", with what more is known of it. */
+/** Renders a change as a sentence, such as "debian-12 was copied to alpha3", followed by its details. */
 export function ChangeLine({ change }: { change: ChangeRow }) {
   const { name, vmid, clusterId, detail, runId, template } = change;
   const path = clusterId !== null && template && `/templates/${encodeURIComponent(clusterId)}/${vmid}`;

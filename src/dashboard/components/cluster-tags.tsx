@@ -7,12 +7,15 @@ type ClusterSummary = Pick<ClusterRow, 'status' | 'paused' | 'quorate' | 'lastSc
 
 const statusClasses = { ONLINE: 'good', DEGRADED: 'warn', UNREACHABLE: 'bad', NEVER_SCANNED: '' };
 
-/** Whether what is known of a cluster is older than two scans should leave it. `interval` is in seconds, null without any. */
+/**
+ * Returns whether the last scan is more than two intervals old. `interval` is in seconds, or null if periodic
+ * scans are disabled.
+ */
 function isStale(lastScanAt: string | null, interval: number | null, time: number): boolean {
   return lastScanAt !== null && interval !== null && time - Date.parse(lastScanAt) > 2 * interval * 1000;
 }
 
-/** How a cluster is, in words: whether it answers, and what is out of the ordinary. */
+/** Renders badges for the cluster status and for paused replication, lost quorum or stale data. */
 export function ClusterTags({
   cluster,
   scanInterval,
@@ -26,8 +29,8 @@ export function ClusterTags({
       {cluster.paused && <span class="tag warn">{texts.paused}</span>}
       {cluster.quorate === false && <span class="tag bad">{texts.noQuorum}</span>}
       {isStale(cluster.lastScanAt, scanInterval, now.value) && (
-        <span class="tag warn" title={texts.oldHint}>
-          {texts.old} {cluster.lastScanAt !== null && <Age at={cluster.lastScanAt} />}
+        <span class="tag warn" title={texts.staleHint}>
+          {texts.stale} {cluster.lastScanAt !== null && <Age at={cluster.lastScanAt} />}
         </span>
       )}
     </span>

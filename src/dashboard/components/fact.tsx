@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 
-/** A name and what it is, in a list of facts. */
+/** Renders one entry of a description list. */
 export function Fact({ name, children }: { name: string; children: ComponentChildren }) {
   return (
     <>

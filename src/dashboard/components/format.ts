@@ -1,4 +1,4 @@
-/** How figures and times are written: by the browser's language. */
+/** Number and date formatters that use the browser locale. */
 import { filesize } from 'filesize';
 import prettyMs from 'pretty-ms';
 
@@ -8,7 +8,7 @@ const dateTimeFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium',
 const dayFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'full' });
 const timeFormat = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium' });
 
-/** Seconds of the units of ages, the longest first. */
+/** Length of each time unit in seconds, longest first. */
 const units = [
   ['year', 31_557_600],
   ['month', 2_629_800],
@@ -22,7 +22,7 @@ export function formatNumber(value: number): string {
   return integerFormat.format(value);
 }
 
-/** 8.4 GiB. Large numbers come as texts. */
+/** Formats a size: `8.4 GiB`. The API sends very large numbers as strings. */
 export function formatBytes(value: number | string): string {
   return filesize(value, { standard: 'iec', round: 1, locale: true });
 }
@@ -37,7 +37,7 @@ export function formatDuration(milliseconds: number): string {
   return seconds > 0 ? prettyMs(seconds * 1000, { unitCount: 2, hideYear: true }) : '0s';
 }
 
-/** 5 min. ago, in 2 hr. */
+/** Formats a relative time: `5 min. ago`, `in 2 hr.` Both arguments are epoch milliseconds. */
 export function formatAge(time: number, now: number): string {
   const seconds = (time - now) / 1000;
   const [unit, length] = units.find(([, size]) => Math.abs(seconds) >= size) ?? units[5];
@@ -50,12 +50,11 @@ export function formatDateTime(time: number): string {
   return dateTimeFormat.format(time);
 }
 
-/** Friday, 18 December 2026. */
+/** Formats a full date: `Friday, 18 December 2026`. */
 export function formatDay(time: number): string {
   return dayFormat.format(time);
 }
 
-/** The time of day. */
 export function formatTime(time: number): string {
   return timeFormat.format(time);
 }

@@ -25,7 +25,6 @@ export function useSearchParams(): [
   return [query, change];
 }
 
-/** Names the page in the browser's tab and history. */
 export function usePageTitle(title: string): void {
   useEffect(() => {
     document.title = `${title} – Template Hub`;
@@ -33,42 +32,42 @@ export function usePageTitle(title: string): void {
 }
 
 /**
- * How much of something long is drawn: a first part at once, and twice as much after each frame until all of it is there.
- * Nobody waits for what is far below, and the page answers in between.
+ * Returns how many items of a long list to render. The count doubles after each frame, so the first items
+ * appear immediately and the page stays responsive.
  */
-export function useIncrementalCount(all: number, first: number): number {
-  const [shown, setShown] = useState(first);
+export function useIncrementalCount(total: number, first: number): number {
+  const [count, setCount] = useState(first);
   useEffect(() => {
-    if (shown >= all) return undefined;
+    if (count >= total) return undefined;
     let timer: ReturnType<typeof setTimeout>;
-    const frame = requestAnimationFrame(() => (timer = setTimeout(() => setShown(2 * shown))));
+    const frame = requestAnimationFrame(() => (timer = setTimeout(() => setCount(2 * count))));
     return () => {
       cancelAnimationFrame(frame);
       clearTimeout(timer);
     };
-  }, [all, shown]);
-  return shown;
+  }, [total, count]);
+  return count;
 }
 
-/** The highest share that was shown of a thing, so that its bar never goes back; `of` names the thing. */
-export function useMonotonicPercent(of: string, percent: number): number {
-  const highest = useRef({ of, percent });
-  if (highest.current.of !== of || percent > highest.current.percent) highest.current = { of, percent };
+/** Returns the highest percentage seen for `key`, so that a progress bar never moves backwards. */
+export function useMonotonicPercent(key: string, percent: number): number {
+  const highest = useRef({ key, percent });
+  if (highest.current.key !== key || percent > highest.current.percent) highest.current = { key, percent };
   return highest.current.percent;
 }
 
-/** Whether an element has been in sight, or near to it. What is told to be seen already is not looked at. */
-export function useHasBeenVisible(element: RefObject<Element | null>, isSeen: boolean): boolean {
-  const [wasSeen, setSeen] = useState(isSeen);
+/** Returns whether an element has ever been in or near the viewport. */
+export function useHasBeenVisible(element: RefObject<Element | null>, isInitiallyVisible: boolean): boolean {
+  const [wasVisible, setVisible] = useState(isInitiallyVisible);
   useEffect(() => {
-    if (wasSeen || !element.current) return undefined;
-    const near = { rootMargin: '25%', scrollMargin: '25%' };
+    if (wasVisible || !element.current) return undefined;
+    const margins = { rootMargin: '25%', scrollMargin: '25%' };
     const observer = new IntersectionObserver(
-      (entries) => entries.some(({ isIntersecting }) => isIntersecting) && setSeen(true),
-      near,
+      (entries) => entries.some(({ isIntersecting }) => isIntersecting) && setVisible(true),
+      margins,
     );
     observer.observe(element.current);
     return () => observer.disconnect();
-  }, [element, wasSeen]);
-  return wasSeen;
+  }, [element, wasVisible]);
+  return wasVisible;
 }

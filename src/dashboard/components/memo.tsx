@@ -1,27 +1,27 @@
 import { Component, type ComponentType, type VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 
-/** A component that is drawn again only when one of its properties is another. */
-export function memo<Props extends object>(Drawn: ComponentType<Props>): ComponentType<Props> {
+/** Wraps a component so that it re-renders only when a prop other than `children` changes. */
+export function memo<Props extends object>(Wrapped: ComponentType<Props>): ComponentType<Props> {
   return class Memo extends Component<Props> {
     override shouldComponentUpdate(next: Props): boolean {
       const before = Object.entries(this.props).filter(([name]) => name !== 'children');
       return before.some(([name, value]) => !Object.is(value, Reflect.get(next, name)));
     }
     override render(props: Props) {
-      return <Drawn {...props} />;
+      return <Wrapped {...props} />;
     }
   };
 }
 
-/** What was drawn of objects: as long as one is the same, and what else it was drawn from, it is not drawn again. */
+/** Returns a function that caches a rendered node per object until its cache key changes. */
 export function useRenderCache() {
-  const drawn = useRef(new WeakMap<object, { from: string; node: VNode }>());
-  return (what: object, from: string, draw: () => VNode): VNode => {
-    const known = drawn.current.get(what);
-    if (known?.from === from) return known.node;
-    const node = draw();
-    drawn.current.set(what, { from, node });
+  const cache = useRef(new WeakMap<object, { key: string; node: VNode }>());
+  return (source: object, key: string, render: () => VNode): VNode => {
+    const cached = cache.current.get(source);
+    if (cached?.key === key) return cached.node;
+    const node = render();
+    cache.current.set(source, { key, node });
     return node;
   };
 }

@@ -6,7 +6,7 @@ interface Page {
   readonly pageInfo: { readonly hasNextPage: boolean; readonly endCursor: string | null };
 }
 
-/** Where a reader of a long list is: the cursor of this page, and how to turn. */
+/** The current cursor and navigation functions of a paginated list. */
 export interface Pagination {
   readonly after: string | null;
   next(cursor: string | null): void;
@@ -14,22 +14,22 @@ export interface Pagination {
   readonly isFirst: boolean;
 }
 
-/** Keeps the way back: connections only lead on. `subject` names what is listed; another list begins at its start. */
-export function usePagination(subject: string): Pagination {
-  const [{ of, cursors }, setCursors] = useState<{ of: string; cursors: (string | null)[] }>({
-    of: subject,
+/** Keeps a cursor stack, because connections only page forwards. Resets when `listKey` changes. */
+export function usePagination(listKey: string): Pagination {
+  const [{ key, cursors }, setCursors] = useState<{ key: string; cursors: (string | null)[] }>({
+    key: listKey,
     cursors: [],
   });
-  const way = of === subject ? cursors : [];
+  const stack = key === listKey ? cursors : [];
   return {
-    after: way.at(-1) ?? null,
-    isFirst: way.length === 0,
-    next: (cursor) => setCursors({ of: subject, cursors: [...way, cursor] }),
-    back: () => setCursors({ of: subject, cursors: way.slice(0, -1) }),
+    after: stack.at(-1) ?? null,
+    isFirst: stack.length === 0,
+    next: (cursor) => setCursors({ key: listKey, cursors: [...stack, cursor] }),
+    back: () => setCursors({ key: listKey, cursors: stack.slice(0, -1) }),
   };
 }
 
-/** Buttons that turn the pages of a list, and how long it is. */
+/** Renders the total count and the Previous and Next buttons. */
 export function Pager({ page, pagination }: { page: Page; pagination: Pagination }) {
   const { totalCount, pageInfo } = page;
   return (

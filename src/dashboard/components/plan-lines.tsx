@@ -2,18 +2,17 @@ import { graphql, type FragmentOf } from '../live/graphql.ts';
 import { planTexts as texts } from '../texts/plan.ts';
 import { formatBytes } from './format.ts';
 
-/** What is shown of a plan wherever one is shown. */
 export const planFields = graphql(`
   fragment Plan on ReplicationPlan {
     clusterId
     errorMessage
-    remarks
+    warnings
     lines {
       sourceVmid
       sourceName
       targetNode
       state
-      way
+      method
       bytes
       reason
       warnings {
@@ -24,7 +23,7 @@ export const planFields = graphql(`
       vmid
       name
       node
-      why
+      cause
     }
     keep {
       vmid
@@ -37,11 +36,11 @@ export const planFields = graphql(`
 
 type Plan = FragmentOf<typeof planFields>;
 
-/** What a replication of a cluster would do: copies with their sum, and what is not possible with its reason. */
+/** Renders a replication plan: copies, blocked placements, removals and warnings. */
 export function PlanLines({ plan }: { plan: Plan }) {
-  const copies = plan.lines.filter(({ way }) => way !== null);
-  const hindered = plan.lines.filter(
-    ({ way, state }) => way === null && (state === 'NOT_POSSIBLE' || state === 'FAILED'),
+  const copies = plan.lines.filter(({ method }) => method !== null);
+  const blocked = plan.lines.filter(
+    ({ method, state }) => method === null && (state === 'BLOCKED' || state === 'FAILED'),
   );
   const bytes = copies.reduce((sum, line) => sum + Number(line.bytes ?? 0), 0);
   const warnings = new Set(copies.flatMap((line) => line.warnings.map(({ message }) => message)));
@@ -52,7 +51,7 @@ export function PlanLines({ plan }: { plan: Plan }) {
       {plan.errorMessage === null && (
         <p>
           <strong>
-            {copies.length === 0 ? texts.nothing : texts.copies(copies.length, formatBytes(bytes))}
+            {copies.length === 0 ? texts.noChanges : texts.copies(copies.length, formatBytes(bytes))}
           </strong>
         </p>
       )}
@@ -61,44 +60,44 @@ export function PlanLines({ plan }: { plan: Plan }) {
           texts.copy(line.sourceName, line.targetNode, formatBytes(line.bytes ?? 0)),
         )}
       />
-      {hindered.length > 0 && <p>{texts.notPossible(hindered.length)}</p>}
-      <Lines items={hindered.map((line) => texts.place(line.sourceName, line.targetNode, line.reason))} />
+      {blocked.length > 0 && <p>{texts.blocked(blocked.length)}</p>}
+      <Lines items={blocked.map((line) => texts.placement(line.sourceName, line.targetNode, line.reason))} />
       {plan.remove.length > 0 && <p>{texts.removes(plan.remove.length)}</p>}
       <Lines items={plan.remove.map(describeRemoval)} />
       {plan.keep.length > 0 && <p>{texts.keeps(plan.keep.length)}</p>}
-      <Lines items={plan.keep.map((kept) => texts.place(kept.name, kept.node, kept.reason))} />
-      {[...plan.remarks, ...warnings].map((remark) => (
-        <p key={remark} class="notice warn">
-          {remark}
+      <Lines items={plan.keep.map((kept) => texts.placement(kept.name, kept.node, kept.reason))} />
+      {[...plan.warnings, ...warnings].map((warning) => (
+        <p key={warning} class="notice warn">
+          {warning}
         </p>
       ))}
     </section>
   );
 }
 
-function describeRemoval({ name, node, vmid, why }: Plan['remove'][number]): string {
+function describeRemoval({ name, node, vmid, cause }: Plan['remove'][number]): string {
   const template = texts.replica(name, node, vmid);
-  return why === 'RETIRED_ORIGINAL' ? texts.original(template) : template;
+  return cause === 'RETIRED_ORIGINAL' ? texts.original(template) : template;
 }
 
-/** Lines of a plan: the first few, and the others behind a word. */
+/** Renders a list and collapses all but the first few items. */
 export function Lines({ items }: { items: readonly string[] }) {
-  const few = 8;
+  const maxVisible = 8;
   if (items.length === 0) return null;
-  const list = (some: readonly string[]) => (
+  const list = (subset: readonly string[]) => (
     <ul class="lines">
-      {some.map((item) => (
+      {subset.map((item) => (
         <li key={item}>{item}</li>
       ))}
     </ul>
   );
-  if (items.length <= few) return list(items);
+  if (items.length <= maxVisible) return list(items);
   return (
     <>
-      {list(items.slice(0, few - 1))}
+      {list(items.slice(0, maxVisible - 1))}
       <details>
-        <summary>{texts.more(items.length - few + 1)}</summary>
-        {list(items.slice(few - 1))}
+        <summary>{texts.more(items.length - maxVisible + 1)}</summary>
+        {list(items.slice(maxVisible - 1))}
       </details>
     </>
   );

@@ -7,7 +7,7 @@ import { useMonotonicPercent } from './hooks.ts';
 import { Advice } from './snippet.tsx';
 import { Age } from './time.tsx';
 
-/** How far something is that copies bytes: a run, or a step of one. */
+/** Transfer progress of a run or step. */
 interface CopyProgress {
   readonly percent: number;
   readonly bytesDone: number | string;
@@ -16,7 +16,6 @@ interface CopyProgress {
   readonly estimatedEndAt: string | null;
 }
 
-/** A bar with its percents. */
 export function ProgressBar({ percent, label }: { percent: number; label: string }) {
   return (
     <span class="bar">
@@ -26,7 +25,7 @@ export function ProgressBar({ percent, label }: { percent: number; label: string
   );
 }
 
-/** 1.2 of 8 GiB, 190 MiB/s, 40s left: as far as it is known. */
+/** Renders the available transfer statistics: `1.2 GiB of 8 GiB · 190 MiB/s · 40s left`. */
 export function TransferStats({
   bytesDone,
   bytesTotal,
@@ -38,12 +37,12 @@ export function TransferStats({
     bytesPerSecond !== null && formatRate(bytesPerSecond),
     estimatedEndAt !== null && `${formatDuration(Date.parse(estimatedEndAt) - now.value)} left`,
   ];
-  // Lines break between the parts, not in them.
-  const whole = parts.filter((part) => part !== false).map((part) => part.replaceAll(' ', '\u{a0}'));
-  return <span class="figures">{whole.join(' · ')}</span>;
+  // Non-breaking spaces keep each statistic on one line.
+  const nonBreaking = parts.filter((part) => part !== false).map((part) => part.replaceAll(' ', '\u{a0}'));
+  return <span class="figures">{nonBreaking.join(' · ')}</span>;
 }
 
-/** How far a run is, how fast, until when, and what holds it back. */
+/** Renders the progress of a run and, if it is waiting, the reason. */
 export function RunProgress({ run }: { run: RunRow }) {
   const { id, kind, clusterId, cancelRequestedAt, waitingFor } = run;
   const percent = useMonotonicPercent(id, run.percent);
@@ -70,7 +69,6 @@ export function RunProgress({ run }: { run: RunRow }) {
   );
 }
 
-/** Runs that are not over, each on a card. */
 export function RunCards({ runs }: { runs: readonly RunRow[] }) {
   return (
     <div class="cards">
@@ -89,7 +87,7 @@ export function RunCards({ runs }: { runs: readonly RunRow[] }) {
 
 const tagClasses = { SUCCEEDED: 'good', PARTIAL: 'warn', FAILED: 'bad', CANCELLED: '' } as const;
 
-/** How a run ended, or that it did not. */
+/** Renders a badge with the outcome of a finished run or the status of an active run. */
 export function RunState({ run: { outcome, status } }: { run: Pick<RunRow, 'outcome' | 'status'> }) {
   if (outcome !== null) return <span class={`tag ${tagClasses[outcome]}`}>{outcomeLabels[outcome]}</span>;
   return <span class={status === 'RUNNING' ? 'tag busy' : 'tag'}>{runStateTexts[status]}</span>;

@@ -8,20 +8,20 @@ interface QueryResultProps<Data> {
 }
 
 /**
- * What was answered, or why it was not; while it is asked again, and when that fails, what was known stays. That the
- * server is away, and how old everything is, the frame says for the whole page.
+ * Renders the data, error or loading state of a query. Existing data stays visible during and after a failed
+ * refetch. The layout reports connection loss for the whole page.
  */
 export function QueryResult<Data>({ result, children }: QueryResultProps<Data>) {
   const { data, error, isLoading, refetch } = result;
-  const isToldElsewhere =
-    error?.code === 'SIGNED_OUT' || (error?.code === 'SERVER_AWAY' && data !== undefined);
+  const isReportedByLayout =
+    error?.code === 'SIGNED_OUT' || (error?.code === 'SERVER_UNAVAILABLE' && data !== undefined);
   return (
     <>
-      {error && !isToldElsewhere && (
+      {error && !isReportedByLayout && (
         <p class="notice bad" role="alert">
-          {error.code === 'SERVER_AWAY' ? texts.serverUnavailable : error.message}{' '}
+          {error.code === 'SERVER_UNAVAILABLE' ? texts.serverUnavailable : error.message}{' '}
           <button type="button" onClick={() => void refetch()}>
-            {texts.again}
+            {texts.retry}
           </button>
         </p>
       )}
@@ -31,7 +31,6 @@ export function QueryResult<Data>({ result, children }: QueryResultProps<Data>) 
   );
 }
 
-/** What a page says whose thing is not there. */
 export function NotFound({ text, children }: { text: string; children?: ComponentChildren }) {
   return (
     <div class="empty">

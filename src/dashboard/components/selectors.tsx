@@ -3,23 +3,22 @@ import { filterTexts as texts } from '../texts/common.ts';
 
 interface FilterSelectProps {
   readonly label: string;
-  /** What is chosen; empty where all is shown. */
+  /** The selected value. Empty if the filter is inactive. */
   readonly value: string | undefined;
-  /** Values with their words. */
+  /** Pairs of value and label. */
   readonly choices: readonly (readonly [string, string])[];
   change(value: string): void;
 }
 
-/** Narrows a list by one thing. */
 export function FilterSelect({ label, value = '', choices, change }: FilterSelectProps) {
   return (
     <label>
       {label}
       <select value={value} onChange={({ currentTarget }) => change(currentTarget.value)}>
         <option value="">{texts.all}</option>
-        {choices.map(([name, word]) => (
+        {choices.map(([name, text]) => (
           <option key={name} value={name}>
-            {word}
+            {text}
           </option>
         ))}
       </select>
@@ -27,7 +26,7 @@ export function FilterSelect({ label, value = '', choices, change }: FilterSelec
   );
 }
 
-/** Narrows a list to a cluster, where there are several. */
+/** Renders a cluster filter if there are several clusters or the filter is active. */
 export function ClusterFilter({ value, change }: Pick<FilterSelectProps, 'value' | 'change'>) {
   const choices = Object.entries(useClusterNames());
   if (choices.length < 2 && !value) return null;
@@ -41,7 +40,6 @@ interface ViewSwitcherProps<View extends string> {
   change(view: string): void;
 }
 
-/** Buttons that choose between views of a page. */
 export function ViewSwitcher<View extends string>({ label, views, view, change }: ViewSwitcherProps<View>) {
   return (
     <div role="group" aria-label={label} class="switch">

@@ -5,15 +5,15 @@ import { sheetTexts as texts } from '../texts/common.ts';
 interface SheetProps {
   readonly title: string;
   readonly children: ComponentChildren;
-  /** Buttons besides the one that closes. */
+  /** Buttons shown next to Close. */
   readonly actions?: ComponentChildren;
-  /** On the right side of the page, beside what it is about. */
+  /** Show the dialog as a side panel. */
   readonly isAside?: boolean;
-  /** Called when it was closed; where it is left out, it stays until it is taken away. */
+  /** Called after the dialog closes. If omitted, the user cannot dismiss the dialog. */
   onClose?(): void;
 }
 
-/** Something over the page, until it is closed: the browser keeps the focus in it, and Escape ends it. */
+/** Shows a native modal dialog, which traps focus and closes on Escape. */
 export function Sheet({ title, children, actions, isAside = false, onClose }: SheetProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const heading = useId();

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { copyTexts as texts } from '../texts/common.ts';
 
-/** A command or text with a button that copies it. */
+/** Renders preformatted text with a Copy button. */
 export function Snippet({ text, label }: { text: string; label?: string }) {
   const [isCopied, setCopied] = useState(false);
   const copy = async () => {
@@ -19,7 +19,7 @@ export function Snippet({ text, label }: { text: string; label?: string }) {
   );
 }
 
-/** The clipboard is there on safe origins only; elsewhere a selection does it. */
+/** Copies text. Falls back to `execCommand` because the Clipboard API requires a secure context. */
 async function copyText(text: string): Promise<void> {
   if ('clipboard' in navigator) return navigator.clipboard.writeText(text);
   const area = document.body.appendChild(document.createElement('textarea'));
@@ -29,7 +29,7 @@ async function copyText(text: string): Promise<void> {
   area.remove();
 }
 
-/** What is wrong or waited for, in the server's words; a command that they name can be copied. */
+/** Renders a server message, with a Copy button for any command it suggests. */
 export function Advice({ message }: { message: string }) {
   const command = findCommand(message);
   const isLast = command !== undefined && message.endsWith(command);
@@ -41,10 +41,10 @@ export function Advice({ message }: { message: string }) {
   );
 }
 
-/** Commands of the command line that the server's messages name, up to the end of their part of the sentence. */
-const command = /\bhub (?:cluster|doctor|replicate|serve|scan|config)\b[^,;()]*/;
+/** Matches a `hub` command in a server message, up to a closing quote or the end of the clause. */
+const command = /\bhub (?:cluster|doctor|replicate|serve|scan|config)\b.*?(?=[,;()"`]|\.\s|$)/;
 
-/** The command that a message says to run; undefined where it names none. */
+/** Returns the CLI command suggested in a message, if any. */
 export function findCommand(message: string): string | undefined {
   return command.exec(message)?.[0].trim().replace(/\.$/, '');
 }

@@ -1,30 +1,30 @@
 import type { PlacementStatus } from '../live/fragments.ts';
 
-/** How a place is shown: by its state, and the original by itself. */
+/** A placement status, with a separate state for the node that has the original. */
 export type DisplayState = PlacementStatus | 'ORIGINAL';
 
 const circle = 'M8 2.5a5.5 5.5 0 1 0 0 11 5.5 5.5 0 1 0 0-11z';
 
-/** Outlines in a field of 16 × 16. */
+/** SVG paths for a 16 × 16 view box. */
 const outlines: Readonly<Record<DisplayState, string>> = {
   ORIGINAL: 'M8 2l6 6-6 6-6-6z',
   PRESENT: 'M3 8.5l3.3 3.3L13 4.7',
   SHARED: 'M3 5.5h9M9.5 3 12 5.5 9.5 8M13 10.5H4M6.5 8 4 10.5 6.5 13',
   WAITING: circle,
-  BEING_MADE: `${circle}M8 8V2.5M8 8l4 3.7`,
+  IN_PROGRESS: `${circle}M8 8V2.5M8 8l4 3.7`,
   MISSING: circle,
   OUTDATED: 'M13 8.5a5 5 0 1 1-1.4-4M13 1.8v3.4H9.6',
   FAILED: 'M4 4l8 8M12 4l-8 8',
-  NOT_POSSIBLE: `${circle}M4.1 4.1l7.8 7.8`,
-  NOT_WANTED: 'M4.5 8h7',
+  BLOCKED: `${circle}M4.1 4.1l7.8 7.8`,
+  EXCLUDED: 'M4.5 8h7',
   UNKNOWN: 'M5.7 5.9a2.3 2.3 0 1 1 3.4 2c-.8.5-1.1 1-1.1 1.9M8 12.4v.2',
   ORPHANED: 'M8 2.3 14.2 13H1.8zM8 6.3v3.2M8 11.2v.2',
 };
 
-/** The sign of a state; beside it, or in the name of what it stands in, there is always the word. */
+/** Renders a decorative state icon. The caller must provide a visible or accessible label. */
 export function StateIcon({ state }: { state: DisplayState }) {
   return (
-    <svg class={`icon look-${state}`} viewBox="0 0 16 16" aria-hidden="true">
+    <svg class={`icon state-${state}`} viewBox="0 0 16 16" aria-hidden="true">
       <path d={outlines[state]} />
     </svg>
   );

@@ -1,15 +1,15 @@
 import type { ComponentChildren } from 'preact';
 
 interface TableProps<Row> {
-  /** What is listed, where no heading says so. */
+  /** Accessible name of the table. */
   readonly label: string;
   readonly rows: readonly Row[];
-  /** Name of each column and what it shows of a row; the first names the row. */
-  readonly columns: readonly (readonly [name: string, show: (row: Row) => ComponentChildren])[];
+  /** Header and cell renderer of each column. The first column is the row header. */
+  readonly columns: readonly (readonly [name: string, render: (row: Row) => ComponentChildren])[];
   getKey(row: Row): string | number;
 }
 
-/** A list of rows; on narrow screens a card each. */
+/** Renders a table whose rows become cards on narrow screens. */
 export function Table<Row>({ label, rows, columns, getKey }: TableProps<Row>) {
   return (
     <div class="scroll">
@@ -26,14 +26,14 @@ export function Table<Row>({ label, rows, columns, getKey }: TableProps<Row>) {
         <tbody>
           {rows.map((row) => (
             <tr key={getKey(row)}>
-              {columns.map(([name, show], place) =>
-                place === 0 ? (
+              {columns.map(([name, render], index) =>
+                index === 0 ? (
                   <th key={name} scope="row">
-                    {show(row)}
+                    {render(row)}
                   </th>
                 ) : (
                   <td key={name} data-name={name}>
-                    {show(row)}
+                    {render(row)}
                   </td>
                 ),
               )}

@@ -1,7 +1,7 @@
 import { now } from '../live/connection.ts';
 import { formatAge, formatDuration, formatDateTime } from './format.ts';
 
-/** How long ago something was, or how soon it will be; the exact time is behind it. */
+/** Renders a relative time with the exact time as a tooltip. */
 export function Age({ at }: { at: string }) {
   const time = Date.parse(at);
   return (
@@ -11,7 +11,7 @@ export function Age({ at }: { at: string }) {
   );
 }
 
-/** How long something took, or takes until now. */
+/** Renders the time between two ISO timestamps. Counts up live if `to` is null. */
 export function Duration({ from, to }: { from: string; to: string | null }) {
   const end = to === null ? now.value : Date.parse(to);
   return <span title={formatDateTime(Date.parse(from))}>{formatDuration(end - Date.parse(from))}</span>;

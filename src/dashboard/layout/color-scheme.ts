@@ -1,13 +1,12 @@
 import { effect, signal } from '@preact/signals';
 
-/** Light or dark: as the system has it, unless somebody chose here. */
 export type ColorScheme = 'system' | 'light' | 'dark';
 
 const storageKey = 'template-hub-scheme';
 
 export const scheme = signal<ColorScheme>(readStoredScheme());
 
-/** Shows the page in the chosen scheme, and keeps the choice in this browser. */
+/** Applies the selected color scheme and saves it in local storage whenever it changes. */
 export function applyColorScheme(): void {
   effect(() => {
     const chosen = scheme.value;

@@ -13,19 +13,19 @@ import { scheme, type ColorScheme } from './color-scheme.ts';
 import { pages } from './pages.ts';
 import { KeyboardShortcuts, overlay } from './shortcuts.tsx';
 
-/** What stands around every page: where one is, what runs, and how current it is. */
+/** Renders the navigation, status indicators and footer around every page. */
 export function Layout({ children }: { children: ComponentChildren }) {
   const { path } = useLocation();
-  const isHere = (page: string) => (page === '/' ? path === '/' : path.startsWith(page));
+  const isCurrent = (page: string) => (page === '/' ? path === '/' : path.startsWith(page));
   const content = useRef<HTMLElement>(null);
-  const shown = useRef(path);
+  const previousPath = useRef(path);
   useEffect(() => {
-    // Who reads by ear or keyboard is led to the new page, too.
-    if (shown.current !== path) content.current?.focus({ preventScroll: true });
-    shown.current = path;
+    // Move focus to the new page for keyboard and screen reader users.
+    if (previousPath.current !== path) content.current?.focus({ preventScroll: true });
+    previousPath.current = path;
     document.querySelector('nav [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [path]);
-  // Asked as soon as there is a frame: who looks, and which server it is.
+  // Subscribe to the session so that the layout re-renders when it loads.
   void session.state.value;
   return (
     <>
@@ -39,14 +39,14 @@ export function Layout({ children }: { children: ComponentChildren }) {
         </a>
         <nav aria-label={texts.pages}>
           {pages.slice(0, -1).map(({ path: page, name }) => (
-            <a key={page} href={page} aria-current={isHere(page) ? 'page' : undefined}>
+            <a key={page} href={page} aria-current={isCurrent(page) ? 'page' : undefined}>
               {name}
             </a>
           ))}
         </nav>
         <div class="status">
           <ActiveRunsLink />
-          <button type="button" title={texts.findHint} onClick={() => (overlay.value = 'finder')}>
+          <button type="button" title={texts.findHint} onClick={() => (overlay.value = 'search')}>
             {texts.find}
           </button>
           {isReadOnly.value && (
@@ -72,7 +72,6 @@ export function Layout({ children }: { children: ComponentChildren }) {
   );
 }
 
-/** What runs now, on every page. */
 function ActiveRunsLink() {
   const runs = activeRuns.state.value.data?.filter(({ status }) => status === 'RUNNING') ?? [];
   if (runs.length === 0) return null;
@@ -87,13 +86,13 @@ function ActiveRunsLink() {
   );
 }
 
-/** Whether what is shown is true now, in a word; where it is not, since when. */
+/** Shows the connection status and, when offline, the time of the last update. */
 function ConnectionIndicator() {
   const state = connectionStatus.value;
   document.documentElement.classList.toggle('stale', state === 'offline');
   return (
-    <span class={`currency is-${state}`} title={texts.connectionHints[state]} role="status">
-      {texts.currency[state]}
+    <span class={`connection is-${state}`} title={texts.connectionHints[state]} role="status">
+      {texts.connection[state]}
       {state === 'offline' && `, ${formatDateTime(dataUpdatedAt.value)}`}
     </span>
   );
@@ -101,12 +100,11 @@ function ConnectionIndicator() {
 
 const schemes: readonly ColorScheme[] = ['system', 'light', 'dark'];
 
-/** Who looks at the page, and what they choose for themselves. */
 function UserMenu() {
   const { data } = session.state.value;
   return (
     <>
-      <button type="button" class="plain" popovertarget="you" title={texts.yours}>
+      <button type="button" class="plain" popovertarget="you" title={texts.userMenu}>
         {data?.viewer.name ?? '…'}
       </button>
       <div id="you" popover="auto" class="menu">
@@ -134,14 +132,14 @@ function UserMenu() {
   );
 }
 
-/** Leads to GraphiQL with what the page asks. It is written when somebody is about to follow the link. */
+/** Links to GraphiQL with the page's main query. The URL is built lazily, on focus or pointer down. */
 function GraphiqlLink() {
-  const aim = ({ currentTarget }: { readonly currentTarget: HTMLAnchorElement }) => {
+  const updateHref = ({ currentTarget }: { readonly currentTarget: HTMLAnchorElement }) => {
     currentTarget.href = `/graphiql?${new URLSearchParams({ query: printMainQuery() })}`;
   };
   return (
-    <a href="/graphiql" title={texts.graphiqlHint} onPointerDown={aim} onFocus={aim}>
-      {texts.question}
+    <a href="/graphiql" title={texts.graphiqlHint} onPointerDown={updateHref} onFocus={updateHref}>
+      {texts.graphiql}
     </a>
   );
 }

@@ -1,6 +1,6 @@
 import { layoutTexts as texts } from '../texts/layout.ts';
 
-/** The pages of the frame, each with the letter that leads there after `g`. */
+/** Top-level pages. Pressing `g` followed by `letter` opens the page. */
 export const pages = [
   { path: '/', name: texts.overview, letter: 'o' },
   { path: '/templates', name: texts.templates, letter: 't' },

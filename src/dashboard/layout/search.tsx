@@ -40,28 +40,27 @@ const searchDocument = graphql(`
   }
 `);
 
-/** Something that can be gone to. */
 interface SearchResult {
   readonly path: string;
   readonly name: string;
-  readonly what?: string;
+  readonly detail?: string;
 }
 
-/** Finds pages, templates, clusters, classes and runs by a part of their name or by their number. */
+/** Searches pages, templates, clusters, classes and runs by partial name, VMID or database ID. */
 export function SearchDialog({ onClose }: { onClose: () => void }) {
   const { route } = useLocation();
   const [text, setText] = useState('');
   const number = /^\d{1,9}$/.test(text) ? Number(text) : 0;
   const { data } = useQuery(searchDocument, { text, number }, { kinds: [] });
-  /** What was found last, while the next is asked for. */
-  const found = useRef(data);
-  found.current = data ?? found.current;
-  const isAsked = ({ name }: { readonly name: string }) => name.toLowerCase().includes(text.toLowerCase());
-  const goals: SearchResult[] = [...pages, ...(found.current && text ? toSearchResults(found.current) : [])];
-  const shown = goals.filter((goal) => isAsked(goal) || (number > 0 && goal.path.endsWith(`/${number}`)));
+  /** Keeps the previous results visible while the next query loads. */
+  const lastData = useRef(data);
+  lastData.current = data ?? lastData.current;
+  const matchesText = ({ name }: { readonly name: string }) => name.toLowerCase().includes(text.toLowerCase());
+  const candidates: SearchResult[] = [...pages, ...(lastData.current && text ? toSearchResults(lastData.current) : [])];
+  const results = candidates.filter((result) => matchesText(result) || (number > 0 && result.path.endsWith(`/${number}`)));
   const goToFirst = (event: SubmitEvent) => {
     event.preventDefault();
-    const [first] = shown;
+    const [first] = results;
     if (!first) return;
     onClose();
     route(first.path);
@@ -78,16 +77,16 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
             onInput={({ currentTarget }) => setText(currentTarget.value.trim())}
           />
         </label>
-        <ul class="lines goals">
-          {shown.slice(0, 20).map(({ path, name, what }) => (
+        <ul class="lines results">
+          {results.slice(0, 20).map(({ path, name, detail }) => (
             <li key={path}>
               <a href={path} onClick={onClose}>
-                {name} <small>{what}</small>
+                {name} <small>{detail}</small>
               </a>
             </li>
           ))}
         </ul>
-        {shown.length === 0 && <p role="status">{texts.nothing}</p>}
+        {results.length === 0 && <p role="status">{texts.noResults}</p>}
       </form>
     </Sheet>
   );
@@ -103,29 +102,29 @@ function toSearchResults({
     ...templates.nodes.map(({ name, vmid, clusterId }) => ({
       path: `/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`,
       name,
-      what: texts.template(vmid, clusterId),
+      detail: texts.template(vmid, clusterId),
     })),
     ...clusters.map(({ clusterId, name }) => ({
       path: `/clusters/${encodeURIComponent(clusterId)}`,
       name,
-      what: texts.cluster,
+      detail: texts.cluster,
     })),
-    ...classes.map(({ databaseId, name }) => ({ path: `/classes/${databaseId}`, name, what: texts.class })),
+    ...classes.map(({ databaseId, name }) => ({ path: `/classes/${databaseId}`, name, detail: texts.class })),
     ...(replicationRun ? [replicationRun] : []).map(({ databaseId, kind, clusterId }) => ({
       path: `/runs/${databaseId}`,
       name: runKindLabels[kind],
-      what: texts.run(databaseId, clusterId),
+      detail: texts.run(databaseId, clusterId),
     })),
   ];
 }
 
 const arrows: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 
-/** Arrows lead from the field to what was found, and back. */
+/** Moves focus between the search field and the results with the arrow keys. */
 function moveResultFocus(event: KeyboardEvent): void {
   const step = arrows[event.key];
   if (!step || !(event.currentTarget instanceof Element)) return;
   event.preventDefault();
-  const places = [...event.currentTarget.querySelectorAll<HTMLElement>('input, a')];
-  places[places.findIndex((place) => place === document.activeElement) + step]?.focus();
+  const elements = [...event.currentTarget.querySelectorAll<HTMLElement>('input, a')];
+  elements[elements.findIndex((element) => element === document.activeElement) + step]?.focus();
 }

@@ -7,56 +7,55 @@ import { shortcutTexts as texts } from '../texts/layout.ts';
 import { pages } from './pages.ts';
 import { SearchDialog } from './search.tsx';
 
-/** What rows of lists are known by: the first link of each, or its box. */
+/** Matches the focusable link or checkbox of each list row. */
 const rowSelector = 'main :is(tbody th a, .card h3 a, .card li > a, .timeline span > a, .students input)';
 
-/** Leads to the next row of the lists of a page, or to the one before. */
+/** Moves focus to the next or previous row. */
 function moveRowFocus(step: 1 | -1): void {
-  const here = document.activeElement ?? document.body;
+  const focused = document.activeElement ?? document.body;
   const side = step === 1 ? Node.DOCUMENT_POSITION_FOLLOWING : Node.DOCUMENT_POSITION_PRECEDING;
   const found = [...document.querySelectorAll<HTMLElement>(rowSelector)].filter(
-    (row) => (here.compareDocumentPosition(row) & side) > 0,
+    (row) => (focused.compareDocumentPosition(row) & side) > 0,
   );
   found.at(step === 1 ? 0 : -1)?.focus();
 }
 
-/** Selects the row that one is in, or takes it back. */
 function toggleFocusedRow(): void {
   document.activeElement?.closest('tr, li')?.querySelector<HTMLElement>('[type=checkbox]')?.click();
 }
 
-/** Leads to the page's search, where it has one. */
+/** Focuses the page's search field. Returns false if there is none. */
 function focusSearch(): boolean {
   const search = document.querySelector<HTMLElement>('main [type=search]');
   search?.focus();
   return search !== null;
 }
 
-/** What lies over the page because a key or a button asked for it. */
-export const overlay = signal<'finder' | 'keys' | undefined>();
+/** The global dialog that is currently open. */
+export const overlay = signal<'search' | 'keys' | undefined>();
 
-/** Where this browser keeps that letters are only letters: who speaks to the page would press them unawares. */
+/** Single-key shortcuts can be disabled because speech input may trigger them by accident. */
 const storageKey = 'template-hub-no-keys';
 const shortcutsDisabled = signal(localStorage.getItem(storageKey) !== null);
 
-/** Milliseconds between `g` and the letter of a page. */
+/** Maximum delay between `g` and the page letter. */
 const sequenceTimeoutMs = 1500;
 
-/** Listens for keys on every page, and shows what they ask for. */
+/** Installs the global keyboard shortcuts and renders the search and help dialogs. */
 export function KeyboardShortcuts() {
   const { route } = useLocation();
   useEffect(() => listen(route), []);
   const close = () => (overlay.value = undefined);
-  if (overlay.value === 'finder') return <SearchDialog onClose={close} />;
+  if (overlay.value === 'search') return <SearchDialog onClose={close} />;
   return overlay.value === 'keys' ? <ShortcutHelp onClose={close} /> : null;
 }
 
 type Navigate = (path: string) => void;
 
-/** What each key does, by the name that its help has. */
+/** Handlers by key combination. */
 const shortcuts: Readonly<Record<string, (route: Navigate) => unknown>> = {
-  'Ctrl k': () => (overlay.value = 'finder'),
-  '/': () => focusSearch() || (overlay.value = 'finder'),
+  'Ctrl k': () => (overlay.value = 'search'),
+  '/': () => focusSearch() || (overlay.value = 'search'),
   '?': () => (overlay.value = 'keys'),
   j: () => moveRowFocus(1),
   k: () => moveRowFocus(-1),
@@ -64,23 +63,23 @@ const shortcuts: Readonly<Record<string, (route: Navigate) => unknown>> = {
   ...Object.fromEntries(pages.map(({ letter, path }) => [`g ${letter}`, (route: Navigate) => route(path)])),
 };
 
-/** Answers what ends it. */
+/** Adds the key listener and returns a function that removes it. */
 function listen(route: Navigate): () => void {
-  let ledAt = 0;
-  const press = (event: KeyboardEvent) => {
+  let prefixAt = 0;
+  const onKeyDown = (event: KeyboardEvent) => {
     const { key, ctrlKey, metaKey, altKey, target } = event;
     const isControl = ctrlKey || metaKey;
-    const isLed = Date.now() - ledAt < sequenceTimeoutMs;
-    const act = shortcuts[`${isControl ? 'Ctrl ' : isLed ? 'g ' : ''}${key}`];
+    const hasPrefix = Date.now() - prefixAt < sequenceTimeoutMs;
+    const handler = shortcuts[`${isControl ? 'Ctrl ' : hasPrefix ? 'g ' : ''}${key}`];
     const isText = !isControl && (shortcutsDisabled.value || isTyping(target));
     if (altKey || isText || document.querySelector('dialog[open]')) return;
-    ledAt = key === 'g' ? Date.now() : 0;
-    if (!act) return;
+    prefixAt = key === 'g' ? Date.now() : 0;
+    if (!handler) return;
     event.preventDefault();
-    act(route);
+    handler(route);
   };
-  addEventListener('keydown', press);
-  return () => removeEventListener('keydown', press);
+  addEventListener('keydown', onKeyDown);
+  return () => removeEventListener('keydown', onKeyDown);
 }
 
 function isTyping(target: EventTarget | null): boolean {
@@ -89,7 +88,7 @@ function isTyping(target: EventTarget | null): boolean {
 
 function ShortcutHelp({ onClose }: { onClose: () => void }) {
   const keys = [...texts.keys, ...pages.map(({ letter, name }) => [`g ${letter}`, name] as const)];
-  const turn = () => {
+  const toggle = () => {
     shortcutsDisabled.value = !shortcutsDisabled.value;
     if (shortcutsDisabled.value) localStorage.setItem(storageKey, 'yes');
     else localStorage.removeItem(storageKey);
@@ -97,14 +96,14 @@ function ShortcutHelp({ onClose }: { onClose: () => void }) {
   return (
     <Sheet title={texts.title} onClose={onClose}>
       <dl class="facts">
-        {keys.map(([key, does]) => (
+        {keys.map(([key, description]) => (
           <Fact key={key} name={key}>
-            {does}
+            {description}
           </Fact>
         ))}
       </dl>
       <label class="check">
-        <input type="checkbox" checked={!shortcutsDisabled.value} onChange={turn} />
+        <input type="checkbox" checked={!shortcutsDisabled.value} onChange={toggle} />
         {texts.letters}
       </label>
     </Sheet>

@@ -3,21 +3,21 @@ import { Sheet } from '../components/sheet.tsx';
 import { findLoginUrl, signIn } from '../live/session.ts';
 import { signInTexts as texts } from '../texts/layout.ts';
 
-/** Asks who looks, over the page: what was on it stays. */
+/** Shows the sign-in form as an overlay, preserving page state. */
 export function SignIn({ onSignedIn }: { onSignedIn: () => void }) {
   const [token, setToken] = useState('');
-  const [fault, setFault] = useState<string>();
+  const [failure, setFailure] = useState<string>();
   const [loginUrl, setLoginUrl] = useState<string>();
   useEffect(() => void findLoginUrl().then(setLoginUrl), []);
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
-    const refused = await signIn(token.trim());
-    setFault(refused);
-    if (refused === undefined) onSignedIn();
+    const message = await signIn(token.trim());
+    setFailure(message);
+    if (message === undefined) onSignedIn();
   };
   return (
     <Sheet title={texts.title}>
-      <p>{texts.why}</p>
+      <p>{texts.description}</p>
       <form onSubmit={(event) => void submit(event)}>
         <label class="field">
           {texts.token}
@@ -32,9 +32,9 @@ export function SignIn({ onSignedIn }: { onSignedIn: () => void }) {
           />
           <small id="hint">{texts.tokenHint}</small>
         </label>
-        {fault !== undefined && (
+        {failure !== undefined && (
           <p class="notice bad" role="alert">
-            {fault}
+            {failure}
           </p>
         )}
         <button class="primary">{texts.signIn}</button>{' '}

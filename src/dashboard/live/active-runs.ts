@@ -22,7 +22,7 @@ const activeRunsDocument = graphql(
   [runFields],
 );
 
-/** The runs that are under way or wait, kept up to date for every page: the frame shows them, too. */
+/** Running and queued runs. All pages share this query because the header also uses it. */
 export const activeRuns = createLiveQuery<readonly RunRow[]>({
   kinds: ['runs', 'clusters'],
   fetch: async () => {

@@ -1,7 +1,7 @@
 import { templateFields, clusterFields, runFields, stepFields } from './fragments.ts';
 import { graphql, type ResultOf } from './graphql.ts';
 
-/** What every page is told of, of each thing its newest state. */
+/** The subscription behind all live updates. Each event has the latest state of the changed entities. */
 export const activityDocument = graphql(
   `
     subscription Activity($after: String) {
@@ -35,13 +35,13 @@ export const activityDocument = graphql(
   [clusterFields, templateFields, runFields, stepFields],
 );
 
-/** What came by the stream at once. */
+/** One batch of changes from the activity stream. */
 export type Activity = ResultOf<typeof activityDocument>['activity'];
 
-/** What a question can be about. */
+/** An entity type that a query can depend on. */
 export type ActivityKind = 'clusters' | 'templates' | 'runs' | 'changes' | 'classes' | 'families';
 
-/** What kinds of things an activity tells of. A class changes with its runs. */
+/** Returns the entity types affected by an event. Run changes also affect classes. */
 export function listActivityKinds({
   clusters,
   templates,

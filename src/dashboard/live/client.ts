@@ -1,20 +1,19 @@
 import { print } from '@0no-co/graphql.web';
 import type { TadaDocumentNode } from 'gql.tada';
 
-/** Longest URL that is sent, characters; longer questions go by POST. */
+/** Queries whose URL would reach this many characters are sent by POST. */
 const maxUrlLength = 6000;
 
-/** What the server answers to a document, by its schema. */
 interface GraphqlResponse<Data> {
   readonly data?: Data | null;
   readonly errors?: readonly ResponseError[];
 }
 
 /**
- * Asks a query, or has a mutation done. Questions that fit go by GET: the browser then keeps the answers, and asks with
- * If-None-Match.
+ * Sends a query or mutation. Short queries use GET so that the browser can cache the response and revalidate
+ * it with If-None-Match.
  *
- * @throws {Fault} when there is no answer, or only a part of one.
+ * @throws {RequestError} If the request fails or the response contains errors.
  */
 export async function send<Data, Variables>(
   document: TadaDocumentNode<Data, Variables>,
@@ -24,9 +23,9 @@ export async function send<Data, Variables>(
   const parameters = new URLSearchParams({ query, variables: JSON.stringify(variables) });
   const url = `/graphql?${parameters}`;
   const isShort = query.startsWith('query') && url.length < maxUrlLength;
-  const { response, answer } = await (isShort ? fetchGraphql<Data>(url) : post<Data>({ query, variables }));
-  if (answer.errors || !answer.data) throw toRequestError(response, answer.errors);
-  return answer.data;
+  const { response, result } = await (isShort ? fetchGraphql<Data>(url) : post<Data>({ query, variables }));
+  if (result.errors || !result.data) throw toRequestError(response, result.errors);
+  return result.data;
 }
 
 function post<Data>(body: object) {
@@ -37,32 +36,30 @@ function post<Data>(body: object) {
 async function fetchGraphql<Data>(url: string, options?: RequestInit) {
   try {
     const response = await fetch(url, options);
-    const answer: GraphqlResponse<Data> = await response.json();
-    return { response, answer };
+    const result: GraphqlResponse<Data> = await response.json();
+    return { response, result };
   } catch (error) {
-    throw new RequestError('SERVER_AWAY', String(error));
+    throw new RequestError('SERVER_UNAVAILABLE', String(error));
   }
 }
 
-/** Why a question was not answered. */
+/** A failed GraphQL request. */
 export class RequestError extends Error {
-  /** A word for programs: `extensions.code` of the answer, or SERVER_AWAY, or SIGNED_OUT. */
+  /** The response's `extensions.code`, or a client code such as `SERVER_UNAVAILABLE` or `SIGNED_OUT`. */
   readonly code: string;
 
   constructor(code: string, message: string) {
     super(message);
-    this.name = 'Fault';
+    this.name = 'RequestError';
     this.code = code;
   }
 }
 
-/** An error in an answer, as far as it is used. */
 export interface ResponseError {
   readonly message: string;
   readonly extensions?: { readonly code?: string };
 }
 
-/** Why an answer is none. */
 function toRequestError(
   { status, statusText }: Response,
   errors: readonly ResponseError[] = [],
@@ -72,23 +69,22 @@ function toRequestError(
   return new RequestError(code, first?.message ?? `${status} ${statusText}`);
 }
 
-/** A page of a connection. */
 export interface ConnectionPage<Row> {
   readonly nodes: readonly Row[];
   readonly pageInfo: { readonly hasNextPage: boolean; readonly endCursor: string | null };
 }
 
-/** Asks for page after page until there is none left, or `most` rows are there: then it is not complete. */
+/** Fetches pages until the last page or until `maxRows` is reached, in which case `isComplete` is false. */
 export async function collectPages<Row>(
-  ask: (after: string | null) => Promise<ConnectionPage<Row>>,
-  most: number,
+  fetchPage: (after: string | null) => Promise<ConnectionPage<Row>>,
+  maxRows: number,
 ): Promise<{ rows: Row[]; isComplete: boolean }> {
   const rows: Row[] = [];
   for (let after: string | null = null; ;) {
-    const { nodes, pageInfo } = await ask(after);
+    const { nodes, pageInfo } = await fetchPage(after);
     rows.push(...nodes);
     if (!pageInfo.hasNextPage) return { rows, isComplete: true };
-    if (rows.length >= most) return { rows, isComplete: false };
+    if (rows.length >= maxRows) return { rows, isComplete: false };
     after = pageInfo.endCursor;
   }
 }

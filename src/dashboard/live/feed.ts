@@ -5,10 +5,10 @@ import { refetchAll, scheduleRefetchAll, notifyQueries } from './queries.ts';
 import type { TabMessage } from './stream-worker.ts';
 import type { StreamEvent } from './stream.ts';
 
-/** Without the stream everything on the page is asked again so often, milliseconds. */
+/** Interval for refetching all queries while the stream is disconnected. */
 const pollIntervalMs = 5000;
 
-/** Keeps the page up to date from now on: by the stream, and by asking where that does not pass. */
+/** Starts live updates from the activity stream, with polling as a fallback. */
 export function startLiveUpdates(): Feed {
   setInterval(() => {
     if (disconnectedSince.peek() !== undefined && !isSignedOut.peek() && !document.hidden) refetchAll();
@@ -16,40 +16,39 @@ export function startLiveUpdates(): Feed {
   return openFeed(print(activityDocument), handleStreamEvent);
 }
 
-function handleStreamEvent(notice: StreamEvent): void {
-  if (notice.kind === 'away') {
+function handleStreamEvent(event: StreamEvent): void {
+  if (event.kind === 'disconnected') {
     disconnectedSince.value ??= Date.now();
-    if (notice.isSignedOut) isSignedOut.value = true;
+    if (event.isSignedOut) isSignedOut.value = true;
     return;
   }
-  if (notice.kind === 'standing') {
+  if (event.kind === 'connected') {
     disconnectedSince.value = undefined;
     return;
   }
   lastResponseAt.value = Date.now();
-  const { activity } = notice;
+  const { activity } = event;
   if (activity.complete) notifyQueries(activity, listActivityKinds(activity));
   else scheduleRefetchAll();
 }
 
-/** Where notices come from. */
 export interface Feed {
-  /** Tries again at once where the stream is away. */
+  /** Reconnects immediately if the stream is disconnected. */
   reopen(): void;
 }
 
-/** Opens the stream: one for all tabs where the browser lets them share a worker, else one of this tab. */
-function openFeed(query: string, tell: (notice: StreamEvent) => void): Feed {
+/** Opens the stream in a worker, which all tabs share if the browser supports `SharedWorker`. */
+function openFeed(query: string, emit: (event: StreamEvent) => void): Feed {
   installTrustedTypesPolicy();
   const port = startWorker();
   port.addEventListener('message', (event: Event) => {
-    if (event instanceof MessageEvent) tell(event.data);
+    if (event instanceof MessageEvent) emit(event.data);
   });
-  const say = (word: TabMessage) => port.postMessage(word);
-  const reopen = () => say({ query });
+  const post = (message: TabMessage) => port.postMessage(message);
+  const reopen = () => post({ query });
   reopen();
-  addEventListener('pagehide', () => say('bye'));
-  // Back from the browser's store of pages: the worker has forgotten this tab.
+  addEventListener('pagehide', () => post('bye'));
+  // A page restored from the back/forward cache is no longer registered with the worker.
   addEventListener('pageshow', ({ persisted }) => {
     if (persisted) location.reload();
   });
@@ -65,23 +64,23 @@ function startWorker(): MessagePort | Worker {
   return port;
 }
 
-/** What browsers know as trusted types, as far as it is used here. */
+/** The subset of the Trusted Types API that the dashboard uses. */
 interface TrustedTypes {
   createPolicy(name: string, rules: { createScriptURL(url: string): string }): unknown;
 }
 
 declare global {
-  /** Not in every browser. */
+  /** Undefined in browsers without Trusted Types. */
   var trustedTypes: TrustedTypes | undefined;
 }
 
-/** Has the browser load this server's own files as scripts, and refuse all others: the page's policy asks for that. */
+/** Installs the Trusted Types policy required by the CSP. Only same-origin assets may load as scripts. */
 function installTrustedTypesPolicy(): void {
   globalThis.trustedTypes?.createPolicy('default', {
     createScriptURL: (url) => {
       const { origin, pathname } = new URL(url, location.href);
       if (origin !== location.origin || !pathname.startsWith('/assets/'))
-        throw new TypeError('a foreign script');
+        throw new TypeError('Blocked a script URL outside /assets/ on this origin');
       return url;
     },
   });

@@ -1,6 +1,5 @@
 import { graphql, type FragmentOf } from './graphql.ts';
 
-/** What is shown of a step wherever one is shown. */
 export const stepFields = graphql(`
   fragment StepRow on ReplicationStep {
     id
@@ -15,7 +14,7 @@ export const stepFields = graphql(`
     remoteClusterId
     remoteNode
     targetStorage
-    way
+    method
     attempts
     percent
     bytesDone
@@ -35,7 +34,6 @@ export const stepFields = graphql(`
   }
 `);
 
-/** What is shown of a run in lists and cards. */
 export const runFields = graphql(`
   fragment RunRow on ReplicationRun {
     id
@@ -67,7 +65,6 @@ export const runFields = graphql(`
   }
 `);
 
-/** What is shown of a cluster on its card. */
 export const clusterFields = graphql(`
   fragment ClusterRow on Cluster {
     id
@@ -93,7 +90,7 @@ export const clusterFields = graphql(`
   }
 `);
 
-/** An original with its places, as the matrix shows it: lean, as there may be thousands of places. */
+/** A matrix row. Keep the placement fields minimal, because a page can load thousands of placements. */
 export const templateFields = graphql(`
   fragment TemplateRow on Template {
     id
@@ -135,7 +132,6 @@ export type Placement = TemplateRow['placements'][number];
 export type PlacementStatus = Placement['status'];
 export type ChangeKind = ReturnType<typeof graphql.scalar<'ChangeKind'>>;
 
-/** What is shown of a change wherever one is shown. */
 export const changeFields = graphql(`
   fragment ChangeRow on TemplateChange {
     id

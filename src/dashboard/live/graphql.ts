@@ -3,11 +3,11 @@ import type { Introspection } from '../generated/introspection.ts';
 
 export type { FragmentOf, ResultOf, VariablesOf } from 'gql.tada';
 
-/** Writes documents: what they ask for and are answered follows from their text and the schema. */
+/** Parses a GraphQL document and infers its variable and result types from the schema. */
 export const graphql = initGraphQLTada<{
   introspection: Introspection;
-  /** Fragments are read like any other part of an answer. */
+  /** Makes fragment fields directly accessible on results. */
   disableMasking: true;
-  /** BigInt is a number as long as that is exact. */
+  /** BigInt values are sent as numbers if they are safe integers, and as strings otherwise. */
   scalars: { DateTime: string; BigInt: number | string };
 }>();

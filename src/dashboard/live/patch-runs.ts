@@ -2,17 +2,17 @@ import type { Activity } from './activity.ts';
 import type { RunRow } from './fragments.ts';
 
 /**
- * The runs that are not over, after what the stream told. Undefined where they have to be asked again: what holds a run
- * is worked out when it is asked, and changes with other runs and with its cluster.
+ * Applies a stream event to the active runs. Returns undefined if a refetch is needed: `waitingFor` is
+ * computed at query time and depends on other runs and on the cluster.
  */
 export function patchActiveRuns(
-  known: readonly RunRow[],
+  cached: readonly RunRow[],
   { runs, clusters }: Pick<Activity, 'runs' | 'clusters'>,
 ): readonly RunRow[] | undefined {
-  const before = new Map(known.map((run) => [run.id, run]));
-  const isTurning = clusters.length > 0 || runs.some(({ id, status }) => before.get(id)?.status !== status);
-  if (isTurning && known.some(({ waitingFor }) => waitingFor !== null)) return undefined;
-  if (runs.length === 0) return known;
+  const before = new Map(cached.map((run) => [run.id, run]));
+  const hasStatusChange = clusters.length > 0 || runs.some(({ id, status }) => before.get(id)?.status !== status);
+  if (hasStatusChange && cached.some(({ waitingFor }) => waitingFor !== null)) return undefined;
+  if (runs.length === 0) return cached;
   const newest = new Map([...before, ...runs.map((run) => [run.id, run] as const)]);
   return [...newest.values()].filter(({ status }) => status !== 'FINISHED');
 }

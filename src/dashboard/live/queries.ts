@@ -6,101 +6,100 @@ import type { Activity, ActivityKind } from './activity.ts';
 import { RequestError, send } from './client.ts';
 import { lastResponseAt, isSignedOut } from './connection.ts';
 
-/** What is known of a question. What was answered stays while it is asked again, and when that fails. */
+/** Query state. The previous data is retained during a refetch and after an error. */
 export interface QueryState<Data> {
   readonly data?: Data;
-  /** Why the last try had no answer. */
+  /** Error from the last attempt. */
   readonly error?: RequestError;
   readonly isLoading: boolean;
 }
 
-/** A question of a page. */
 export interface LiveQueryOptions<Data> {
-  /** Asks the server; `tell` shows a part of the answer, where nothing is shown yet. */
-  fetch(tell: (part: Data) => void): Promise<Data>;
-  /** What makes the answer old. */
+  /** Fetches the data. `onPartial` displays partial results during the initial load. */
+  fetch(onPartial: (part: Data) => void): Promise<Data>;
+  /** Entity types whose changes invalidate the data. */
   readonly kinds: readonly ActivityKind[];
-  /** Takes over what the stream tells, where it tells all that the answer has; `undefined` where it does not. */
+  /** Applies a stream event to the data. Returns undefined to fall back to a refetch. */
   patch?(data: Data, activity: Activity): Data | undefined;
-  /** Keeps of the known answer what is equal in the new one: only what is another object is drawn again. */
-  reuse?(known: Data, answered: Data): Data;
-  /** The question as a document that can be asked by itself. */
-  write?(): string;
+  /** Reuses unchanged objects from the previous result to avoid re-rendering them. */
+  reuse?(cached: Data, result: Data): Data;
+  /** Prints the query as a standalone document for GraphiQL. */
+  printDocument?(): string;
 }
 
-/** Something that was asked and is kept up to date until it is closed. */
+/** A query that stays up to date until it is closed. */
 export interface LiveQuery<Data> {
   readonly state: ReadonlySignal<QueryState<Data>>;
   refetch(): Promise<void>;
   close(): void;
 }
 
-/** Between two questions of the same page, milliseconds: much may happen at once. */
+/** Delay that combines a burst of changes into one refetch. */
 const refetchDelayMs = 1000;
 
 interface ActiveQuery {
   onActivity(activity: Activity, kinds: ReadonlySet<ActivityKind>): void;
   refetch(): Promise<void>;
-  /** The same, a moment later: once for all that happens until then. */
+  /** Refetches after a short delay. Calls during the delay share one refetch. */
   scheduleRefetch(): void;
-  write?(): string;
+  printDocument?(): string;
 }
 
 const activeQueries = new Set<ActiveQuery>();
 
-/** Asks, and keeps the answer up to date by what the stream tells. */
+/** Runs a query and keeps its result up to date from the activity stream. */
 export function createLiveQuery<Data>(options: LiveQueryOptions<Data>): LiveQuery<Data> {
   const { kinds, patch, reuse } = options;
   const state = signal<QueryState<Data>>({ isLoading: true });
-  /** What was told since the question was sent: the answer may be older. */
-  let heard: Activity[] = [];
+  /** Events received since the request was sent. They are replayed because the response may predate them. */
+  let pendingEvents: Activity[] = [];
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let asking: Promise<void> | undefined;
+  let inFlight: Promise<void> | undefined;
 
-  const take = (data: Data): void => {
-    const newest = heard.reduce<Data>((known, activity) => patch?.(known, activity) ?? known, data);
+  const setData = (data: Data): void => {
+    const newest = pendingEvents.reduce<Data>((cached, activity) => patch?.(cached, activity) ?? cached, data);
     const { data: before } = state.peek();
-    const shown = before !== undefined && reuse ? reuse(before, newest) : newest;
-    state.value = { data: shown, isLoading: asking !== undefined };
+    const merged = before !== undefined && reuse ? reuse(before, newest) : newest;
+    state.value = { data: merged, isLoading: inFlight !== undefined };
   };
-  const ask = async (): Promise<void> => {
-    heard = [];
+  const load = async (): Promise<void> => {
+    pendingEvents = [];
     const isFirst = state.peek().data === undefined;
     state.value = { ...state.peek(), isLoading: true };
     try {
-      const data = await options.fetch((part) => isFirst && take(part));
-      asking = undefined;
+      const data = await options.fetch((part) => isFirst && setData(part));
+      inFlight = undefined;
       batch(() => {
-        take(data);
+        setData(data);
         lastResponseAt.value = Date.now();
         isSignedOut.value = false;
       });
     } catch (error) {
-      asking = undefined;
-      const fault = error instanceof RequestError ? error : new RequestError('PAGE_FAULT', String(error));
-      if (fault.code === 'SIGNED_OUT') isSignedOut.value = true;
-      state.value = { ...state.peek(), error: fault, isLoading: false };
+      inFlight = undefined;
+      const failure = error instanceof RequestError ? error : new RequestError('CLIENT_ERROR', String(error));
+      if (failure.code === 'SIGNED_OUT') isSignedOut.value = true;
+      state.value = { ...state.peek(), error: failure, isLoading: false };
     }
   };
-  const refetch = (): Promise<void> => (asking ??= ask());
+  const refetch = (): Promise<void> => (inFlight ??= load());
   const scheduleRefetch = (): void => {
     timer ??= setTimeout(() => {
       timer = undefined;
-      // An answer that is under way may be older than what made it old.
-      void (asking ?? Promise.resolve()).then(refetch);
+      // An in-flight response may predate the change, so wait for it and fetch again.
+      void (inFlight ?? Promise.resolve()).then(refetch);
     }, refetchDelayMs);
   };
   const self: ActiveQuery = {
     refetch,
-    write: options.write,
+    printDocument: options.printDocument,
     scheduleRefetch,
-    onActivity: (activity, told) => {
-      if (asking) heard.push(activity);
+    onActivity: (activity, changedKinds) => {
+      if (inFlight) pendingEvents.push(activity);
       const { data } = state.peek();
       const patched = data === undefined ? undefined : patch?.(data, activity);
       if (patched !== undefined) {
         if (patched !== data) state.value = { ...state.peek(), data: patched };
-      } else if (kinds.some((kind) => told.has(kind))) scheduleRefetch();
+      } else if (kinds.some((kind) => changedKinds.has(kind))) scheduleRefetch();
     },
   };
   activeQueries.add(self);
@@ -115,62 +114,61 @@ export function createLiveQuery<Data>(options: LiveQueryOptions<Data>): LiveQuer
   };
 }
 
-/** Has every question on the page hear what happened. */
+/** Passes a stream event to every active query. */
 export function notifyQueries(activity: Activity, kinds: ReadonlySet<ActivityKind>): void {
   batch(() => {
-    for (const question of activeQueries) question.onActivity(activity, kinds);
+    for (const query of activeQueries) query.onActivity(activity, kinds);
   });
 }
 
-/** Asks everything on the page again. */
+/** Refetches every active query immediately. */
 export function refetchAll(): void {
-  for (const question of activeQueries) void question.refetch();
+  for (const query of activeQueries) void query.refetch();
 }
 
-/** The same in a moment, when what is shown first is there. */
+/** Refetches every active query after a short delay, so that the initial render finishes first. */
 export function scheduleRefetchAll(): void {
-  for (const question of activeQueries) question.scheduleRefetch();
+  for (const query of activeQueries) query.scheduleRefetch();
 }
 
-/** What the page asks most by: the longest of its documents, empty where it has none. */
+/** Returns the longest active query document, or an empty string if there is none. */
 export function printMainQuery(): string {
-  const documents = [...activeQueries].map((question) => question.write?.() ?? '');
+  const documents = [...activeQueries].map((query) => query.printDocument?.() ?? '');
   return documents.reduce((longest, other) => (other.length > longest.length ? other : longest), '');
 }
 
-/** A question that is asked while a component is on the page. Its options may depend on what is in `inputs` only. */
+/** Runs a live query while the component is mounted. `inputs` must list every dependency of `options`. */
 export function useLiveQuery<Data>(
   options: LiveQueryOptions<Data>,
   inputs: readonly unknown[] = [],
 ): LiveQuery<Data> {
-  const question = useMemo(() => createLiveQuery(options), inputs);
-  useEffect(() => question.close, [question]);
-  return question;
+  const query = useMemo(() => createLiveQuery(options), inputs);
+  useEffect(() => query.close, [query]);
+  return query;
 }
 
-/** How an answer is kept up to date. */
 export interface RefreshOptions<Data> {
-  /** What makes it old. */
+  /** Entity types whose changes invalidate the data. */
   readonly kinds: readonly ActivityKind[];
   patch?(data: Data, activity: Activity): Data | undefined;
 }
 
-/** What a document is answered, kept up to date while the component is on the page. */
+/** Runs a GraphQL query and keeps the result up to date while the component is mounted. */
 export function useQuery<Data, Variables extends object>(
   document: TadaDocumentNode<Data, Variables>,
   variables: Variables,
-  upkeep: RefreshOptions<Data>,
+  refreshOptions: RefreshOptions<Data>,
 ): QueryState<Data> & Pick<LiveQuery<Data>, 'refetch'> {
   const options: LiveQueryOptions<Data> = {
-    ...upkeep,
+    ...refreshOptions,
     fetch: () => send(document, variables),
-    write: () => printQuery(document, variables),
+    printDocument: () => printQuery(document, variables),
   };
   const { state, refetch } = useLiveQuery(options, [document, JSON.stringify(variables)]);
   return { ...state.value, refetch };
 }
 
-/** A document with its variables in it, laid out to be read: somebody can ask it as it is. */
+/** Prints a standalone, formatted query with its variables inlined. */
 export function printQuery<Data, Variables extends object>(
   document: TadaDocumentNode<Data, Variables>,
   variables: Variables,
@@ -178,7 +176,7 @@ export function printQuery<Data, Variables extends object>(
   return inlineVariables(print(document), variables);
 }
 
-/** Writes values as the defaults of their variables. */
+/** Inlines variable values as defaults in the variable definitions. */
 function inlineVariables(text: string, variables: object): string {
   return Object.entries(variables).reduce((filled, [name, value]) => {
     if (value === null || value === undefined) return filled;
@@ -187,11 +185,11 @@ function inlineVariables(text: string, variables: object): string {
   }, text);
 }
 
-/** A value as GraphQL has it: names of fields and of enums stand without quotes. */
+/** Prints a GraphQL literal. Unlike in JSON, field names and enum values are unquoted. */
 function printValue(value: unknown, type: string): string {
-  if (Array.isArray(value)) return `[${value.map((one) => printValue(one, type)).join(', ')}]`;
+  if (Array.isArray(value)) return `[${value.map((item) => printValue(item, type)).join(', ')}]`;
   if (typeof value === 'object' && value !== null) {
-    const fields = Object.entries(value).map(([name, one]) => `${name}: ${printValue(one, type)}`);
+    const fields = Object.entries(value).map(([name, item]) => `${name}: ${printValue(item, type)}`);
     return `{${fields.join(', ')}}`;
   }
   const isEnum = typeof value === 'string' && !/String|ID|DateTime|Where/.test(type);

@@ -23,32 +23,31 @@ const sessionDocument = graphql(`
 const roles = ['VIEWER', 'OPERATOR', 'ADMIN'] as const;
 type Role = (typeof roles)[number];
 
-/** Who looks at the page, and which server it is. Asked again after signing in, and whenever clusters change. */
+/** The current user and server information. Refetched after sign-in and when a cluster changes. */
 export const session = createLiveQuery({ kinds: ['clusters'], fetch: () => send(sessionDocument, {}) });
 
 const sessionData = computed(() => session.state.value.data);
 
-/** Whether the server only shows what is stored: nothing can be done. */
+/** Whether the server is in offline mode, which disables all actions. */
 export const isReadOnly = computed(() => sessionData.value?.server.mode === 'OFFLINE');
 
-/** Whether whoever looks at the page may do what needs this role. What they may not do is not offered. */
+/** Returns whether the user can perform actions that require `role`. Other actions are hidden. */
 export function canActAs(role: Role): boolean {
   const viewer = sessionData.value?.viewer;
   return viewer !== undefined && !isReadOnly.value && roles.indexOf(viewer.role) >= roles.indexOf(role);
 }
 
-/** Whether questions can be opened in GraphiQL. */
 export const hasGraphiql = computed(() => sessionData.value?.server.graphiql === true);
 
-/** Gives this browser a session for a token. Answers why not; undefined when it was taken. */
+/** Exchanges a token for a browser session. Returns an error message, or undefined on success. */
 export async function signIn(token: string): Promise<string | undefined> {
   const response = await fetch('/auth/session', {
     method: 'POST',
     headers: { authorization: `Bearer ${token}` },
   });
   if (!response.ok) {
-    const answer: unknown = await response.json().catch(() => undefined);
-    return String(Object(answer).error ?? response.statusText);
+    const body: unknown = await response.json().catch(() => undefined);
+    return String(Object(body).error ?? response.statusText);
   }
   isSignedOut.value = false;
   refetchAll();
@@ -56,15 +55,15 @@ export async function signIn(token: string): Promise<string | undefined> {
 }
 
 /**
- * Signs in with a new token where the server no longer knows who looks: it was open until there was a token, or the one
- * that they are signed in with has another secret now.
+ * Signs in with a new token if there is no valid session. This happens when the first token turns on
+ * authentication or when users rotate their own token.
  */
 export async function ensureSession(token: string): Promise<void> {
   const { ok } = await fetch('/auth/session');
   if (!ok) await signIn(token);
 }
 
-/** Ends the session, and leads to where that of single sign-on ends. */
+/** Ends the session and redirects to the single sign-on logout URL or the home page. */
 export async function signOut(): Promise<void> {
   const headers = { accept: 'application/json' };
   const response = await fetch('/auth/logout', { method: 'POST', headers });
@@ -72,7 +71,7 @@ export async function signOut(): Promise<void> {
   location.assign(next ?? '/');
 }
 
-/** Where single sign-on begins, which comes back to this page; undefined where this server has none. */
+/** Returns a single sign-on URL that redirects back to this page, or undefined if SSO is not configured. */
 export async function findLoginUrl(): Promise<string | undefined> {
   const { headers } = await fetch('/auth/session');
   const [, path] = /authorization_uri="([^"]+)"/.exec(headers.get('www-authenticate') ?? '') ?? [];

@@ -1,15 +1,14 @@
 /**
- * One stream for all tabs of a browser: it opens six connections to a server at most, and a stream keeps one. What was
- * told last of the stream is told to each tab that comes later. Where tabs can share no worker, each has one of its own.
+ * Shares one activity stream between all tabs, because browsers allow only six connections per server. New
+ * tabs receive the latest connection state. Without `SharedWorker`, each tab runs its own worker.
  */
 import { subscribeToActivity, type StreamEvent } from './stream.ts';
 
-/** What a tab says: how the stream is to be asked for (again, at once), or that it goes. */
+/** A tab sends the subscription query to connect or reconnect, and `bye` when it closes. */
 export type TabMessage = { readonly query: string } | 'bye';
 
-/** A tab that listens. */
 interface Port {
-  postMessage(notice: StreamEvent): void;
+  postMessage(event: StreamEvent): void;
 }
 
 const ports = new Set<Port>();
@@ -21,19 +20,19 @@ self.addEventListener('connect', (event) => {
   port?.addEventListener('message', ({ data }: MessageEvent<TabMessage>) => handleMessage(data, port));
   port?.start();
 });
-/** The tab that started this worker for itself. */
-const ownerPort: Port = { postMessage: (notice) => postMessage(notice) };
+/** The owning tab, when running as a dedicated worker. */
+const ownerPort: Port = { postMessage: (event) => postMessage(event) };
 self.addEventListener('message', ({ data }: MessageEvent<TabMessage>) => handleMessage(data, ownerPort));
 
-function handleMessage(word: TabMessage, port: Port): void {
-  if (word === 'bye') return void ports.delete(port);
+function handleMessage(message: TabMessage, port: Port): void {
+  if (message === 'bye') return void ports.delete(port);
   if (state && !ports.has(port)) port.postMessage(state);
   ports.add(port);
   if (reopen) reopen();
-  else reopen = subscribeToActivity(word.query, broadcast);
+  else reopen = subscribeToActivity(message.query, broadcast);
 }
 
-function broadcast(notice: StreamEvent): void {
-  if (notice.kind !== 'told') state = notice;
-  for (const port of ports) port.postMessage(notice);
+function broadcast(event: StreamEvent): void {
+  if (event.kind !== 'activity') state = event;
+  for (const port of ports) port.postMessage(event);
 }

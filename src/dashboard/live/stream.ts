@@ -1,22 +1,23 @@
 import { EventSourceParserStream, type EventSourceMessage } from 'eventsource-parser/stream';
 import type { Activity } from './activity.ts';
 
-/** What is told of the stream: how it is, or what came by it. */
+/** A connection state change or an activity event. */
 export type StreamEvent =
-  | { readonly kind: 'standing' }
-  | { readonly kind: 'away'; readonly isSignedOut: boolean }
-  | { readonly kind: 'told'; readonly activity: Activity };
+  | { readonly kind: 'connected' }
+  | { readonly kind: 'disconnected'; readonly isSignedOut: boolean }
+  | { readonly kind: 'activity'; readonly activity: Activity };
 
-/** Pauses before the next try, milliseconds. */
+/** Bounds of the exponential reconnect backoff. */
 const reconnectDelaysMs = { first: 1000, longest: 30_000 };
 
 /**
- * Keeps the subscription `activity` open, asked by the text `query`, and goes on after the last cursor whenever it was cut.
- * Returns what opens it again at once, for instance after signing in.
+ * Keeps the `activity` subscription open and resumes from the last cursor after a disconnect.
+ *
+ * @returns A function that skips the backoff and reconnects immediately, for example after sign-in.
  */
-export function subscribeToActivity(query: string, tell: (notice: StreamEvent) => void): () => void {
+export function subscribeToActivity(query: string, emit: (event: StreamEvent) => void): () => void {
   let after: string | null = null;
-  let pause = reconnectDelaysMs.first;
+  let delay = reconnectDelaysMs.first;
   let wake = (): void => undefined;
   void (async () => {
     for (;;) {
@@ -26,42 +27,42 @@ export function subscribeToActivity(query: string, tell: (notice: StreamEvent) =
         isSignedOut = response.status === 401;
         for await (const activity of readActivities(response)) {
           after = activity.cursor;
-          pause = reconnectDelaysMs.first;
-          tell({ kind: 'standing' });
-          tell({ kind: 'told', activity });
+          delay = reconnectDelaysMs.first;
+          emit({ kind: 'connected' });
+          emit({ kind: 'activity', activity });
         }
       } catch {
-        // Cut, or nobody there: both are told as being away.
+        // Failed and dropped connections are both reported as a disconnect below.
       }
-      tell({ kind: 'away', isSignedOut });
-      // Many pages lose the same server at once: they do not all come back at once.
-      const wait = pause * (0.5 + Math.random());
+      emit({ kind: 'disconnected', isSignedOut });
+      // Jitter prevents all clients from reconnecting at the same time.
+      const wait = delay * (0.5 + Math.random());
       await new Promise<void>((resolve) => {
         wake = resolve;
         setTimeout(resolve, wait);
       });
-      pause = Math.min(pause * 2, reconnectDelaysMs.longest);
+      delay = Math.min(delay * 2, reconnectDelaysMs.longest);
     }
   })();
   return () => {
-    pause = reconnectDelaysMs.first;
+    delay = reconnectDelaysMs.first;
     wake();
   };
 }
 
-function openStream(question: object): Promise<Response> {
+function openStream(request: object): Promise<Response> {
   const headers = { accept: 'text/event-stream', 'content-type': 'application/json' };
-  return fetch('/graphql', { method: 'POST', headers, body: JSON.stringify(question) });
+  return fetch('/graphql', { method: 'POST', headers, body: JSON.stringify(request) });
 }
 
-/** What comes until the stream ends, or tells of an error instead. */
+/** Yields activity events until the stream ends or reports an error. */
 async function* readActivities({ ok, body }: Response): AsyncGenerator<Activity> {
   if (!ok || !body) return;
   for await (const { event, data } of readEvents(body)) {
     if (event !== 'next') return;
-    const told: { data?: { activity: Activity } | null } = JSON.parse(data);
-    if (!told.data) return;
-    yield told.data.activity;
+    const payload: { data?: { activity: Activity } | null } = JSON.parse(data);
+    if (!payload.data) return;
+    yield payload.data.activity;
   }
 }
 

@@ -16,12 +16,12 @@ const allClustersDocument = graphql(
   [clusterFields],
 );
 
-/** Every cluster, and how often they are scanned; undefined until that is known. */
+/** Returns all clusters and the scan interval, or undefined while loading. */
 export function useClusters(): ResultOf<typeof allClustersDocument> | undefined {
   return useQuery(allClustersDocument, {}, { kinds: ['clusters'] }).data;
 }
 
-/** What each cluster is called, by its id; empty until that is known. */
+/** Returns cluster names by cluster ID. The result is empty while loading. */
 export function useClusterNames(): Readonly<Record<string, string>> {
   return Object.fromEntries(useClusters()?.clusters.map(({ clusterId, name }) => [clusterId, name]) ?? []);
 }

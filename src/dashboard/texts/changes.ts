@@ -7,32 +7,32 @@ const on = ({ node }: ChangeLocation): string => (node === null ? '' : ` on ${no
 
 export const changeTexts = {
   run: (run: number) => `run ${run}`,
-  /** What follows the name of the template. */
+  /** The rest of a sentence that starts with the template name. */
   sentences: {
-    APPEARED: (place) => `is new${on(place)}`,
-    FOUND: (place) => `was found${on(place)}: a replica that no record named`,
+    DISCOVERED: (location) => `was discovered${on(location)}`,
+    UNTRACKED_FOUND: (location) => `was found as an untracked replica${on(location)}`,
     MOVED: ({ fromNode, node }) => `moved from ${fromNode ?? 'another node'} to ${node ?? 'another'}`,
-    ORPHANED: (place) => `lost its original${on(place)}`,
-    OUTDATED: (place) => `is outdated${on(place)}`,
-    REBUILT: (place) => `has new contents${on(place)}`,
-    REGISTERED: (place) => `became the base of a class${on(place)}`,
-    REMOVED: (place) => `was removed${on(place)}`,
-    RENAMED: (place) => `has a new name${on(place)}`,
+    ORPHANED: (location) => `was orphaned${on(location)}`,
+    OUTDATED: (location) => `is outdated${on(location)}`,
+    REBUILT: (location) => `was rebuilt${on(location)}`,
+    REGISTERED: (location) => `was registered as a class base template${on(location)}`,
+    REMOVED: (location) => `was removed${on(location)}`,
+    RENAMED: (location) => `was renamed${on(location)}`,
     REPLICATED: ({ node }) => `was copied to ${node ?? 'another node'}`,
-    RETURNED: (place) => `is there again${on(place)}`,
-    VANISHED: (place) => `is gone${on(place)}`,
-  } satisfies Record<ChangeRow['kind'], (place: ChangeLocation) => string>,
+    REAPPEARED: (location) => `reappeared${on(location)}`,
+    MISSING: (location) => `is missing${on(location)}`,
+  } satisfies Record<ChangeRow['kind'], (location: ChangeLocation) => string>,
 };
 
 export const changesTexts = {
   title: 'Changes',
-  kind: 'What',
+  kind: 'Type',
   vmid: 'VMID',
   sinceVisit: 'Since my last visit',
-  clear: 'Show all',
-  none: 'Nothing has changed yet: what happens to templates is listed here.',
-  nothing: 'No change fits.',
-  export: 'Save what is shown',
-  save: (form: string) => `Save as ${form}`,
-  cut: (many: number) => `The file has the newest ${pluralize(many, 'change')}; there are more.`,
+  clear: 'Clear filters',
+  none: 'No template changes have been recorded yet.',
+  noResults: 'No changes match the filters.',
+  export: 'Export matching changes',
+  save: (format: string) => `Export ${format}`,
+  truncated: (count: number) => `Only the latest ${pluralize(count, 'change')} were exported. Narrow the filters to export older changes.`,
 };

@@ -4,35 +4,35 @@ import type { ClassPlan, ClassView } from '../pages/classes/documents.ts';
 import { pluralize } from './common.ts';
 
 type ClassState = ClassView['state'];
-type MachineState = ClassView['students'][number]['state'];
-type Role = ClassPlan['make'][number]['role'];
+type VmState = ClassView['students'][number]['state'];
+type Role = ClassPlan['create'][number]['role'];
 
-export const classStateLabels: Readonly<Record<ClassState, readonly [word: string, look: string]>> = {
-  DRAFT: ['no machines yet', ''],
-  DEPLOYING: ['machines are being made', 'busy'],
-  READY: ['ready', 'good'],
-  DEGRADED: ['incomplete', 'warn'],
-  DELETING: ['machines are being removed', 'busy'],
-  DELETED: ['deleted', ''],
+export const classStateLabels: Readonly<Record<ClassState, readonly [label: string, variant: string]>> = {
+  DRAFT: ['Draft', ''],
+  DEPLOYING: ['Deploying', 'busy'],
+  READY: ['Ready', 'good'],
+  DEGRADED: ['Degraded', 'warn'],
+  DELETING: ['Deleting', 'busy'],
+  DELETED: ['Deleted', ''],
 };
 
-export const machineStateLabels: Readonly<Record<MachineState, readonly [word: string, look: DisplayState]>> =
+export const vmStateLabels: Readonly<Record<VmState, readonly [label: string, variant: DisplayState]>> =
   {
-    PRESENT: ['there', 'PRESENT'],
-    PLANNED: ['to be made', 'WAITING'],
-    MISSING: ['gone', 'MISSING'],
-    IMPORTED: ['not seen yet', 'UNKNOWN'],
+    PRESENT: ['Present', 'PRESENT'],
+    PLANNED: ['Planned', 'WAITING'],
+    MISSING: ['Missing', 'MISSING'],
+    IMPORTED: ['Imported', 'UNKNOWN'],
   };
 
 const roleLabels: Readonly<Record<Role, string>> = {
-  BASE: 'base',
-  TEACHER: 'teacher’s machine',
-  STUDENT: 'student’s machine',
+  BASE: 'base template',
+  TEACHER: 'teacher VM',
+  STUDENT: 'student VM',
 };
 
 export const classesTexts = {
   title: 'Classes',
-  none: 'There is no class yet. A class gives a teacher and each student a machine of their own, made from a template.',
+  none: 'No classes yet. A class gives the teacher and each student their own VM, cloned from a template.',
   create: 'New class',
   columns: {
     name: 'Class',
@@ -40,85 +40,85 @@ export const classesTexts = {
     teacher: 'Teacher',
     cluster: 'Cluster',
     students: 'Students',
-    created: 'Made',
+    created: 'Created',
   },
-  there: (present: number, all: number) => `${present} of ${all}`,
-  deleted: (many: number) => `${pluralize(many, 'class', 'classes')} deleted`,
+  existing: (present: number, all: number) => `${present} of ${all}`,
+  deleted: (count: number) => `${pluralize(count, 'deleted class', 'deleted classes')}`,
 };
 
 export const classFieldTexts: Readonly<Record<keyof ClassForm, readonly [string, string?]>> = {
   name: ['Name'],
   teacher: ['Teacher'],
-  description: ['What it is about'],
-  source: ['Made from'],
+  description: ['Description'],
+  source: ['Source template'],
   students: ['Students'],
-  teacherMachine: ['The teacher gets a machine, too'],
-  start: ['Start students’ machines at once'],
-  allowFullClones: ['Full copies where the storage can make no linked clones', 'They take time and room.'],
-  nodes: ['Nodes of the students’ machines', 'None chosen: all.'],
-  storage: ['Storage of bases and the teacher’s machine', 'Empty: that of the template.'],
-  pool: ['Pool', 'It has to be there in Proxmox.'],
-  tags: ['Tags', 'Separated by commas.'],
-  namePattern: ['Names of students’ machines', '<class>, <teacher>, <n>, <nn> and <nnn> are put in.'],
-  snapshot: ['Snapshot that each begins with', 'Its name; empty for none.'],
+  teacherMachine: ['Create a teacher VM'],
+  start: ['Start student VMs after cloning'],
+  allowFullClones: ['Allow full clones if the storage does not support linked clones', 'Full clones take more time and disk space.'],
+  nodes: ['Nodes for student VMs', 'Select none to use all nodes.'],
+  storage: ['Storage for base templates and the teacher VM', 'Defaults to the storage of the source template.'],
+  pool: ['Pool', 'The pool must already exist in Proxmox.'],
+  tags: ['Tags', 'Comma-separated.'],
+  namePattern: ['Student VM name pattern', 'Placeholders: <class>, <teacher>, <n>, <nn> and <nnn>.'],
+  snapshot: ['Initial snapshot name', 'Leave empty to skip the snapshot.'],
   'vmids.first': ['First VMID'],
-  'vmids.last': ['Last VMID', 'Both empty: the first free hundreds from 10000 on.'],
+  'vmids.last': ['Last VMID', 'Leave both empty to use the first free blocks of 100 VMIDs, starting at 10000.'],
 };
 
 export const newClassTexts = {
   title: 'New class',
-  more: 'More',
-  book: 'Book the class',
+  more: 'Advanced options',
+  create: 'Create class',
   back: 'All classes',
   noSources:
-    'There is no template that a class could be made from. They appear with the first scan of a cluster.',
+    'No source templates are available. Templates appear after the first cluster scan.',
   source: (name: string, vmid: number, cluster: string) => `${name} (${vmid}, ${cluster})`,
-  preview: 'What it comes to',
-  next: 'Booking makes nothing in Proxmox yet: the machines are made when you start that.',
+  preview: 'Preview',
+  next: 'No VMs are created in Proxmox until you deploy the class.',
 };
 
 export const classTexts = {
-  missing: 'There is no class of that number.',
+  missing: 'Class not found',
   facts: {
     teacher: 'Teacher',
     cluster: 'Cluster',
-    source: 'Made from',
+    source: 'Source template',
     vmids: 'VMIDs',
     pool: 'Pool',
     tags: 'Tags',
     nodes: 'Nodes',
   },
-  deploy: 'Make what is missing',
-  deployTitle: 'Make the machines',
-  fullClones: 'Allow full copies where the storage can make no linked clones',
+  deploy: 'Deploy',
+  deployTitle: 'Deploy class',
+  fullClones: 'Allow full clones if the storage does not support linked clones',
   add: 'Add students',
-  many: 'How many',
-  reset: (many: number) => `Make ${pluralize(many, 'machine')} anew`,
-  resetTitle: 'Make machines anew',
-  refresh: 'from the template as it is now',
+  count: 'Number of students to add',
+  reset: (count: number) => `Reset ${pluralize(count, 'VM')}`,
+  resetTitle: 'Reset student VMs',
+  refresh: 'Use the current source template',
   all: 'Select all',
   delete: 'Delete class',
-  teacherMachine: 'Teacher’s machine',
+  teacherMachine: 'Teacher VM',
   noTeacherMachine: 'None.',
   bases: 'Base templates',
   noBases: 'None yet.',
   students: 'Students',
-  noStudents: 'No student has a machine yet.',
+  noStudents: 'No student VMs yet.',
   student: (number: number | null) => `Student ${number ?? '?'}`,
   guest: (name: string | null, vmid: number | null, node: string | null) =>
     [name, vmid === null ? null : `(${vmid})`, node === null ? null : `on ${node}`].filter(Boolean).join(' '),
-  halfMade: 'Left half made; the next run takes it back',
-  leaving: 'Still to go',
+  incompleteGuests: 'Incomplete guests (rolled back by the next run)',
+  pendingRemovals: 'Pending removal',
   runs: 'Runs',
   noRuns: 'None yet.',
 };
 
 export const classPlanTexts = {
-  nothing: 'Nothing has to be done.',
-  make: (many: number, bytes: string) => `${pluralize(many, 'machine')} would be made, ${bytes} copied:`,
-  made: (role: Role, name: string, node: string) => `${name} on ${node}, ${roleLabels[role]}`,
-  remove: (many: number) => `${pluralize(many, 'machine')} would go:`,
-  keep: (many: number) => `${pluralize(many, 'machine')} would stay:`,
-  takeBack: (many: number) => `${pluralize(many, 'machine')} left half made would be taken back:`,
+  noChanges: 'No changes are needed.',
+  create: (count: number, bytes: string) => `${pluralize(count, 'guest')} would be created (${bytes} to copy):`,
+  creation: (role: Role, name: string, node: string) => `${name} on ${node}, ${roleLabels[role]}`,
+  remove: (count: number) => `${pluralize(count, 'guest')} would be removed:`,
+  keep: (count: number) => `${pluralize(count, 'guest')} would be kept:`,
+  rollBack: (count: number) => `${pluralize(count, 'incomplete guest')} would be rolled back:`,
   kept: (name: string, message: string) => `${name}: ${message}`,
 };

@@ -1,35 +1,35 @@
 import { formatNumber } from '../components/format.ts';
 
-/** 1 copy, 2 copies. */
-export function pluralize(many: number, one: string, more = `${one}s`): string {
-  return `${formatNumber(many)} ${many === 1 ? one : more}`;
+/** Formats a count with its noun: "1 copy", "2 copies". */
+export function pluralize(count: number, singular: string, plural = `${singular}s`): string {
+  return `${formatNumber(count)} ${count === 1 ? singular : plural}`;
 }
 
 export const queryTexts = {
   loading: 'Loading…',
-  serverUnavailable: 'The server does not answer. The page goes on by itself as soon as it does.',
-  notDone: 'The server does not answer. Look whether it was done before you try again.',
-  again: 'Try again',
+  serverUnavailable: 'Cannot reach the server. The page will update when the connection is restored.',
+  noResponse: 'The server did not respond. Check whether the action took effect before you retry.',
+  retry: 'Retry',
 };
 
-export const filterTexts = { all: 'all', cluster: 'Cluster' };
+export const filterTexts = { all: 'All', cluster: 'Cluster' };
 
 export const copyTexts = { copy: 'Copy', copied: 'Copied' };
 
-export const notFoundTexts = { title: 'There is no such page.', back: 'To the overview' };
+export const notFoundTexts = { title: 'Page not found', back: 'Go to the overview' };
 
 export const pagerTexts = {
-  label: 'Pages of this list',
-  total: (many: number) => `${formatNumber(many)} in all`,
-  back: 'Back',
+  label: 'Pagination',
+  total: (count: number) => `${formatNumber(count)} total`,
+  back: 'Previous',
   next: 'Next',
 };
 
 export const sheetTexts = {
   close: 'Close',
-  planning: 'Asking what would be done…',
+  planning: 'Loading preview…',
   start: 'Start',
-  started: 'Begun.',
-  seeRun: 'See how it goes',
-  confirm: (name: string) => `Type “${name}” to go on`,
+  started: 'Request accepted.',
+  seeRun: 'View run',
+  confirm: (name: string) => `Type “${name}” to confirm`,
 };

@@ -1,44 +1,44 @@
 import type { FamilyForm, Version } from '../pages/families/documents.ts';
 
-export const versionStateLabels: Readonly<Record<Version['state'], readonly [word: string, look: string]>> = {
-  REPLICATING: ['being replicated', 'busy'],
-  READY: ['ready', 'good'],
-  RETIRED: ['retired', ''],
-  REVOKED: ['revoked', 'bad'],
-  GONE: ['originals are gone', 'warn'],
+export const versionStateLabels: Readonly<Record<Version['state'], readonly [label: string, variant: string]>> = {
+  REPLICATING: ['Replicating', 'busy'],
+  READY: ['Ready', 'good'],
+  RETIRED: ['Retired', ''],
+  REVOKED: ['Revoked', 'bad'],
+  GONE: ['Gone', 'warn'],
 };
 
 export const familiesTexts = {
   title: 'Families',
-  none: 'There is no family yet. A family is a line of templates: whoever clones asks for its name, not for a VMID. It stands in the clusters file, or is made by “hub family save”.',
+  none: 'No families yet. A family groups the versions of a template, so that clients can clone by name instead of by VMID. Define a family in the clusters file or with “hub family save”.',
   columns: { name: 'Family', channels: 'Channels' },
   pointsTo: (channel: string, version: string | null) => `${channel}: ${version ?? 'none yet'}`,
 };
 
 export const familyTexts = {
-  missing: 'There is no family of that name.',
+  missing: 'Family not found',
   channels: 'Channels',
-  channelColumns: { name: 'Channel', version: 'Version', moved: 'Moved', actions: 'Do' },
-  noVersion: 'none yet',
+  channelColumns: { name: 'Channel', version: 'Version', moved: 'Updated', actions: 'Actions' },
+  noVersion: 'None yet',
   versions: 'Versions',
-  noVersions: 'No original belongs to it yet.',
+  noVersions: 'No originals match this family yet.',
   versionColumns: {
     name: 'Version',
     state: 'State',
     channels: 'Channels',
-    coverage: 'Covered',
+    coverage: 'Coverage',
     originals: 'Originals',
-    appeared: 'Appeared',
-    actions: 'Do',
+    firstSeen: 'First seen',
+    actions: 'Actions',
   },
-  covered: (covered: number, wanted: number) => `${covered} of ${wanted} places`,
+  covered: (covered: number, required: number) => `${covered} of ${required} placements`,
   original: (vmid: number, clusterId: string | null) => `${vmid} in ${clusterId}`,
-  clones: (count: number) => `${count} cloned from it`,
+  clones: (count: number) => `Clones (${count})`,
   clone: (vmid: number, name: string, node: string) => `${name} (${vmid} on ${node})`,
-  moves: 'Moves of its channels',
-  moveColumns: { channel: 'Channel', what: 'From, to', at: 'When', who: 'Who', reason: 'Why' },
+  moves: 'Channel history',
+  moveColumns: { channel: 'Channel', change: 'Change', at: 'Time', actor: 'Actor', reason: 'Reason' },
   moved: (from: string | null, to: string | null) => `${from ?? 'none'} → ${to ?? 'none'}`,
-  automatic: 'by itself',
+  automatic: 'Automatic',
   promote: 'Promote',
   rollback: 'Roll back',
   revoke: 'Revoke',
@@ -47,20 +47,20 @@ export const familyTexts = {
     rollback: (channel: string) => `Roll back ${channel}`,
     revoke: (version: string) => `Revoke ${version}`,
   },
-  rollbackHint: 'The channel goes back to the version before, further where that was revoked.',
-  revokeHint: 'Nobody is given this version any more, whatever channel points to it. It can not be undone.',
+  rollbackHint: 'The channel will point to its previous version, skipping revoked versions.',
+  revokeHint: 'This version will no longer be served, even if a channel points to it. This cannot be undone.',
   fields: {
-    channel: ['Channel', 'One that is not there yet is made.'],
-    reason: ['Why'],
-    force: ['Also when it is not ready', 'Nodes that do not have it yet have nothing to clone then.'],
+    channel: ['Channel', 'The channel is created if it does not exist.'],
+    reason: ['Reason'],
+    force: ['Promote even if the version is not ready', 'Nodes cannot clone from this channel until they have the version.'],
   } satisfies Record<keyof FamilyForm, readonly [string, string?]>,
 };
 
 export const resolveTexts = {
-  title: 'What to clone on a node',
+  title: 'Resolve a template for a node',
   channel: 'Channel or version',
   node: 'Node',
   found: (vmid: number, version: string | null) => `VMID ${vmid}, version ${version}`,
-  always: 'Ask for it each time',
-  now: 'On the node, as it is now',
+  always: 'Look up the current VMID',
+  now: 'Clone this version on the node',
 };

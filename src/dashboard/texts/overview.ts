@@ -1,101 +1,100 @@
 import { formatNumber } from '../components/format.ts';
 import { pluralize } from './common.ts';
 
-/** "2 are not possible", "1 is not possible". */
-const are = (what: string) => (many: number) => `${formatNumber(many)} ${many === 1 ? 'is' : 'are'} ${what}`;
+/** Returns a formatter for phrases such as "1 is blocked" and "2 are blocked". */
+const formatStateCount = (state: string) => (count: number) => `${formatNumber(count)} ${count === 1 ? 'is' : 'are'} ${state}`;
 
-/** Above this, things are counted instead of named. */
+/** Longer lists of names are shown as a count. */
 const maxNamed = 3;
 
-/** "beta2 and beta3 are offline"; empty where there are none. */
+/** Formats a phrase such as "beta2 and beta3 are offline". Returns an empty string if there are no names. */
 function formatSubjects(
   names: readonly string[],
-  { things, one, more }: Record<'things' | 'one' | 'more', string>,
+  { noun, singular, plural }: Record<'noun' | 'singular' | 'plural', string>,
 ) {
   const [first] = names;
   if (first === undefined) return '';
-  if (names.length === 1) return `${first} ${one}`;
-  if (names.length > maxNamed) return `${formatNumber(names.length)} ${things} ${more}`;
-  return `${names.slice(0, -1).join(', ')} and ${names.at(-1)} ${more}`;
+  if (names.length === 1) return `${first} ${singular}`;
+  if (names.length > maxNamed) return `${formatNumber(names.length)} ${noun} ${plural}`;
+  return `${names.slice(0, -1).join(', ')} and ${names.at(-1)} ${plural}`;
 }
 
 export const coverageTexts = {
-  noPlaces: 'No template is known yet',
-  all: (many: number) =>
-    many === 1 ? 'The one place is covered' : `All ${formatNumber(many)} places are covered`,
-  allKnown: (many: number) =>
-    `${many === 1 ? 'The one known place is' : `All ${formatNumber(many)} known places are`} covered`,
-  share: (covered: number, wanted: number) =>
-    `${formatNumber(covered)} of ${pluralize(wanted, 'place')} ${covered === 1 ? 'is' : 'are'} covered`,
-  lacking: {
-    FAILED: (many: number) => `${formatNumber(many)} failed`,
-    NOT_POSSIBLE: are('not possible'),
-    UNKNOWN: are('unknown'),
-    MISSING: are('missing'),
-    BEING_MADE: are('being made'),
-    WAITING: are('waiting'),
-    OUTDATED: are('outdated'),
+  noPlacements: 'No templates found yet',
+  all: (count: number) =>
+    count === 1 ? 'The only placement is covered' : `All ${formatNumber(count)} placements are covered`,
+  allKnown: (count: number) =>
+    `${count === 1 ? 'The only known placement is' : `All ${formatNumber(count)} known placements are`} covered`,
+  share: (covered: number, required: number) =>
+    `${formatNumber(covered)} of ${pluralize(required, 'placement')} ${covered === 1 ? 'is' : 'are'} covered`,
+  incomplete: {
+    FAILED: (count: number) => `${formatNumber(count)} failed`,
+    BLOCKED: formatStateCount('blocked'),
+    UNKNOWN: formatStateCount('unknown'),
+    MISSING: formatStateCount('missing'),
+    IN_PROGRESS: formatStateCount('copying'),
+    WAITING: formatStateCount('planned'),
+    OUTDATED: formatStateCount('outdated'),
   },
-  silent: (names: readonly string[]) =>
-    formatSubjects(names, { things: 'clusters', one: 'does not answer', more: 'do not answer' }),
+  unreachable: (names: readonly string[]) =>
+    formatSubjects(names, { noun: 'clusters', singular: 'is unreachable', plural: 'are unreachable' }),
   offline: (names: readonly string[]) =>
-    formatSubjects(names, { things: 'nodes', one: 'is offline', more: 'are offline' }),
-  neverScanned: (name: string) => `${name} was not scanned yet`,
+    formatSubjects(names, { noun: 'nodes', singular: 'is offline', plural: 'are offline' }),
+  neverScanned: (name: string) => `${name} has not been scanned yet`,
   noQuorum: (name: string) => `${name} has no quorum`,
-  partlySeen: (name: string) => `not all of ${name} was seen`,
+  partlyScanned: (name: string) => `${name} was only partially scanned`,
 };
 
 export const overviewTexts = {
   title: 'Overview',
-  places: 'Places by state',
-  present: 'there',
+  placements: 'Placements by state',
   clusters: 'Clusters',
-  attention: 'What needs attention',
-  active: 'Now',
-  quiet: 'Nothing is under way.',
-  nextRun: 'The next look at what is missing',
-  changes: 'Last changes',
+  attention: 'Needs attention',
+  active: 'Active runs',
+  noActiveRuns: 'No active runs.',
+  nextRun: 'Next replication check',
+  changes: 'Recent changes',
   allChanges: 'All changes',
-  noChanges: 'Nothing has changed yet.',
+  noChanges: 'No changes yet.',
 };
 
 export const clusterCardTexts = {
-  covered: (covered: number, wanted: number) =>
-    `${formatNumber(covered)} of ${pluralize(wanted, 'place')} covered`,
-  coverage: (name: string) => `Covered places of ${name}`,
-  noPlaces: 'No template is known yet.',
+  covered: (covered: number, required: number) =>
+    `${formatNumber(covered)} of ${pluralize(required, 'placement')} covered`,
+  coverage: (name: string) => `Coverage of ${name}`,
+  noPlacements: 'No templates found yet.',
   nodes: (online: number, all: number) => `${formatNumber(online)} of ${pluralize(all, 'node')} online`,
-  unseenNodes: (all: number) => `${pluralize(all, 'node')}, not seen now`,
-  unknown: (many: number) => `${pluralize(many, 'place')}: nobody knows what is there now`,
+  unknownNodes: (all: number) => `${pluralize(all, 'node')} (state unknown)`,
+  unknown: (count: number) => `${pluralize(count, 'placement')} in an unknown state`,
   version: (version: string) => `Proxmox VE ${version}`,
   scanned: 'Last scan',
-  never: 'never',
+  never: 'Never',
   pausedSince: 'Replication was paused',
   paused: 'Replication is paused.',
-  resume: 'Let it go on',
+  resume: 'Resume replication',
   scan: 'Scan now',
   offline: (names: readonly string[]) => `${names.join(', ')}: offline`,
 };
 
 export const problemTexts = {
-  places: (many: number, state: string) => `${pluralize(many, 'place')} ${state}`,
-  more: (many: number) => `and ${formatNumber(many)} more`,
-  place: (name: string, node: string) => `${name} on ${node}`,
-  cut: (known: number) => `Only the first ${formatNumber(known)} templates are looked at.`,
+  placements: (count: number, state: string) => `${pluralize(count, 'placement')} ${state.toLowerCase()}`,
+  more: (count: number) => `and ${formatNumber(count)} more`,
+  placement: (name: string, node: string) => `${name} on ${node}`,
+  truncated: (cached: number) => `Only the first ${formatNumber(cached)} templates were checked.`,
 };
 
 export const firstStepsTexts = {
-  title: 'No cluster is known yet',
-  why: 'Three steps lead to the first one.',
-  role: 'On one node of the cluster, make the smallest role that suffices, and a token for it:',
-  roleHint: 'On Proxmox VE 7 leave out SDN.Use.',
-  file: 'Write the cluster into clusters.json beside the server, with the token that was printed:',
+  title: 'No clusters configured',
+  description: 'Connect your first cluster in three steps.',
+  role: 'On any node of the cluster, create a least-privilege role, a user and an API token:',
+  roleHint: 'On Proxmox VE 7, omit SDN.Use.',
+  file: 'Add the cluster and the new token to clusters.json in the server’s working directory:',
   start:
-    'Pin its certificate (compare the fingerprint with “pvenode cert info” on the node), check the file, and start the server again:',
-  checkout: 'In a checkout of the sources the command is npm run -s hub -- instead of hub.',
+    'Pin the cluster’s certificate (compare the fingerprint with “pvenode cert info” on the node), validate the file and restart the server:',
+  checkout: 'In a source checkout, use “npm run -s hub --” instead of “hub”.',
 };
 
-/** Commands of the README, which a test compares them with. */
+/** Setup commands. A test checks that they match the README. */
 export const firstSteps = {
   role: `pveum role add TemplateHub -privs "VM.Audit VM.Clone VM.Allocate VM.Migrate VM.Config.Options VM.Config.CDROM VM.Config.Disk Datastore.Audit Datastore.AllocateSpace SDN.Use Sys.Audit Pool.Audit"
 pveum user add template-hub@pve

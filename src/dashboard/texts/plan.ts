@@ -1,15 +1,15 @@
 import { pluralize } from './common.ts';
 
 export const planTexts = {
-  nothing: 'Nothing has to be copied.',
-  copies: (many: number, bytes: string) => `${pluralize(many, 'copy', 'copies')}, ${bytes}`,
+  noChanges: 'Nothing to copy.',
+  copies: (count: number, bytes: string) => `${pluralize(count, 'copy', 'copies')}, ${bytes}`,
   copy: (name: string, node: string, bytes: string) => `${name} → ${node}, ${bytes}`,
-  notPossible: (many: number) => `${pluralize(many, 'place')} not possible:`,
-  place: (name: string, node: string, reason: string | null) =>
-    `${name} on ${node}: ${reason ?? 'unknown why'}`,
-  removes: (many: number) => `${pluralize(many, 'template')} would be removed:`,
+  blocked: (count: number) => `${pluralize(count, 'placement')} blocked or failed:`,
+  placement: (name: string, node: string, reason: string | null) =>
+    `${name} on ${node}: ${reason ?? 'reason unknown'}`,
+  removes: (count: number) => `${pluralize(count, 'template')} would be removed:`,
   replica: (name: string, node: string, vmid: number) => `${name} (${vmid}) on ${node}`,
-  original: (replica: string) => `the original ${replica}: its version was retired`,
-  keeps: (many: number) => `${pluralize(many, 'template')} would stay:`,
-  more: (many: number) => `${many} more`,
+  original: (replica: string) => `${replica}: original of a retired version`,
+  keeps: (count: number) => `${pluralize(count, 'template')} would be kept:`,
+  more: (count: number) => `${count} more`,
 };

@@ -7,7 +7,7 @@ interface Steps {
   readonly stepsFailed: number;
 }
 
-/** 3 of 8 steps done, 1 failed. */
+/** Formats step counts: "3 of 8 steps done, 1 failed". */
 function formatSteps({ stepsTotal, stepsDone, stepsFailed }: Steps): string {
   if (stepsTotal === 0) return 'No steps';
   const done = `${formatNumber(stepsDone)} of ${pluralize(stepsTotal, 'step')} done`;
@@ -18,88 +18,88 @@ export const runProgressTexts = {
   label: (kind: string, clusterId: string) => `${kind}, ${clusterId}`,
   where: (clusterId: string, run: number) => `${clusterId}, run ${run}`,
   steps: formatSteps,
-  cancelling: 'It is being cancelled: what is half made is taken back.',
-  resumes: 'That is over',
+  cancelling: 'Cancelling. Incomplete guests are being rolled back.',
+  resumes: 'Resumes',
 };
 
-export const runStateTexts = { QUEUED: 'waiting', RUNNING: 'under way', FINISHED: 'over' };
+export const runStateTexts = { QUEUED: 'Queued', RUNNING: 'Running', FINISHED: 'Finished' };
 
 export const runsTexts = {
   title: 'Runs',
-  filters: { kind: 'For', status: 'State' },
-  active: 'Under way and waiting',
-  quiet: 'Nothing is under way. A run begins when copies are missing, or with Replicate at a template.',
-  finished: 'Over',
-  none: 'No run is over yet. What each one did can be read here then.',
-  nothing: 'No run fits.',
+  filters: { kind: 'Type', status: 'State' },
+  active: 'Active runs',
+  noActiveRuns: 'No active runs. A run starts when replicas are missing or when you click Replicate on a template.',
+  finished: 'History',
+  none: 'No finished runs yet.',
+  noResults: 'No runs match the filters.',
   columns: {
     run: 'Run',
     cluster: 'Cluster',
-    trigger: 'Begun by',
-    begun: 'Begun',
-    took: 'Took',
+    trigger: 'Trigger',
+    started: 'Started',
+    duration: 'Duration',
     steps: 'Steps',
     outcome: 'Outcome',
   },
   number: (run: number) => `run ${run}`,
-  neverStarted: 'never',
+  neverStarted: 'Never',
 };
 
 export const runTexts = {
   title: (kind: string, run: number) => `${kind}, run ${run}`,
   quarter: (percent: number) => `${percent} percent`,
-  missing: 'There is no such run.',
+  missing: 'Run not found',
   all: 'All runs',
   cancel: 'Cancel',
-  retry: 'Try again',
+  retry: 'Retry',
   cluster: 'Cluster',
   class: 'Class',
-  trigger: 'Begun by',
-  asked: 'Asked for',
-  begun: 'Begun',
-  took: 'Took',
-  soFar: 'So far',
+  trigger: 'Trigger',
+  requested: 'Requested',
+  started: 'Started',
+  duration: 'Duration',
+  elapsed: 'Elapsed',
   steps: 'Steps',
-  noSteps: 'Its steps are planned when it begins.',
-  hadNoSteps: 'It ended without a step.',
+  noSteps: 'Steps are planned when the run starts.',
+  hadNoSteps: 'This run had no steps.',
   columns: {
     guest: 'Guest',
-    place: 'Where',
+    node: 'Node',
     state: 'State',
-    attempts: 'Failed tries',
-    took: 'Took',
+    attempts: 'Failed attempts',
+    duration: 'Duration',
   },
   kinds: {
     REPLICA: 'replica',
     REMOVE: 'removal',
-    CLASS_BASE: 'base of a class',
-    CLASS_TEACHER: "teacher's machine",
-    CLASS_STUDENT: "student's machine",
-    TRANSFER: 'for another cluster',
+    CLASS_BASE: 'class base template',
+    CLASS_TEACHER: 'teacher VM',
+    CLASS_STUDENT: 'student VM',
+    TRANSFER: 'cross-cluster transfer',
   },
-  way: (source: string | null, target: string) =>
+  method: (source: string | null, target: string) =>
     source === null || source === target ? target : `${source} → ${target}`,
-  notBefore: 'Tried again',
-  detail: 'All that Proxmox said',
-  noDetail: 'Proxmox said nothing more.',
-  task: 'Task of Proxmox',
+  notBefore: 'Next attempt',
+  detail: 'Proxmox error details',
+  noDetail: 'Proxmox returned no further details.',
+  task: 'Proxmox task',
 };
 
 export const timelineTexts = {
-  title: 'In time',
-  hint: (duration: string) => `From the beginning to ${duration} later.`,
-  step: (name: string, phase: string, after: string, took: string) =>
-    `${name}: ${phase}, begun after ${after}, took ${took}`,
+  title: 'Timeline',
+  hint: (duration: string) => `Total time: ${duration}`,
+  step: (name: string, phase: string, after: string, duration: string) =>
+    `${name}: ${phase}, started after ${after}, took ${duration}`,
 };
 
 export const cancelTexts = {
   title: 'Cancel this run',
-  start: 'Cancel the run',
-  why: (left: number) =>
-    `${left > 0 ? `${pluralize(left, 'step')} left. ` : ''}Tasks under way are stopped and what is half made is taken back; what is done stays.`,
+  start: 'Cancel run',
+  description: (left: number) =>
+    `${left > 0 ? `${pluralize(left, 'step')} left. ` : ''}Running tasks will be stopped and incomplete guests rolled back. Completed steps are kept.`,
 };
 
 export const retryTexts = {
-  title: 'Try again',
-  why: (many: number) => `A new run does what this one did not: ${pluralize(many, 'step')}.`,
+  title: 'Retry this run',
+  description: (count: number) => `A new run will retry ${pluralize(count, 'failed or cancelled step')}.`,
 };

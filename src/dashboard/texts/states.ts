@@ -1,49 +1,48 @@
 import type { ChangeKind, PlacementStatus, RunRow, StepRow } from '../live/fragments.ts';
 
-/** What is the case at a place, in a word, as the legend has it. */
 export const placementLabels: Readonly<Record<PlacementStatus | 'ORIGINAL', string>> = {
-  ORIGINAL: 'original',
-  PRESENT: 'replica',
-  SHARED: 'on shared storage',
-  WAITING: 'waiting',
-  BEING_MADE: 'being made',
-  MISSING: 'missing',
-  OUTDATED: 'outdated',
-  FAILED: 'failed',
-  NOT_POSSIBLE: 'not possible now',
-  NOT_WANTED: 'not wanted',
-  UNKNOWN: 'unknown',
-  ORPHANED: 'original is gone',
+  ORIGINAL: 'Original',
+  PRESENT: 'Synced',
+  SHARED: 'On shared storage',
+  WAITING: 'Planned',
+  IN_PROGRESS: 'Copying',
+  MISSING: 'Missing',
+  OUTDATED: 'Outdated',
+  FAILED: 'Failed',
+  BLOCKED: 'Blocked',
+  EXCLUDED: 'Excluded',
+  UNKNOWN: 'Unknown',
+  ORPHANED: 'Orphaned',
 };
 
 export const phaseLabels: Readonly<Record<StepRow['phase'], string>> = {
-  PLANNED: 'waiting',
-  CLONING: 'cloning',
-  PREPARING: 'preparing',
-  MIGRATING: 'migrating',
-  CONVERTING: 'converting',
-  REGISTERING: 'registering',
-  STARTING: 'starting',
-  REMOVING: 'removing',
-  TAKING_BACK: 'taking back',
-  DONE: 'done',
-  FAILED: 'failed',
-  CANCELLED: 'cancelled',
+  PLANNED: 'Planned',
+  CLONING: 'Cloning',
+  PREPARING: 'Preparing',
+  MIGRATING: 'Migrating',
+  CONVERTING: 'Converting',
+  REGISTERING: 'Registering',
+  STARTING: 'Starting',
+  REMOVING: 'Removing',
+  ROLLING_BACK: 'Rolling back',
+  DONE: 'Done',
+  FAILED: 'Failed',
+  CANCELLED: 'Cancelled',
 };
 
-/** How a copy is made; ways that are not here are shown as they are. */
+/** Methods without a label are displayed by their code. */
 export const copyMethodLabels: Readonly<Record<string, string>> = {
-  SHARED_TARGET: 'a clone over shared storage',
-  LOCAL_MIGRATE: 'a clone that is moved',
-  LOCAL_MIGRATE_STORAGE: 'a clone that is moved to another storage',
-  CONVERTING_CLONE: 'a clone by way of a third storage',
-  REMOTE_MIGRATE: 'a clone that is moved to the other cluster',
-  FULL_CLONE: 'a full clone',
-  LINKED_CLONE: 'a linked clone',
-  REMOVE: 'a removal',
+  SHARED_TARGET: 'Clone via shared storage',
+  LOCAL_MIGRATE: 'Clone and migrate',
+  LOCAL_MIGRATE_STORAGE: 'Clone and migrate to another storage',
+  CONVERTING_CLONE: 'Clone via intermediate storage',
+  REMOTE_MIGRATE: 'Clone and migrate to another cluster',
+  FULL_CLONE: 'Full clone',
+  LINKED_CLONE: 'Linked clone',
+  REMOVE: 'Removal',
 };
 
-/** Systems of virtual machines as Proxmox's own page names them; those of containers are words already. */
+/** VM OS types as named in the Proxmox web UI. Container OS types are already readable. */
 export const osLabels: Readonly<Record<string, string>> = {
   l26: 'Linux',
   l24: 'Linux 2.4',
@@ -56,37 +55,37 @@ export const osLabels: Readonly<Record<string, string>> = {
 export const runKindLabels: Readonly<Record<RunRow['kind'], string>> = {
   REPLICATION: 'Replication',
   REMOVAL: 'Removal',
-  CLASS_DEPLOY: 'Class: machines made',
-  CLASS_STUDENTS: 'Class: more students',
-  CLASS_RESET: 'Class: machines made anew',
-  CLASS_DELETE: 'Class: deleted',
+  CLASS_DEPLOY: 'Class deployment',
+  CLASS_STUDENTS: 'Class expansion',
+  CLASS_RESET: 'Student VM reset',
+  CLASS_DELETE: 'Class deletion',
 };
 
 export const outcomeLabels: Readonly<Record<NonNullable<RunRow['outcome']>, string>> = {
-  SUCCEEDED: 'done',
-  PARTIAL: 'partly done',
-  FAILED: 'failed',
-  CANCELLED: 'cancelled',
+  SUCCEEDED: 'Succeeded',
+  PARTIAL: 'Partial',
+  FAILED: 'Failed',
+  CANCELLED: 'Cancelled',
 };
 
 export const triggerLabels: Readonly<Record<RunRow['trigger'], string>> = {
-  BOOT: 'start of the server',
-  TIMER: 'timer',
-  MUTATION: 'a request',
-  COMMAND: 'a command',
+  BOOT: 'Server startup',
+  TIMER: 'Timer',
+  MUTATION: 'API request',
+  COMMAND: 'CLI command',
 };
 
 export const changeLabels: Readonly<Record<ChangeKind, string>> = {
-  APPEARED: 'appeared',
-  FOUND: 'found again',
-  MOVED: 'moved',
-  ORPHANED: 'lost its original',
-  OUTDATED: 'became outdated',
-  REBUILT: 'was rebuilt',
-  REGISTERED: 'became the base of a class',
-  REMOVED: 'was removed',
-  RENAMED: 'was renamed',
-  REPLICATED: 'was copied',
-  RETURNED: 'came back',
-  VANISHED: 'vanished',
+  DISCOVERED: 'Discovered',
+  UNTRACKED_FOUND: 'Untracked replica found',
+  MOVED: 'Moved',
+  ORPHANED: 'Orphaned',
+  OUTDATED: 'Outdated',
+  REBUILT: 'Rebuilt',
+  REGISTERED: 'Registered for a class',
+  REMOVED: 'Removed',
+  RENAMED: 'Renamed',
+  REPLICATED: 'Replicated',
+  REAPPEARED: 'Reappeared',
+  MISSING: 'Missing',
 };

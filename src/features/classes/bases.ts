@@ -1,7 +1,7 @@
 import type { Database } from '../../store/database.ts';
 import type { ClassRow, TemplateRow } from './model.ts';
 
-/** The base templates of a class that are there, on whatever node. */
+/** Returns the existing base templates of a class, on all nodes. */
 export async function readBases(
   database: Pick<Database, 'template'>,
   { id, clusterId }: Pick<ClassRow, 'id' | 'clusterId'>,
@@ -13,7 +13,7 @@ export async function readBases(
   return rows.flatMap((row) => (row.node === null ? [] : [{ ...row, node: row.node }]));
 }
 
-/** Ids of the bases that runs of the class made; a base that was registered is not among them. */
+/** Returns the VMIDs of the bases that the class's runs created. Registered bases are not included. */
 export async function findManagedBaseVmids(
   database: Pick<Database, 'replicationStep'>,
   classId: number,
@@ -26,8 +26,8 @@ export async function findManagedBaseVmids(
 }
 
 /**
- * A class is gone: templates that were registered as its bases are left, and are what they were before. One that a marker
- * calls a base is one again after the next scan, of no class.
+ * Turns the remaining bases of a deleted class back into ordinary templates. A template with a class-base
+ * lineage marker becomes a base again on the next scan, but without a class.
  */
 export async function releaseBases(database: Pick<Database, 'template'>, classId: number): Promise<void> {
   await database.template.updateMany({

@@ -9,32 +9,32 @@ import type { Replicator, ScanReport } from '../replication/index.ts';
 import { ClassError } from './errors.ts';
 import type { ClassRow } from './model.ts';
 
-/** What the class service tells; a pino logger fits. */
+/** The subset of the pino logger that the class service uses. */
 export interface ClassLogger {
   info(fields: object, message: string): void;
   warn(fields: object, message: string): void;
 }
 
-/** What the operations on classes work with. */
+/** Dependencies of the class operations that contact Proxmox. */
 export interface ClassContext extends ClassServiceOptions {
   replicator: Pick<Replicator, 'scan' | 'submit'>;
 }
 
-/** What is left of it on a server that does not contact Proxmox. */
+/** Dependencies of the class service. `replicator` is absent in offline mode. */
 export interface ClassServiceOptions {
   store: Store;
   replicator?: Pick<Replicator, 'scan' | 'submit'>;
-  /** By cluster id. */
+  /** Keyed by cluster ID. */
   clients: ReadonlyMap<string, ProxmoxClient>;
   clock: Clock;
   random: Random;
   logger: ClassLogger;
 }
 
-/** Tries of a scan before a cluster counts as unreachable. */
+/** Number of failed scans after which a cluster is considered unreachable. */
 const maxScanAttempts = 3;
 
-/** A class that can have machines: it has a cluster, an original and a range of ids. */
+/** A class that has a cluster, an original and a VMID range, and can therefore be deployed. */
 export interface DeployableClass extends ClassRow {
   clusterId: string;
   sourceVmid: number;
@@ -42,33 +42,37 @@ export interface DeployableClass extends ClassRow {
   vmidLast: number;
 }
 
-/** @throws ClassError CLASS_NOT_FOUND */
+/** @throws {ClassError} `CLASS_NOT_FOUND` */
 export async function findClass(database: Pick<Database, 'class'>, classId: number): Promise<ClassRow> {
-  const found = await database.class.findUnique({ where: { id: classId } });
-  if (found !== null) return found;
-  throw new ClassError('CLASS_NOT_FOUND', `There is no class ${classId}.`, { field: ['classId'] });
+  const classRow = await database.class.findUnique({ where: { id: classId } });
+  if (classRow !== null) return classRow;
+  throw new ClassError('CLASS_NOT_FOUND', `Class ${classId} does not exist.`, { field: ['classId'] });
 }
 
-/** @throws ClassError CLASS_NOT_FOUND, CLASS_DELETED, CLASS_NOT_DEPLOYED */
+/** @throws {ClassError} `CLASS_NOT_FOUND`, `CLASS_DELETED` or `CLASS_NOT_DEPLOYED` */
 export async function findDeployableClass(
   database: Pick<Database, 'class'>,
   classId: number,
 ): Promise<DeployableClass> {
-  const found = await findClass(database, classId);
-  if (found.state === 'DELETED' || found.state === 'DELETING') {
-    throw new ClassError('CLASS_DELETED', `Class "${found.name}" was deleted; create a new one.`, {
+  const classRow = await findClass(database, classId);
+  if (classRow.state === 'DELETED' || classRow.state === 'DELETING') {
+    throw new ClassError('CLASS_DELETED', `Class "${classRow.name}" was deleted; create a new one.`, {
       field: ['classId'],
     });
   }
-  const { clusterId, sourceVmid, vmidFirst, vmidLast } = found;
+  const { clusterId, sourceVmid, vmidFirst, vmidLast } = classRow;
   if (clusterId !== null && sourceVmid !== null && vmidFirst !== null && vmidLast !== null) {
-    return { ...found, clusterId, sourceVmid, vmidFirst, vmidLast };
+    return { ...classRow, clusterId, sourceVmid, vmidFirst, vmidLast };
   }
-  const message = `Class "${found.name}" has no cluster, original or range of ids: it was imported. Create a new class.`;
+  const message = `Class "${classRow.name}" was imported without a cluster, original or VMID range, so it cannot be deployed. Create a new class.`;
   throw new ClassError('CLASS_NOT_DEPLOYED', message, { field: ['classId'] });
 }
 
-/** The client of a cluster, one that asks again before it gives up. @throws ClassError CLUSTER_NOT_FOUND */
+/**
+ * Returns a client for the cluster that retries failed reads.
+ *
+ * @throws {ClassError} `CLUSTER_NOT_FOUND`
+ */
 export function getRetryingClient(
   { clients }: Pick<ClassServiceOptions, 'clients'>,
   clusterId: string | null,
@@ -80,19 +84,19 @@ export function getRetryingClient(
 }
 
 /**
- * Scans the cluster of a class, so that rows are as fresh as they can be.
+ * Scans a cluster so that planning uses a current inventory.
  *
- * @throws ClassError CLUSTER_UNREACHABLE, NO_QUORUM
+ * @throws {ClassError} `CLUSTER_UNREACHABLE` or `NO_QUORUM`
  */
 export async function refreshInventory(context: ClassContext, clusterId: string): Promise<void> {
   const report = await scanWithRetries(context, clusterId);
   if (report?.reached !== true) {
-    const reason = report?.errorMessage ?? 'it does not answer';
-    throw new ClassError('CLUSTER_UNREACHABLE', `Cluster "${clusterId}" cannot be reached: ${reason}`);
+    const reason = report?.errorMessage ?? 'no response';
+    throw new ClassError('CLUSTER_UNREACHABLE', `Cluster "${clusterId}" is unreachable: ${reason}`);
   }
   const cluster = await context.store.prisma.cluster.findUnique({ where: { id: clusterId } });
   if (cluster?.quorate !== false) return;
-  const message = `Cluster "${clusterId}" has no quorum, so nothing can be changed. Bring its nodes back first.`;
+  const message = `Cluster "${clusterId}" has no quorum and cannot accept changes. Bring its nodes back online first.`;
   throw new ClassError('NO_QUORUM', message);
 }
 
@@ -100,22 +104,22 @@ async function scanWithRetries(
   { replicator, clock, random }: ClassContext,
   clusterId: string,
 ): Promise<ScanReport | undefined> {
-  for (let tried = 1; ; tried += 1) {
+  for (let attempt = 1; ; attempt += 1) {
     const [report] = await replicator.scan(clusterId);
-    if (report?.reached === true || tried === maxScanAttempts) return report;
-    await clock.sleep(computeRetryDelay(tried, random));
+    if (report?.reached === true || attempt === maxScanAttempts) return report;
+    await clock.sleep(computeRetryDelay(attempt, random));
   }
 }
 
-/** Tries of one question. */
+/** Maximum attempts per request. */
 const attempts = 4;
 
-/** What a moment later may be answered: the cluster was reached just before. */
+/** Errors that are worth retrying, given that a scan has just reached the cluster. */
 const transientErrorCodes: readonly ProxmoxErrorCode[] = [
   'UNREACHABLE',
   'TIMEOUT',
   'OUTCOME_UNKNOWN',
-  'MALFORMED_ANSWER',
+  'MALFORMED_RESPONSE',
   'WORKER_NOT_STARTED',
   'SERVER_ERROR',
   'LOCKED',
@@ -123,8 +127,8 @@ const transientErrorCodes: readonly ProxmoxErrorCode[] = [
 ];
 
 /**
- * A client that asks again before it gives up. A plan takes many answers, and one that is missing would be a refusal of
- * the whole; changes are passed on as they are.
+ * Wraps a client so that GET requests are retried after transient errors. Planning needs many reads, and a
+ * single failure would abort the whole operation. Writes are not retried.
  */
 export function createRetryingClient(client: ProxmoxClient): ProxmoxClient {
   const { clusterId, isRoot, clock, random } = client;

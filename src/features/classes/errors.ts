@@ -1,6 +1,5 @@
 import { HubError } from '../../lib/hub-error.ts';
 
-/** Why a request about a class is refused. The list is closed; nothing was begun. */
 export type ClassErrorCode =
   | 'INVALID_INPUT'
   | 'CLASS_NOT_FOUND'
@@ -23,14 +22,14 @@ export type ClassErrorCode =
   | 'VMID_RANGE_TOO_SMALL'
   | 'GUEST_NOT_FOUND'
   | 'STUDENT_NOT_FOUND'
-  | 'NOT_MADE_HERE'
+  | 'NOT_MANAGED'
   | 'OFFLINE'
   | 'PROXMOX_FAILURE';
 
-/** A request about a class that cannot be served as it was asked. */
+/** A class request was rejected before any work started. */
 export class ClassError extends HubError {
   declare readonly code: ClassErrorCode;
-  /** The part of the input it is about, for example `['nodes']`. */
+  /** Path of the offending input field, for example `['nodes']`. */
   readonly field: readonly string[];
 
   constructor(

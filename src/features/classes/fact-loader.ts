@@ -21,49 +21,50 @@ import type { BaseFacts, ClassFacts, ClassSpec, NodeFacts, SourceFacts } from '.
 import { readSource, readFallbackSource } from './source.ts';
 
 /**
- * Scans the cluster and reads everything that decides about a class's machines.
+ * Scans the cluster and loads the input for planning a class.
  *
- * @throws ClassError CLUSTER_NOT_FOUND, CLUSTER_UNREACHABLE, NO_QUORUM, SOURCE_NOT_FOUND, CLASS_TEMPLATE_AS_SOURCE
+ * @throws {ClassError} `CLUSTER_NOT_FOUND`, `CLUSTER_UNREACHABLE`, `NO_QUORUM`, `SOURCE_NOT_FOUND` or
+ * `CLASS_TEMPLATE_AS_SOURCE`
  */
-export async function loadClassFacts(context: ClassContext, found: DeployableClass): Promise<ClassFacts> {
+export async function loadClassFacts(context: ClassContext, classRow: DeployableClass): Promise<ClassFacts> {
   const { prisma } = context.store;
-  const { clusterId } = found;
+  const { clusterId } = classRow;
   const client = getRetryingClient(context, clusterId);
   await refreshInventory(context, clusterId);
-  const original = await readOriginal(context, client, found);
-  const order = toClassSpec(found);
-  const { nodes, cloneBlocker } = await readNodeFacts(prisma, client, { found, order, source: original });
+  const original = await readOriginal(context, client, classRow);
+  const spec = toClassSpec(classRow);
+  const { nodes, cloneBlocker } = await readNodeFacts(prisma, client, { classRow, spec, source: original });
   const source = { ...original, cloneBlocker };
-  const { machines, taken } = await syncMachines(context.store, client, found.id);
+  const { machines, taken } = await syncMachines(context.store, client, classRow.id);
   const claimed = await readReservedVmids(prisma, clusterId);
-  const pendingRemovals = await inspectPendingRemovals(context.store, client, found.id);
-  const isLeaving = ({ vmid }: { vmid: number }) => pendingRemovals.some((guest) => guest.vmid === vmid);
+  const pendingRemovals = await inspectPendingRemovals(context.store, client, classRow.id);
+  const isPendingRemoval = ({ vmid }: { vmid: number }) => pendingRemovals.some((guest) => guest.vmid === vmid);
   return {
-    order,
+    spec,
     source,
     nodes,
     taken: new Set([...taken, ...claimed]),
     teacherPresent: hasTeacher(machines),
-    bases: (await readBaseFacts(prisma, found)).filter((base) => !isLeaving(base)),
+    bases: (await readBaseFacts(prisma, classRow)).filter((base) => !isPendingRemoval(base)),
     students: listStudents(machines),
     pendingRemovals,
   };
 }
 
-/** The original; where it is gone, one of the bases that were made from it. */
+/** Reads the original, falling back to one of its bases if the original no longer exists. */
 async function readOriginal(
   { store: { prisma } }: ClassContext,
   client: ProxmoxClient,
-  found: DeployableClass,
+  classRow: DeployableClass,
 ): Promise<SourceFacts> {
-  const bases = await readBases(prisma, found);
+  const bases = await readBases(prisma, classRow);
   // A base is orphaned if an unrelated template has taken the VMID of its original.
   const orphan = bases.find(
-    ({ state, sourceVmid }) => state === 'ORPHANED' && sourceVmid === found.sourceVmid,
+    ({ state, sourceVmid }) => state === 'ORPHANED' && sourceVmid === classRow.sourceVmid,
   );
   if (orphan) return readFallbackSource(client, orphan);
   try {
-    return await readSource(prisma, client, { clusterId: found.clusterId, vmid: found.sourceVmid });
+    return await readSource(prisma, client, { clusterId: classRow.clusterId, vmid: classRow.sourceVmid });
   } catch (error) {
     const [base] = bases;
     const isGone = error instanceof ClassError && error.code === 'SOURCE_NOT_FOUND';
@@ -73,40 +74,40 @@ async function readOriginal(
 }
 
 interface NodeFactsQuery {
-  found: DeployableClass;
-  order: ClassSpec;
+  classRow: DeployableClass;
+  spec: ClassSpec;
   source: SourceFacts;
 }
 
-/** The nodes with what stands in the way of copies there, and why there can be none at all. */
+/** Reads the nodes with their blockers, plus any blocker that prevents cloning on every node. */
 async function readNodeFacts(
   database: Database,
   client: ProxmoxClient,
-  { found: { clusterId, pool }, order, source }: NodeFactsQuery,
+  { classRow: { clusterId, pool }, spec, source }: NodeFactsQuery,
 ): Promise<Pick<ClassFacts, 'nodes'> & Pick<SourceFacts, 'cloneBlocker'>> {
   const rows = await readNodes(database, clusterId, source.kind);
   const nodes = rows.filter(({ online }) => online).map(({ name }) => name);
-  const asked = { vmids: order.vmids, clusterId, pool };
-  const { cloneBlocker, nodes: known } = await readBlockers(database, client, {
-    order: asked,
+  const target = { vmids: spec.vmids, clusterId, pool };
+  const { cloneBlocker, nodes: blockersByNode } = await readBlockers(database, client, {
+    spec: target,
     source,
     nodes,
   });
   return {
     cloneBlocker,
-    nodes: rows.map((node) => ({ ...node, startBlockers: [], ...known.get(node.name) })),
+    nodes: rows.map((node) => ({ ...node, startBlockers: [], ...blockersByNode.get(node.name) })),
   };
 }
 
-function toClassSpec(found: DeployableClass): ClassSpec {
-  const { storage, snapshot, start, allowFullClones } = parseClassSettings(found);
+function toClassSpec(classRow: DeployableClass): ClassSpec {
+  const { storage, snapshot, start, allowFullClones } = parseClassSettings(classRow);
   return {
-    classId: found.id,
-    name: found.name,
-    teacher: found.teacher,
-    namePattern: found.namePattern,
-    vmids: { first: found.vmidFirst, last: found.vmidLast },
-    nodes: splitList(found.nodes),
+    classId: classRow.id,
+    name: classRow.name,
+    teacher: classRow.teacher,
+    namePattern: classRow.namePattern,
+    vmids: { first: classRow.vmidFirst, last: classRow.vmidLast },
+    nodes: splitList(classRow.nodes),
     storage,
     snapshot,
     start,
@@ -114,13 +115,13 @@ function toClassSpec(found: DeployableClass): ClassSpec {
   };
 }
 
-async function readBaseFacts(database: Database, found: DeployableClass): Promise<BaseFacts[]> {
-  const rows = await readBases(database, found);
-  const made = await findManagedBaseVmids(database, found.id);
-  return rows.map((row) => toBase(row, made));
+async function readBaseFacts(database: Database, classRow: DeployableClass): Promise<BaseFacts[]> {
+  const rows = await readBases(database, classRow);
+  const managedVmids = await findManagedBaseVmids(database, classRow.id);
+  return rows.map((row) => toBase(row, managedVmids));
 }
 
-function toBase(row: TemplateRow & { node: string }, made: ReadonlySet<number>): BaseFacts {
+function toBase(row: TemplateRow & { node: string }, managedVmids: ReadonlySet<number>): BaseFacts {
   const { vmid, node, name, generation, sourceGeneration } = row;
   return {
     vmid,
@@ -128,11 +129,11 @@ function toBase(row: TemplateRow & { node: string }, made: ReadonlySet<number>):
     name,
     generation: generation ?? undefined,
     sourceGeneration: sourceGeneration ?? undefined,
-    removable: made.has(vmid),
+    removable: managedVmids.has(vmid),
   };
 }
 
-/** The nodes of a cluster with their storages, as the last scan saw them. */
+/** Returns the nodes of a cluster and their storages as of the last scan. */
 export async function readNodes(
   database: Pick<Database, 'cluster' | 'node' | 'storage'>,
   clusterId: string,
@@ -163,42 +164,44 @@ function subtract(total: bigint | null, used: number | null | undefined): number
   return total === null || used === null || used === undefined ? undefined : Number(total) - used;
 }
 
-/** What is asked about copies of an original. */
 export interface BlockerQuery {
-  order: Pick<ClassSpec, 'vmids'> & { clusterId: string; pool: string | null };
+  spec: Pick<ClassSpec, 'vmids'> & { clusterId: string; pool: string | null };
   source: Pick<SourceFacts, 'vmid' | 'node' | 'guest'>;
-  /** Those that answer. */
+  /** Online nodes. */
   nodes: readonly string[];
 }
 
-/** What stands in the way of copies, and of their start. */
+/** Conditions that prevent clones from being created or started. */
 export interface CloneBlockers {
-  /** Why there can be none at all. */
+  /** Set if the original cannot be cloned at all. */
   cloneBlocker?: string;
-  /** By node: what they would miss there, and why they cannot be moved there. */
+  /** Keyed by node name. */
   nodes: Map<string, Pick<NodeFacts, 'startBlockers' | 'migrationBlocker'>>;
 }
 
-/** What Proxmox would refuse, and what machines would miss. What cannot be asked is not known, and not told. */
+/**
+ * Predicts which clone, migration and start requests Proxmox would reject. Conditions that cannot be checked
+ * are not reported.
+ */
 async function readBlockers(
   database: Pick<Database, 'storage'>,
   client: ProxmoxClient,
-  { order, source, nodes }: BlockerQuery,
+  { spec, source, nodes }: BlockerQuery,
 ): Promise<CloneBlockers> {
-  const { vmid, node: home, guest } = source;
-  const storages = await readStorages(database, order.clusterId);
+  const { vmid, node: sourceNode, guest } = source;
+  const storages = await readStorages(database, spec.clusterId);
   const facts = await readClusterFacts({ client, guests: [guest], nodes, storages });
   const map = createStorageMap(storages);
-  const findRefusal = (target: string, migrates: boolean) =>
-    findHostBlocker({ vmid, guest, node: home, target, migrates, facts })?.message;
-  const right = findPrivilegeBlocker(facts, { pool: order.pool ?? undefined, vmidRange: order.vmids });
+  const findBlocker = (target: string, migrates: boolean) =>
+    findHostBlocker({ vmid, guest, node: sourceNode, target, migrates, facts })?.message;
+  const privilegeBlocker = findPrivilegeBlocker(facts, { pool: spec.pool ?? undefined, vmidRange: spec.vmids });
   return {
-    cloneBlocker: right?.message ?? findRefusal(home, false),
+    cloneBlocker: privilegeBlocker?.message ?? findBlocker(sourceNode, false),
     nodes: new Map(
       nodes.map((node) => {
         const missing = findStartBlockers({ guest, node, facts, storages: map });
         const startBlockers = missing.map(({ message }) => message);
-        return [node, { startBlockers, migrationBlocker: findRefusal(node, true) }];
+        return [node, { startBlockers, migrationBlocker: findBlocker(node, true) }];
       }),
     ),
   };

@@ -11,43 +11,42 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 
 /**
- * What was seen of a guest before it is removed:
- * - OURS: it is there and carries the class's marker.
- * - OTHER: a guest has the id, but not the marker, or a person has taken it.
- * - GONE: no guest has the id.
- * - UNSEEN: its node does not answer, or we may not read it.
+ * The status of a guest before its removal:
+ * - OURS: the guest exists and carries the class's lineage marker.
+ * - OTHER: the guest with this VMID lacks the marker, or a user has repurposed it.
+ * - GONE: no guest has the VMID.
+ * - UNSEEN: the node is unreachable, or the account is not allowed to read the guest.
  */
 export type ClassGuestStatus = 'OURS' | 'OTHER' | 'GONE' | 'UNSEEN';
 
-/** A look at a guest that may be about to be removed. */
 export interface ClassGuestInspection {
   status: ClassGuestStatus;
-  /** The node it is on; undefined when that was not seen. */
+  /** Undefined if the guest could not be located. */
   node?: string;
-  /** What would keep it from being removed, whatever hangs on it. */
+  /** A condition that prevents removal. Linked clones are reported in `children` instead. */
   blocker?: DeletionBlocker;
-  /** Guests that hang on it, the class's own and others; of templates. */
+  /** VMIDs of the template's linked clones, including those outside the class. */
   children?: readonly number[];
 }
 
 export interface InspectionTarget {
   vmid: number;
-  /** The class whose marker makes it ours. */
+  /** The class that the guest's lineage marker must name. */
   classId: number;
-  /** It was never finished. */
+  /** True if the guest's creation never completed. */
   halfMade?: boolean;
 }
 
-/** Looks at a guest of a class, wherever in the cluster it is. Changes nothing. */
+/** Locates a class guest in the cluster and checks whether it can be removed. Makes no changes. */
 export async function inspectClassGuest(
   client: ProxmoxClient,
-  wanted: InspectionTarget,
+  target: InspectionTarget,
 ): Promise<ClassGuestInspection> {
   try {
-    const guest = await inspectVmid(client, wanted.vmid);
+    const guest = await inspectVmid(client, target.vmid);
     if (guest.state === 'absent') return { status: 'GONE' };
-    if (guest.state === 'hidden') return { status: 'UNSEEN', blocker: describeHidden(wanted.vmid) };
-    return await inspectPresentGuest(client, guest, wanted);
+    if (guest.state === 'hidden') return { status: 'UNSEEN', blocker: describeHidden(target.vmid) };
+    return await inspectPresentGuest(client, guest, target);
   } catch (error) {
     if (isProxmoxError(error, 'NODE_UNREACHABLE')) return { status: 'UNSEEN' };
     if (isProxmoxError(error, 'FORBIDDEN'))

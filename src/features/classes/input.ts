@@ -4,22 +4,21 @@ import { vmidSchema } from '../../lib/vmid.ts';
 import { ClassError } from './errors.ts';
 import { validateNamePattern } from './plan/names.ts';
 
-/** The most students of one class. */
 const maxStudents = 1000;
 
-const nonEmpty = z.string().trim().min(1, 'must not be empty').max(200, 'must have 200 characters at most');
-const node = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]*$/, 'must be the name of a node');
+const nonEmpty = z.string().trim().min(1, 'must not be empty').max(200, 'must be at most 200 characters long');
+const node = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]*$/, 'must be a valid node name');
 const tag = z
   .string()
   .regex(
     /^[A-Za-z0-9_][A-Za-z0-9_.+-]*$/,
-    'must begin with a letter, digit or _ and have letters, digits, _ . + - only',
+    'must start with a letter, digit or _ and contain only letters, digits and _ . + -',
   );
 const snapshotName = z
   .string()
   .regex(
     /^[A-Za-z][A-Za-z0-9_-]{1,39}$/,
-    'must begin with a letter and have 2 to 40 letters, digits, - and _',
+    'must start with a letter and consist of 2 to 40 letters, digits, hyphens or underscores',
   );
 const students = z.int().min(0).max(maxStudents);
 const classId = z.int().positive();
@@ -31,8 +30,8 @@ const range = z
   .refine(({ first, last }) => first <= last, 'first must not be greater than last');
 
 const pattern = nonEmpty.superRefine((text, context) => {
-  const fault = validateNamePattern(text);
-  if (fault !== undefined) context.addIssue({ code: 'custom', message: fault });
+  const issue = validateNamePattern(text);
+  if (issue !== undefined) context.addIssue({ code: 'custom', message: issue });
 });
 
 export const createClassSchema = z.strictObject({
@@ -40,16 +39,16 @@ export const createClassSchema = z.strictObject({
   teacher: nonEmpty.optional(),
   description: z.string().max(10_000).optional(),
   clusterId: nonEmpty,
-  /** The original that the class is made from. */
+  /** VMID of the original template. */
   sourceVmid: vmidSchema,
-  /** Nodes that may hold students; all unless told. */
+  /** Nodes that may host student guests. Defaults to all nodes. */
   nodes: z.array(node).max(64).default([]),
   pool: nonEmpty.optional(),
   tags: z.array(tag).max(20).default([]),
   namePattern: pattern.default('<class>-<n>'),
-  /** Ids of the class's guests; the first free hundreds from 10000 on unless told. */
+  /** VMID range for the class. Defaults to the first free blocks of 100, starting at 10000. */
   vmids: range.optional(),
-  /** How many students it will have; decides how large its range of ids is. */
+  /** Expected number of students. Determines the size of the default VMID range. */
   students: students.default(30),
   teacherMachine: z.boolean().default(true),
   storage: nonEmpty.optional(),
@@ -62,26 +61,26 @@ const runFields = { classId, trigger, dryRun: z.boolean().default(false), idempo
 
 export const deployClassSchema = z.strictObject({
   ...runFields,
-  /** How many students it is to have; what was said when it was created or deployed before unless told. */
+  /** Total number of students. Defaults to the number stored with the class. */
   students: students.optional(),
   allowFullClones: z.boolean().optional(),
 });
 
 export const addStudentsSchema = z.strictObject({
   ...runFields,
-  /** How many more students. */
+  /** Number of students to add. */
   count: z.int().min(1).max(maxStudents),
 });
 
-/** The class's name, said again: needed where many guests would go. */
+/** The class name, required as confirmation if many guests would be removed. */
 const confirm = z.string().optional();
 
 export const resetStudentSchema = z.strictObject({
   ...runFields,
   confirm,
-  /** Numbers of the students whose machines are made anew. */
+  /** Numbers of the students whose guests are recreated. */
   numbers: z.array(z.int().positive()).min(1).max(maxStudents),
-  /** From a base of the original as it is now; such a base is made where there is none. */
+  /** Clones from a base of the original's current generation, creating that base if necessary. */
   refreshBase: z.boolean().default(false),
 });
 
@@ -91,14 +90,14 @@ export const registerClassTemplateSchema = z.strictObject({
   classId,
   clusterId: nonEmpty,
   vmid: vmidSchema,
-  /** The original that it was made from. */
+  /** VMID of the original that the template was cloned from. */
   sourceVmid: vmidSchema,
   node,
   /** Writes the lineage into the template's description, so that a lost database can be rebuilt. */
   writeMarker: z.boolean().default(false),
-  /** Name to be recorded while Proxmox cannot be asked; made from the class's name unless known. */
+  /** Name to record in offline mode. Defaults to the stored name, or to one derived from the class name. */
   name: nonEmpty.optional(),
-  /** Only checks. */
+  /** Validates the request without recording anything. */
   dryRun: z.boolean().default(false),
 });
 
@@ -117,7 +116,7 @@ export type DeleteClassInput = z.input<typeof deleteClassSchema>;
 export type RegisterClassTemplateInput = z.input<typeof registerClassTemplateSchema>;
 export type AttachMachineInput = z.input<typeof attachMachineSchema>;
 
-/** @throws ClassError INVALID_INPUT with the first fault and its field. */
+/** @throws {ClassError} `INVALID_INPUT` with the first validation issue and its field. */
 export function parseClassInput<Schema extends z.ZodType>(
   schema: Schema,
   input: z.input<Schema>,
@@ -125,6 +124,6 @@ export function parseClassInput<Schema extends z.ZodType>(
   return parseInput(
     schema,
     input,
-    ({ message, ...fault }) => new ClassError('INVALID_INPUT', message, fault),
+    ({ message, ...issue }) => new ClassError('INVALID_INPUT', message, issue),
   );
 }

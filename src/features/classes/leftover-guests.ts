@@ -1,4 +1,4 @@
-import type { LooseGuest } from '../../../prisma/generated/sqlite/client.ts';
+import type { LeftoverGuest } from '../../../prisma/generated/sqlite/client.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
@@ -7,21 +7,19 @@ import type { MachineRow } from './model.ts';
 import type { ClassGuest } from './plan/deletion.ts';
 import type { GuestRole } from './plan/types.ts';
 
-export type LeftoverGuestRow = LooseGuest;
+export type LeftoverGuestRow = LeftoverGuest;
 
-/** Where a guest is in the books. */
 export interface GuestKey {
   clusterId: string;
   vmid: number;
 }
 
-/** Why a guest that is to go is still there. */
+/** The reason why a guest could not be removed. */
 export interface RemovalBlocker {
   code: string;
   message: string;
 }
 
-/** A guest that is to go from now on. */
 export interface PendingGuestRemoval extends GuestKey {
   kind: LeftoverGuestRow['kind'];
   node: string;
@@ -30,68 +28,70 @@ export interface PendingGuestRemoval extends GuestKey {
   classId: number;
   number: number | null;
   baseVmid: number | null;
-  /** It was never finished. */
+  /** True if the guest's creation never completed. */
   halfMade?: boolean;
   reason?: RemovalBlocker;
 }
 
-type LeftoverGuestTable = Pick<Database, 'looseGuest'>;
+type LeftoverGuestTable = Pick<Database, 'leftoverGuest'>;
 
-/** Books a guest as leaving: whatever becomes of its removal, it stays in the books until it is gone. */
+/** Marks a guest as pending removal, so that it stays tracked even if the removal fails. */
 export async function markForRemoval(
   database: LeftoverGuestTable,
   { reason, ...guest }: PendingGuestRemoval,
   now: Date,
 ): Promise<void> {
   const { clusterId, vmid } = guest;
-  const why = { reasonCode: reason?.code ?? null, reason: reason?.message ?? null, lookedAt: now };
-  await database.looseGuest.upsert({
+  const blockerColumns = { reasonCode: reason?.code ?? null, reason: reason?.message ?? null, lastCheckedAt: now };
+  await database.leftoverGuest.upsert({
     where: { clusterId_vmid: { clusterId, vmid } },
-    create: { ...guest, ...why, state: 'LEAVING', since: now },
-    update: { ...guest, ...why, state: 'LEAVING' },
+    create: { ...guest, ...blockerColumns, state: 'PENDING_REMOVAL', since: now },
+    update: { ...guest, ...blockerColumns, state: 'PENDING_REMOVAL' },
   });
 }
 
-/** A machine that is to go, as far as its row tells; undefined when it was never made. */
+/** Converts a class guest's row to a pending removal. Returns undefined if the guest was never created. */
 export function toPendingRemoval(
   { clusterId, vmid, node, name, role, classId, number, baseVmid }: MachineRow,
   kind: LeftoverGuestRow['kind'],
 ): PendingGuestRemoval | undefined {
   if (clusterId === null || vmid === null) return undefined;
-  const placed = { node: node ?? '', name: name ?? String(vmid) };
-  return { clusterId, vmid, kind, ...placed, role, classId, number, baseVmid };
+  const identity = { node: node ?? '', name: name ?? String(vmid) };
+  return { clusterId, vmid, kind, ...identity, role, classId, number, baseVmid };
 }
 
-/** The guest is gone, or is nobody's of ours any more. */
+/** Stops tracking a guest that no longer exists or is no longer managed by Template Hub. */
 export async function deleteLeftoverRecord(
   database: LeftoverGuestTable,
   { clusterId, vmid }: GuestKey,
 ): Promise<void> {
-  await database.looseGuest.deleteMany({ where: { clusterId, vmid } });
+  await database.leftoverGuest.deleteMany({ where: { clusterId, vmid } });
 }
 
-/** What is to go of a class. */
 export function readPendingRemovals(
   database: LeftoverGuestTable,
   classId: number,
 ): Promise<LeftoverGuestRow[]> {
-  return database.looseGuest.findMany({ where: { classId, state: 'LEAVING' }, orderBy: { vmid: 'asc' } });
+  return database.leftoverGuest.findMany({ where: { classId, state: 'PENDING_REMOVAL' }, orderBy: { vmid: 'asc' } });
 }
 
-/** Says why a guest is still there; nothing when it is not in these books. */
+/**
+ * Records why a guest could not be removed. Returns the number of updated rows, which is 0 for an untracked
+ * guest.
+ */
 export async function recordRemovalBlocker(
   database: LeftoverGuestTable,
   { clusterId, vmid }: GuestKey,
   { reason, now }: { reason: RemovalBlocker | undefined; now: Date },
 ): Promise<number> {
-  const data = { reasonCode: reason?.code ?? null, reason: reason?.message ?? null, lookedAt: now };
-  const { count } = await database.looseGuest.updateMany({ where: { clusterId, vmid }, data });
+  const data = { reasonCode: reason?.code ?? null, reason: reason?.message ?? null, lastCheckedAt: now };
+  const { count } = await database.leftoverGuest.updateMany({ where: { clusterId, vmid }, data });
   return count;
 }
 
 /**
- * What is to go of a class, as it is now. What is gone, and what a person made their own by taking our marker away, is
- * let go of here.
+ * Inspects the guests of a class that are pending removal. Deletes the records of guests that no longer
+ * exist, or that a user has taken over by removing the lineage marker.
  */
 export async function inspectPendingRemovals(
   store: Store,
@@ -100,34 +100,34 @@ export async function inspectPendingRemovals(
 ): Promise<ClassGuest[]> {
   const rows = await readPendingRemovals(store.prisma, classId);
   const inspections = await Promise.all(
-    rows.map(async (row) => ({ row, look: await inspectClassGuest(client, { ...row, classId }) })),
+    rows.map(async (row) => ({ row, inspection: await inspectClassGuest(client, { ...row, classId }) })),
   );
   const guests: ClassGuest[] = [];
-  for (const { row, look } of inspections) {
-    if (look.status === 'GONE' || look.status === 'OTHER')
+  for (const { row, inspection } of inspections) {
+    if (inspection.status === 'GONE' || inspection.status === 'OTHER')
       await store.transaction((database) => deleteLeftoverRecord(database, row));
-    else guests.push(toGuest(row, look));
+    else guests.push(toGuest(row, inspection));
   }
   return guests;
 }
 
-function toGuest(row: LeftoverGuestRow, look: ClassGuestInspection): ClassGuest {
+function toGuest(row: LeftoverGuestRow, inspection: ClassGuestInspection): ClassGuest {
   const { role, number, vmid, node, name, baseVmid, halfMade } = row;
   return {
-    // Nothing of a class is ever a replica; what is left of one is no machine either.
+    // Class guests never have these two roles. BASE is the closest match.
     role: role === 'REPLICA' || role === 'TRANSFER' ? 'BASE' : role,
     number: number ?? undefined,
     vmid,
     name,
-    madeHere: true,
+    managed: true,
     halfMade,
     baseVmid: baseVmid ?? undefined,
-    ...look,
-    node: look.node ?? node,
+    ...inspection,
+    node: inspection.node ?? node,
   };
 }
 
-/** Writes why guests of a class that are to go are still there. */
+/** Records why each retained guest could not be removed. */
 export async function recordRemovalBlockers(
   store: Store,
   clusterId: string,

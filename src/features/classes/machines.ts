@@ -7,15 +7,15 @@ import type { Store } from '../../store/store.ts';
 import type { MachineRow } from './model.ts';
 import type { StudentFacts } from './plan/facts.ts';
 
-/** The machines of a class as they are now, and the ids that guests of the cluster have. */
+/** The current guests of a class, and all VMIDs in use in the cluster. */
 export interface SyncedMachines {
   machines: MachineRow[];
   taken: Set<number>;
 }
 
 /**
- * Brings the rows of a class's machines up to date: nodes they moved to, and those that are gone. "Gone" is said only when
- * Proxmox calls the id free, or another guest has it: then the row has no id any more.
+ * Updates the node and state of each class guest from Proxmox. A guest is marked as missing only if Proxmox
+ * confirms that its VMID is free or belongs to another guest. In the latter case the row's VMID is cleared.
  */
 export async function syncMachines(
   { prisma }: Pick<Store, 'prisma'>,
@@ -34,7 +34,7 @@ export async function syncMachines(
     const change = (await isVmidReused({ prisma, client, row, isShared, byVmid }))
       ? { state: 'MISSING' as const, vmid: null }
       : await findChange(client, row, byVmid);
-    // What a run has written meanwhile is newer.
+    // The condition avoids overwriting a concurrent update by a run.
     if (change) await prisma.classMachine.updateMany({ where: { id, vmid, state }, data: change });
   }
   return { machines: await readRows(), taken: new Set(byVmid.keys()) };
@@ -43,17 +43,20 @@ export async function syncMachines(
 interface IdentityCheck extends Pick<Store, 'prisma'> {
   client: ProxmoxClient;
   row: MachineRow;
-  /** Other machines of the class are said to have the same id. */
+  /** True if another row of the class has the same VMID. */
   isShared: boolean;
   byVmid: ReadonlyMap<number, GuestResource>;
 }
 
-/** Another guest has the id of a machine. It is looked at where that may be so: a machine was gone, or two have one id. */
+/**
+ * Returns whether the row's VMID now belongs to a different guest. Queries Proxmox only if the guest was
+ * missing or two rows share the VMID.
+ */
 async function isVmidReused({ prisma, client, row, isShared, byVmid }: IdentityCheck): Promise<boolean> {
-  const { clusterId, vmid, state, madeHere } = row;
+  const { clusterId, vmid, state, managed } = row;
   if (clusterId === null || vmid === null || !byVmid.has(vmid)) return false;
-  const isDoubtful = isShared || (madeHere && state === 'MISSING');
-  return isDoubtful && !(await isSameGuest(prisma, client, { ...row, vmid }));
+  const needsCheck = isShared || (managed && state === 'MISSING');
+  return needsCheck && !(await isSameGuest(prisma, client, { ...row, vmid }));
 }
 
 type MachineChange = Pick<MachineRow, 'state' | 'node'>;
@@ -73,22 +76,23 @@ async function findChange(
   return { state: 'PRESENT', node: guest.node };
 }
 
-type Machine = Pick<MachineRow, 'classId' | 'name' | 'madeHere'> & { vmid: number };
+type Machine = Pick<MachineRow, 'classId' | 'name' | 'managed'> & { vmid: number };
 
 /**
- * Whether a row stands for the guest that has its id now. Of machines that were made here the marker tells, by the step
- * that made the guest; of others their name. What cannot be read counts as the machine: it is not made again.
+ * Returns whether a row describes the guest that currently has its VMID. Managed guests are matched by the
+ * step token in their lineage marker, attached guests by name. An unreadable guest counts as a match, so that
+ * it is not created twice.
  */
 export async function isSameGuest(
   database: Pick<Database, 'replicationStep'>,
   client: ProxmoxClient,
-  { classId, vmid, name, madeHere }: Machine,
+  { classId, vmid, name, managed }: Machine,
 ): Promise<boolean> {
   try {
-    const sight = await inspectVmid(client, vmid);
-    if (sight.state !== 'present') return true;
-    const { marker, config } = sight;
-    if (!madeHere) return config.name === name;
+    const inspection = await inspectVmid(client, vmid);
+    if (inspection.state !== 'present') return true;
+    const { marker, config } = inspection;
+    if (!managed) return config.name === name;
     if (marker?.classId !== classId) return false;
     const step = await database.replicationStep.findUnique({ where: { token: marker.token } });
     return (step?.name ?? config.name) === name;
@@ -98,20 +102,19 @@ export async function isSameGuest(
   }
 }
 
-/** Students' machines that are there, by the rows of a class. Pure. */
+/** Returns the student guests that exist according to the rows. */
 export function listStudents(machines: readonly MachineRow[]): StudentFacts[] {
-  return machines.filter(machineExists).flatMap(({ role, number, vmid, node, name, baseVmid, madeHere }) => {
+  return machines.filter(machineExists).flatMap(({ role, number, vmid, node, name, baseVmid, managed }) => {
     if (role !== 'STUDENT' || number === null || vmid === null || node === null) return [];
-    return [{ number, vmid, node, name: name ?? String(vmid), baseVmid: baseVmid ?? undefined, madeHere }];
+    return [{ number, vmid, node, name: name ?? String(vmid), baseVmid: baseVmid ?? undefined, managed }];
   });
 }
 
-/** Whether the teacher's machine is there, by the rows of a class. Pure. */
 export function hasTeacher(machines: readonly MachineRow[]): boolean {
   return machines.some((machine) => machine.role === 'TEACHER' && machineExists(machine));
 }
 
-/** Imported machines that no scan has seen count as there: what is not known is not made again. */
+/** Assumes that imported guests exist until a scan shows otherwise, so that they are not created twice. */
 function machineExists({ vmid, state }: MachineRow): boolean {
   return vmid !== null && state !== 'MISSING' && state !== 'PLANNED';
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** The stored rows that classes work on; the SQLite client's types stand for both providers. */
+/** The SQLite client's row types are used for both database providers. */
 export type {
   Class as ClassRow,
   ClassMachine as MachineRow,
@@ -8,30 +8,30 @@ export type {
 } from '../../../prisma/generated/sqlite/client.ts';
 export type { ClassState } from '../../../prisma/generated/sqlite/enums.ts';
 
-/** What a class keeps beside its columns, as JSON. */
+/** The contents of the JSON column `settings`. */
 const classSettingsSchema = z.object({
-  /** How many students it is to have; 0 until it is deployed. */
+  /** Desired number of students. */
   students: z.int().min(0).default(0),
-  /** Whether the teacher gets a machine. */
+  /** Whether to create a guest for the teacher. */
   teacherMachine: z.boolean().default(true),
-  /** Storage of the teacher's machine and the bases; where the original's disks are unless told. */
+  /** Storage for the teacher's guest and the bases. Defaults to the original's storage. */
   storage: z.string().optional(),
-  /** Snapshot that each student's machine begins with. */
+  /** Name of the initial snapshot taken of each student guest. */
   snapshot: z.string().optional(),
-  /** Students' machines are started once they are there. */
+  /** Whether to start student guests after creating them. */
   start: z.boolean().default(false),
-  /** Machines may be full copies where the storage cannot make linked clones. */
+  /** Allows full clones if the storage does not support linked clones. */
   allowFullClones: z.boolean().default(false),
 });
 
 export type ClassSettings = z.output<typeof classSettingsSchema>;
 
-/** The settings of a class's row. Keys that other versions or the import wrote are passed over. */
+/** Parses the settings of a class, ignoring unknown keys written by other versions or by the import. */
 export function parseClassSettings({ settings }: { settings: string }): ClassSettings {
   return classSettingsSchema.parse(JSON.parse(settings));
 }
 
-/** The text of the row with some settings changed; unknown keys stay. */
+/** Returns the settings JSON with the changes applied. Unknown keys are preserved. */
 export function mergeClassSettings(
   { settings }: { settings: string },
   change: Partial<ClassSettings>,
@@ -39,7 +39,7 @@ export function mergeClassSettings(
   return JSON.stringify({ ...z.record(z.string(), z.unknown()).parse(JSON.parse(settings)), ...change });
 }
 
-/** A comma-separated column as a list. */
+/** Splits a comma-separated column value. */
 export function splitList(text: string): string[] {
   return text
     .split(',')

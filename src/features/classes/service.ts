@@ -20,34 +20,34 @@ import type { ClassResult } from './operations/submission.ts';
 import type { ClassPlan } from './plan/types.ts';
 
 /**
- * Classes and their machines. Whatever changes Proxmox is a durable run of the replicator; the answer comes once it is
- * queued. Refusals are ClassErrors, and nothing was begun then.
+ * Manages classes and their guests. Methods that create or remove guests queue a durable run and return
+ * without waiting for it. A `ClassError` means that no work was started.
  */
 export interface ClassService {
-  /** Books a class; nothing is made in Proxmox yet. Gives it a range of ids. */
+  /** Creates a class and reserves a VMID range for it. Makes no changes in Proxmox. */
   createClass(input: CreateClassInput): Promise<ClassRow>;
-  /** What would be made for such a class; it is not booked. */
+  /** Returns the deployment plan for a class without creating the class. */
   previewClass(input: CreateClassInput): Promise<ClassPlan>;
-  /** Makes what is missing: bases, the teacher's machine, students' machines. Asking again mends a class. */
+  /** Creates the missing bases, teacher guest and student guests. Call it again to repair a class. */
   deployClass(input: DeployClassInput): Promise<ClassResult>;
-  /** The same with so many students more. */
+  /** Deploys the class with `count` additional students. */
   addStudents(input: AddStudentsInput): Promise<ClassResult>;
-  /** Replaces students' machines by fresh ones, without touching the others. */
+  /** Replaces the guests of the given students with fresh clones. */
   resetStudent(input: ResetStudentInput): Promise<ClassResult>;
-  /** Removes what was made for the class; everything else stays and is named in `plan.keep`. */
+  /** Removes the guests created for the class. All other guests are kept and listed in `plan.keep`. */
   deleteClass(input: DeleteClassInput): Promise<ClassResult>;
   /**
-   * Records a template that exists as a base of the class, once Proxmox has confirmed it; a server that is offline
-   * believes the caller. Deleting the class leaves it. Null when only checked (`dryRun`).
+   * Registers an existing template as a class base, after verifying it in Proxmox unless the server is in
+   * offline mode. Deleting the class keeps the template. Returns null for a dry run.
    */
   registerClassTemplate(input: RegisterClassTemplateInput): Promise<TemplateRow | null>;
-  /** Books a machine that somebody else made for a class. Deleting the class leaves it. */
+  /** Attaches an existing guest to a class. Deleting the class keeps the guest. */
   attachMachine(input: AttachMachineInput): Promise<MachineRow>;
 }
 
 /**
- * The class service over a store, the replicator and the clusters' clients. Without a replicator the server is offline:
- * then only `registerClassTemplate` works, everything else is refused with OFFLINE.
+ * Creates the class service. Without a replicator (offline mode), every method except `registerClassTemplate`
+ * fails with `OFFLINE`.
  */
 export function createClassService(context: ClassServiceOptions): ClassService {
   return {
@@ -62,19 +62,18 @@ export function createClassService(context: ClassServiceOptions): ClassService {
   };
 }
 
-/** @throws ClassError OFFLINE */
 function requireOnline(context: ClassServiceOptions): ClassContext {
   const { replicator } = context;
   if (replicator !== undefined) return { ...context, replicator };
-  throw new ClassError('OFFLINE', 'This server is offline and does not contact Proxmox.');
+  throw new ClassError('OFFLINE', 'This operation needs Proxmox, but the server is running in offline mode.');
 }
 
-/** Proxmox is only asked before anything is begun, so its failures are refusals as well. */
+/** Converts Proxmox errors to `ClassError`. These errors can only occur before a run is queued. */
 async function mapProxmoxErrors<Result>(work: () => Promise<Result>): Promise<Result> {
   try {
     return await work();
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
-    throw new ClassError('PROXMOX_FAILURE', `Nothing was begun. ${error.message}`, { cause: error });
+    throw new ClassError('PROXMOX_FAILURE', `The operation was not started. ${error.message}`, { cause: error });
   }
 }

@@ -12,16 +12,15 @@ import type { SourceTemplate } from './plan/types.ts';
 
 const mebibyte = 1024 ** 2;
 
-/** An original by its id. */
 export interface OriginalAddress {
   clusterId: string;
   vmid: number;
 }
 
 /**
- * The row of an original: a template that is there, and no class's.
+ * Returns the row of an existing template that does not belong to a class.
  *
- * @throws ClassError SOURCE_NOT_FOUND, CLASS_TEMPLATE_AS_SOURCE
+ * @throws {ClassError} `SOURCE_NOT_FOUND` or `CLASS_TEMPLATE_AS_SOURCE`
  */
 export async function findOriginal(
   database: Pick<Database, 'template'>,
@@ -30,15 +29,15 @@ export async function findOriginal(
   const field = ['sourceVmid'];
   const found = await database.template.findFirst({ where: { clusterId, vmid, state: { not: 'MISSING' } } });
   if (found === null || found.node === null) {
-    const message = `There is no template ${vmid} in cluster "${clusterId}", as far as the last scan could see.`;
+    const message = `Template ${vmid} was not found in the last scan of cluster "${clusterId}".`;
     throw new ClassError('SOURCE_NOT_FOUND', message, { field });
   }
   if (!found.isClassTemplate) return { ...found, node: found.node };
-  const message = `Template ${vmid} belongs to a class and is not offered to others. Choose its original.`;
+  const message = `Template ${vmid} is a class base and cannot be used as a source. Choose its original instead.`;
   throw new ClassError('CLASS_TEMPLATE_AS_SOURCE', message, { field });
 }
 
-/** What decides about an original, read from Proxmox at this moment. @throws ClassError as `findOriginal` */
+/** Reads the current facts about an original from Proxmox. Throws the same errors as `findOriginal`. */
 export async function readSource(
   database: Pick<Database, 'template'>,
   client: ProxmoxClient,
@@ -48,7 +47,7 @@ export async function readSource(
   return { ...facts, replicas: await findReplicas(database, address, facts.generation) };
 }
 
-/** A template as if it were the original: what a class goes on with whose original no longer exists. */
+/** Reads a base as a substitute for an original that no longer exists. */
 export async function readFallbackSource(client: ProxmoxClient, base: PlacedRow): Promise<SourceFacts> {
   const facts = await describeTemplate(client, base);
   return { ...facts, generation: undefined, gone: true };
@@ -90,7 +89,7 @@ function getDriveUse({ cdrom, cloudinit }: Disk): DriveUse {
   return cdrom ? 'CD' : 'DISK';
 }
 
-/** Replicas that were made of the original as it is now. */
+/** Returns the replicas of the original's current generation. */
 async function findReplicas(
   database: Pick<Database, 'template'>,
   { clusterId, vmid }: OriginalAddress,

@@ -5,58 +5,58 @@ import type { ClassRow, ClassState } from './model.ts';
 import type { IncompleteGuest } from './plan/types.ts';
 
 /**
- * What a class is, from what is there. Undefined while one of its runs is under way. A class that something of is still
- * to go is DEGRADED, and DELETED is one of which nothing is left that was made for it.
+ * Computes the state of a class from its guests, or returns undefined while a run is active. A class with
+ * pending removals is DEGRADED. It becomes DELETED only when all of its managed guests are gone.
  */
 export async function computeClassState(
   database: Database,
   classId: number,
 ): Promise<ClassState | undefined> {
-  const found = await database.class.findUnique({ where: { id: classId } });
-  if (found === null || (await hasActiveRun(database, classId))) return undefined;
+  const classRow = await database.class.findUnique({ where: { id: classId } });
+  if (classRow === null || (await hasActiveRun(database, classId))) return undefined;
   const last = await database.replicationRun.findFirst({ where: { classId }, orderBy: { id: 'desc' } });
-  const isDeletion = last?.kind === 'CLASS_DELETE' || found.state === 'DELETED';
-  return isDeletion ? computeDeletionState(database, found) : computeDeploymentState(database, classId);
+  const isDeletion = last?.kind === 'CLASS_DELETE' || classRow.state === 'DELETED';
+  return isDeletion ? computeDeletionState(database, classRow) : computeDeploymentState(database, classId);
 }
 
-/** What a class is that is to be deleted. */
+/** Computes the state of a class whose deletion was requested. */
 export async function computeDeletionState(
   database: Database,
-  found: Pick<ClassRow, 'id' | 'clusterId'>,
+  classRow: Pick<ClassRow, 'id' | 'clusterId'>,
 ): Promise<ClassState> {
   const machines = await database.classMachine.count({
-    where: { classId: found.id, madeHere: true, state: { not: 'MISSING' } },
+    where: { classId: classRow.id, managed: true, state: { not: 'MISSING' } },
   });
-  const made = await findManagedBaseVmids(database, found.id);
-  const bases = await readBases(database, found);
-  const hanging = await countLeftovers(database, found.id);
-  const left = machines + hanging + bases.filter(({ vmid }) => made.has(vmid)).length;
-  return left > 0 ? 'DEGRADED' : 'DELETED';
+  const managedVmids = await findManagedBaseVmids(database, classRow.id);
+  const bases = await readBases(database, classRow);
+  const leftovers = await countLeftovers(database, classRow.id);
+  const remaining = machines + leftovers + bases.filter(({ vmid }) => managedVmids.has(vmid)).length;
+  return remaining > 0 ? 'DEGRADED' : 'DELETED';
 }
 
-/** What a class is that is to have its machines. */
+/** Computes the state of a deployed class. */
 export async function computeDeploymentState(database: Database, classId: number): Promise<ClassState> {
-  const lacking = await database.classMachine.count({
+  const missing = await database.classMachine.count({
     where: { classId, state: { in: ['PLANNED', 'MISSING'] } },
   });
-  return lacking + (await countLeftovers(database, classId)) === 0 ? 'READY' : 'DEGRADED';
+  return missing + (await countLeftovers(database, classId)) === 0 ? 'READY' : 'DEGRADED';
 }
 
-/** What is to go and is still there: guests as a whole, and what earlier runs left half made. */
+/** Counts the guests that are pending removal or were left incomplete by earlier runs. */
 async function countLeftovers(database: Database, classId: number): Promise<number> {
-  const leaving = await readPendingRemovals(database, classId);
-  const halves = await findIncompleteGuests(database, classId);
-  return leaving.length + halves.length;
+  const pendingRemovals = await readPendingRemovals(database, classId);
+  const incomplete = await findIncompleteGuests(database, classId);
+  return pendingRemovals.length + incomplete.length;
 }
 
 async function hasActiveRun(database: Database, classId: number): Promise<boolean> {
-  const open = await database.replicationRun.count({ where: { classId, status: { not: 'FINISHED' } } });
-  return open > 0;
+  const active = await database.replicationRun.count({ where: { classId, status: { not: 'FINISHED' } } });
+  return active > 0;
 }
 
 /**
- * Half-made guests of the class's earlier runs: steps that failed or were cancelled and could not be taken back, for
- * instance because of a lock that only an administrator can take off. They still name their id.
+ * Returns the guests of failed or cancelled steps that could not be rolled back, for example because of a
+ * lock that only an administrator can clear. Such steps retain their VMID.
  */
 export async function findIncompleteGuests(
   database: Pick<Database, 'replicationStep'>,
@@ -74,6 +74,6 @@ export async function findIncompleteGuests(
   return steps.flatMap(({ id, vmid, name, targetNode, errorMessage }) =>
     vmid === null
       ? []
-      : [{ stepId: id, vmid, name, node: targetNode, message: errorMessage ?? 'it was left half made' }],
+      : [{ stepId: id, vmid, name, node: targetNode, message: errorMessage ?? 'the guest was only partially created' }],
   );
 }

@@ -3,6 +3,7 @@ import type { Marker } from '../../inventory/lineage/marker.ts';
 import { listOnlineNodes, type ClusterObservation, type ObservedGuest } from '../../inventory/observation.ts';
 import { toRowKind } from '../../inventory/template-rows.ts';
 import type { StepRow } from '../../jobs/index.ts';
+import type { Random } from '../../lib/clock.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
 import type { RecordedScan } from '../replication/index.ts';
@@ -10,54 +11,55 @@ import { markForRemoval, deleteLeftoverRecord } from './leftover-guests.ts';
 import type { ClassRow, MachineRow } from './model.ts';
 import type { VmidRange } from './plan/vmid-range.ts';
 
-/** A guest with our marker. */
+/** A guest that carries a lineage marker. */
 interface MarkedGuest extends PresentGuest {
   marker: Marker;
 }
 
 /**
- * After a scan: guests that carry our marker and that no row names are taken into the books, each with a change that says
- * so. What the database only knows by its marker is told, and let go of when it is gone.
+ * Records guests that carry a lineage marker but have no database row, with a history entry for each. Runs
+ * after a scan. Guests of unknown origin are only reported.
  */
-export async function reconcileUntrackedGuests(stock: RecordedScan, now: Date): Promise<void> {
-  const { store, observation } = stock;
-  await pruneUnknownGuests(stock);
-  for (const { vmid } of await findCandidates(store.prisma, observation)) {
-    const guest = await readMarkedGuest(stock, vmid);
+export async function reconcileUntrackedGuests(scan: RecordedScan, now: Date, random: Random): Promise<void> {
+  const { store, observation } = scan;
+  await pruneUnknownGuests(scan);
+  const candidates = await findCandidates(store.prisma, observation);
+  for (const { vmid } of selectBatch(candidates, random)) {
+    const guest = await readMarkedGuest(scan, vmid);
     if (guest === undefined) continue;
     await store.transaction(async (database) => {
-      const named = await readTrackedVmids(database, observation.clusterId);
-      if (!named.has(vmid))
+      const tracked = await readTrackedVmids(database, observation.clusterId);
+      if (!tracked.has(vmid))
         await recordUntrackedGuest(database, guest, { clusterId: observation.clusterId, now });
     });
   }
 }
 
-/** A guest that cannot be read now is looked at after another scan. */
+/** Returns undefined if the guest has no marker or cannot be read. A later scan tries again. */
 async function readMarkedGuest(
   { client, signal }: RecordedScan,
   vmid: number,
 ): Promise<MarkedGuest | undefined> {
   try {
-    const sight = await inspectVmid(client, vmid, signal);
-    if (sight.state !== 'present' || sight.marker === undefined) return undefined;
-    const { marker } = sight;
-    // What is on its way between clusters is its link's matter.
-    return marker.passage === undefined ? { ...sight, marker } : undefined;
+    const inspection = await inspectVmid(client, vmid, signal);
+    if (inspection.state !== 'present' || inspection.marker === undefined) return undefined;
+    const { marker } = inspection;
+    // Links track their own transfer guests.
+    return marker.passage === undefined ? { ...inspection, marker } : undefined;
   } catch (error) {
     if (isProxmoxError(error)) return undefined;
     throw error;
   }
 }
 
-/** Those that nobody knew: what is gone, lost our marker, or was booked by somebody meanwhile is no finding any more. */
+/** Deletes the records of unknown guests that no longer exist or have since been attached to a class. */
 async function pruneUnknownGuests({ store, client, signal, observation }: RecordedScan): Promise<void> {
   const { clusterId } = observation;
-  const rows = await store.prisma.looseGuest.findMany({ where: { clusterId, state: 'UNKNOWN' } });
+  const rows = await store.prisma.leftoverGuest.findMany({ where: { clusterId, state: 'UNKNOWN' } });
   for (const row of rows) {
     const listed = observation.guests.some(({ vmid }) => vmid === row.vmid);
-    const booked = await store.prisma.classMachine.count({ where: { clusterId, vmid: row.vmid } });
-    if (booked > 0) await store.transaction((database) => deleteLeftoverRecord(database, row));
+    const assignments = await store.prisma.classMachine.count({ where: { clusterId, vmid: row.vmid } });
+    if (assignments > 0) await store.transaction((database) => deleteLeftoverRecord(database, row));
     else if (!listed) await releaseIfGone({ store, client, signal, observation }, row.vmid);
   }
 }
@@ -89,23 +91,23 @@ async function recordUntrackedGuest(
   const { address, config, marker } = guest;
   const { vmid, node } = address;
   const facts = await readFacts(database, guest, clusterId);
-  const verdict = decideUntrackedGuestAction(facts);
+  const action = decideUntrackedGuestAction(facts);
   const name = config.name ?? String(vmid);
-  if (verdict === 'ADOPT') {
+  if (action === 'ADOPT') {
     if (!(await adopt(database, { guest, facts, clusterId }))) return;
-  } else await recordLeftoverGuest(database, { guest, facts, verdict, clusterId, now });
+  } else await recordLeftoverGuest(database, { guest, facts, action, clusterId, now });
   const owner = marker.classId === undefined ? '' : ` of class ${marker.classId}`;
-  const detail = `${actionDescriptions[verdict]}; its marker says: ${marker.kind}${owner}`;
+  const detail = `${actionDescriptions[action]}; lineage marker: ${marker.kind}${owner}`;
   await database.templateChange.create({
-    data: { at: now, kind: 'FOUND', clusterId, vmid, name, node, detail },
+    data: { at: now, kind: 'UNTRACKED_FOUND', clusterId, vmid, name, node, detail },
   });
 }
 
 const actionDescriptions = {
-  ADOPT: 'booked again as the machine that its class lacked',
-  RETURNED: 'was removed here and is back, and left alone',
-  REMOVE: 'booked as leaving: nothing has a use for it',
-  REPORT: 'not known to this database, and left alone',
+  ADOPT: 'adopted as the missing VM of its class',
+  REAPPEARED: 'reappeared after removal and was left unchanged',
+  REMOVE: 'no longer needed and marked for removal',
+  REPORT: 'unknown to this database and left unchanged',
 } as const;
 
 async function readFacts(
@@ -118,7 +120,7 @@ async function readFacts(
   const found = await database.class.findUnique({ where: { id: step.classId } });
   const { classId, name } = step;
   const slot = await database.classMachine.findFirst({
-    where: { classId, name, OR: [{ madeHere: true }, { vmid: null }] },
+    where: { classId, name, OR: [{ managed: true }, { vmid: null }] },
     orderBy: { id: 'asc' },
   });
   const removals = await database.replicationStep.count({
@@ -133,7 +135,7 @@ interface UntrackedGuestRecord {
   clusterId: string;
 }
 
-/** @returns false when somebody else has just done it. */
+/** Assigns the guest to its vacant class row. Returns false if another process filled the row first. */
 async function adopt(
   database: Database,
   { guest, facts, clusterId }: UntrackedGuestRecord,
@@ -143,7 +145,7 @@ async function adopt(
   const baseVmid = kind === 'CLASS_STUDENT' ? guest.marker.source : null;
   const { count } = await database.classMachine.updateMany({
     where: { classId: classId ?? 0, name, OR: [{ vmid: null }, { state: 'MISSING' }] },
-    data: { clusterId, vmid, node, state: 'PRESENT', madeHere: true, baseVmid },
+    data: { clusterId, vmid, node, state: 'PRESENT', managed: true, baseVmid },
   });
   return count > 0;
 }
@@ -153,27 +155,27 @@ async function recordLeftoverGuest(
   {
     guest,
     facts,
-    verdict,
+    action,
     clusterId,
     now,
-  }: UntrackedGuestRecord & { verdict: UntrackedGuestAction; now: Date },
+  }: UntrackedGuestRecord & { action: UntrackedGuestAction; now: Date },
 ): Promise<void> {
   const { address, config, marker } = guest;
   const { vmid, node, kind } = address;
   const role = roles[marker.kind];
   const common = { clusterId, vmid, node, name: config.name ?? String(vmid), kind: toRowKind(kind) };
-  if (verdict === 'REMOVE' && role !== 'REPLICA' && role !== 'TRANSFER' && facts.found !== undefined) {
+  if (action === 'REMOVE' && role !== 'REPLICA' && role !== 'TRANSFER' && facts.found !== undefined) {
     const halfMade = facts.step?.phase !== 'DONE';
     const base = { number: null, baseVmid: role === 'STUDENT' ? marker.source : null };
     await markForRemoval(database, { ...common, role, classId: facts.found.id, ...base, halfMade }, now);
     return;
   }
   const reason =
-    verdict === 'RETURNED'
-      ? `Guest ${vmid} on ${node} was removed here and is back. Attach it to a class, or remove it by hand when nobody needs it.`
-      : `Guest ${vmid} on ${node} carries a marker of Template Hub, and this database knows nothing of it. If no other Template Hub works on this cluster, attach it to a class or remove it by hand.`;
+    action === 'REAPPEARED'
+      ? `Guest ${vmid} on ${node} reappeared after Template Hub removed it. Attach it to a class, or remove it manually if it is not needed.`
+      : `Guest ${vmid} on ${node} has a Template Hub lineage marker but is not recorded in this database. Unless another Template Hub installation manages it, attach it to a class or remove it manually.`;
   const data = { ...common, role, state: 'UNKNOWN', reasonCode: 'UNKNOWN_GUEST', reason } as const;
-  await database.looseGuest.create({ data: { ...data, since: now, lookedAt: now } });
+  await database.leftoverGuest.create({ data: { ...data, since: now, lastCheckedAt: now } });
 }
 
 const roles = {
@@ -185,30 +187,30 @@ const roles = {
   transit: 'TRANSFER',
 } as const;
 
-/** What is known of a guest that carries our marker and that no row names. */
+/** A guest that carries a lineage marker but has no database row. */
 export interface UntrackedGuest {
   marker: Marker;
-  /** The step that made it; undefined when the database does not know the marker's token. */
+  /** The step that created the guest. Undefined if the marker's token is unknown. */
   step?: Pick<StepRow, 'kind' | 'phase' | 'name' | 'classId'>;
-  /** A later step removed it. */
+  /** True if a later step removed the guest. */
   removed?: boolean;
-  /** Its class, where the database has it. */
+  /** The guest's class, if it exists in the database. */
   found?: Pick<ClassRow, 'id' | 'state'>;
-  /** Of its class: the row of the machine that it was made as. */
+  /** The class row that the guest was created for. */
   slot?: Pick<MachineRow, 'vmid' | 'state'>;
 }
 
 /**
- * - ADOPT: it is the machine that its class lacks.
- * - RETURNED: it was removed here, so somebody brought it back and wants it.
- * - REMOVE: nothing has a use for it: it is to go.
- * - REPORT: another database may know it; nobody but a person may say what becomes of it.
+ * - ADOPT: the guest is missing from its class and is assigned to it again.
+ * - REAPPEARED: a user restored the guest after its removal, so it is kept.
+ * - REMOVE: the guest is no longer needed.
+ * - REPORT: the guest may belong to another installation, so an administrator must decide.
  */
-export type UntrackedGuestAction = 'ADOPT' | 'RETURNED' | 'REMOVE' | 'REPORT';
+export type UntrackedGuestAction = 'ADOPT' | 'REAPPEARED' | 'REMOVE' | 'REPORT';
 
 /**
- * The rule for guests of ours that nothing stands for. Only the token of a step that this database has proves that they
- * were made here: numbers of classes are the same in every database. Pure.
+ * Decides how to handle an untracked guest. Only a step token found in this database proves ownership,
+ * because class IDs are not unique across installations.
  */
 export function decideUntrackedGuestAction({
   step,
@@ -219,18 +221,28 @@ export function decideUntrackedGuestAction({
   const isMachine = step?.kind === 'CLASS_STUDENT' || step?.kind === 'CLASS_TEACHER';
   if (step === undefined || found === undefined || (!isMachine && step.kind !== 'CLASS_BASE'))
     return 'REPORT';
-  const isWanted = found.state !== 'DELETED' && found.state !== 'DELETING';
+  const isClassActive = found.state !== 'DELETED' && found.state !== 'DELETING';
   const isFree = slot !== undefined && (slot.vmid === null || slot.state === 'MISSING');
-  if (isMachine && isWanted && isFree && step.phase === 'DONE') return 'ADOPT';
-  return removed ? 'RETURNED' : 'REMOVE';
+  if (isMachine && isClassActive && isFree && step.phase === 'DONE') return 'ADOPT';
+  return removed ? 'REAPPEARED' : 'REMOVE';
 }
 
-/** So many guests are read in one scan at the most; the rest have their turn in later ones. */
+/** Maximum number of candidates inspected per scan. */
 const maxReadsPerScan = 50;
 
 /**
- * Guests that may be ours although no row names them: those that a step of ours once made, those in the range of a class,
- * and the neighbours of a class's base. Only these are read: a scan does not ask a large cluster about every guest.
+ * Selects the candidates to inspect in one scan. The batch starts at a random offset because guests without a
+ * marker remain candidates forever and would otherwise hide the guests listed after them.
+ */
+function selectBatch(candidates: ObservedGuest[], random: Random): ObservedGuest[] {
+  if (candidates.length <= maxReadsPerScan) return candidates;
+  const start = Math.floor(random() * candidates.length);
+  return [...candidates, ...candidates].slice(start, start + maxReadsPerScan);
+}
+
+/**
+ * Returns untracked guests that Template Hub may have created: those whose VMID was used by a step, is in a
+ * class range, or is near a class base. This avoids reading every guest of a large cluster.
  */
 export async function findCandidates(
   database: Database,
@@ -238,33 +250,31 @@ export async function findCandidates(
 ): Promise<ObservedGuest[]> {
   const { clusterId } = observation;
   const online = new Set(listOnlineNodes(observation));
-  const [named, made, ranges] = await Promise.all([
+  const [tracked, created, ranges] = await Promise.all([
     readTrackedVmids(database, clusterId),
     readCreatedVmids(database, clusterId),
     readRanges(database, observation),
   ]);
-  const mayBeOurs = (vmid: number) =>
-    made.has(vmid) || ranges.some(({ first, last }) => vmid >= first && vmid <= last);
+  const isCandidate = (vmid: number) =>
+    created.has(vmid) || ranges.some(({ first, last }) => vmid >= first && vmid <= last);
   return observation.guests
-    .filter(({ vmid, node, template }) => template !== true && online.has(node) && !named.has(vmid))
-    .filter(({ vmid }) => mayBeOurs(vmid))
-    .slice(0, maxReadsPerScan);
+    .filter(({ vmid, node, template }) => template !== true && online.has(node) && !tracked.has(vmid))
+    .filter(({ vmid }) => isCandidate(vmid));
 }
 
-/** Ids that some row stands for. */
 async function readTrackedVmids(database: Database, clusterId: string): Promise<Set<number>> {
   const where = { clusterId };
-  const [machines, templates, loose, claimed] = await Promise.all([
+  const [machines, templates, leftovers, claimed] = await Promise.all([
     database.classMachine.findMany({
-      // What was attached stays so when it is back.
-      where: { ...where, OR: [{ state: { not: 'MISSING' } }, { madeHere: false }] },
+      // An attached guest stays attached if it reappears.
+      where: { ...where, OR: [{ state: { not: 'MISSING' } }, { managed: false }] },
       select: { vmid: true },
     }),
     database.template.findMany({ where, select: { vmid: true } }),
-    database.looseGuest.findMany({ where, select: { vmid: true } }),
+    database.leftoverGuest.findMany({ where, select: { vmid: true } }),
     readClaimedVmids(database, clusterId),
   ]);
-  const rows = [...machines, ...templates, ...loose].flatMap(({ vmid }) => vmid ?? []);
+  const rows = [...machines, ...templates, ...leftovers].flatMap(({ vmid }) => vmid ?? []);
   return new Set([...rows, ...claimed]);
 }
 
@@ -277,16 +287,19 @@ async function readCreatedVmids(database: Database, clusterId: string): Promise<
   return new Set(steps.flatMap(({ vmid }) => vmid ?? []));
 }
 
-/** Ranges of the classes, and the hundreds that bases with our marker lie in: after a lost database those are all. */
+/**
+ * Returns the class VMID ranges, plus the block of 100 around each marked base. Those blocks are the only
+ * hint left if the database was lost.
+ */
 async function readRanges(database: Database, observation: ClusterObservation): Promise<VmidRange[]> {
   const classes = await database.class.findMany({
     where: { clusterId: observation.clusterId },
     select: { vmidFirst: true, vmidLast: true },
   });
-  const own = classes.flatMap(({ vmidFirst: first, vmidLast: last }) =>
+  const classRanges = classes.flatMap(({ vmidFirst: first, vmidLast: last }) =>
     first === null || last === null ? [] : [{ first, last }],
   );
   const bases = observation.templates.filter(({ details }) => details?.marker?.kind === 'class-base');
-  const near = bases.map(({ vmid }) => ({ first: vmid - (vmid % 100), last: vmid - (vmid % 100) + 99 }));
-  return [...own, ...near];
+  const baseRanges = bases.map(({ vmid }) => ({ first: vmid - (vmid % 100), last: vmid - (vmid % 100) + 99 }));
+  return [...classRanges, ...baseRanges];
 }

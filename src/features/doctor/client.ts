@@ -7,11 +7,10 @@ import { isProxmoxError, type ProxmoxError } from '../../proxmox/errors.ts';
 export interface DiagnosticClientOptions {
   readonly clock: Clock;
   readonly random: Random;
-  /** Keeps a cluster under two entries from being taken for two. */
+  /** Detects a cluster that is configured twice. */
   readonly guard?: DuplicateClusterGuard['guard'];
 }
 
-/** A client of one cluster that asks everything once. */
 function createDiagnosticClient(
   cluster: ClusterConfig,
   { clock, random }: Pick<DiagnosticClientOptions, 'clock' | 'random'>,
@@ -19,13 +18,13 @@ function createDiagnosticClient(
   return createProxmoxClient({ connection: revealConnection(cluster), clock, random, attempts: 1 });
 }
 
-/** Works with a client of one cluster that asks everything once, and closes it. */
+/** Runs `work` with a temporary client that does not retry requests. */
 export async function withDiagnosticClient<T>(
   cluster: ClusterConfig,
-  { guard = (client) => client, ...tools }: DiagnosticClientOptions,
+  { guard = (client) => client, ...options }: DiagnosticClientOptions,
   work: (client: ProxmoxClient) => Promise<T>,
 ): Promise<T> {
-  const client = createDiagnosticClient(cluster, tools);
+  const client = createDiagnosticClient(cluster, options);
   try {
     return await work(guard(client));
   } finally {
@@ -33,38 +32,37 @@ export async function withDiagnosticClient<T>(
   }
 }
 
-/** Works with a guard that compares the clusters of a clusters file as they answer now. */
+/** Runs `work` with a temporary guard that detects duplicates by querying the configured clusters. */
 export async function withDuplicateClusterGuard<T>(
   clusters: readonly ClusterConfig[],
-  tools: { readonly clock: Clock; readonly random: Random },
+  options: { readonly clock: Clock; readonly random: Random },
   work: (guard: DuplicateClusterGuard['guard']) => Promise<T>,
 ): Promise<T> {
-  const clients = new Map(clusters.map((cluster) => [cluster.id, createDiagnosticClient(cluster, tools)]));
+  const clients = new Map(clusters.map((cluster) => [cluster.id, createDiagnosticClient(cluster, options)]));
   const identityStore = createMemoryIdentityStore([...clients.keys()]);
-  const twins = new DuplicateClusterGuard({ entries: clusters, clients, identityStore, clock: tools.clock });
+  const detector = new DuplicateClusterGuard({ entries: clusters, clients, identityStore, clock: options.clock });
   try {
-    return await work((client) => twins.guard(client));
+    return await work((client) => detector.guard(client));
   } finally {
-    twins.close();
+    detector.close();
     for (const client of clients.values()) client.close();
   }
 }
 
-/** What a question to a cluster came to. */
 export type RequestResult<Value> = { readonly value: Value } | { readonly failure: ProxmoxError };
 
-/** Waits for an answer; a failure of the cluster is one, too. */
-export async function tryRequest<Value>(question: Promise<Value>): Promise<RequestResult<Value>> {
+/** Awaits a request, returning a Proxmox error instead of throwing it. */
+export async function tryRequest<Value>(request: Promise<Value>): Promise<RequestResult<Value>> {
   try {
-    return { value: await question };
+    return { value: await request };
   } catch (failure) {
     if (isProxmoxError(failure)) return { failure };
     throw failure;
   }
 }
 
-/** What a call gives, or undefined where Proxmox refuses it, or answers oddly. */
-export async function orUndefined<Value>(question: Promise<Value>): Promise<Value | undefined> {
-  const answer = await tryRequest(question);
-  return 'value' in answer ? answer.value : undefined;
+/** Awaits a request, returning undefined on a Proxmox error. */
+export async function orUndefined<Value>(request: Promise<Value>): Promise<Value | undefined> {
+  const result = await tryRequest(request);
+  return 'value' in result ? result.value : undefined;
 }

@@ -25,7 +25,7 @@ import { checkStorages, listNodesWithoutStorage, listImageStorages } from './che
 import { tryRequest, type RequestResult } from './client.ts';
 import type { DoctorCheck } from './types.ts';
 
-/** What several checks look at. An answer that could not be had fails those checks that ask for it. */
+/** Data shared by several checks. A failed request fails only the checks that use its result. */
 interface DiagnosisContext {
   readonly cluster: ClusterConfig;
   readonly client: ProxmoxClient;
@@ -37,47 +37,47 @@ interface DiagnosisContext {
 }
 
 /**
- * Looks at one cluster from all sides. A cluster that cannot be reached gives one failed check; an odd answer fails the
- * checks that need it, and no other.
+ * Runs all checks on a cluster. An unreachable cluster yields a single failed check. Any other failed request
+ * fails only the checks that depend on it.
  *
- * @param policy the one that holds; default: that of the cluster's entry.
+ * @param policy - The effective policy. Defaults to the policy in the cluster's configuration.
  */
 export async function diagnoseCluster(
   cluster: ClusterConfig,
   client: ProxmoxClient,
   policy: ReplicationPolicy = replicationPolicySchema.parse(cluster.replication ?? {}),
 ): Promise<DoctorCheck[]> {
-  const trust = checkTlsMode(cluster);
-  const found = await tryRequest(getVersion(client));
-  if ('failure' in found)
-    return [{ level: 'fail', subject: 'connection', message: describeError(found.failure) }, ...trust];
-  const { version } = found.value;
-  const reached: DoctorCheck = {
+  const tlsChecks = checkTlsMode(cluster);
+  const versionResult = await tryRequest(getVersion(client));
+  if ('failure' in versionResult)
+    return [{ level: 'fail', subject: 'connection', message: describeError(versionResult.failure) }, ...tlsChecks];
+  const { version } = versionResult.value;
+  const connection: DoctorCheck = {
     level: 'ok',
     subject: 'connection',
-    message: `Proxmox VE ${version} answers`,
+    message: `connected to Proxmox VE ${version}`,
   };
   const [status, definitions, observation] = await Promise.all([
     tryRequest(getClusterStatus(client)),
     tryRequest(listStorageDefinitions(client)),
     scanForDoctor(client),
   ]);
-  const findings = { cluster, client, version, policy, status, definitions, observation };
-  const life = checkCertificate(cluster, { end: client.certificateEnd(), now: client.clock.now() });
-  return [reached, ...trust, ...life, ...(await runChecks(findings))];
+  const context = { cluster, client, version, policy, status, definitions, observation };
+  const expiryChecks = checkCertificate(cluster, { end: client.certificateEnd(), now: client.clock.now() });
+  return [connection, ...tlsChecks, ...expiryChecks, ...(await runChecks(context))];
 }
 
-async function runChecks(findings: DiagnosisContext): Promise<DoctorCheck[]> {
-  const { client, policy, observation } = findings;
+async function runChecks(context: DiagnosisContext): Promise<DoctorCheck[]> {
+  const { client, policy, observation } = context;
   const checks = await Promise.all([
-    runCheck('nodes', async () => checkMembers(findings.status)),
-    runCheck('rights', () => diagnosePrivileges(findings)),
-    runCheck('time', async () => checkClocks(await readNodeTimes(client, listOnlineNodes(findings)))),
-    runCheck('storages', async () => diagnoseStorages(findings)),
+    runCheck('nodes', async () => checkMembers(context.status)),
+    runCheck('privileges', () => diagnosePrivileges(context)),
+    runCheck('time', async () => checkClocks(await readNodeTimes(client, listOnlineNodes(context)))),
+    runCheck('storages', async () => diagnoseStorages(context)),
     ...(observation.reachable
       ? [
-          runCheck('vmids', () => diagnoseVmids(findings)),
-          runCheck('names', async () => [diagnoseNames(findings)]),
+          runCheck('vmids', () => diagnoseVmids(context)),
+          runCheck('names', async () => [diagnoseNames(context)]),
           runCheck('templates', () => diagnosePlan(client, { observation, policy })),
         ]
       : [[describeScanFailure(observation)]]),
@@ -85,30 +85,30 @@ async function runChecks(findings: DiagnosisContext): Promise<DoctorCheck[]> {
   return checks.flat();
 }
 
-/** A check whose answers cannot be had, or read, has failed; the others go on. */
-async function runCheck(subject: string, look: () => Promise<DoctorCheck[]>): Promise<DoctorCheck[]> {
+/** Converts a Proxmox error to a failed check, so that the other checks still run. */
+async function runCheck(subject: string, check: () => Promise<DoctorCheck[]>): Promise<DoctorCheck[]> {
   try {
-    return await look();
+    return await check();
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
-    return [{ level: 'fail', subject, message: `could not be looked at: ${error.message}` }];
+    return [{ level: 'fail', subject, message: `cannot run this check: ${error.message}` }];
   }
 }
 
 function describeScanFailure({ failure }: ClusterObservation): DoctorCheck {
-  const message = `nodes and guests could not be looked at: ${failure?.message ?? 'they were not shown'}`;
+  const message = `cannot list nodes and guests: ${failure?.message ?? 'Proxmox returned no data'}`;
   return { level: 'fail', subject: 'templates', message };
 }
 
-async function diagnosePrivileges(findings: DiagnosisContext): Promise<DoctorCheck[]> {
-  const { cluster, client, version, policy, definitions, observation } = findings;
+async function diagnosePrivileges(context: DiagnosisContext): Promise<DoctorCheck[]> {
+  const { cluster, client, version, policy, definitions, observation } = context;
   const images = listImageStorages('value' in definitions ? definitions.value : []);
   const special = client.isRoot ? [] : listTemplateRequirements(observation.templates);
   const general = listRequirements({
     version,
     storages: images.map(({ storage }) => storage),
     storagesHidden:
-      images.length === 0 || listNodesWithoutStorage(images, listOnlineNodes(findings)).length > 0,
+      images.length === 0 || listNodesWithoutStorage(images, listOnlineNodes(context)).length > 0,
     pool: policy.pool,
     templates: observation.templates,
   });
@@ -119,8 +119,8 @@ async function diagnosePrivileges(findings: DiagnosisContext): Promise<DoctorChe
   return checkPrivileges({ requirements, held, account, rolePrivileges: listRolePrivileges(version) });
 }
 
-function diagnoseStorages(findings: DiagnosisContext): DoctorCheck[] {
-  return checkStorages(unwrap(findings.definitions), listOnlineNodes(findings));
+function diagnoseStorages(context: DiagnosisContext): DoctorCheck[] {
+  return checkStorages(unwrap(context.definitions), listOnlineNodes(context));
 }
 
 async function diagnoseVmids({ client, policy, observation }: DiagnosisContext): Promise<DoctorCheck[]> {
@@ -133,10 +133,10 @@ function diagnoseNames({ policy, observation, status }: DiagnosisContext): Docto
   return checkReplicaNames(policy, observation.templates, listOnlineNodes({ status })[0] ?? '');
 }
 
-/** @throws what the question failed with */
-function unwrap<Value>(answer: RequestResult<Value>): Value {
-  if ('failure' in answer) throw answer.failure;
-  return answer.value;
+/** Returns the value of a request, or rethrows its error. */
+function unwrap<Value>(result: RequestResult<Value>): Value {
+  if ('failure' in result) throw result.failure;
+  return result.value;
 }
 
 function listOnlineNodes({ status }: Pick<DiagnosisContext, 'status'>): string[] {
@@ -146,33 +146,35 @@ function listOnlineNodes({ status }: Pick<DiagnosisContext, 'status'>): string[]
 
 function checkTlsMode({ id, tls }: ClusterConfig): DoctorCheck[] {
   if (tls.mode !== 'insecure') return [];
-  const message = 'its certificate is not checked: the password can be read on the way';
+  const message = 'certificate verification is disabled, so credentials can be intercepted';
   return [{ level: 'warn', subject: 'certificate', message, commands: [`hub cluster pin ${id}`] }];
 }
 
 function describeAllOnline(nodes: number): string {
-  return nodes === 1 ? 'its only node is online' : `all ${nodes} nodes are online`;
+  return nodes === 1 ? 'the only node is online' : `all ${nodes} nodes are online`;
 }
 
-function checkMembers(answer: RequestResult<ClusterStatus>): DoctorCheck[] {
-  // The rights tell it as well, and what gives them.
-  if ('failure' in answer && isProxmoxError(answer.failure, 'FORBIDDEN'))
-    return [{ level: 'warn', subject: 'nodes', message: 'the state of the cluster may not be read' }];
-  const { members, quorate } = unwrap(answer);
+function checkMembers(result: RequestResult<ClusterStatus>): DoctorCheck[] {
+  // The privilege check reports the cause and the fix.
+  if ('failure' in result && isProxmoxError(result.failure, 'FORBIDDEN'))
+    return [{ level: 'warn', subject: 'nodes', message: 'the account is not allowed to read the cluster status' }];
+  const { members, quorate } = unwrap(result);
   const offline = members.filter((member) => !member.online).map((member) => member.name);
   if (!quorate)
     return [
-      { level: 'fail', subject: 'nodes', message: 'the cluster has no quorum: nothing can be written' },
+      { level: 'fail', subject: 'nodes', message: 'the cluster has no quorum and cannot accept changes' },
     ];
   if (offline.length > 0)
     return [{ level: 'warn', subject: 'nodes', message: `offline: ${offline.join(', ')}` }];
   return [{ level: 'ok', subject: 'nodes', message: describeAllOnline(members.length) }];
 }
 
-/** It is told so long before the end, milliseconds. */
 const expiryWarningMs = 30 * 86_400_000;
 
-/** Whether a cluster's certificate ends soon. @param end epoch milliseconds, as `now`; undefined where none was shown. */
+/**
+ * Warns if a cluster's certificate expires within 30 days. `end` and `now` are in epoch milliseconds, and
+ * `end` is undefined if no certificate was presented.
+ */
 export function checkCertificate(
   { id, tls }: Pick<ClusterConfig, 'id' | 'tls'>,
   { end, now }: { end: number | undefined; now: number },
@@ -181,8 +183,8 @@ export function checkCertificate(
   const day = new Date(end).toISOString().slice(0, 10);
   if (end - now >= expiryWarningMs)
     return [{ level: 'ok', subject: 'certificate', message: `valid until ${day}` }];
-  const verb = end > now ? 'ends' : 'ended';
-  const message = `${verb} on ${day}: Proxmox VE renews its own in the last two weeks, any other you renew`;
-  const commands = tls.mode === 'fingerprint' ? [`hub cluster pin ${id}   # once it is renewed`] : [];
+  const verb = end > now ? 'expires' : 'expired';
+  const message = `${verb} on ${day}: Proxmox VE renews its own certificate in the last two weeks, but you must renew a custom certificate yourself`;
+  const commands = tls.mode === 'fingerprint' ? [`hub cluster pin ${id}   # after the renewal`] : [];
   return [{ level: 'warn', subject: 'certificate', message, commands }];
 }

@@ -11,43 +11,42 @@ import { withDiagnosticClient } from './client.ts';
 import { diagnoseCluster } from './diagnosis.ts';
 import type { DoctorCheck } from './types.ts';
 
-/** Finds what keeps replication from working. */
+/** Diagnoses problems that prevent replication. */
 export interface Doctor {
   /**
-   * Looks at a cluster from all sides, and at what the store knows to hang there. A cluster that does not answer is a
-   * finding. Whoever asks while a look is under way waits for the same. Links are told of where the caller sees the cluster
-   * that they lead to; unless told, they see all.
+   * Checks a cluster, its outgoing links and its leftover guests. An unreachable cluster is reported as a
+   * failed check. Concurrent calls share one diagnosis. The optional predicate hides links to clusters that
+   * the caller cannot access.
    *
-   * @throws {ReplicationError} CLUSTER_NOT_FOUND
+   * @throws {JobError} `CLUSTER_NOT_FOUND`
    */
-  diagnose(clusterId: string, sees?: (clusterId: string) => boolean): Promise<readonly DoctorCheck[]>;
+  diagnose(clusterId: string, isVisible?: (clusterId: string) => boolean): Promise<readonly DoctorCheck[]>;
 }
 
-/** What a doctor works with. */
 export interface DoctorOptions {
   readonly store: Store;
   readonly clusters: readonly ClusterConfig[];
   readonly guard: DuplicateClusterGuard['guard'];
-  /** The policy that holds for a cluster; undefined for the one in its entry. */
+  /** Returns the effective policy, or undefined to use the policy in the cluster's configuration. */
   findPolicy(clusterId: string): Promise<ReplicationPolicy | undefined>;
-  /** Looks at the links that lead away from a cluster. */
+  /** Checks the outgoing links of a cluster. */
   diagnoseLinks(clusterId: string): Promise<readonly LinkDiagnosis[]>;
   readonly clock: Clock;
   readonly random: Random;
 }
 
-/** Makes a doctor for the configured clusters. */
+/** Creates the diagnostics service for the configured clusters. */
 export function createDoctor(options: DoctorOptions): Doctor {
-  const looks = new Map<string, Promise<DiagnosisResult>>();
+  const inFlight = new Map<string, Promise<DiagnosisResult>>();
   return {
-    diagnose: async (clusterId, sees = () => true) => {
+    diagnose: async (clusterId, isVisible = () => true) => {
       const cluster = findCluster(options, clusterId);
-      const look =
-        looks.get(clusterId) ?? runDiagnosis(cluster, options).finally(() => looks.delete(clusterId));
-      looks.set(clusterId, look);
-      const { checks, links, leftovers } = await look;
-      const told = links.filter(({ toClusterId }) => sees(toClusterId));
-      return [...checks, ...checkLinks(told), ...leftovers];
+      const diagnosis =
+        inFlight.get(clusterId) ?? runDiagnosis(cluster, options).finally(() => inFlight.delete(clusterId));
+      inFlight.set(clusterId, diagnosis);
+      const { checks, links, leftovers } = await diagnosis;
+      const visibleLinks = links.filter(({ toClusterId }) => isVisible(toClusterId));
+      return [...checks, ...checkLinks(visibleLinks), ...leftovers];
     },
   };
 }
@@ -59,10 +58,10 @@ function findCluster({ clusters }: DoctorOptions, clusterId: string): ClusterCon
   throw new JobError('CLUSTER_NOT_FOUND', describeUnknownCluster(clusterId, ids));
 }
 
-/** What was found, for whoever asked. */
+/** A diagnosis shared between callers. */
 interface DiagnosisResult {
   readonly checks: readonly DoctorCheck[];
-  /** What leads to other clusters, which are not there for everybody. */
+  /** Must be filtered by each caller's access scope. */
   readonly links: readonly LinkDiagnosis[];
   readonly leftovers: readonly DoctorCheck[];
 }
@@ -74,7 +73,7 @@ async function runDiagnosis(cluster: ClusterConfig, options: DoctorOptions): Pro
     diagnoseCluster(cluster, client, policy),
   );
   const links = await options.diagnoseLinks(id);
-  const guests = await options.store.prisma.looseGuest.findMany({
+  const guests = await options.store.prisma.leftoverGuest.findMany({
     where: { clusterId: id },
     orderBy: { vmid: 'asc' },
   });

@@ -1,15 +1,14 @@
-/** What one look at a cluster came to. */
+/** The result of one diagnostic check. */
 export interface DoctorCheck {
-  /** `ok`: as it should be; `warn`: works, but; `fail`: something will not work. */
+  /** `warn` needs attention; `fail` means that an operation will not work. */
   readonly level: 'ok' | 'warn' | 'fail';
-  /** What was looked at: `connection`, `rights`, `time`… */
+  /** The area checked, such as `connection`, `privileges` or `time`. */
   readonly subject: string;
   readonly message: string;
-  /** Commands that put it right: `pveum …` on a node of the cluster, `hub …` here. */
+  /** Commands that fix the problem. Run `pveum` on a cluster node, and `hub` on the Template Hub host. */
   readonly commands?: readonly string[];
 }
 
-/** What was found of one cluster. */
 export interface Diagnosis {
   readonly clusterId: string;
   readonly checks: readonly DoctorCheck[];

@@ -15,57 +15,65 @@ export interface FamilyMember {
   readonly clusterId: string;
   readonly vmid: number;
   readonly name: string;
-  /** Null: its pattern finds none. */
+  /** Null if the version pattern does not match. */
   readonly version: string | null;
-  /** Families before it in the list keep it instead. */
-  readonly keptBy: string | null;
+  /** The higher-priority family that claims this original instead, if any. */
+  readonly claimedBy: string | null;
 }
 
-/** A family that is to hold from now on. */
+/** A request to create or replace a family. */
 export interface FamilyChange {
-  /** In the form of the clusters file; checked here. It replaces the one of its name. */
+  /** Unvalidated definition in the format of the clusters file. Replaces any family with the same name. */
   readonly family: unknown;
-  /** Store nothing, only say what would belong to it. */
+  /** Lists the members without saving the family. */
   readonly dryRun?: boolean;
 }
 
-/** What belongs to a family, newest version first. */
+/** A family and its members, newest version first. */
 export interface SavedFamily {
   readonly name: string;
   readonly members: readonly FamilyMember[];
 }
 
-/** Stores a family. @throws {FamilyError} */
+/**
+ * Creates or replaces a family.
+ *
+ * @throws {FamilyError} `INVALID_INPUT` or `FAMILY_READ_ONLY`
+ */
 export async function saveFamily(
-  tools: FamilyContext,
+  context: FamilyContext,
   { family, dryRun = false }: FamilyChange,
 ): Promise<SavedFamily> {
-  const { store } = tools;
+  const { store } = context;
   const spec = parseSpec(family);
   const { name } = spec;
-  const known = await readFamilies(store.prisma);
-  const before = known.find((one) => one.name === name);
+  const stored = await readFamilies(store.prisma);
+  const before = stored.find((candidate) => candidate.name === name);
   if (before?.fromFile)
-    throw new FamilyError('FAMILY_IN_FILE', `${name} stands in the clusters file: change it there.`, [
+    throw new FamilyError('FAMILY_READ_ONLY', `Family ${name} is defined in the clusters file. Edit that file to change it.`, [
       'family',
     ]);
-  const specs = known.map((one) => (one === before ? spec : one.spec));
+  const specs = stored.map((candidate) => (candidate === before ? spec : candidate.spec));
   const members = listMembers(spec, before ? specs : [...specs, spec], await readOriginals(store.prisma));
   if (dryRun) return { name, members };
   await store.transaction(async (database) => {
     await lockFamilies(database);
-    // One that lay dormant is no longer the file's.
+    // Saving over a dormant family transfers it from the clusters file to the API.
     const data = { spec: JSON.stringify(spec), place: apiFamilyPosition, fromFile: false, dormant: false };
     await database.family.upsert({ where: { name }, create: { name, ...data }, update: data });
   });
-  await reconcileFamilies(tools);
+  await reconcileFamilies(context);
   return { name, members };
 }
 
-/** Families of the clusters file have the places before. */
+/** Sorts families created through the API after those from the clusters file. */
 const apiFamilyPosition = 1_000_000;
 
-/** Forgets a family with its versions, channels and history; its originals stay. @throws {FamilyError} */
+/**
+ * Deletes a family with its versions, channels and history. Its originals are kept.
+ *
+ * @throws {FamilyError} `FAMILY_NOT_FOUND` or `FAMILY_READ_ONLY`
+ */
 export async function removeFamily(
   { store }: FamilyContext,
   { name, dryRun = false }: { readonly name: string; readonly dryRun?: boolean },
@@ -74,7 +82,7 @@ export async function removeFamily(
     await lockFamilies(database);
     const { id, fromFile } = await findFamily(database, name);
     if (fromFile)
-      throw new FamilyError('FAMILY_IN_FILE', `${name} stands in the clusters file: take it out there.`, [
+      throw new FamilyError('FAMILY_READ_ONLY', `Family ${name} is defined in the clusters file. Edit that file to remove it.`, [
         'family',
       ]);
     if (!dryRun) await database.family.delete({ where: { id } });
@@ -87,7 +95,7 @@ function parseSpec(family: unknown): FamilySpec {
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
   const field = issue?.path.map(String) ?? [];
-  throw new FamilyError('INVALID_INPUT', `${field.join('.') || 'The family'}: ${issue?.message}`, [
+  throw new FamilyError('INVALID_INPUT', `${field.join('.') || 'Invalid family'}: ${issue?.message}`, [
     'family',
     ...field,
   ]);
@@ -105,52 +113,51 @@ function listMembers(
       vmid: original.vmid,
       name: original.name,
       version: family === name ? (found ?? null) : null,
-      keptBy: family === name ? null : family,
+      claimedBy: family === name ? null : family,
     }))
     .sort((a, b) => compareVersions(version.order, b.version ?? '', a.version ?? '') || a.vmid - b.vmid);
 }
 
-/** Families of clusters files. */
 export interface ConfiguredFamilies {
-  /** Those of this process's file, in its order. */
+  /** Definitions from this server's clusters file, in file order. */
   readonly families: readonly unknown[];
-  /** Names that the files of other servers have: they stay. */
+  /** Names of the families configured on other servers, which must stay active. */
   readonly others?: ReadonlySet<string>;
 }
 
 /**
- * Writes which families the clusters file names, in its order. One that no file names any more lets go of its originals and
- * lies dormant with what people did to it, revocations and channels, until a file names it again. One that was made through
- * the API and has the same name is the file's from now on.
+ * Saves the families from the clusters file, in order, taking over API-created families with the same names.
+ * A family that is no longer in any server's file releases its originals and becomes dormant. It keeps its
+ * channels and revocations in case it is configured again.
  */
 export async function recordConfiguredFamilies(
-  tools: { readonly store: Store; readonly clock: Clock },
+  context: { readonly store: Store; readonly clock: Clock },
   { families, others = new Set() }: ConfiguredFamilies,
 ): Promise<void> {
-  const { store } = tools;
+  const { store } = context;
   const specs = families.map((family) => familySchema.parse(family));
-  const wanted = specs.map((spec) => ({ name: spec.name, spec: JSON.stringify(spec) }));
-  const own = new Set(wanted.map(({ name }) => name));
-  const known = await store.prisma.family.findMany({
+  const configured = specs.map((spec) => ({ name: spec.name, spec: JSON.stringify(spec) }));
+  const ownNames = new Set(configured.map(({ name }) => name));
+  const stored = await store.prisma.family.findMany({
     where: { fromFile: true, dormant: false },
     orderBy: [{ place: 'asc' }, { id: 'asc' }],
   });
-  const write = (some: readonly { name: string; spec: string }[]) =>
-    JSON.stringify(some.map(({ name, spec }) => [name, spec]));
-  const isSame = write(known.filter(({ name }) => own.has(name))) === write(wanted);
-  if (isSame && known.every(({ name }) => own.has(name) || others.has(name))) {
-    if (await hasInvalidRetirements(store.prisma)) await reconcileFamilies(tools);
+  const serialize = (list: readonly { name: string; spec: string }[]) =>
+    JSON.stringify(list.map(({ name, spec }) => [name, spec]));
+  const isSame = serialize(stored.filter(({ name }) => ownNames.has(name))) === serialize(configured);
+  if (isSame && stored.every(({ name }) => ownNames.has(name) || others.has(name))) {
+    if (await hasInvalidRetirements(store.prisma)) await reconcileFamilies(context);
     return;
   }
   await store.transaction(async (database) => {
     await lockFamilies(database);
-    await markDormant(database, [...own, ...others]);
-    for (const [place, { name, spec }] of wanted.entries()) {
+    await markDormant(database, [...ownNames, ...others]);
+    for (const [place, { name, spec }] of configured.entries()) {
       const data = { spec, place, fromFile: true, dormant: false };
       await database.family.upsert({ where: { name }, create: { name, ...data }, update: data });
     }
   });
-  await reconcileFamilies(tools);
+  await reconcileFamilies(context);
 }
 
 /** Detects versions that an earlier release retired but this one cannot parse. The first run must not remove their replicas. */
@@ -164,8 +171,8 @@ async function hasInvalidRetirements(database: Database): Promise<boolean> {
   });
 }
 
-async function markDormant(database: Database, named: readonly string[]): Promise<void> {
-  const family = { fromFile: true, dormant: false, name: { notIn: [...named] } };
+async function markDormant(database: Database, activeNames: readonly string[]): Promise<void> {
+  const family = { fromFile: true, dormant: false, name: { notIn: [...activeNames] } };
   const originals = await database.template.findMany({
     where: { version: { family } },
     select: { id: true },

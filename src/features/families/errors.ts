@@ -1,20 +1,19 @@
 import { HubError } from '../../lib/hub-error.ts';
 import type { MoveRejection } from './plan/channels.ts';
 
-/** Why a request about a family is refused. The list is closed; nothing was changed. */
 export type FamilyErrorCode =
   | MoveRejection['code']
   | 'CHANNEL_NOT_FOUND'
-  | 'FAMILY_IN_FILE'
+  | 'FAMILY_READ_ONLY'
   | 'FAMILY_NOT_FOUND'
   | 'INVALID_INPUT'
   | 'NOTHING_TO_ROLL_BACK'
   | 'VERSION_NOT_FOUND';
 
-/** A request about a family that cannot be served as it was asked. */
+/** A family request was rejected without making any change. */
 export class FamilyError extends HubError {
   declare readonly code: FamilyErrorCode;
-  /** The part of the input it is about, for example `['version']`. */
+  /** Path of the offending input field, for example `['version']`. */
   readonly field: readonly string[];
 
   constructor(code: FamilyErrorCode, message: string, field: readonly string[] = []) {

@@ -17,11 +17,11 @@ import {
   type RemovalNoticeChanges,
 } from './state-writer.ts';
 
-/** Keeps families true to what is there. */
+/** Keeps families in sync with the inventory. */
 export interface FamilyReconciler {
-  /** Something may have changed: they are looked at as soon as the last look is over. */
+  /** Requests a reconciliation, which starts after the current one finishes. */
   trigger(): void;
-  /** Resolves when nobody looks any more. */
+  /** Resolves when the reconciler is idle. */
   settled(): Promise<void>;
 }
 
@@ -31,91 +31,93 @@ interface FamilyReconcilerOptions {
   readonly logger: { error(fields: object, message: string): void };
 }
 
-/** Makes a keeper; nothing happens until it is nudged. Nudges during a look come to one look more. */
+/** Creates an idle reconciler. Triggers received during a reconciliation are coalesced into one more. */
 export function createFamilyReconciler({ store, clock, logger }: FamilyReconcilerOptions): FamilyReconciler {
   let isStale = createChangeDetector({ store, clock });
-  let isWanted = false;
-  let looking: Promise<void> | undefined;
-  const look = async () => {
-    while (isWanted) {
-      isWanted = false;
+  let isPending = false;
+  let running: Promise<void> | undefined;
+  const runLoop = async () => {
+    while (isPending) {
+      isPending = false;
       try {
         if (await isStale()) await reconcileFamilies({ store, clock });
       } catch (error) {
         isStale = createChangeDetector({ store, clock });
-        logger.error({ err: error }, 'Families could not be written down; the next scan tries again');
+        logger.error({ err: error }, 'Failed to update families; retrying after the next scan');
       }
     }
-    looking = undefined;
+    running = undefined;
   };
   return {
     trigger: () => {
-      isWanted = true;
-      looking ??= look();
+      isPending = true;
+      running ??= runLoop();
     },
-    settled: async () => looking,
+    settled: async () => running,
   };
 }
 
-/** What was noted of more things than this is not looked through. */
+/** Above this number of changes, the detector reports a change without inspecting them. */
 const maxChanges = 1000;
 
-/** Milliseconds. What follows from the time alone (retention, `latestAfterMinutes`) waits no longer. */
+/**
+ * Forces a reconciliation after this interval, for time-based rules such as retention and
+ * `latestAfterMinutes`.
+ */
 const maxIdleMs = 10 * 60_000;
 
-/** Tells whether anything that families follow from may have changed since it was asked last. */
+/** Returns whether any data that families depend on may have changed since the previous call. */
 export type ChangeDetector = () => Promise<boolean>;
 
 /**
- * Makes a watch; asked first, it says yes. Each scan writes its cluster, of which nothing follows; and whoever writes a
- * family has looked.
+ * Creates a detector whose first call returns true. It ignores Cluster changes, which every scan causes, and
+ * Family changes, whose writers reconcile on their own.
  */
 export function createChangeDetector({ store, clock }: { store: Store; clock: Clock }): ChangeDetector {
-  let place: string | undefined;
-  let askedAt = 0;
+  let cursor: string | undefined;
+  let lastChangeAt = 0;
   return async () => {
-    const after = place;
+    const after = cursor;
     const until = await store.changes.findEnd(after);
     const now = clock.now();
-    const isRested = now - askedAt >= maxIdleMs;
-    place = until;
-    if (after !== undefined && !isRested) {
+    const isOverdue = now - lastChangeAt >= maxIdleMs;
+    cursor = until;
+    if (after !== undefined && !isOverdue) {
       if (after === until) return false;
       const changed = await store.changes.read({ after, until, limit: maxChanges });
       if (changed?.every(({ kind }) => kind === 'Cluster' || kind === 'Family')) return false;
     }
-    askedAt = now;
+    lastChangeAt = now;
     return true;
   };
 }
 
-/** What the originals that are there make of the families. */
+/** The difference between the stored and the desired state of all families. */
 interface FamilyDiff {
   readonly changed: readonly DesiredFamily[];
-  /** Originals that belong elsewhere than is written down. `version` is undefined for none. */
+  /** Originals whose version assignment changed. `version` is undefined if they no longer have one. */
   readonly moved: readonly { original: StoredOriginal; family?: string; version?: string }[];
-  /** Originals that are to go, or stay after all. */
   readonly removals: RemovalNoticeChanges;
 }
 
 /**
- * Writes down which originals belong to which versions of families, how the versions are, and where `latest` points.
- * Where nothing has changed nothing is written.
+ * Updates version membership, version states and the `latest` channel of all families. Writes nothing if
+ * nothing changed.
  */
 export async function reconcileFamilies({ store, clock }: { store: Store; clock: Clock }): Promise<void> {
   const now = clock.now();
   const coverage = await readCoverage(store);
   const locks = await countLocks(store.prisma);
-  const seen = await computeDiff(store.prisma, coverage, now);
-  if (isEmptyDiff(seen)) return;
+  const diff = await computeDiff(store.prisma, coverage, now);
+  if (isEmptyDiff(diff)) return;
   await store.transaction(async (database) => {
-    const isTrue = (await lockFamilies(database)) === locks + 1;
-    const { changed, moved, removals } = isTrue ? seen : await computeDiff(database, coverage, now);
-    const known = new Map(changed.map(({ family }) => [family.name, family]));
+    const isDiffCurrent = (await lockFamilies(database)) === locks + 1;
+    const { changed, moved, removals } = isDiffCurrent ? diff : await computeDiff(database, coverage, now);
+    const changedByName = new Map(changed.map(({ family }) => [family.name, family]));
     const findVersion = await writeFamilies(database, changed, new Date(now));
     const others = await readFamilies(
       database,
-      moved.flatMap(({ family }) => (family === undefined || known.has(family) ? [] : family)),
+      moved.flatMap(({ family }) => (family === undefined || changedByName.has(family) ? [] : family)),
     );
     const find = (family: string, version: string) =>
       findVersion(family, version) ??
@@ -136,7 +138,7 @@ function isEmptyDiff({ changed, moved, removals: { added, removed } }: FamilyDif
 }
 
 async function computeDiff(
-  database: Pick<Database, 'family' | 'template' | 'leavingOriginal'>,
+  database: Pick<Database, 'family' | 'template' | 'pendingOriginalRemoval'>,
   coverage: Coverage,
   now: number,
 ): Promise<FamilyDiff> {
@@ -147,22 +149,22 @@ async function computeDiff(
     originals,
   );
   const members = Map.groupBy(assigned, ({ family }) => family);
-  const judged = families.map((family) =>
+  const desired = families.map((family) =>
     computeDesiredFamily(family, { members: members.get(family.name) ?? [], coverage, now }),
   );
   const idOf = new Map(
-    families.flatMap(({ name, versions }) => versions.map((one) => [`${name} ${one.name}`, one.id])),
+    families.flatMap(({ name, versions }) => versions.map((item) => [`${name} ${item.name}`, item.id])),
   );
-  const wanted = new Map(assigned.map((one) => [one.original.id, one]));
+  const assignments = new Map(assigned.map((item) => [item.original.id, item]));
   const notices = await readRemovalNotices(database);
-  const removals = judged.flatMap(({ family: { name, spec: family }, versions }) => {
-    const retired = new Set(versions.flatMap((one) => (one.retiredAt === null ? [] : one.name)));
+  const removals = desired.flatMap(({ family: { name, spec: family }, versions }) => {
+    const retired = new Set(versions.flatMap((item) => (item.retiredAt === null ? [] : item.name)));
     return [...findOriginalsToRemove({ family, members: members.get(name) ?? [], retired, notices, now })];
   });
   return {
-    changed: judged.filter(isChanged),
+    changed: desired.filter(isChanged),
     moved: originals.flatMap((original) => {
-      const { family, version } = wanted.get(original.id) ?? {};
+      const { family, version } = assignments.get(original.id) ?? {};
       const isSame = (version === undefined ? null : idOf.get(`${family} ${version}`)) === original.versionId;
       return isSame ? [] : [{ original, family, version }];
     }),

@@ -8,32 +8,30 @@ import { reconcileFamilies } from './reconciler.ts';
 import { findFamily, findVersion, lockFamilies, type StoredFamily } from './repository.ts';
 import { familyName } from './spec.ts';
 
-/** What the work on families is done with. */
 export interface FamilyContext {
   readonly store: Store;
   readonly clock: Clock;
 }
 
-/** A channel that is to go back to what it pointed to before. */
+/** A request to move a channel back to its previous version. */
 export interface RollbackRequest {
   readonly family: string;
   readonly channel: string;
-  /** For the history. */
+  /** Recorded in the channel history. */
   readonly reason?: string;
-  /** Who asks. */
-  readonly who: string;
-  /** Only say what would be done. */
+  /** Name of the caller. */
+  readonly actor: string;
+  /** Returns the result without applying it. */
   readonly dryRun?: boolean;
 }
 
-/** A channel that is to point to a version; one that is not there yet is made. */
+/** A request to point a channel to a version. */
 export interface PromotionRequest extends RollbackRequest {
   readonly version: string;
-  /** Also to a version that is not READY. */
+  /** Allows a version that is not READY. */
   readonly force?: boolean;
 }
 
-/** Where a channel points now, or in a dry run would. */
 export interface ChannelMoveResult {
   readonly family: string;
   readonly channel: string;
@@ -41,7 +39,11 @@ export interface ChannelMoveResult {
   readonly to: string;
 }
 
-/** @throws {FamilyError} */
+/**
+ * Points a channel to a version, creating the channel if necessary.
+ *
+ * @throws {FamilyError} `FAMILY_NOT_FOUND`, `VERSION_NOT_FOUND`, `INVALID_INPUT` or a `MoveRejection` code.
+ */
 export function promoteVersion(
   { store, clock }: FamilyContext,
   promotion: PromotionRequest,
@@ -54,23 +56,28 @@ export function promoteVersion(
     if (!familyName.safeParse(channel).success)
       throw new FamilyError(
         'INVALID_INPUT',
-        `A channel ${familyName.safeParse(channel).error?.issues[0]?.message}`,
+        `The channel name ${familyName.safeParse(channel).error?.issues[0]?.message}`,
         ['channel'],
       );
     const [version] = await readVersionFacts(database, [findVersion(family, promotion.version)]);
-    if (!version) throw new TypeError('a version that was found has facts');
-    const refusal = validateChannelMove({ channel, version, force, now });
-    if (refusal)
+    if (!version) throw new TypeError('readVersionFacts returned no result for an existing version');
+    const rejection = validateChannelMove({ channel, version, force, now });
+    if (rejection)
       throw new FamilyError(
-        refusal.code,
-        refusal.message,
-        refusal.code === 'CHANNEL_MOVES_ITSELF' ? ['channel'] : ['version'],
+        rejection.code,
+        rejection.message,
+        rejection.code === 'CHANNEL_READ_ONLY' ? ['channel'] : ['version'],
       );
     return moveChannel(database, { family, request: promotion, to: version.id, now });
   });
 }
 
-/** @throws {FamilyError} */
+/**
+ * Moves a channel back to its previous usable version.
+ *
+ * @throws {FamilyError} `FAMILY_NOT_FOUND`, `CHANNEL_NOT_FOUND`, `CHANNEL_READ_ONLY` or
+ * `NOTHING_TO_ROLL_BACK`
+ */
 export function rollbackChannel(
   { store, clock }: FamilyContext,
   rollback: RollbackRequest,
@@ -81,29 +88,29 @@ export function rollbackChannel(
     const family = await findFamily(database, rollback.family);
     const { channel } = rollback;
     if (!family.channels.some(({ name }) => name === channel))
-      throw new FamilyError('CHANNEL_NOT_FOUND', `${family.name} has no channel ${channel}.`, ['channel']);
+      throw new FamilyError('CHANNEL_NOT_FOUND', `Family ${family.name} has no channel ${channel}.`, ['channel']);
     const moves = await database.channelMove.findMany({
       where: { familyId: family.id, channel },
       orderBy: { id: 'asc' },
     });
     const facts = await readVersionFacts(database, family.versions);
     const versions = new Map(facts.map((version) => [version.name, version]));
-    const former = findPreviousVersion(moves, (name) => {
+    const previous = findPreviousVersion(moves, (name) => {
       const version = versions.get(name);
       return version !== undefined && !['REVOKED', 'GONE'].includes(computeVersionState(version, now));
     });
-    const target = former === undefined ? undefined : versions.get(former);
+    const target = previous === undefined ? undefined : versions.get(previous);
     if (!target) {
-      const message = `${family.name}@${channel} pointed to no other version that may be used.`;
+      const message = `Cannot roll back ${family.name}@${channel}: it has no usable previous version.`;
       throw new FamilyError('NOTHING_TO_ROLL_BACK', message, ['channel']);
     }
-    const refusal = validateChannelMove({ channel, version: target, force: true, now });
-    if (refusal) throw new FamilyError(refusal.code, refusal.message, ['channel']);
+    const rejection = validateChannelMove({ channel, version: target, force: true, now });
+    if (rejection) throw new FamilyError(rejection.code, rejection.message, ['channel']);
     return moveChannel(database, { family, request: rollback, to: target.id, now });
   });
 }
 
-/** Adds whether any original of each version is there. One that is being removed is not. */
+/** Adds `hasOriginal` to each version. Originals that are being removed do not count. */
 async function readVersionFacts(
   database: Pick<Database, 'template' | 'replicationStep'>,
   versions: StoredFamily['versions'],
@@ -116,10 +123,10 @@ async function readVersionFacts(
     where: { kind: 'REMOVE', phase: 'REMOVING' },
     select: { clusterId: true, vmid: true },
   });
-  const leaving = new Set(removals.map(({ clusterId, vmid }) => `${clusterId}/${vmid}`));
-  const staying = originals.filter(({ clusterId, vmid }) => !leaving.has(`${clusterId}/${vmid}`));
-  const there = new Set(staying.map(({ versionId }) => versionId));
-  return versions.map((version) => ({ ...version, hasOriginal: there.has(version.id) }));
+  const removing = new Set(removals.map(({ clusterId, vmid }) => `${clusterId}/${vmid}`));
+  const remaining = originals.filter(({ clusterId, vmid }) => !removing.has(`${clusterId}/${vmid}`));
+  const presentVersionIds = new Set(remaining.map(({ versionId }) => versionId));
+  return versions.map((version) => ({ ...version, hasOriginal: presentVersionIds.has(version.id) }));
 }
 
 interface Move {
@@ -133,9 +140,9 @@ async function moveChannel(
   database: Database,
   { family, request, to, now }: Move,
 ): Promise<ChannelMoveResult> {
-  const { channel, who, reason, dryRun = false } = request;
+  const { channel, actor, reason, dryRun = false } = request;
   const before = family.channels.find(({ name }) => name === channel);
-  const nameOf = (id: number | null | undefined) => family.versions.find((one) => one.id === id)?.name;
+  const nameOf = (id: number | null | undefined) => family.versions.find((version) => version.id === id)?.name;
   const moved = {
     family: family.name,
     channel,
@@ -153,49 +160,51 @@ async function moveChannel(
   });
   const { from: fromVersion, to: toVersion } = moved;
   await database.channelMove.create({
-    data: { familyId: family.id, channel, at, who, fromVersion, toVersion, reason },
+    data: { familyId: family.id, channel, at, actor, fromVersion, toVersion, reason },
   });
-  const message = `${family.name}@${channel} is ${toVersion} now, by ${who}${reason ? `: ${reason}` : ''}`;
+  const message = `${family.name}@${channel} was moved to ${toVersion} by ${actor}${reason ? `: ${reason}` : ''}`;
   await database.hubEvent.create({
     data: { at, kind: 'CHANNEL_MOVED', family: family.name, version: toVersion, channel, message },
   });
   return moved;
 }
 
-/** A version that may not be used any more. */
 export interface RevocationRequest {
   readonly family: string;
   readonly version: string;
-  /** Told to whoever asks for it. */
+  /** Shown to clients that request the version. */
   readonly reason: string;
-  /** From when on; at once unless told. */
+  /** When the revocation takes effect. Defaults to now. */
   readonly from?: Date;
-  /** Who asks. */
-  readonly who: string;
-  /** Only say what would be done. */
+  /** Name of the caller. */
+  readonly actor: string;
+  /** Returns the result without applying it. */
   readonly dryRun?: boolean;
 }
 
-/** What a revocation means. */
 export interface RevocationResult {
   readonly family: string;
   readonly version: string;
   readonly from: Date;
-  /** Channels that point to it and have to be moved by hand: who asks for them is refused. */
+  /** Channels that still point to the version. They fail to resolve until they are moved manually. */
   readonly channels: readonly string[];
-  /** Classes that were made from it, by number. */
+  /** IDs of the classes created from the version. */
   readonly classIds: readonly number[];
 }
 
-/** Revokes a version; `latest` goes to another one by itself. @throws {FamilyError} */
+/**
+ * Revokes a version. `latest` moves to another version automatically.
+ *
+ * @throws {FamilyError} `INVALID_INPUT`, `FAMILY_NOT_FOUND` or `VERSION_NOT_FOUND`
+ */
 export async function revokeVersion(
-  tools: FamilyContext,
+  context: FamilyContext,
   revocation: RevocationRequest,
 ): Promise<RevocationResult> {
-  const { store, clock } = tools;
-  const { reason, who, dryRun = false } = revocation;
+  const { store, clock } = context;
+  const { reason, actor, dryRun = false } = revocation;
   if (reason.trim() === '')
-    throw new FamilyError('INVALID_INPUT', 'Say why it is revoked: whoever asks for it is told.', ['reason']);
+    throw new FamilyError('INVALID_INPUT', 'A reason is required. It is shown to clients that request the revoked version.', ['reason']);
   const at = new Date(clock.now());
   const from = revocation.from ?? at;
   const revoked = await store.transaction(async (database) => {
@@ -213,11 +222,11 @@ export async function revokeVersion(
     });
     const channels = family.channels.filter(({ versionId }) => versionId === version.id);
     if (!dryRun) {
-      const data = { revokedFrom: from, revokedReason: reason, revokedBy: who };
+      const data = { revokedFrom: from, revokedReason: reason, revokedBy: actor };
       await database.familyVersion.update({ where: { id: version.id }, data });
-      const message = `Version ${version.name} of ${family.name} was revoked by ${who}: ${reason}`;
-      const about = { family: family.name, version: version.name };
-      await database.hubEvent.create({ data: { at, kind: 'VERSION_REVOKED', ...about, message } });
+      const message = `Version ${version.name} of ${family.name} was revoked by ${actor}: ${reason}`;
+      const subject = { family: family.name, version: version.name };
+      await database.hubEvent.create({ data: { at, kind: 'VERSION_REVOKED', ...subject, message } });
     }
     return {
       family: family.name,
@@ -227,6 +236,6 @@ export async function revokeVersion(
       classIds: classes.map(({ id }) => id),
     };
   });
-  if (!dryRun) await reconcileFamilies(tools);
+  if (!dryRun) await reconcileFamilies(context);
   return revoked;
 }

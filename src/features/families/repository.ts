@@ -4,24 +4,22 @@ import { didYouMean } from '../../lib/suggestions.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../store/database.ts';
 import { FamilyError } from './errors.ts';
-import type { Original } from './plan/membership.ts';
-import { createAssigner } from './plan/membership.ts';
+import { createAssigner, type Original } from './plan/membership.ts';
 import { isValidVersion } from './plan/versions.ts';
 import { parseStoredFamily, type FamilySpec } from './spec.ts';
 
-/** A family as the store has it. */
 export interface StoredFamily {
   readonly id: number;
   readonly name: string;
   readonly spec: FamilySpec;
   readonly fromFile: boolean;
-  /** Sentences as a JSON list. */
-  readonly remarks: string;
+  /** JSON array of warning messages. */
+  readonly warnings: string;
   readonly versions: readonly FamilyVersion[];
   readonly channels: readonly FamilyChannel[];
 }
 
-/** All families in the order in which they claim originals, or those with some names. */
+/** Reads the active families in priority order, optionally filtered by name. */
 export async function readFamilies(
   database: Pick<Database, 'family'>,
   names?: readonly string[],
@@ -38,8 +36,8 @@ export async function readFamilies(
 export async function findFamily(database: Pick<Database, 'family'>, name: string): Promise<StoredFamily> {
   const [family] = await readFamilies(database, [name]);
   if (family) return family;
-  const known = (await readFamilies(database)).map((one) => one.name);
-  throw new FamilyError('FAMILY_NOT_FOUND', `There is no family ${name}${didYouMean(name, known) || '.'}`, [
+  const suggestions = (await readFamilies(database)).map((candidate) => candidate.name);
+  throw new FamilyError('FAMILY_NOT_FOUND', `Family ${name} does not exist${didYouMean(name, suggestions) || '.'}`, [
     'family',
   ]);
 }
@@ -49,25 +47,23 @@ export function findVersion(
   { name, versions }: StoredFamily,
   version: string,
 ): StoredFamily['versions'][number] {
-  const found = versions.find((one) => one.name === version);
+  const found = versions.find((candidate) => candidate.name === version);
   if (found) return found;
-  const known = didYouMean(
+  const suggestions = didYouMean(
     version,
-    versions.map((one) => one.name),
+    versions.map((candidate) => candidate.name),
   );
-  throw new FamilyError('VERSION_NOT_FOUND', `${name} has no version ${version}${known || '.'}`, ['version']);
+  throw new FamilyError('VERSION_NOT_FOUND', `Family ${name} has no version ${version}${suggestions || '.'}`, ['version']);
 }
 
-/** An original of the store. */
 export interface StoredOriginal extends Original {
   readonly id: number;
-  /** The version that it was written down as. */
   readonly versionId: number | null;
-  /** What it is made of; null where nobody could read it. */
+  /** Content fingerprint. Null if the configuration could not be read. */
   readonly generation: string | null;
 }
 
-/** All originals of configured clusters that are there, as far as anybody knows. */
+/** Reads the originals of all configured clusters, excluding missing ones. */
 export async function readOriginals(database: Pick<Database, 'template'>): Promise<StoredOriginal[]> {
   const rows = await database.template.findMany({
     where: {
@@ -108,10 +104,11 @@ export async function readOriginals(database: Pick<Database, 'template'>): Promi
 const lockName = 'families';
 
 /**
- * Writes before anything is read, so that whoever else writes families waits until this transaction ends: SQLite gives the
- * lock to one process at a time only so, and on PostgreSQL servers take turns at this row.
+ * Serializes family updates until the transaction ends. Call it before any read: the write takes SQLite's
+ * write lock, or a row lock in PostgreSQL.
  *
- * @returns how often that was done: where it is one more than `countLocks` said, nobody wrote families in between.
+ * @returns The lock counter. If it is one more than an earlier `countLocks` result, no other writer ran in
+ * between.
  */
 export async function lockFamilies(database: Pick<Database, 'lease'>): Promise<number> {
   const free = { owner: '', expiresAt: new Date(0) };
@@ -123,7 +120,7 @@ export async function lockFamilies(database: Pick<Database, 'lease'>): Promise<n
   return fence;
 }
 
-/** How often families were locked. */
+/** Returns the number of times the family lock has been acquired. */
 export async function countLocks(database: Pick<Database, 'lease'>): Promise<number> {
   return (await database.lease.findUnique({ where: { name: lockName } }))?.fence ?? 0;
 }

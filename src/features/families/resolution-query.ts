@@ -6,17 +6,20 @@ import { all, sql, type Sql, type SqlValue } from '../../store/sql/sql.ts';
 import type { Store } from '../../store/store.ts';
 import type { VersionInstance, ResolutionFacts, ResolutionRequest } from './plan/resolution.ts';
 
-/** What a request asks for, with values or with parameters in their place. */
+/** A resolution request whose fields are SQL values or parameter placeholders. */
 export type ResolutionValues = { readonly [Name in keyof ResolutionRequest]: SqlValue | null | undefined };
 
-/** One thing that is known of what a request leads to. */
+/** One row of the resolution query. */
 export type ResolutionFact =
   | { readonly kind: 'POINTER'; readonly pointer: ResolutionFacts['pointer'] }
   | { readonly kind: 'CLUSTER'; readonly id: string }
   | (FoundInstance & { readonly kind: 'INSTANCE' });
 
 interface FoundInstance extends VersionInstance {
-  /** Its node is there in a configured cluster, and in no other where none is named: nothing else has to be known. */
+  /**
+   * True if the node is in a configured cluster and is identified unambiguously, so that no cluster lookup is
+   * needed.
+   */
   readonly isCertain: boolean;
 }
 
@@ -24,7 +27,7 @@ const text = z.string().nullable();
 const sqlBoolean = z.union([z.boolean(), z.literal([0, 1])]).transform(Boolean);
 const time = z
   .union([z.string(), z.number()])
-  .transform((written) => z.date().parse(decodeColumn({ type: 'DateTime' }, written)))
+  .transform((encoded) => z.date().parse(decodeColumn({ type: 'DateTime' }, encoded)))
   .nullable();
 
 const factSchemas = {
@@ -52,36 +55,36 @@ const factSchemas = {
   CLUSTER: z.tuple([z.string(), z.literal('CLUSTER')]).transform(([id, kind]) => ({ kind, id })),
   POINTER: z
     .tuple([time, text, text, sqlBoolean, sqlBoolean, z.literal('POINTER')])
-    .transform(([revokedFrom, revokedReason, version, isChannel, isSeen, kind]) => ({
+    .transform(([revokedFrom, revokedReason, version, isChannel, isVisible, kind]) => ({
       kind,
-      pointer: isSeen ? { revokedFrom, revokedReason, version, isChannel } : undefined,
+      pointer: isVisible ? { revokedFrom, revokedReason, version, isChannel } : undefined,
     })),
 };
 const factKind = z.enum(['INSTANCE', 'CLUSTER', 'POINTER']);
 
-/** Reads a fact of `selectResolvedVersion`, or of a cluster, parsed as JSON already. Its kind stands last. */
-export function parseResolutionFact(written: unknown): ResolutionFact {
-  return factSchemas[factKind.parse(asList(written).at(-1))].parse(written);
+/** Parses a row of the resolution query from a decoded JSON array, whose last element is the kind. */
+export function parseResolutionFact(encoded: unknown): ResolutionFact {
+  return factSchemas[factKind.parse(asList(encoded).at(-1))].parse(encoded);
 }
 
-/** Puts the facts in their places. */
+/** Groups the rows of the resolution query by kind. */
 export function collectResolutionFacts(
-  told: readonly ResolutionFact[],
+  facts: readonly ResolutionFact[],
 ): ResolutionFacts & { readonly instances: readonly FoundInstance[] } {
   const instances: FoundInstance[] = [];
   const clusterIds: string[] = [];
   let pointer: ResolutionFacts['pointer'];
-  for (const one of told) {
-    if (one.kind === 'INSTANCE') instances.push(one);
-    else if (one.kind === 'CLUSTER') clusterIds.push(one.id);
-    else pointer = one.pointer;
+  for (const fact of facts) {
+    if (fact.kind === 'INSTANCE') instances.push(fact);
+    else if (fact.kind === 'CLUSTER') clusterIds.push(fact.id);
+    else pointer = fact.pointer;
   }
   return { pointer, clusterIds: clusterIds.sort(), instances: instances.sort((a, b) => a.vmid - b.vmid) };
 }
 
 const factRows = z.array(z.object({ facts: z.string() }));
 
-/** Reads by one statement what there is for the caller of what a request leads to. */
+/** Reads the facts for a request in a single statement, within the caller's access scope. */
 export async function readResolutionFacts(
   store: Store,
   request: ResolutionRequest,
@@ -93,8 +96,8 @@ export async function readResolutionFacts(
 }
 
 /**
- * Writes the SELECT of what a channel points to, and where that is, with what `write` makes of each template. It is the
- * same for every node.
+ * Builds the SELECT for a channel's version and its templates. `write` supplies an extra column for each
+ * template. The statement does not depend on the requested node.
  */
 export function selectResolvedVersion(
   request: ResolutionValues,
@@ -141,7 +144,7 @@ function isUnambiguous(template: RowRef, { clusterId }: ResolutionValues): Sql {
   ]);
 }
 
-/** Its row goes when Proxmox has removed it; nobody is to clone from it any more before. */
+/** Matches templates whose removal is in progress. Their rows still exist, but they must not be cloned. */
 function isBeingRemoved(template: RowRef): Sql {
   const step = template.sibling('ReplicationStep');
   return step.exists(
@@ -153,16 +156,16 @@ function isBeingRemoved(template: RowRef): Sql {
   );
 }
 
-/** A channel of the name goes before a version. */
-function selectChannelTarget(target: SqlTarget, { family: name, channel: wanted }: ResolutionValues): Sql {
+/** A channel takes precedence over a version with the same name. */
+function selectChannelTarget(target: SqlTarget, { family: name, channel: channelName }: ResolutionValues): Sql {
   const family = new RowRef(target, 'Family', 'f');
   const channel = new RowRef(target, 'FamilyChannel', 'c');
   const version = new RowRef(target, 'FamilyVersion', 'w');
   return sql`SELECT ${family.column('id')} AS family, ${channel.column('id')} AS channel,
       CASE WHEN ${channel.column('id')} IS NULL THEN ${version.column('id')} ELSE ${channel.column('versionId')} END AS version
     FROM ${family.from}
-    LEFT JOIN ${channel.from} ON ${channel.column('familyId')} = ${family.column('id')} AND ${channel.column('name')} = ${wanted}
-    LEFT JOIN ${version.from} ON ${version.column('familyId')} = ${family.column('id')} AND ${version.column('name')} = ${wanted}
+    LEFT JOIN ${channel.from} ON ${channel.column('familyId')} = ${family.column('id')} AND ${channel.column('name')} = ${channelName}
+    LEFT JOIN ${version.from} ON ${version.column('familyId')} = ${family.column('id')} AND ${version.column('name')} = ${channelName}
     WHERE ${family.column('name')} = ${name}`;
 }
 
@@ -173,7 +176,7 @@ function isVersionVisible(version: RowRef): Sql {
   return template.exists(sql`${template.column('versionId')} = ${version.column('id')}`);
 }
 
-/** Whoever sees some clusters only knows of a family by its originals there. */
+/** A caller who is restricted to some clusters sees only the families that have an original there. */
 function isFamilyVisible(target: SqlTarget): Sql {
   if ((target.scope?.clusters ?? null) === null) return sql`TRUE`;
   const version = new RowRef(target, 'FamilyVersion', 's');
@@ -182,7 +185,7 @@ function isFamilyVisible(target: SqlTarget): Sql {
     ON ${template.column('versionId')} = ${version.column('id')} WHERE ${version.column('familyId')} = pointed.family)`;
 }
 
-/** The clusters that have the node, or the cluster itself where no node is named. */
+/** Selects the configured clusters that match the requested node and cluster ID. */
 function selectClusters(target: SqlTarget, { node: name, clusterId }: ResolutionValues): Sql {
   const cluster = new RowRef(target, 'Cluster', 'k');
   const node = cluster.sibling('Node');

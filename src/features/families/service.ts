@@ -11,17 +11,14 @@ import {
   type RollbackRequest,
 } from './releases.ts';
 
-/** What can be asked for about families. Each request is checked first; refused ones change nothing. */
+/**
+ * Manages families, channels and revocations. A rejected request throws a `FamilyError` and changes nothing.
+ */
 export interface FamilyService {
-  /** @throws FamilyError */
   save(change: FamilyChange): Promise<SavedFamily>;
-  /** @throws FamilyError */
   remove(removal: { readonly name: string; readonly dryRun?: boolean }): Promise<{ readonly name: string }>;
-  /** @throws FamilyError */
   promote(promotion: PromotionRequest): Promise<ChannelMoveResult>;
-  /** @throws FamilyError */
   rollback(rollback: RollbackRequest): Promise<ChannelMoveResult>;
-  /** @throws FamilyError */
   revoke(revocation: RevocationRequest): Promise<RevocationResult>;
 }
 

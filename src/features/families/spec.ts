@@ -25,47 +25,45 @@ function compile(pattern: string): { expression?: RE2JS; error?: string } {
     const expression = RE2JS.compile(pattern);
     return 'version' in expression.namedGroups()
       ? { expression }
-      : { error: 'must have one group "(?<version>…)"' };
+      : { error: 'must contain the named group "(?<version>…)"' };
   } catch (error) {
     if (!(error instanceof RE2JSSyntaxException)) throw error;
     return { error: `must be a regular expression in RE2 syntax (${error.message})` };
   }
 }
 
-const nonEmpty = z.string().trim().min(1, 'must not be empty').max(200, 'must not be that long');
-const glob = nonEmpty.describe('A name; * stands for any characters, ? for one.');
+const nonEmpty = z.string().trim().min(1, 'must not be empty').max(200, 'must be at most 200 characters long');
+const glob = nonEmpty.describe('A name or glob pattern: * matches any characters and ? matches a single character.');
 
-/** A name that fits into paths, tags and `family@channel`. */
+/** A name that is valid in paths, tags and `family@channel`. */
 export const familyName = z
   .string()
   .regex(/^[A-Za-z0-9][\w.-]{0,62}$/, 'must be 1–63 letters, digits, ".", "_" or "-"');
 
-/** What a version is read from. */
 const versionSources = ['NAME', 'TAG', 'CREATED'] as const;
 
-/** How versions are compared. */
 export const versionOrders = ['SEMVER', 'DATE', 'NUMBER'] as const;
 export type VersionOrder = (typeof versionOrders)[number];
 
-/** Where the version of an original stands: in its name or one of its tags, or it is the time when it was built. */
+/** Defines how an original's version is derived from its name, a tag or its creation time. */
 const versionSchema = z
   .strictObject({
     from: z.enum(versionSources).default('NAME'),
     /** An RE2 regular expression for the whole name or tag, with the group `version`. */
     pattern: nonEmpty.optional(),
-    /** How versions are compared; times of building always as dates. */
+    /** Sort order of versions. Always DATE if `from` is CREATED. */
     order: z.enum(versionOrders).default('SEMVER'),
   })
-  .refine(({ from, pattern: given }) => from === 'CREATED' || given !== undefined, {
+  .refine(({ from, pattern }) => from === 'CREATED' || pattern !== undefined, {
     path: ['pattern'],
-    message: 'must be there: for example "ubuntu-24.04-(?<version>.+)"',
+    message: 'is required, for example "ubuntu-24.04-(?<version>.+)"',
   })
   .transform((version) => (version.from === 'CREATED' ? { ...version, order: 'DATE' as const } : version));
 
-/** A line of originals: the form of the clusters file's `families` and of the API. */
+/** A family definition, as used in the clusters file and the API. */
 export const familySchema = z.strictObject({
   name: familyName,
-  /** Originals by any of their names, tags, pools or VMIDs; `clusters` narrows that to some clusters. */
+  /** Selects originals that match any name, tag, pool or VMID. `clusters` restricts the selection. */
   originals: z
     .strictObject({
       names: z.array(glob).default([]),
@@ -76,33 +74,36 @@ export const familySchema = z.strictObject({
     })
     .refine(
       ({ names, tags, pools, vmids }) => names.length + tags.length + pools.length + vmids.length > 0,
-      'must name originals by "names", "tags", "pools" or "vmids"',
+      'must select originals by "names", "tags", "pools" or "vmids"',
     ),
   version: versionSchema.superRefine(({ pattern }, context) => {
     const message = pattern === undefined ? undefined : validateVersionPattern(pattern);
     if (message !== undefined) context.addIssue({ code: 'custom', path: ['pattern'], message });
   }),
-  /** How long a version has to be READY before `latest` goes to it. */
+  /** How long a version must be READY before `latest` moves to it. */
   latestAfterMinutes: z.int().min(0).max(525_600).default(0),
-  /** tags: originals and replicas have tags in Proxmox that say which channels point to them. */
+  /** With `tags`, originals and replicas get a Proxmox tag for each channel that points to them. */
   channels: z.enum(['none', 'tags']).default('none'),
-  /** What no channel points to is retired once neither number keeps it. Without both, nothing is retired. */
+  /**
+   * A version without a channel is retired once neither limit retains it. If neither is set, nothing is
+   * retired.
+   */
   keep: z
     .strictObject({
-      /** So many of the newest versions. */
+      /** Keeps this many of the newest versions. */
       versions: z.int().min(1).max(10_000).optional(),
-      /** Versions that appeared within so many days. */
+      /** Keeps versions first seen within this many days. */
       days: z.int().min(1).max(36_500).optional(),
     })
     .default({}),
-  /** Remove the originals of retired versions as well, once nothing hangs on them. They are nobody's copies: they are lost. */
+  /** Also removes the originals of retired versions once they have no dependents. This cannot be undone. */
   removeOriginals: z.boolean().default(false),
-  /** So many days pass before, from when it is written down that an original is to go. */
+  /** Days between scheduling an original for removal and removing it. */
   graceDays: z.int().min(1).max(36_500).default(30),
 });
 
 export type FamilySpec = z.output<typeof familySchema>;
-/** A family as it is written: everything that has a default may be left out. */
+/** A family definition before defaults are applied. */
 export type FamilyInput = z.input<typeof familySchema>;
 
 const storedFamilySchema = familySchema.extend({ version: versionSchema });

@@ -4,13 +4,12 @@ import { latestChannel } from './plan/channels.ts';
 import type { DesiredFamily, DesiredVersion } from './plan/desired-state.ts';
 import type { RemovalNotice } from './plan/retention.ts';
 
-/** Rows that are written by one statement. */
+/** Rows per statement. */
 const versionBatchSize = 1000;
 
-/** Finds the number of a version's row; undefined where there is none. */
+/** Returns the ID of a version, or undefined if it does not exist. */
 export type FindVersion = (family: string, version: string) => number | undefined;
 
-/** Something to be told of a family. */
 interface FamilyEvent {
   readonly kind: HubEventKind;
   readonly family: string;
@@ -19,51 +18,51 @@ interface FamilyEvent {
   readonly message: string;
 }
 
-/** Whether anything of a family has to be written. */
-export function isChanged({ family, versions, latest, remarks }: DesiredFamily): boolean {
+/** Returns whether the desired state of a family differs from its stored state. */
+export function isChanged({ family, versions, latest, warnings }: DesiredFamily): boolean {
   return (
     versions.length !== family.versions.length ||
     versions.some((version) => version.id === undefined || isVersionChanged(family, version)) ||
-    JSON.stringify(remarks) !== family.remarks ||
+    JSON.stringify(warnings) !== family.warnings ||
     isLatestMoved({ family, latest })
   );
 }
 
-/** Writes what has changed of families, in few statements however many there are. */
+/** Saves the changes to families in batched statements. */
 export async function writeFamilies(
   database: Database,
-  judged: readonly DesiredFamily[],
+  desired: readonly DesiredFamily[],
   now: Date,
 ): Promise<FindVersion> {
-  const created = await createVersions(database, judged);
+  const created = await createVersions(database, desired);
   const ids = new Map(created.map(({ id, familyId, name }) => [`${familyId} ${name}`, id]));
-  const familyIds = new Map(judged.map(({ family }) => [family.name, family]));
+  const familyIds = new Map(desired.map(({ family }) => [family.name, family]));
   const findVersion: FindVersion = (name, version) => {
     const family = familyIds.get(name);
-    const known = family?.versions.find((one) => one.name === version)?.id;
-    return known ?? ids.get(`${family?.id} ${version}`);
+    const stored = family?.versions.find((candidate) => candidate.name === version)?.id;
+    return stored ?? ids.get(`${family?.id} ${version}`);
   };
-  await updateVersions(database, judged);
-  await moveLatest(database, judged, { now, findVersion });
-  await deleteVersions(database, judged);
-  for (const { family, remarks } of judged) {
-    const text = JSON.stringify(remarks);
-    if (text !== family.remarks)
-      await database.family.update({ where: { id: family.id }, data: { remarks: text } });
+  await updateVersions(database, desired);
+  await moveLatest(database, desired, { now, findVersion });
+  await deleteVersions(database, desired);
+  for (const { family, warnings } of desired) {
+    const text = JSON.stringify(warnings);
+    if (text !== family.warnings)
+      await database.family.update({ where: { id: family.id }, data: { warnings: text } });
   }
-  const events = judged.flatMap(listEvents).map((event) => ({ ...event, at: now }));
+  const events = desired.flatMap(listEvents).map((event) => ({ ...event, at: now }));
   if (events.length > 0) await database.hubEvent.createMany({ data: events });
   return findVersion;
 }
 
-async function createVersions(database: Database, judged: readonly DesiredFamily[]) {
-  const data = judged.flatMap(({ family, versions }) =>
+async function createVersions(database: Database, desired: readonly DesiredFamily[]) {
+  const data = desired.flatMap(({ family, versions }) =>
     versions
       .filter(({ id }) => id === undefined)
-      .map(({ name, appearedAt, readySince, retiredAt }) => ({
+      .map(({ name, firstSeenAt, readySince, retiredAt }) => ({
         familyId: family.id,
         name,
-        appearedAt,
+        firstSeenAt,
         readySince,
         retiredAt,
       })),
@@ -90,12 +89,12 @@ function isVersionChanged({ versions }: DesiredFamily['family'], version: Desire
   return before !== undefined && JSON.stringify(pickTimes(before)) !== JSON.stringify(pickTimes(version));
 }
 
-/** Versions that get the same times are written together. */
-async function updateVersions(database: Database, judged: readonly DesiredFamily[]): Promise<void> {
-  const changed = judged.flatMap(({ family, versions }) =>
+/** Updates changed versions, batching those with identical timestamps. */
+async function updateVersions(database: Database, desired: readonly DesiredFamily[]): Promise<void> {
+  const changed = desired.flatMap(({ family, versions }) =>
     versions.filter((version) => isVersionChanged(family, version)),
   );
-  for (const versions of Map.groupBy(changed, (one) => JSON.stringify(pickTimes(one))).values()) {
+  for (const versions of Map.groupBy(changed, (candidate) => JSON.stringify(pickTimes(candidate))).values()) {
     const [first] = versions;
     const ids = versions.flatMap(({ id }) => id ?? []);
     if (first === undefined) continue;
@@ -107,14 +106,14 @@ async function updateVersions(database: Database, judged: readonly DesiredFamily
   }
 }
 
-async function deleteVersions(database: Database, judged: readonly DesiredFamily[]): Promise<void> {
-  const gone = judged.flatMap(({ family, versions }) => {
-    const kept = new Set(versions.map(({ id }) => id));
-    return family.versions.filter(({ id }) => !kept.has(id)).map(({ id }) => id);
+async function deleteVersions(database: Database, desired: readonly DesiredFamily[]): Promise<void> {
+  const obsolete = desired.flatMap(({ family, versions }) => {
+    const retained = new Set(versions.map(({ id }) => id));
+    return family.versions.filter(({ id }) => !retained.has(id)).map(({ id }) => id);
   });
-  for (let start = 0; start < gone.length; start += versionBatchSize)
+  for (let start = 0; start < obsolete.length; start += versionBatchSize)
     await database.familyVersion.deleteMany({
-      where: { id: { in: gone.slice(start, start + versionBatchSize) } },
+      where: { id: { in: obsolete.slice(start, start + versionBatchSize) } },
     });
 }
 
@@ -131,10 +130,10 @@ function isLatestMoved({ family, latest }: Pick<DesiredFamily, 'family' | 'lates
 
 async function moveLatest(
   database: Database,
-  judged: readonly DesiredFamily[],
+  desired: readonly DesiredFamily[],
   { now, findVersion }: { now: Date; findVersion: FindVersion },
 ): Promise<void> {
-  const moved = judged.filter(isLatestMoved).map(({ family, latest }) => {
+  const moved = desired.filter(isLatestMoved).map(({ family, latest }) => {
     const versionId = latest === undefined ? null : (findVersion(family.name, latest) ?? null);
     return { family, latest, versionId, ...findStoredLatest(family) };
   });
@@ -163,38 +162,44 @@ async function moveLatest(
   });
 }
 
-/** Of a family that is seen for the first time nothing is told: all of it would be new. */
+/**
+ * Lists the events for a family's changes. The first reconciliation emits none, because every version would
+ * be new.
+ */
 function listEvents({ family, versions, latest }: DesiredFamily): FamilyEvent[] {
   const { name, channels } = family;
   if (!channels.some((channel) => channel.name === latestChannel)) return [];
-  const known = new Map(family.versions.map((version) => [version.name, version]));
-  const told = versions.flatMap((version): FamilyEvent[] => {
-    const before = known.get(version.name);
-    const about = { family: name, version: version.name };
-    const appeared = `Version ${version.name} of ${name} appeared`;
-    const ready = `Version ${version.name} of ${name} is on every node where it is wanted`;
+  const stored = new Map(family.versions.map((version) => [version.name, version]));
+  const events = versions.flatMap((version): FamilyEvent[] => {
+    const before = stored.get(version.name);
+    const subject = { family: name, version: version.name };
+    const appeared = `Version ${version.name} of ${name} was discovered`;
+    const ready = `Version ${version.name} of ${name} is available on all target nodes`;
     return [
-      ...(before ? [] : [{ ...about, kind: 'VERSION_APPEARED' as const, message: appeared }]),
+      ...(before ? [] : [{ ...subject, kind: 'VERSION_DISCOVERED' as const, message: appeared }]),
       ...(version.readySince && !before?.readySince
-        ? [{ ...about, kind: 'VERSION_READY' as const, message: ready }]
+        ? [{ ...subject, kind: 'VERSION_READY' as const, message: ready }]
         : []),
     ];
   });
-  if (!isLatestMoved({ family, latest })) return told;
-  const message = `${name}@${latestChannel} is ${latest ?? 'no version'} now`;
-  return [...told, { kind: 'CHANNEL_MOVED', family: name, version: latest, channel: latestChannel, message }];
+  if (!isLatestMoved({ family, latest })) return events;
+  const message = `${name}@${latestChannel} now points to ${latest ?? 'no version'}`;
+  return [...events, { kind: 'CHANNEL_MOVED', family: name, version: latest, channel: latestChannel, message }];
 }
 
-/** An original and the version that it is; null for none. */
+/** The template ID of an original and the ID of its version, if any. */
 export interface Membership {
   readonly id: number;
   readonly versionId: number | null;
 }
 
-/** Originals that are written by one statement. */
+/** Rows per statement. */
 const memberBatchSize = 5000;
 
-/** Writes which version originals are, thousands by one statement. The numbers are the store's own. */
+/**
+ * Assigns originals to versions in batches. Inlining the IDs is safe because they are integers from the
+ * database.
+ */
 export async function writeMembers(database: Database, members: readonly Membership[]): Promise<void> {
   for (let start = 0; start < members.length; start += memberBatchSize) {
     const pairs = members
@@ -208,23 +213,21 @@ export async function writeMembers(database: Database, members: readonly Members
   }
 }
 
-/** What is to be written of the originals that are to go. */
 export interface RemovalNoticeChanges {
-  /** New ones, and those that are others now. */
+  /** New and changed notices. */
   readonly added: readonly (RemovalNotice & { readonly templateId: number })[];
-  /** Numbers of the rows of those that stay after all. */
+  /** Template IDs of the originals that are no longer pending removal. */
   readonly removed: readonly number[];
 }
 
-/** What was settled so far, by the numbers of the originals' rows. */
+/** Reads all removal notices, keyed by template ID. */
 export async function readRemovalNotices(
-  database: Pick<Database, 'leavingOriginal'>,
+  database: Pick<Database, 'pendingOriginalRemoval'>,
 ): Promise<ReadonlyMap<number, RemovalNotice>> {
-  const rows = await database.leavingOriginal.findMany();
+  const rows = await database.pendingOriginalRemoval.findMany();
   return new Map(rows.map(({ templateId, ...notice }) => [templateId, notice]));
 }
 
-/** What has changed. */
 export function diffRemovalNotices(
   before: ReadonlyMap<number, RemovalNotice>,
   after: ReadonlyMap<number, RemovalNotice>,
@@ -237,13 +240,16 @@ export function diffRemovalNotices(
   };
 }
 
-/** Writes which originals are to go. Those whose family changed its mind are forgotten: their days begin anew. */
+/**
+ * Saves changes to removal notices. Withdrawn notices are deleted, so a later notice starts a new grace
+ * period.
+ */
 export async function writeRemovalNotices(
-  database: Pick<Database, 'leavingOriginal'>,
+  database: Pick<Database, 'pendingOriginalRemoval'>,
   { added, removed }: RemovalNoticeChanges,
 ): Promise<void> {
   const changed = [...removed, ...added.map(({ templateId }) => templateId)];
   if (changed.length === 0) return;
-  await database.leavingOriginal.deleteMany({ where: { templateId: { in: changed } } });
-  if (added.length > 0) await database.leavingOriginal.createMany({ data: [...added] });
+  await database.pendingOriginalRemoval.deleteMany({ where: { templateId: { in: changed } } });
+  if (added.length > 0) await database.pendingOriginalRemoval.createMany({ data: [...added] });
 }

@@ -8,64 +8,61 @@ import type { Store } from '../../store/store.ts';
 import { compareVersions, type VersionFacts } from './plan/versions.ts';
 import { parseStoredFamily, type FamilySpec } from './spec.ts';
 
-/** A channel as it is shown. */
 export interface ChannelView {
   readonly name: string;
-  /** Null: it points to nothing that there is for the caller. */
+  /** Null if the channel is empty or its version is not visible to the caller. */
   readonly version: string | null;
   readonly movedAt: Date;
 }
 
-/** A family as it is shown. */
 export interface FamilyView extends Pick<Family, 'id' | 'name' | 'fromFile'> {
   readonly spec: FamilySpec;
-  readonly remarks: readonly string[];
+  readonly warnings: readonly string[];
   readonly channels: readonly ChannelView[];
 }
 
-/** A version as it is shown. */
 export type VersionView = FamilyVersion & VersionFacts & { readonly clones: readonly VersionClone[] };
 
-/** A store as a caller has it. */
+/** A store restricted to the caller's access scope. */
 type ScopedStore = Pick<Store, 'prisma' | 'scope'>;
 
-/** What versions fulfil that there are for a caller: who sees some clusters only, sees those with an original there. */
+/** Builds a filter for the versions that have an original in a cluster visible to the caller. */
 function visibleVersionFilter({ scope }: ScopedStore) {
   const clusters = scope?.clusters ?? null;
   return clusters === null ? {} : { templates: { some: { clusterId: { in: [...clusters] } } } };
 }
 
-/** The families that there are for a caller, by name: all, the one of this name, or those with these numbers. */
+/** Lists the families visible to the caller, sorted by name and optionally filtered by name or ID. */
 export async function listVisibleFamilies(
   store: ScopedStore,
   { name, ids }: { readonly name?: string; readonly ids?: readonly number[] } = {},
 ): Promise<FamilyView[]> {
   const clusters = store.scope?.clusters ?? null;
-  const seen = visibleVersionFilter(store);
+  const visible = visibleVersionFilter(store);
   const rows = await store.prisma.family.findMany({
     where: {
       name,
       id: ids && { in: [...ids] },
       dormant: false,
-      ...(clusters === null ? {} : { versions: { some: seen } }),
+      ...(clusters === null ? {} : { versions: { some: visible } }),
     },
     orderBy: { name: 'asc' },
     include: { channels: { orderBy: { name: 'asc' } } },
   });
   const pointedTo = rows.flatMap(({ channels }) => channels.flatMap(({ versionId }) => versionId ?? []));
   const versions = await store.prisma.familyVersion.findMany({
-    where: { id: { in: pointedTo }, ...seen },
+    where: { id: { in: pointedTo }, ...visible },
     select: { id: true, name: true },
   });
   const nameOf = new Map(versions.map((version) => [version.id, version.name]));
-  const troubles = await readTagErrors(store, name);
-  return rows.map(({ id, name: own, fromFile, spec, remarks, channels }) => ({
+  const tagErrors = await readTagErrors(store, name);
+  return rows.map(({ id, name: familyName, fromFile, spec, warnings, channels }) => ({
     id,
-    name: own,
+    name: familyName,
     fromFile,
     spec: parseStoredFamily(spec),
-    // They name originals of any cluster.
-    remarks: clusters === null ? [...parseStringList(remarks), ...(troubles.get(own) ?? [])] : [],
+    // Warnings can mention originals in any cluster, so restricted callers get none.
+    warnings: clusters === null ? [...parseStringList(warnings), ...(tagErrors.get(familyName) ?? [])] : [],
     channels: channels.map(({ name: channel, versionId, movedAt }) => ({
       name: channel,
       version: (versionId === null ? undefined : nameOf.get(versionId)) ?? null,
@@ -74,31 +71,31 @@ export async function listVisibleFamilies(
   }));
 }
 
-/** So many sentences are told of tags; the others say the same of other templates. */
+/** Further errors usually repeat the same problem for other templates. */
 const maxTagErrors = 20;
 
-/** Why tags of channels are not where they should be, by the name of the family. */
+/** Reads tag sync errors, grouped by family name. */
 async function readTagErrors(
   { prisma }: ScopedStore,
   family: string | undefined,
 ): Promise<ReadonlyMap<string, readonly string[]>> {
-  const notes = await prisma.givenTags.findMany({
+  const records = await prisma.appliedTags.findMany({
     where: { family: family ?? { not: null }, errorMessage: { not: null } },
     orderBy: [{ clusterId: 'asc' }, { vmid: 'asc' }],
     take: maxTagErrors,
   });
-  const byFamily = Map.groupBy(notes, (note) => note.family ?? '');
+  const byFamily = Map.groupBy(records, (note) => note.family ?? '');
   return new Map(
     [...byFamily].map(([name, found]) => [name, found.flatMap(({ errorMessage }) => errorMessage ?? [])]),
   );
 }
 
 function parseStringList(list: string): string[] {
-  const texts: unknown = JSON.parse(list);
-  return Array.isArray(texts) ? texts.map(String) : [];
+  const values: unknown = JSON.parse(list);
+  return Array.isArray(values) ? values.map(String) : [];
 }
 
-/** The versions of a family that there are for a caller, the newest first. */
+/** Lists the versions of a family that are visible to the caller, newest first. */
 export async function listVisibleVersions(
   store: ScopedStore,
   { id: familyId, spec }: Pick<FamilyView, 'id' | 'spec'>,
@@ -115,10 +112,12 @@ export async function listVisibleVersions(
     .sort((a, b) => compareVersions(spec.version.order, b.name, a.name));
 }
 
-/** Moves that are shown of a family. */
 const maxMoves = 100;
 
-/** The last moves of a family's channels, the newest first. They are for who sees every cluster. */
+/**
+ * Lists the recent channel moves of a family, newest first. Returns none to callers restricted to some
+ * clusters.
+ */
 export async function listVisibleChannelMoves(store: ScopedStore, familyId: number): Promise<ChannelMove[]> {
   if ((store.scope?.clusters ?? null) !== null) return [];
   return store.prisma.channelMove.findMany({

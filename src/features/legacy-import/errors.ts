@@ -1,4 +1,4 @@
 import { HubError } from '../../lib/hub-error.ts';
 
-/** The file is no database of the predecessor, or cannot be read. */
+/** The file cannot be read or is not a database of the legacy application. */
 export class LegacyFileError extends HubError {}

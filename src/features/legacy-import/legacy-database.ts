@@ -7,15 +7,14 @@ import { describeError } from '../../lib/hub-error.ts';
 import { LegacyFileError } from './errors.ts';
 import type { LegacyRow } from './values.ts';
 
-/** Bytes of the largest database that is copied and read. */
 const maxFileBytes = 2_000_000_000;
 
 /**
- * Reads a whole `lab_portal.db` from a copy, with what its write-ahead log holds, and without what was half written when the
- * Python system was killed: the file itself and its folder are never written to, not even by SQLite's own recovery.
+ * Reads `lab_portal.db` from a temporary copy that includes its write-ahead log and journal. Crash recovery
+ * runs on the copy, so the original file and its directory are never modified.
  *
- * @throws {LegacyFileError} when the file is missing, damaged, or has no `templates` table.
- * @throws {HubError} when it is no file, or far too large.
+ * @throws {LegacyFileError} If the file is missing, corrupt or has no `templates` table.
+ * @throws {HubError} If the path is not a regular file or exceeds the size limit.
  */
 export function readLegacyTables(file: string): LegacyTables {
   if (!existsSync(file)) throw new LegacyFileError('LEGACY_FILE_MISSING', `${file} does not exist`);
@@ -43,7 +42,7 @@ function readCopy(copy: string, file: string): LegacyTables {
     }
   });
   if (tables.has('templates')) return tables;
-  const found = [...tables.keys()].join(', ') || 'no table at all';
+  const found = [...tables.keys()].join(', ') || 'no tables';
   throw new LegacyFileError('LEGACY_FILE_UNKNOWN', `${file} has no table "templates" (it has ${found})`);
 }
 
@@ -52,40 +51,40 @@ function wrapReadErrors<T>(file: string, work: () => T): T {
     return work();
   } catch (error) {
     if (error instanceof LegacyFileError) throw error;
-    const message = `${file} cannot be read as SQLite database: ${describeError(error)}`;
+    const message = `Cannot read ${file} as an SQLite database: ${describeError(error)}`;
     throw new LegacyFileError('LEGACY_FILE_UNREADABLE', message, { cause: error });
   }
 }
 
 function checkIntegrity(database: Database.Database, file: string): void {
-  const answer = String(database.pragma('quick_check(1)', { simple: true }));
-  if (answer === 'ok') return;
+  const result = String(database.pragma('quick_check(1)', { simple: true }));
+  if (result === 'ok') return;
   throw new LegacyFileError(
     'LEGACY_FILE_DAMAGED',
-    `${file} is damaged: ${answer}. Stop the Python system and copy it again`,
+    `${file} is corrupt: ${result}. Stop the legacy application and copy the file again`,
   );
 }
 
-/** A table: its columns, and its rows in the order of their rowid. */
+/** The columns of a table and its rows in rowid order. */
 export interface LegacyTable {
   readonly columns: readonly string[];
   readonly rows: readonly LegacyRow[];
 }
 
-/** The tables of a predecessor's database by name. */
+/** The tables of a legacy database, by name. */
 export type LegacyTables = ReadonlyMap<string, LegacyTable>;
 
 const emptyTable: LegacyTable = { columns: [], rows: [] };
 
-/** A table that need not be there. */
+/** Returns the named table, or an empty table if it does not exist. */
 export function getTable(tables: LegacyTables, name: string): LegacyTable {
   return tables.get(name) ?? emptyTable;
 }
 
-/** What a database of the predecessor has at most: bytes of a value, rows of a table. */
+/** Maximum bytes per value and rows per table. */
 const limits = { value: 1_000_000, rows: 1_000_000 };
 
-/** Tables whose rows are read; of others only the name is. */
+/** Tables whose rows are read. Other tables are only listed by name. */
 const importedTables: ReadonlySet<string> = new Set([
   'clusters',
   'templates',
@@ -104,7 +103,7 @@ interface TableInfo {
   readonly wr: number;
 }
 
-/** Throws when there is a table made by a module of SQLite: reading it would run what the file chooses. */
+/** Rejects virtual tables, because reading one would run an SQLite module chosen by the untrusted file. */
 function rejectVirtualTables(database: Database.Database, file: string): void {
   const virtual = database
     .prepare<[], { name: string }>(
@@ -115,11 +114,11 @@ function rejectVirtualTables(database: Database.Database, file: string): void {
   const names = virtual.slice(0, 3).map(({ name }) => `"${truncate(name)}"`);
   throw new LegacyFileError(
     'LEGACY_FILE_UNKNOWN',
-    `${file} has a virtual table (${names.join(', ')}), as no database of the Python system has: nothing was read`,
+    `Cannot import ${file}: it contains a virtual table (${names.join(', ')}), which the legacy application never creates`,
   );
 }
 
-/** Reads the tables that an import may need. Throws a LegacyFileError when they hold more than the predecessor's can. */
+/** Reads the tables needed for the import. Throws a `LegacyFileError` if a table exceeds the limits. */
 function readTables(database: Database.Database, file: string): LegacyTables {
   const tables = database
     .prepare<[], TableInfo>("SELECT name, type, wr FROM pragma_table_list WHERE schema = 'main'")
@@ -139,11 +138,11 @@ function readTable(database: Database.Database, { name, wr }: TableInfo, file: s
   const columns = statement.columns().map((column) => column.name);
   const excess = findExceededLimit(database, name, columns);
   if (excess !== undefined)
-    throw new LegacyFileError('LEGACY_FILE_TOO_LARGE', `${file}: ${excess}. Is it the right file?`);
+    throw new LegacyFileError('LEGACY_FILE_TOO_LARGE', `${file}: ${excess}. Check that this is the correct file.`);
   return { columns, rows: statement.all() };
 }
 
-/** What is too much in a table, measured by SQLite before anything is taken into memory. */
+/** Describes the limit that a table exceeds, if any. Sizes are measured in SQL before any row is loaded. */
 function findExceededLimit(
   database: Database.Database,
   table: string,
@@ -155,12 +154,12 @@ function findExceededLimit(
     .raw()
     .get();
   const [rows = 0, ...longest] = measured ?? [];
-  if (rows > limits.rows) return `table "${table}" has ${rows} rows; at most ${limits.rows} are read`;
+  if (rows > limits.rows) return `table "${table}" has ${rows} rows, but the limit is ${limits.rows}`;
   const index = longest.findIndex((length) => length > limits.value);
   if (index === -1) return undefined;
   const megabytes = Math.ceil((longest[index] ?? 0) / 1_000_000);
   const column = truncate(columns[index] ?? '');
-  return `a "${column}" in table "${table}" has ${megabytes} MB; values of at most 1 MB are read`;
+  return `column "${column}" of table "${table}" contains a ${megabytes} MB value, but the limit is 1 MB`;
 }
 
 function quote(name: string): string {

@@ -1,4 +1,3 @@
-/** What an import counts. */
 export interface ImportCounts {
   clusters: number;
   templates: number;
@@ -6,46 +5,46 @@ export interface ImportCounts {
   machines: number;
 }
 
-/** Something about one row (or, without `id`, about a whole table) that somebody should know. */
+/** A report entry about one row or, if `id` is absent, a whole table. */
 export interface ImportNote {
   readonly table: string;
   readonly id?: number;
   readonly reason: string;
 }
 
-/** A template that the old naming shows to be a copy, though the database does not say of what original. */
+/** A template that has a legacy replica name but no recorded original. */
 export interface ReplicaCandidate {
   readonly id?: number;
   readonly clusterIp: string | null;
   readonly vmid: number;
   readonly node: string | null;
   readonly name: string;
-  /** Names from this one back to the first that is no copy; the last may no longer exist. */
+  /** Names from this template back to its presumed original, which may no longer exist. */
   readonly chain: readonly string[];
-  /** VMID of the original at the chain's end, where it is in the file. */
+  /** VMID of the presumed original, if it is in the legacy database. */
   readonly originalVmid?: number;
 }
 
-/** What an import did, or with `dryRun` would do. */
+/** The result of an import or of its dry run. */
 export interface ImportReport {
   readonly file: string;
   readonly dryRun: boolean;
-  /** Rows that are new in the store. */
-  readonly taken: ImportCounts;
-  /** Rows of the store that learned something from the file, such as what they are replicas of. */
-  readonly completed: ImportCounts;
-  /** Rows that the store had already. */
+  /** Rows added to the database. */
+  readonly created: ImportCounts;
+  /** Existing rows that gained data, such as their lineage. */
+  readonly updated: ImportCounts;
+  /** Rows that were already in the database. */
   readonly unchanged: ImportCounts;
-  /** What was put right on the way. */
-  readonly mended: readonly ImportNote[];
-  /** What was not taken, and why. */
-  readonly left: readonly ImportNote[];
-  /** Copies made by the old naming: adopt or remove them; they are never cloned again. */
+  /** Invalid data that was corrected during the import. */
+  readonly repaired: readonly ImportNote[];
+  /** Data that was not imported, with the reasons. */
+  readonly skipped: readonly ImportNote[];
+  /** Untracked legacy replicas to adopt or remove. They are never replicated. */
   readonly candidates: readonly ReplicaCandidate[];
 }
 
 /** Collects notes while rows are converted. */
 export interface ImportNotes {
-  readonly mended: ImportNote[];
-  readonly left: ImportNote[];
+  readonly repaired: ImportNote[];
+  readonly skipped: ImportNote[];
 }

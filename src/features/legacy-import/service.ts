@@ -10,21 +10,21 @@ import type { ImportNotes, ImportReport } from './report.ts';
 import { readStoredContent } from './stored-content.ts';
 
 export interface ImportOptions {
-  /** Path of the `lab_portal.db`. */
+  /** Path to `lab_portal.db`. */
   readonly file: string;
   readonly store: Store;
-  /** Clusters that hosts in the file are matched with: those of the configuration or of a clusters file. */
+  /** Configured clusters to match against the hosts in the legacy database. */
   readonly clusters: readonly ClusterDraft[];
-  /** Only report what would be done. */
+  /** Returns the report without writing anything. */
   readonly dryRun?: boolean;
   readonly clock: Clock;
 }
 
 /**
- * Takes a database of the Python system over into the store, in one transaction: clusters (without passwords),
- * templates, classes and machine assignments. May be repeated: what is there already is left as it is.
+ * Imports clusters (without passwords), templates, classes and VM assignments from a legacy database in one
+ * transaction. The import is idempotent.
  *
- * @throws {LegacyFileError} when the file cannot be read; the store is untouched then.
+ * @throws {LegacyFileError} If the file cannot be read. Nothing is written in that case.
  */
 export async function importLegacy(options: ImportOptions): Promise<ImportReport> {
   const tables = readLegacyTables(options.file);
@@ -36,7 +36,7 @@ async function importTables(
   tables: LegacyTables,
   options: ImportOptions,
 ): Promise<ImportReport> {
-  const notes: ImportNotes = { mended: [], left: [] };
+  const notes: ImportNotes = { repaired: [], skipped: [] };
   const stored = await readStoredContent(database);
   const now = new Date(options.clock.now());
   const content = convertLegacy(tables, { stored: stored.clusters, named: options.clusters, now, notes });
@@ -45,16 +45,16 @@ async function importTables(
   return {
     file: options.file,
     dryRun: options.dryRun ?? false,
-    taken: plan.taken,
-    completed: plan.completed,
+    created: plan.created,
+    updated: plan.updated,
     unchanged: plan.unchanged,
-    mended: notes.mended,
-    left: notes.left,
+    repaired: notes.repaired,
+    skipped: notes.skipped,
     candidates: findReplicaCandidates(content.templates),
   };
 }
 
-/** Writes a plan; the caller's transaction makes it all or nothing. */
+/** Applies a plan within the caller's transaction. */
 async function writeImport(database: Database, plan: ImportPlan, provider: Store['provider']): Promise<void> {
   await database.cluster.createMany({
     data: plan.clusters.map(({ id, name, host, port }) => ({ id, name, host, port })),
@@ -72,8 +72,8 @@ async function writeImport(database: Database, plan: ImportPlan, provider: Store
 }
 
 /**
- * Lets the database count on from the highest id: PostgreSQL does not notice explicit ids, and an id that only a
- * dangling reference names must not come to life in a new row.
+ * Advances a table's ID sequence. PostgreSQL sequences ignore explicitly inserted IDs, and a new row must not
+ * receive an ID that a dangling reference uses.
  */
 async function advanceSequence(
   database: Database,

@@ -16,11 +16,10 @@ const templateFields = {
   builtAt: true,
 } as const;
 
-/** What of the store an import is compared with. */
 export type StoredContent = Awaited<ReturnType<typeof readStoredContent>>;
 export type StoredTemplate = StoredContent['templates'][number];
 
-/** Reads what the store holds already. */
+/** Reads the existing rows that an import is compared with. */
 export async function readStoredContent(database: Database) {
   return {
     clusters: await database.cluster.findMany({ select: { id: true, name: true, host: true, port: true } }),

@@ -1,15 +1,14 @@
 /**
- * Values as SQLite gives them, whatever the column was once declared: the predecessor's rebuilt tables hold numbers as
- * texts, dates with and without fraction, and NULL where a default was meant.
+ * Lenient readers for legacy column values. Regardless of the declared type, rebuilt legacy tables contain
+ * numbers stored as text, dates with or without fractional seconds, and NULL in place of defaults.
  */
 
-/** One row: column name → value. */
 export type LegacyRow = Readonly<Record<string, unknown>>;
 
-/** The largest id or VMID that the store can hold. */
+/** The largest ID or VMID that the database can store. */
 export const maxInteger = 2_147_483_647;
 
-/** A text, or undefined for NULL. */
+/** Reads a string. Returns undefined for NULL. */
 export function readText(value: unknown): string | undefined {
   if (typeof value === 'string') return value;
   if (typeof value === 'number' || typeof value === 'bigint') return String(value);
@@ -17,19 +16,19 @@ export function readText(value: unknown): string | undefined {
   return undefined;
 }
 
-/** An integer, also one written as text; undefined for anything else. */
+/** Reads an integer, which may be stored as text. Returns undefined for any other value. */
 export function readInteger(value: unknown): number | undefined {
   if (typeof value === 'string' && /^\s*[+-]?\d{1,15}(\.0+)?\s*$/.test(value)) return Number(value);
   return typeof value === 'number' && Number.isInteger(value) ? value : undefined;
 }
 
-/** A number that need not be whole. */
+/** Reads a finite number, which may be stored as text. */
 export function readNumber(value: unknown): number | undefined {
   const number = typeof value === 'string' && value.trim() ? Number(value) : value;
   return typeof number === 'number' && Number.isFinite(number) ? number : undefined;
 }
 
-/** A boolean, or undefined for NULL and for what is none. */
+/** Reads a boolean. Returns undefined for NULL or an invalid value. */
 export function readFlag(value: unknown): boolean | undefined {
   if (value === 1 || value === true || /^(1|true)$/i.test(readText(value) ?? '')) return true;
   if (value === 0 || value === false || /^(0|false)$/i.test(readText(value) ?? '')) return false;
@@ -37,8 +36,8 @@ export function readFlag(value: unknown): boolean | undefined {
 }
 
 /**
- * A naive UTC date, `2024-01-15 11:00:00` with any number of fraction digits, cut to milliseconds; undefined for what is
- * none.
+ * Reads a timestamp such as `2024-01-15 11:00:00` as UTC, truncated to milliseconds. Returns undefined for an
+ * invalid value.
  */
 export function readDate(value: unknown): Date | undefined {
   const match = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)(?:\.(\d+))?(?:Z|[+-]00:?00)?$/.exec(
@@ -51,27 +50,27 @@ export function readDate(value: unknown): Date | undefined {
   return isReal ? date : undefined;
 }
 
-/** An id that can be kept. */
+/** Reads a positive ID that is within the database's integer range. */
 export function readId(value: unknown): number | undefined {
   const id = readInteger(value);
   return id !== undefined && id > 0 && id <= maxInteger ? id : undefined;
 }
 
-/** Says what was put right in the row at hand. */
+/** Reports a repair to the current row. */
 export type ReportRepair = (reason: string) => void;
 
-/** A flag of a row: NULL and whatever is none count as false, and are mended aloud where the column exists. */
-export function convertFlag(row: LegacyRow, column: string, mend: ReportRepair): boolean {
+/** Reads a boolean column, defaulting to false. NULL and invalid values are reported as repairs. */
+export function convertFlag(row: LegacyRow, column: string, reportRepair: ReportRepair): boolean {
   const flag = readFlag(row[column]);
   if (flag === undefined && column in row)
-    mend(`${column} was ${JSON.stringify(row[column])}: false was taken`);
+    reportRepair(`${column} was ${JSON.stringify(row[column])}; set to false`);
   return flag ?? false;
 }
 
-/** A date of a row, or null; one that cannot be read is mended aloud. */
-export function convertDate(row: LegacyRow, column: string, mend: ReportRepair): Date | null {
+/** Reads a date column. An invalid value becomes null and is reported as a repair. */
+export function convertDate(row: LegacyRow, column: string, reportRepair: ReportRepair): Date | null {
   const value = row[column] ?? null;
   const date = readDate(value) ?? null;
-  if (value !== null && date === null) mend(`${column} ${JSON.stringify(value)} is no date: none was taken`);
+  if (value !== null && date === null) reportRepair(`${column} ${JSON.stringify(value)} is not a valid date and was ignored`);
   return date;
 }

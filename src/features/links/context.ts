@@ -14,9 +14,9 @@ import type { LinkSide } from './plan/types.ts';
 
 export interface LinksOptions {
   readonly links: readonly Link[];
-  /** With the accounts of the clusters' own entries, by cluster id. */
+  /** Clients that use each cluster's own account, keyed by cluster ID. */
   readonly clients: ReadonlyMap<string, ProxmoxClient>;
-  /** Opens a client of the target as the link's token; whoever asked closes it. */
+  /** Creates a client that authenticates to the target with the link's token. The caller must close it. */
   connect(link: Link, entry: LinkEndpoint): ProxmoxClient;
   loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
   readonly store: Store;
@@ -25,9 +25,8 @@ export interface LinksOptions {
   readonly logger: JobLogger;
 }
 
-/** What the parts of links work with. */
 export interface LinkContext extends LinksOptions {
-  /** What was read of each cluster's templates; theirs alone, as several look at once. */
+  /** Template caches by cluster ID. Not shared with inventory scans, which run concurrently. */
   readonly caches: ReadonlyMap<string, TemplateCache>;
 }
 
@@ -36,43 +35,46 @@ export function createLinkContext(options: LinksOptions): LinkContext {
   return { ...options, caches: new Map(ids.map((id) => [id, createTemplateCache()])) };
 }
 
-/** @throws ReplicationError CLUSTER_NOT_FOUND */
+/** @throws {JobError} `CLUSTER_NOT_FOUND` */
 export function getClient({ clients }: Pick<LinkContext, 'clients'>, clusterId: string): ProxmoxClient {
   const client = clients.get(clusterId);
   if (client) return client;
   throw new JobError('CLUSTER_NOT_FOUND', describeUnknownCluster(clusterId, [...clients.keys()]));
 }
 
-/** Looks at one of the two clusters, and writes nothing: its own scans do. */
+/** Observes the source or target cluster without updating its inventory. */
 export async function observeLinkedCluster(
-  tools: LinkContext,
+  context: LinkContext,
   clusterId: string,
   signal?: AbortSignal,
 ): Promise<ClusterObservation> {
-  const { store, clock } = tools;
-  const known = await readTrackedTemplates(store.prisma, await readClusterKey(tools, clusterId));
-  const cache = tools.caches.get(clusterId) ?? createTemplateCache();
-  return observeCluster({ client: getClient(tools, clusterId), clusterId, known, cache, clock, signal });
+  const { store, clock } = context;
+  const known = await readTrackedTemplates(store.prisma, await readClusterKey(context, clusterId));
+  const cache = context.caches.get(clusterId) ?? createTemplateCache();
+  return observeCluster({ client: getClient(context, clusterId), clusterId, known, cache, clock, signal });
 }
 
-/** The same by what the nodes themselves say: the cluster's lists do not show yet what has just come. */
+/**
+ * Verifies an observation against each node, because the cluster-wide guest list lags behind recent
+ * transfers.
+ */
 export function confirmLinkedCluster(
-  tools: LinkContext,
+  context: LinkContext,
   observation: ClusterObservation,
   signal?: AbortSignal,
 ): Promise<ClusterObservation> {
   const { clusterId } = observation;
-  const cache = tools.caches.get(clusterId) ?? createTemplateCache();
+  const cache = context.caches.get(clusterId) ?? createTemplateCache();
   const nodes = observation.nodes.map(({ name }) => name);
-  const client = getClient(tools, clusterId);
+  const client = getClient(context, clusterId);
   return confirmObservation({ client, observation, cache, nodes, sources: [], signal });
 }
 
-/** What the store knows of it besides. */
-export async function loadLinkSide(tools: LinkContext, observation: ClusterObservation): Promise<LinkSide> {
-  const key = await readClusterKey(tools, observation.clusterId);
-  const findFamily = await tools.loadFamilyLookup(key.id);
-  return { observation, findFamily, rows: await readTemplateRows(tools.store.prisma, key) };
+/** Combines an observation with the cluster's stored templates and families. */
+export async function loadLinkSide(context: LinkContext, observation: ClusterObservation): Promise<LinkSide> {
+  const key = await readClusterKey(context, observation.clusterId);
+  const findFamily = await context.loadFamilyLookup(key.id);
+  return { observation, findFamily, rows: await readTemplateRows(context.store.prisma, key) };
 }
 
 function readClusterKey({ store }: LinkContext, id: string) {

@@ -7,14 +7,14 @@ import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { Store } from '../../store/store.ts';
 
-/** A guest of a transfer. */
+/** A guest created by a transfer, in either cluster. */
 export interface TransferClone extends PresentGuest {
   marker: Marker & { passage: NonNullable<Marker['passage']> };
 }
 
-/** One that no step is at work on: the database was lost, or its step has failed. */
+/** A transfer clone without an active step, because the step failed or the database was lost. */
 export interface LeftoverClone extends TransferClone {
-  /** A task works on it all the same, which nobody waits for. */
+  /** True if a Proxmox task is still running for the clone. */
   busy: boolean;
 }
 
@@ -22,31 +22,34 @@ interface CloneSearch {
   client: ProxmoxClient;
   store: Store;
   observation: ClusterObservation;
-  /** Names that it may have: no other guests are read. */
+  /** Only guests with one of these names are inspected. */
   names: ReadonlySet<string>;
   signal?: AbortSignal;
 }
 
-/** Clones that were to be sent, or copies that have come and are no templates yet. */
+/**
+ * Finds abandoned transfer guests: clones that were not migrated, and copies that were not converted to
+ * templates.
+ */
 export async function findLeftoverClones(search: CloneSearch): Promise<LeftoverClone[]> {
   const { client, store, observation, names, signal } = search;
   const online = new Set(listOnlineNodes(observation));
-  const suspects = observation.guests.filter(
+  const candidates = observation.guests.filter(
     ({ template, running, name, node }) =>
       !template && !running && online.has(node) && name !== undefined && names.has(name),
   );
-  const looks = await Promise.all(suspects.map(({ vmid }) => inspectClone(client, vmid, signal)));
-  const found = looks.flatMap((guest) => guest ?? []);
+  const inspections = await Promise.all(candidates.map(({ vmid }) => inspectClone(client, vmid, signal)));
+  const found = inspections.flatMap((guest) => guest ?? []);
   const steps = await store.prisma.replicationStep.findMany({
     where: { token: { in: found.map(({ marker }) => marker.token) }, phase: { notIn: [...finalPhases] } },
     select: { token: true },
   });
   const tokens = new Set(steps.map(({ token }) => token));
-  const loose = found.filter(({ marker }) => !tokens.has(marker.token));
-  return Promise.all(loose.map(async (guest) => ({ ...guest, busy: await hasRunningTask(search, guest) })));
+  const abandoned = found.filter(({ marker }) => !tokens.has(marker.token));
+  return Promise.all(abandoned.map(async (guest) => ({ ...guest, busy: await hasRunningTask(search, guest) })));
 }
 
-/** A guest of a transfer that is no template; one that cannot be read now is looked at by the next pass. */
+/** Returns undefined if the guest is not a transfer clone or cannot be read. The next run tries again. */
 async function inspectClone(
   client: ProxmoxClient,
   vmid: number,
@@ -60,14 +63,18 @@ async function inspectClone(
   }
 }
 
-/** What was seen as a guest of a transfer; undefined when it is none, or a template by now. */
-export function toTransferClone(sight: GuestInspection): TransferClone | undefined {
-  if (sight.state !== 'present' || sight.config.template) return undefined;
-  const { marker } = sight;
-  return marker?.passage && { ...sight, marker: { ...marker, passage: marker.passage } };
+/**
+ * Returns the guest as a transfer clone, or undefined if it has no transfer marker or is already a template.
+ */
+export function toTransferClone(inspection: GuestInspection): TransferClone | undefined {
+  if (inspection.state !== 'present' || inspection.config.template) return undefined;
+  const { marker } = inspection;
+  return marker?.passage && { ...inspection, marker: { ...marker, passage: marker.passage } };
 }
 
-/** Whether a task works on a guest of a transfer, or copies to it: clones bear the id of their source. */
+/**
+ * Returns whether a task is running for a transfer clone. Proxmox lists clone tasks under the source VMID.
+ */
 export async function hasRunningTask(
   { client, signal }: Pick<CloneSearch, 'client' | 'signal'>,
   { address, marker }: TransferClone,

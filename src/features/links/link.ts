@@ -1,72 +1,80 @@
 import { z } from 'zod';
 import { InvalidPolicyError, replicationPolicySchema } from '../replication/index.ts';
 
-/** How the source's nodes get into the other cluster. It stands in the clusters file only, as every secret does. */
+/**
+ * Connection settings for a link's target. They include a secret, so they come only from the clusters file.
+ */
 export interface LinkAccess {
-  /** Ids of the two clusters. */
+  /** `from` and `to` are cluster IDs. */
   readonly from: string;
   readonly to: string;
-  /** An API token of the target; `reveal` gives `user@realm!tokenid=secret`. */
+  /** API token for the target cluster. `reveal` returns `user@realm!tokenid=secret`. */
   readonly token: { reveal(): string };
-  /** SHA-256 of the certificate that the source's nodes see. */
+  /** SHA-256 fingerprint of the certificate that the target presents to the source nodes. */
   readonly fingerprint?: string;
-  /** Where the source's nodes reach nodes of the target. */
-  readonly entries: readonly LinkEndpoint[];
+  readonly endpoints: readonly LinkEndpoint[];
 }
 
-/** How originals of one cluster are brought to another. */
+/** Replicates originals from one cluster to another. */
 export interface Link extends LinkAccess, Readonly<LinkRules> {
-  /** When its rules were set through the API; undefined while those of the clusters file hold. */
+  /** When the rules were set through the API. Undefined if the rules from the clusters file apply. */
   readonly storedAt?: Date;
 }
 
-/** A node of the target as the source's nodes reach it. */
+/** The address at which the source nodes reach a target node. */
 export interface LinkEndpoint {
   readonly host: string;
   readonly port: number;
 }
 
-/** What a name of the source is at the target. */
+/** Maps a storage or bridge name in the source cluster to its name in the target cluster. */
 export function mapName(map: Readonly<Record<string, string>>, name: string): string {
   return map[name] ?? map['*'] ?? name;
 }
 
 const name = z.string().trim().min(1, 'must not be empty');
 
-/** One name for all, or a name for each; `*` stands for the others. */
+/** A single target name, or a map of names in which `*` is the fallback. */
 const nameMap = z
   .union([name, z.record(name, name)], { error: 'must be a name, or a map such as {"local": "data"}' })
-  .transform((written) => (typeof written === 'string' ? { '*': written } : written))
+  .transform((input) => (typeof input === 'string' ? { '*': input } : input))
   .default({});
 
 const { paused, templates, bandwidthLimit, schedule, quietHours, timezone, outdated } =
   replicationPolicySchema.shape;
 
-/** What goes over a link, when and how: the form of the clusters file and of the API. What policies have too is theirs. */
+/**
+ * The rules of a link, as used in the clusters file and the API. Fields shared with replication policies
+ * reuse their schemas.
+ */
 export const linkRulesSchema = z.strictObject({
   paused,
   templates,
-  /** Storage of the source → storage of the target; what is in neither keeps its name. */
+  /** Maps source storages to target storages. Unmapped names are kept. */
   storage: nameMap,
-  /** The same for bridges. */
+  /** Maps source bridges to target bridges. Unmapped names are kept. */
   bridge: nameMap,
   bandwidthLimit,
-  /** Copies at a time: while one is sent the next can be cloned. */
-  atOnce: z.int().min(1).max(64).default(2),
-  /** Cron expression: the first pass of the source after such a moment begins what there is to send. */
+  /** Maximum concurrent transfers. With two, one template can be cloned while another is migrated. */
+  concurrency: z.int().min(1).max(64).default(2),
+  /** Cron expression. Transfers start in the source cluster's first run after each scheduled time. */
   schedule,
-  /** Times of day at which no copy is begun. */
+  /** Times of day during which no transfer starts. */
   quietHours,
   timezone,
-  /** Copies of an older generation: sent anew, or left as they are. */
+  /** Whether outdated copies are replaced or kept. */
   outdated,
 });
 
 export type LinkRules = z.output<typeof linkRulesSchema>;
 
-/** Written rules with their defaults filled in. @throws InvalidPolicyError with all faults at once */
-export function parseLinkRules(written: unknown): LinkRules {
-  const result = linkRulesSchema.safeParse(written);
+/**
+ * Validates link rules and applies the defaults.
+ *
+ * @throws {InvalidPolicyError} With all validation issues.
+ */
+export function parseLinkRules(input: unknown): LinkRules {
+  const result = linkRulesSchema.safeParse(input);
   if (result.success) return result.data;
   throw new InvalidPolicyError(
     result.error.issues.map(({ path, message }) => ({ path: path.map(String), message })),

@@ -23,13 +23,13 @@ import type { EndpointFacts, LinkPlan, LinkPlanInput, RejectedTransfer } from '.
 import { recordStaleLocks } from './stale-locks.ts';
 
 export interface LinkPlanOptions {
-  /** The source as it was seen just now. */
+  /** A current observation of the source cluster. */
   observation: ClusterObservation;
   request?: PlanRequest;
   signal?: AbortSignal;
 }
 
-/** What there is at both ends of a link, and what is to be done about it. */
+/** A link plan and the data it was computed from. */
 export interface LinkPlanResult {
   target: ClusterObservation;
   plan: LinkPlan;
@@ -37,61 +37,61 @@ export interface LinkPlanResult {
 }
 
 /**
- * Looks at both ends and plans. A plan that has something to send is made again by what the target's nodes say: with a
- * lost database nothing else would tell that a copy is there already.
+ * Observes the target and plans a link. A plan with transfers is recomputed after querying each target node,
+ * because after a database loss nothing else reveals a copy that has just arrived.
  */
 export async function loadLinkPlan(
-  tools: LinkContext,
+  context: LinkContext,
   link: Link,
-  survey: LinkPlanOptions,
+  options: LinkPlanOptions,
 ): Promise<LinkPlanResult> {
-  const target = await observeLinkedCluster(tools, link.to, survey.signal);
-  const input = await loadPlanInput(tools, { link, target, survey });
+  const target = await observeLinkedCluster(context, link.to, options.signal);
+  const input = await loadPlanInput(context, { link, target, options });
   const plan = planLink(input);
   if (plan.steps.length === 0) return { target, plan, input };
-  const confirmed = await confirmLinkedCluster(tools, target, survey.signal);
-  const again = { ...input, target: { ...input.target, observation: confirmed } };
-  return { target: confirmed, plan: planLink(again), input: again };
+  const confirmed = await confirmLinkedCluster(context, target, options.signal);
+  const confirmedInput = { ...input, target: { ...input.target, observation: confirmed } };
+  return { target: confirmed, plan: planLink(confirmedInput), input: confirmedInput };
 }
 
 interface PlanInputQuery {
   link: Link;
   target: ClusterObservation;
-  survey: LinkPlanOptions;
+  options: LinkPlanOptions;
 }
 
 async function loadPlanInput(
-  tools: LinkContext,
-  { link, target, survey }: PlanInputQuery,
+  context: LinkContext,
+  { link, target, options }: PlanInputQuery,
 ): Promise<LinkPlanInput> {
-  const { observation, request, signal } = survey;
-  const { prisma } = tools.store;
+  const { observation, request, signal } = options;
+  const { prisma } = context.store;
   const names = listNames(observation, link);
-  await unlessScanSuperseded(tools.store, target, (store) =>
+  await unlessScanSuperseded(context.store, target, (store) =>
     recordStaleLocks(
-      { store, client: getClient(tools, link.to), observation: target, signal },
-      new Date(tools.clock.now()),
+      { store, client: getClient(context, link.to), observation: target, signal },
+      new Date(context.clock.now()),
     ),
   );
   const cluster = await prisma.cluster.findUnique({ where: { id: link.to }, select: { paused: true } });
-  const leftovers = await prisma.looseGuest.findMany({ where: { clusterId: link.to, role: 'TRANSFER' } });
-  const [source, end, entries, bridges, firstVmid, claimed, running, rejections, retired] = await Promise.all(
+  const leftovers = await prisma.leftoverGuest.findMany({ where: { clusterId: link.to, role: 'TRANSFER' } });
+  const [source, targetSide, endpoints, bridges, firstVmid, claimed, running, rejections, retired] = await Promise.all(
     [
-      loadLinkSide(tools, observation),
-      loadLinkSide(tools, target),
-      probeEndpoints(tools, { link, paths: listPaths(names), signal }),
-      readBridges(tools, { link, target, survey }),
-      readFirstVmid(tools, link, signal),
+      loadLinkSide(context, observation),
+      loadLinkSide(context, target),
+      probeEndpoints(context, { link, paths: listPaths(names), signal }),
+      readBridges(context, { link, target, options }),
+      readFirstVmid(context, link, signal),
       readReservedVmids(prisma, link.to),
-      readRunning(tools, link),
-      readRejectedTransfers(tools, link),
+      readRunning(context, link),
+      readRejectedTransfers(context, link),
       readRetired(prisma, link.from),
     ],
   );
   return {
     link,
-    source: { ...source, isRoot: getClient(tools, link.from).isRoot },
-    target: { ...end, entries, bridges, firstVmid, claimed, paused: cluster?.paused },
+    source: { ...source, isRoot: getClient(context, link.from).isRoot },
+    target: { ...targetSide, endpoints, bridges, firstVmid, claimed, paused: cluster?.paused },
     leftovers: leftovers.flatMap(({ reason }) => reason ?? []),
     running,
     rejections,
@@ -100,7 +100,7 @@ async function loadPlanInput(
   };
 }
 
-/** What the source's templates have, by its names at the target. */
+/** Lists the target names of the storages and bridges that the source templates use. */
 function listNames({ templates }: ClusterObservation, link: Link): { storages: string[]; bridges: string[] } {
   const details = templates.flatMap((template) => template.details ?? []);
   const storages = details.flatMap(({ disks }) => disks.flatMap(({ storage }) => storage ?? []));
@@ -116,22 +116,24 @@ function listPaths({ storages, bridges }: { storages: string[]; bridges: string[
 }
 
 async function readBridges(
-  tools: LinkContext,
-  { link, target, survey }: PlanInputQuery,
+  context: LinkContext,
+  { link, target, options }: PlanInputQuery,
 ): Promise<LinkPlanInput['target']['bridges']> {
-  const guests = survey.observation.templates.flatMap(({ details }) =>
+  const guests = options.observation.templates.flatMap(({ details }) =>
     details ? [{ needs: { cards: details.needs.cards, devices: [], files: [] }, disks: [] }] : [],
   );
   const nodes = listOnlineNodes(target);
-  const client = getClient(tools, link.to);
-  const facts = await readClusterFacts({ client, guests, nodes, storages: [], signal: survey.signal });
+  const client = getClient(context, link.to);
+  const facts = await readClusterFacts({ client, guests, nodes, storages: [], signal: options.signal });
   return facts.bridges;
 }
 
-/** Without an answer the lowest id that there can be: whether it is free is asked again before it is used. */
-async function readFirstVmid(tools: LinkContext, { to }: Link, signal?: AbortSignal): Promise<number> {
+/**
+ * Returns the target's next free VMID, or 100 if the request fails. Each VMID is checked again before use.
+ */
+async function readFirstVmid(context: LinkContext, { to }: Link, signal?: AbortSignal): Promise<number> {
   try {
-    return await getNextId(getClient(tools, to), { signal });
+    return await getNextId(getClient(context, to), { signal });
   } catch (error) {
     if (isProxmoxError(error)) return 100;
     throw error;
@@ -146,7 +148,7 @@ async function readRunning({ store }: LinkContext, { from, to }: Link): Promise<
   return new Set(steps.map(({ sourceVmid }) => sourceVmid));
 }
 
-/** The last transfer of each original, where it was refused in a way that a repeat does not change. */
+/** Returns the latest transfer of each original, if Proxmox rejected it and a retry would not help. */
 async function readRejectedTransfers(
   { store }: LinkContext,
   { from, to }: Link,
@@ -159,57 +161,57 @@ async function readRejectedTransfers(
   return [...last.values()].flatMap((step) => {
     const { sourceVmid, runId, errorMessage, refusedAt, phase } = step;
     const basis = readCloneState(step).recipe.crossing?.basis;
-    // Whether there is room by now the storages say themselves.
-    const isOver = phase !== 'FAILED' || readFailureCode(step) === 'STORAGE_FULL';
-    if (isOver || refusedAt === null || basis === undefined) return [];
-    return [{ sourceVmid, runId, message: errorMessage ?? 'Proxmox refused it', basis }];
+    // STORAGE_FULL is not remembered, because the planner checks free space itself.
+    const isResolved = phase !== 'FAILED' || readFailureCode(step) === 'STORAGE_FULL';
+    if (isResolved || refusedAt === null || basis === undefined) return [];
+    return [{ sourceVmid, runId, message: errorMessage ?? 'Proxmox rejected the transfer', basis }];
   });
 }
 
 interface ProbeOptions {
   link: Link;
-  /** Paths that the token needs rights on. */
+  /** ACL paths on which the token needs privileges. */
   paths: readonly string[];
   signal?: AbortSignal;
 }
 
-/** Knocks at each entry of a link with its own token: who answers there, and what may it do? */
-export function probeEndpoints(tools: LinkContext, asking: ProbeOptions): Promise<EndpointFacts[]> {
-  return Promise.all(asking.link.entries.map((entry) => probeEndpoint(tools, entry, asking)));
+/** Connects to each endpoint with the link's token and reads the node name and the token's privileges. */
+export function probeEndpoints(context: LinkContext, probe: ProbeOptions): Promise<EndpointFacts[]> {
+  return Promise.all(probe.link.endpoints.map((entry) => probeEndpoint(context, entry, probe)));
 }
 
 async function probeEndpoint(
-  tools: LinkContext,
+  context: LinkContext,
   entry: LinkEndpoint,
   { link, paths, signal }: ProbeOptions,
 ): Promise<EndpointFacts> {
-  const client = tools.connect(link, entry);
+  const client = context.connect(link, entry);
   try {
     const permissions = await readPermissions(client, paths, signal);
     const { members } = await getClusterStatus(client, { signal });
     const node = members.find(({ local }) => local)?.name;
-    const fault = node === undefined ? `${entry.host} does not say which node it is` : undefined;
-    return { entry, node, permissions, fault };
+    const error = node === undefined ? `${entry.host} did not report its node name` : undefined;
+    return { entry, node, permissions, error };
   } catch (error) {
     signal?.throwIfAborted();
-    if (isProxmoxError(error)) return { entry, fault: describeError(error) };
+    if (isProxmoxError(error)) return { entry, error: describeError(error) };
     throw error;
   } finally {
     client.close();
   }
 }
 
-/** Each path is asked for by itself: a list of all names only those that somebody gave rights on. */
+/** Queries each path separately, because the full listing includes only paths with explicit ACL entries. */
 async function readPermissions(
   client: ProxmoxClient,
   paths: readonly string[],
   signal?: AbortSignal,
 ): Promise<Permissions> {
-  const answers = await Promise.all(
+  const results = await Promise.all(
     paths.map(async (path) => {
-      const held = await getPermissions(client, { path, signal });
-      return [path, held[path] ?? {}] as const;
+      const granted = await getPermissions(client, { path, signal });
+      return [path, granted[path] ?? {}] as const;
     }),
   );
-  return Object.fromEntries(answers);
+  return Object.fromEntries(results);
 }

@@ -6,7 +6,10 @@ import { linkRulesSchema, parseLinkRules, type Link, type LinkRules } from './li
 
 type ReadContext = Pick<LinkContext, 'links' | 'store' | 'logger'>;
 
-/** The links as they hold now: rules that were set through the API stand over the clusters file's, as a whole. */
+/**
+ * Returns the links with their effective rules. Rules set through the API completely replace those from the
+ * clusters file.
+ */
 export async function readLinks({ links, store, logger }: ReadContext): Promise<Link[]> {
   const states = await store.prisma.linkState.findMany({ where: { rules: { not: null } } });
   return links.map((link) => {
@@ -16,9 +19,9 @@ export async function readLinks({ links, store, logger }: ReadContext): Promise<
   });
 }
 
-/** The same way with other rules. Pure. */
-function applyRules({ from, to, token, fingerprint, entries }: Link, rules: LinkRules): Link {
-  return { from, to, token, fingerprint, entries, ...rules };
+/** Replaces the rules of a link, keeping its connection settings. */
+function applyRules({ from, to, token, fingerprint, endpoints }: Link, rules: LinkRules): Link {
+  return { from, to, token, fingerprint, endpoints, ...rules };
 }
 
 function parseStored(
@@ -27,28 +30,32 @@ function parseStored(
 ): LinkRules | undefined {
   const parsed = linkRulesSchema.safeParse(JSON.parse(rules ?? '{}'));
   if (parsed.success) return parsed.data;
-  const faults = parsed.error.issues;
+  const issues = parsed.error.issues;
   logger.warn(
-    { from: fromId, to: toId, faults },
-    'stored rules of a link are not valid; those of the clusters file hold',
+    { from: fromId, to: toId, issues },
+    'The stored link rules are invalid; using the rules from the clusters file',
   );
   return undefined;
 }
 
-/** A link's row. */
+/** Returns the unique key of a link's state row. */
 export function toLinkStateKey({ from: fromId, to: toId }: Pick<Link, 'from' | 'to'>): {
   fromId_toId: { fromId: string; toId: string };
 } {
   return { fromId_toId: { fromId, toId } };
 }
 
-/** The ends of links; undefined for any. */
+/** Source and target cluster IDs. An omitted ID matches any cluster. */
 export interface LinkFilter {
   readonly from?: string;
   readonly to?: string;
 }
 
-/** The links between these ends. @throws ReplicationError CLUSTER_NOT_FOUND */
+/**
+ * Filters links by source and target cluster.
+ *
+ * @throws {JobError} `CLUSTER_NOT_FOUND` if a filter is set and no link matches.
+ */
 export function filterLinks(links: readonly Link[], { from, to }: LinkFilter): Link[] {
   const chosen = links.filter(
     (link) => (from === undefined || link.from === from) && (to === undefined || link.to === to),
@@ -58,56 +65,61 @@ export function filterLinks(links: readonly Link[], { from, to }: LinkFilter): L
   const unknown = [from, to].find((id) => id !== undefined && !ids.includes(id));
   const message =
     unknown === undefined
-      ? `No link leads from ${from ?? 'any cluster'} to ${to ?? 'any cluster'}`
+      ? `No link is configured from ${from ?? 'any cluster'} to ${to ?? 'any cluster'}`
       : describeUnknownCluster(unknown, ids);
   const field = unknown === undefined || unknown === to ? 'toClusterId' : 'fromClusterId';
   throw new JobError('CLUSTER_NOT_FOUND', message, { field: [field] });
 }
 
-/** Which link is meant. */
+/** Identifies a link by its source and target cluster IDs. */
 export interface LinkKey {
   readonly from: string;
   readonly to: string;
 }
 
 /**
- * Stores the rules of a link: from the next pass on they stand over the clusters file's, as a whole. How its target is
- * entered stays there.
- * @throws InvalidPolicyError
- * @throws ReplicationError CLUSTER_NOT_FOUND
+ * Stores rules that replace those from the clusters file, starting with the next run. Connection settings are
+ * unaffected.
+ *
+ * @throws {InvalidPolicyError} If the rules are invalid.
+ * @throws {JobError} `CLUSTER_NOT_FOUND`
  */
-export async function setRules(tools: LinkContext, name: LinkKey, written: unknown): Promise<Link> {
-  const changed = await previewRules(tools, name, written);
-  const storedAt = new Date(tools.clock.now());
-  const { from: fromId, to: toId } = name;
-  const rules = JSON.stringify(parseLinkRules(written));
-  await tools.store.prisma.linkState.upsert({
-    where: toLinkStateKey(name),
+export async function setRules(context: LinkContext, key: LinkKey, input: unknown): Promise<Link> {
+  const changed = await previewRules(context, key, input);
+  const storedAt = new Date(context.clock.now());
+  const { from: fromId, to: toId } = key;
+  const rules = JSON.stringify(parseLinkRules(input));
+  await context.store.prisma.linkState.upsert({
+    where: toLinkStateKey(key),
     create: { fromId, toId, rules, storedAt },
     update: { rules, storedAt },
   });
-  tools.logger.info({ from: fromId, to: toId, rules }, 'rules of a link stored');
+  context.logger.info({ from: fromId, to: toId, rules }, 'Saved link rules');
   return { ...changed, storedAt };
 }
 
-/** The link as it would be. @throws as `setRules` does */
-export async function previewRules(tools: LinkContext, name: LinkKey, written: unknown): Promise<Link> {
-  return applyRules(await findLink(tools, name), parseLinkRules(written));
+/** Returns the link with the rules applied, without storing them. Throws the same errors as `setRules`. */
+export async function previewRules(context: LinkContext, key: LinkKey, input: unknown): Promise<Link> {
+  return applyRules(await findLink(context, key), parseLinkRules(input));
 }
 
-/** Takes stored rules away: the clusters file's hold again. @throws ReplicationError CLUSTER_NOT_FOUND */
-export async function resetRules(tools: LinkContext, name: LinkKey): Promise<Link> {
-  await findLink(tools, name);
-  const { count } = await tools.store.prisma.linkState.updateMany({
-    where: { fromId: name.from, toId: name.to, rules: { not: null } },
+/**
+ * Deletes the stored rules, so that those from the clusters file apply again.
+ *
+ * @throws {JobError} `CLUSTER_NOT_FOUND`
+ */
+export async function resetRules(context: LinkContext, key: LinkKey): Promise<Link> {
+  await findLink(context, key);
+  const { count } = await context.store.prisma.linkState.updateMany({
+    where: { fromId: key.from, toId: key.to, rules: { not: null } },
     data: { rules: null, storedAt: null },
   });
-  if (count > 0) tools.logger.info({ ...name }, 'stored rules of a link taken away');
-  return findLink(tools, name);
+  if (count > 0) context.logger.info({ ...key }, 'Reset link rules to those in the clusters file');
+  return findLink(context, key);
 }
 
-async function findLink(tools: LinkContext, name: LinkKey): Promise<Link> {
-  const [link] = filterLinks(await readLinks(tools), name);
+async function findLink(context: LinkContext, key: LinkKey): Promise<Link> {
+  const [link] = filterLinks(await readLinks(context), key);
   if (link) return link;
-  throw new TypeError(`no link was chosen from ${name.from} to ${name.to}`);
+  throw new TypeError(`filterLinks returned no link from ${key.from} to ${key.to}`);
 }

@@ -5,26 +5,28 @@ import type { Link } from './link.ts';
 import type { LinkPlan, LinkReasonCode } from './plan/types.ts';
 import { toLinkStateKey } from './repository.ts';
 
-/** A link may begin what there is to send. */
+/** A period during which a link may start transfers. */
 export interface ScheduleSlot {
-  /** The moment of its schedule, epoch milliseconds; now, where it has none or never had a turn. */
+  /**
+   * Scheduled time in epoch milliseconds, or the current time if the link has no schedule or has never run.
+   */
   readonly since: number;
 }
 
-/** What goes by itself, as the end of a backup or of a restart. */
+/** Blockers that usually clear on their own, for example when a backup or reboot finishes. */
 const transientReasons: ReadonlySet<LinkReasonCode> = new Set([
   'SOURCE_LOCKED',
-  'SOURCE_NOT_SEEN',
+  'SOURCE_UNAVAILABLE',
   'NODE_OFFLINE',
   'NODE_UNKNOWN',
   'NODE_NOT_LISTED',
   'NODE_IN_MAINTENANCE',
 ]);
 
-/** So long a turn waits for what is passing, milliseconds: a lock that nobody takes away does not end the schedule. */
+/** How long a slot waits for transient blockers, so that a stale lock cannot keep it open forever. */
 const maxSlotMs = 24 * 60 * 60 * 1000;
 
-/** The turn that a link has now; undefined while it waits for the next moment of its schedule. */
+/** Returns the link's current slot, or undefined if the next scheduled time has not been reached. */
 export async function findDueSlot(
   { store, clock }: Pick<LinksOptions, 'store' | 'clock'>,
   link: Link,
@@ -32,12 +34,15 @@ export async function findDueSlot(
   const now = clock.now();
   if (link.schedule === undefined) return { since: now };
   const state = await store.prisma.linkState.findUnique({ where: toLinkStateKey(link) });
-  const lastStartedAt = state?.lastTurnAt?.getTime();
+  const lastStartedAt = state?.lastScheduledAt?.getTime();
   const since = findNextRunTime(link, { lastStartedAt, now, intervalMs: 0 });
   return since !== undefined && since <= now ? { since } : undefined;
 }
 
-/** Whether a turn ends with this plan: it goes on while something that is passing keeps a template from being sent. Pure. */
+/**
+ * Returns whether this plan completes the slot. A slot stays open while a transient blocker delays a
+ * template.
+ */
 export function isSlotComplete(
   { since }: ScheduleSlot,
   { lines }: Pick<LinkPlan, 'lines'>,
@@ -47,14 +52,14 @@ export function isSlotComplete(
   return !waits || now - since >= maxSlotMs;
 }
 
-/** Notes that a link had its turn, in the transaction that writes what it sends. */
+/** Records the completion of a slot. Call it in the transaction that creates the transfer steps. */
 export async function recordSlot({ linkState }: Database, link: Link, now: number): Promise<void> {
   if (link.schedule === undefined) return;
-  const lastTurnAt = new Date(now);
+  const lastScheduledAt = new Date(now);
   const { from: fromId, to: toId } = link;
   await linkState.upsert({
     where: toLinkStateKey(link),
-    create: { fromId, toId, lastTurnAt },
-    update: { lastTurnAt },
+    create: { fromId, toId, lastScheduledAt },
+    update: { lastScheduledAt },
   });
 }

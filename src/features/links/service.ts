@@ -12,48 +12,50 @@ import {
   type LinkKey,
 } from './repository.ts';
 
-/** Links as the API asks for them. */
+/**
+ * Lists, plans and configures links. Methods throw `JobError` (`CLUSTER_NOT_FOUND`) for an unknown link and
+ * `InvalidPolicyError` for invalid rules.
+ */
 export interface LinkService {
-  /** As they hold now, in the order of the clusters file. */
+  /** Lists the links with their effective rules, in the order of the clusters file. */
   list(): Promise<readonly Link[]>;
-  /** What the next pass would do for links, without doing it. @throws ReplicationError CLUSTER_NOT_FOUND */
-  plan(ends: LinkFilter): Promise<readonly LinkPlanResult[]>;
-  /** Sets the rules of a link, in place of the clusters file's. @throws InvalidPolicyError, ReplicationError */
-  set(name: LinkKey, rules: unknown): Promise<Link>;
-  /** The link as other rules would have it, and what they would lead to. @throws InvalidPolicyError, ReplicationError */
-  preview(name: LinkKey, rules: unknown): Promise<{ readonly link: Link; readonly plan: LinkPlanResult }>;
-  /** Lets the clusters file's rules hold again. @throws ReplicationError */
-  reset(name: LinkKey): Promise<Link>;
+  /** Computes the plans of the matching links without starting any transfer. */
+  plan(filter: LinkFilter): Promise<readonly LinkPlanResult[]>;
+  /** Stores rules that replace those from the clusters file. */
+  set(key: LinkKey, rules: unknown): Promise<Link>;
+  /** Returns the link and the plan that the rules would produce, without storing them. */
+  preview(key: LinkKey, rules: unknown): Promise<{ readonly link: Link; readonly plan: LinkPlanResult }>;
+  /** Restores the rules from the clusters file. */
+  reset(key: LinkKey): Promise<Link>;
 }
 
-/** Creates the service that lists, plans and configures links. */
-export function createLinkService(tools: LinkContext): LinkService {
+export function createLinkService(context: LinkContext): LinkService {
   const plan = async (link: Link): Promise<LinkPlanResult> => {
-    const observation = await confirmLinkedCluster(tools, await observeLinkedCluster(tools, link.from));
-    return loadLinkPlan(tools, link, { observation });
+    const observation = await confirmLinkedCluster(context, await observeLinkedCluster(context, link.from));
+    return loadLinkPlan(context, link, { observation });
   };
   return {
-    list: () => readLinks(tools),
-    plan: async (ends) => Promise.all(filterLinks(await readLinks(tools), ends).map(plan)),
-    set: (name, rules) => setRules(tools, name, rules),
-    preview: async (name, rules) => {
-      const link = await previewRules(tools, name, rules);
+    list: () => readLinks(context),
+    plan: async (filter) => Promise.all(filterLinks(await readLinks(context), filter).map(plan)),
+    set: (key, rules) => setRules(context, key, rules),
+    preview: async (key, rules) => {
+      const link = await previewRules(context, key, rules);
       return { link, plan: await plan(link) };
     },
-    reset: (name) => resetRules(tools, name),
+    reset: (key) => resetRules(context, key),
   };
 }
 
-/** What was found of a link, without what would be done. */
+/** The status of a link, its endpoints and its templates. */
 export interface LinkDiagnosis {
   readonly toClusterId: string;
   readonly errorCode: string | null;
   readonly errorMessage: string | null;
-  readonly entries: readonly { readonly address: string; readonly fault: string | null }[];
+  readonly endpoints: readonly { readonly address: string; readonly error: string | null }[];
   readonly lines: readonly { readonly state: string; readonly reason: string | null }[];
 }
 
-/** Looks at the links that lead away from a cluster, from both ends; nothing is sent. */
+/** Checks both ends of each outgoing link of a cluster without starting any transfer. */
 export async function diagnoseLinks(service: LinkService, from: string): Promise<LinkDiagnosis[]> {
   const links = await service.list();
   if (!links.some((link) => link.from === from)) return [];
@@ -66,7 +68,7 @@ function toDiagnosis({ plan, input }: LinkPlanResult): LinkDiagnosis {
     toClusterId,
     errorCode: blocker?.code ?? null,
     errorMessage: blocker?.message ?? null,
-    entries: checkLinkEndpoints(input).map(({ address, fault }) => ({ address, fault: fault ?? null })),
+    endpoints: checkLinkEndpoints(input).map(({ address, error }) => ({ address, error: error ?? null })),
     lines: lines.map(({ status: state, reason }) => ({ state, reason: reason?.message ?? null })),
   };
 }

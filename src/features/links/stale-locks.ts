@@ -7,32 +7,32 @@ import type { RecordedScan } from '../replication/index.ts';
 import { hasRunningTask, toTransferClone } from './leftover-clones.ts';
 
 /**
- * After a scan: what broken copies and transfers have left locked in a cluster, at either end of a link. No API account may
- * take such a lock off: it is told, with the command, until it is gone.
+ * Records guests that interrupted clones and transfers left locked. Runs after a scan. Only root can clear
+ * such a lock, so each guest is reported with the necessary command until the lock is gone.
  */
-export async function recordStaleLocks(stock: RecordedScan, now: Date): Promise<void> {
-  const { store, observation } = stock;
+export async function recordStaleLocks(scan: RecordedScan, now: Date): Promise<void> {
+  const { store, observation } = scan;
   const { clusterId, guests } = observation;
-  const booked = await store.prisma.looseGuest.findMany({
+  const records = await store.prisma.leftoverGuest.findMany({
     where: { clusterId, state: 'UNKNOWN', reasonCode: 'STALE_LOCK' },
   });
-  const free = booked.filter(({ vmid }) =>
+  const unlocked = records.filter(({ vmid }) =>
     guests.some((guest) => guest.vmid === vmid && !hasCopyLock(guest)),
   );
-  if (free.length > 0) await deleteLeftoverRecords(store, free);
+  if (unlocked.length > 0) await deleteLeftoverRecords(store, unlocked);
   const online = new Set(listOnlineNodes(observation));
   const locked = guests.filter((guest) => hasCopyLock(guest) && online.has(guest.node));
   if (locked.length === 0) return;
   const claimed = await readClaimedVmids(store.prisma, clusterId);
   for (const guest of locked) {
-    const known = booked.find(({ vmid }) => vmid === guest.vmid);
-    // Whoever clones now waits for it, and tells what comes of it.
-    if (!known && guest.lock === 'clone' && claimed.has(guest.vmid)) continue;
-    const found = await diagnoseLock(stock, guest);
-    // By now its id may be another guest's, which nobody is to remove.
-    if (known && found === 'NONE') await deleteLeftoverRecords(store, [known]);
-    if (!known && typeof found === 'object')
-      await recordStaleLock(stock, { guest, reason: found.reason, now });
+    const existing = records.find(({ vmid }) => vmid === guest.vmid);
+    // An active step is waiting for this clone and will report its outcome.
+    if (!existing && guest.lock === 'clone' && claimed.has(guest.vmid)) continue;
+    const diagnosis = await diagnoseLock(scan, guest);
+    // The VMID may now belong to another guest, so withdraw the advice to remove it.
+    if (existing && diagnosis === 'NONE') await deleteLeftoverRecords(store, [existing]);
+    if (!existing && typeof diagnosis === 'object')
+      await recordStaleLock(scan, { guest, reason: diagnosis.reason, now });
   }
 }
 
@@ -41,7 +41,7 @@ async function deleteLeftoverRecords(
   rows: readonly { id: number }[],
 ): Promise<void> {
   const id = { in: rows.map((row) => row.id) };
-  await store.transaction(({ looseGuest }) => looseGuest.deleteMany({ where: { id } }));
+  await store.transaction(({ leftoverGuest }) => leftoverGuest.deleteMany({ where: { id } }));
 }
 
 interface StaleLock {
@@ -50,16 +50,16 @@ interface StaleLock {
   now: Date;
 }
 
-/** Two scans may find it at once: it is booked, and told, once. */
+/** Records and reports a stale lock once, even if two scans find it concurrently. */
 async function recordStaleLock(
   { store, observation }: RecordedScan,
   { guest, reason, now }: StaleLock,
 ): Promise<void> {
   const { clusterId } = observation;
   const { vmid, node } = guest;
-  const place = { clusterId, vmid, node, name: guest.name ?? `VM ${vmid}` };
+  const identity = { clusterId, vmid, node, name: guest.name ?? `VM ${vmid}` };
   const data = {
-    ...place,
+    ...identity,
     kind: toRowKind(guest.kind),
     role: guest.lock === 'clone' ? 'REPLICA' : 'TRANSFER',
     state: 'UNKNOWN',
@@ -67,83 +67,94 @@ async function recordStaleLock(
     reasonCode: 'STALE_LOCK',
     reason,
     since: now,
-    lookedAt: now,
+    lastCheckedAt: now,
   } as const;
   await store.transaction(async (database) => {
     const where = { clusterId_vmid: { clusterId, vmid } };
-    const known = await database.looseGuest.findUnique({ where });
-    if (known?.reason === reason) return;
-    // What had its id before is gone.
-    await database.looseGuest.upsert({ where, create: data, update: { ...data, classId: null } });
-    await database.templateChange.create({ data: { ...place, at: now, kind: 'FOUND', detail: reason } });
+    const existing = await database.leftoverGuest.findUnique({ where });
+    if (existing?.reason === reason) return;
+    // Overwrite any record of a previous guest with this VMID.
+    await database.leftoverGuest.upsert({ where, create: data, update: { ...data, classId: null } });
+    await database.templateChange.create({ data: { ...identity, at: now, kind: 'UNTRACKED_FOUND', detail: reason } });
   });
 }
 
-/** Why a guest stays locked; NONE when it is none of ours, or will not; UNKNOWN when the server does not tell. */
+/**
+ * The explanation of a stale lock. NONE: the lock is unrelated or still in use. UNKNOWN: Proxmox did not
+ * provide enough information.
+ */
 export type LockDiagnosis = { reason: string } | 'NONE' | 'UNKNOWN';
 
-/** Locks that copies and transfers hold. */
+/** Lock types used by clones and transfers. */
 const copyLocks: ReadonlySet<string | undefined> = new Set(['clone', 'create', 'migrate']);
 
 function hasCopyLock({ lock }: Pick<ObservedGuest, 'lock'>): boolean {
   return copyLocks.has(lock);
 }
 
-/** Says why a guest with such a lock keeps it. */
-async function diagnoseLock(stock: RecordedScan, guest: ObservedGuest): Promise<LockDiagnosis> {
+async function diagnoseLock(scan: RecordedScan, guest: ObservedGuest): Promise<LockDiagnosis> {
   try {
-    return guest.lock === 'create' ? await diagnoseStub(stock, guest) : await diagnoseClone(stock, guest);
+    return guest.lock === 'create' ? await diagnoseStub(scan, guest) : await diagnoseClone(scan, guest);
   } catch (error) {
     if (isProxmoxError(error)) return 'UNKNOWN';
     throw error;
   }
 }
 
-const tunnelTaskTypes: ReadonlySet<string> = new Set(['qmtunnel', 'vzmtunnel', 'vztunnel']);
+/** Types of the Proxmox task that receives a remote migration on the target node. */
+export const tunnelTaskTypes = ['qmtunnel', 'vzmtunnel', 'vztunnel'];
 
 /**
- * While a transfer runs its guest is nothing but a lock: no name, no notes, no marker. That a tunnel was the last that was
- * done for its id, beside vain removals, tells it from a guest that somebody makes or restores.
+ * Diagnoses a guest with a `create` lock. An incoming guest has no name, description or marker yet. It
+ * differs from a guest being created or restored only in that its latest task, ignoring failed removals, is a
+ * tunnel.
  */
-async function diagnoseStub(stock: RecordedScan, guest: ObservedGuest): Promise<LockDiagnosis> {
-  const { client, signal } = stock;
+async function diagnoseStub(scan: RecordedScan, guest: ObservedGuest): Promise<LockDiagnosis> {
+  const { client, signal } = scan;
   const { vmid, node, kind } = guest;
   const tasks = await listNodeTasks(client, node, { source: 'all', vmid, signal });
-  const own = tasks.filter(({ id, type }) => id === String(vmid) && !type.endsWith('destroy'));
-  const [last] = own.toSorted((a, b) => b.startTime - a.startTime);
-  // Clones bear the id of their source, and those of containers begin like this, too. Servers forget old tasks.
-  if (last === undefined) return kind === 'lxc' ? diagnoseClone(stock, guest) : 'UNKNOWN';
-  if (!tunnelTaskTypes.has(last.type) || own.some(({ running }) => running)) return 'NONE';
-  // Lists lag behind: it may have come meanwhile.
-  const sight = await inspectVmid(client, vmid, signal);
-  const isStub = sight.state === 'present' && sight.config.lock === 'create' && sight.marker === undefined;
+  const guestTasks = tasks.filter(({ id, type }) => id === String(vmid) && !type.endsWith('destroy'));
+  const [last] = guestTasks.toSorted((a, b) => b.startTime - a.startTime);
+  // Container clones also use this lock, but their task is listed under the source VMID. Old tasks also
+  // expire.
+  if (last === undefined) return kind === 'lxc' ? diagnoseClone(scan, guest) : 'UNKNOWN';
+  if (!tunnelTaskTypes.includes(last.type) || guestTasks.some(({ running }) => running)) return 'NONE';
+  // The guest list lags, so the transfer may have completed since the scan.
+  const inspection = await inspectVmid(client, vmid, signal);
+  const isStub = inspection.state === 'present' && inspection.config.lock === 'create' && inspection.marker === undefined;
   return isStub ? { reason: describeLeftover('A transfer from another cluster', guest) } : 'NONE';
 }
 
-/** A clone that was not finished, one that was sent and not removed, or a copy that has come and was not unlocked. */
-async function diagnoseClone(stock: RecordedScan, guest: ObservedGuest): Promise<LockDiagnosis> {
-  const { client, signal, observation } = stock;
-  const sight = await inspectVmid(client, guest.vmid, signal);
-  if (isUnmarkedClone(sight))
+/**
+ * Diagnoses an unfinished clone, a migrated clone that was not removed, or a received copy that was not
+ * unlocked.
+ */
+async function diagnoseClone(scan: RecordedScan, guest: ObservedGuest): Promise<LockDiagnosis> {
+  const { client, signal, observation } = scan;
+  const inspection = await inspectVmid(client, guest.vmid, signal);
+  if (isUnmarkedClone(inspection))
     return (await isCloning({ client, signal }, observation))
       ? 'NONE'
-      : { reason: describeLeftover('A copy', guest) };
-  const clone = toTransferClone(sight);
+      : { reason: describeLeftover('A clone task', guest) };
+  const clone = toTransferClone(inspection);
   if (clone?.config.lock === undefined || (await hasRunningTask({ client, signal }, clone))) return 'NONE';
   const { vmid, node, kind } = guest;
   const command = `${kind === 'qemu' ? 'qm' : 'pct'} unlock ${vmid}`;
-  const reason = `A transfer between clusters broke off and left guest ${vmid} on ${node} locked. Only root can take that off: run "${command}" on ${node}; the next pass does the rest.`;
+  const reason = `A transfer between clusters was interrupted and left guest ${vmid} on ${node} locked. Run "${command}" as root on ${node}; the next replication run will then recover the transfer.`;
   return { reason };
 }
 
-/** A clone that does not say yet whose it is. */
-function isUnmarkedClone(sight: GuestInspection): boolean {
-  if (sight.state !== 'present' || sight.marker !== undefined || sight.config.lock === undefined)
+/** Returns whether a guest is a locked clone that has no lineage marker yet. */
+function isUnmarkedClone(inspection: GuestInspection): boolean {
+  if (inspection.state !== 'present' || inspection.marker !== undefined || inspection.config.lock === undefined)
     return false;
-  return sight.stub || sight.config.disks.length === 0;
+  return inspection.stub || inspection.config.disks.length === 0;
 }
 
-/** Whether anything is cloned: the beginning of a clone does not say of what it is one. */
+/**
+ * Returns whether any clone task is running. A new clone does not reveal its source, so any such task may own
+ * it.
+ */
 async function isCloning(
   { client, signal }: Pick<RecordedScan, 'client' | 'signal'>,
   { nodes }: ClusterObservation,
@@ -154,9 +165,9 @@ async function isCloning(
   return tasks.some(({ running, type }) => running && cloneTypes.includes(type));
 }
 
-/** What an administrator has to run, and where, to remove what never was a whole guest. Pure. */
-function describeLeftover(what: string, { vmid, node, kind }: ObservedGuest): string {
+/** Formats instructions for removing a partially created guest. */
+function describeLeftover(operation: string, { vmid, node, kind }: ObservedGuest): string {
   const tool = kind === 'qemu' ? 'qm' : 'pct';
   const command = `${tool} unlock ${vmid} && ${tool} destroy ${vmid} --purge`;
-  return `${what} broke off and left guest ${vmid} on ${node} locked. Only root can remove it: run "${command}" on ${node}, then look for volumes of ${vmid} with "pvesm list".`;
+  return `${operation} was interrupted and left guest ${vmid} on ${node} locked. Only root can remove it: run "${command}" on ${node}, then check for leftover volumes of ${vmid} with "pvesm list".`;
 }

@@ -3,7 +3,7 @@ import { replicationPolicySchema, type EffectivePolicy, type ReplicationPolicy }
 import { inQuietHours } from './policy/timing.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 
-/** The policy that holds for a cluster now; a paused cluster's is paused. */
+/** Returns a cluster's effective policy, with `paused` set if the cluster itself is paused. */
 export async function readPolicy(engine: ReplicationRuntime, clusterId: string): Promise<ReplicationPolicy> {
   const { prisma } = engine.store;
   const [stored, paused] = await Promise.all([
@@ -15,21 +15,21 @@ export async function readPolicy(engine: ReplicationRuntime, clusterId: string):
 }
 
 /**
- * What holds for clusters and where it comes from, by cluster id; without those that are not configured. The one set
- * through the API stands over the clusters file's as a whole, and that over the defaults. A stored policy that is no
- * longer valid is passed over with a warning.
+ * Returns the effective policies of the configured clusters, by cluster ID. A stored policy completely
+ * replaces the one in the clusters file, which overrides the defaults. An invalid stored policy is logged and
+ * ignored.
  */
 export async function readPolicies(
   engine: ReplicationRuntime,
   clusterIds: readonly string[],
 ): Promise<Map<string, EffectivePolicy>> {
-  const known = clusterIds.filter((id) => engine.clusters.has(id));
-  const rows = await engine.store.prisma.replicationPolicy.findMany({ where: { clusterId: { in: known } } });
+  const configuredIds = clusterIds.filter((id) => engine.clusters.has(id));
+  const rows = await engine.store.prisma.replicationPolicy.findMany({ where: { clusterId: { in: configuredIds } } });
   const stored = new Map(rows.map((row) => [row.clusterId, row]));
-  return new Map(known.map((id) => [id, choosePolicy(engine, id, stored.get(id) ?? null)]));
+  return new Map(configuredIds.map((id) => [id, choosePolicy(engine, id, stored.get(id) ?? null)]));
 }
 
-/** The same policy, paused where its cluster is. */
+/** Returns the policy with `paused` set if the cluster is paused. */
 export async function applyPause(
   engine: ReplicationRuntime,
   clusterId: string,
@@ -38,7 +38,6 @@ export async function applyPause(
   return (await isPaused(engine.store.prisma, clusterId)) ? { ...policy, paused: true } : policy;
 }
 
-/** Whether no replication is begun now: the cluster is paused, or it is a quiet hour. */
 export async function isPausedOrQuiet(engine: ReplicationRuntime, clusterId: string): Promise<boolean> {
   const policy = await readPolicy(engine, clusterId);
   return policy.paused || inQuietHours(policy, engine.clock.now());
@@ -64,9 +63,9 @@ function choosePolicy(
   if (stored !== null && policy !== undefined) {
     return { clusterId, policy, source: 'STORED', storedAt: stored.updatedAt };
   }
-  const written = engine.policies.get(clusterId);
-  const source = written === undefined ? 'DEFAULT' : 'CLUSTERS_FILE';
-  return { clusterId, policy: replicationPolicySchema.parse(written ?? {}), source };
+  const configured = engine.policies.get(clusterId);
+  const source = configured === undefined ? 'DEFAULT' : 'CLUSTERS_FILE';
+  return { clusterId, policy: replicationPolicySchema.parse(configured ?? {}), source };
 }
 
 function parseStored(engine: ReplicationRuntime, stored: StoredPolicy): ReplicationPolicy | undefined {
@@ -74,8 +73,8 @@ function parseStored(engine: ReplicationRuntime, stored: StoredPolicy): Replicat
   if (parsed.success) return parsed.data;
   const { clusterId } = stored;
   engine.logger.warn(
-    { clusterId, faults: parsed.error.issues },
-    'stored replication policy is not valid; the configured one holds',
+    { clusterId, issues: parsed.error.issues },
+    'Ignoring the invalid stored replication policy; using the configured policy instead',
   );
   return undefined;
 }

@@ -10,9 +10,10 @@ import { scanAndPlan, type ClusterPlan } from './scan.ts';
 import type { PlanPreview, PlanLine, ReplicationRequest } from './types.ts';
 
 /**
- * What a request would do: surveys the clusters, writes what was seen, begins nothing.
- * @throws ReplicationError CLUSTER_NOT_FOUND, TEMPLATE_NOT_FOUND, NODE_NOT_FOUND
- * @param policy holds instead of the clusters' own.
+ * Scans the clusters and returns the plans for a request. Records the scans but queues no work.
+ *
+ * @param policy - Overrides the policy of each cluster.
+ * @throws {JobError} `CLUSTER_NOT_FOUND`, `TEMPLATE_NOT_FOUND`, `NODE_NOT_FOUND`
  */
 export async function previewPlan(
   engine: ReplicationRuntime,
@@ -29,7 +30,7 @@ export async function previewPlan(
   );
 }
 
-/** Only of what was asked for. */
+/** Includes only the requested placements. */
 async function toPreview(
   { id: clusterId, client }: EngineCluster,
   { plan, observation }: ClusterPlan,
@@ -37,16 +38,16 @@ async function toPreview(
 ): Promise<PlanPreview> {
   const { blocker, removals, laterRemovals } = plan;
   const error = blocker === undefined ? {} : { errorCode: blocker.code, errorMessage: blocker.message };
-  const asked = plan.placements.filter(({ sourceVmid: vmid, node }) =>
+  const requested = plan.placements.filter(({ sourceVmid: vmid, node }) =>
     isRequested(request, { source: { vmid }, node }),
   );
-  const lines = asked.map((placement) => toLine(placement, { plan, observation, clusterId }));
+  const lines = requested.map((placement) => toLine(placement, { plan, observation, clusterId }));
   const { remove, keep } = await partitionRemovals({ client }, [...removals, ...laterRemovals]);
   return {
     clusterId,
     lines: observation.reachable ? lines : [],
     ...describeRemovals({ remove, keep: [...keep, ...plan.deferredOriginals] }),
-    remarks: plan.remarks,
+    warnings: plan.warnings,
     ...error,
   };
 }
@@ -55,8 +56,8 @@ function toLine(
   placement: PlannedPlacement,
   { plan, observation, clusterId }: Pick<ClusterPlan, 'plan' | 'observation'> & { clusterId: string },
 ): PlanLine {
-  const { sourceVmid, sourceName, node, status, vmid, way, reason, warnings = [] } = placement;
-  const step = plan.steps.find((one) => one.sourceVmid === sourceVmid && one.targetNode === node);
+  const { sourceVmid, sourceName, node, status, vmid, method, reason, warnings = [] } = placement;
+  const step = plan.steps.find((candidate) => candidate.sourceVmid === sourceVmid && candidate.targetNode === node);
   const source = observation.templates.find((template) => template.vmid === sourceVmid);
   return {
     clusterId,
@@ -67,7 +68,7 @@ function toLine(
     targetNode: node,
     state: status,
     vmid,
-    way,
+    method,
     ...describeStep(step),
     reasonCode: reason?.code,
     reason: reason?.message,
@@ -77,5 +78,5 @@ function toLine(
 
 function describeStep(step: PlannedStep | undefined): Partial<PlanLine> {
   if (step === undefined) return {};
-  return { targetStorage: step.targetStorage, copyVmid: step.copyVmid, bytes: BigInt(step.bytes) };
+  return { targetStorage: step.targetStorage, cloneSourceVmid: step.cloneSourceVmid, bytes: BigInt(step.bytes) };
 }

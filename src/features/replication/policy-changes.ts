@@ -13,10 +13,11 @@ import type { ReplicationRuntime } from './runtime.ts';
 import type { PolicyChange, PolicyChangeResult } from './types.ts';
 
 /**
- * Stores the policy of a cluster: from the next plan on it stands over the clusters file's, as a whole. A dry run stores
- * nothing and answers the plan that it would lead to.
- * @throws InvalidPolicyError
- * @throws ReplicationError CLUSTER_NOT_FOUND, IDEMPOTENCY_CONFLICT
+ * Stores a policy that completely replaces the one in the clusters file. A dry run stores nothing and returns
+ * the resulting plan.
+ *
+ * @throws {InvalidPolicyError}
+ * @throws {JobError} `CLUSTER_NOT_FOUND`, `IDEMPOTENCY_CONFLICT`
  */
 export async function setPolicy(
   engine: ReplicationRuntime,
@@ -33,11 +34,11 @@ export async function setPolicy(
     policy,
     source: 'STORED',
     storedAt,
-    remarks: await checkPolicyNames(engine, clusterId, policy),
+    warnings: await checkPolicyNames(engine, clusterId, policy),
   };
 }
 
-/** Whoever works on the cluster makes a plan soon, so that placements are told by the new policy. */
+/** Makes the cluster's worker plan again, so that placement statuses reflect the new policy. */
 function requestPlanRefresh(engine: ReplicationRuntime, cluster: EngineCluster): void {
   cluster.hasNewPolicy = true;
   void wakeWorker(engine, cluster.id);
@@ -48,12 +49,12 @@ async function previewPolicy(
   clusterId: string,
   policy: ReplicationPolicy,
 ): Promise<PolicyChangeResult> {
-  const wanted = await applyPause(engine, clusterId, policy);
-  const [plan] = await previewPlan(engine, { clusterId }, wanted);
-  return { clusterId, policy, source: 'STORED', plan, remarks: plan?.remarks };
+  const proposed = await applyPause(engine, clusterId, policy);
+  const [plan] = await previewPlan(engine, { clusterId }, proposed);
+  return { clusterId, policy, source: 'STORED', plan, warnings: plan?.warnings };
 }
 
-/** What the policy names and the last scan did not see. */
+/** Returns warnings for names in the policy that the last scan did not find. */
 async function checkPolicyNames(
   { store: { prisma } }: ReplicationRuntime,
   clusterId: string,
@@ -89,28 +90,30 @@ async function storePolicy(
       create: { clusterId, ...data },
       update: data,
     });
-    engine.logger.info({ clusterId, policy }, 'replication policy stored');
-    // What a repeat is answered: the moment of the first time.
+    engine.logger.info({ clusterId, policy }, 'Replication policy stored');
+    // A repeated request returns the original timestamp.
     return [now];
   });
   return new Date(storedAt ?? engine.clock.now());
 }
 
 /**
- * Takes a stored policy away: the clusters file's holds again. Nothing happens where none is stored.
- * @throws ReplicationError CLUSTER_NOT_FOUND
+ * Deletes the stored policy, if any, so that the clusters file applies again. @throws {JobError}
+ * `CLUSTER_NOT_FOUND`
  */
 export async function resetPolicy(engine: ReplicationRuntime, clusterId: string): Promise<EffectivePolicy> {
   const cluster = getCluster(engine, clusterId);
   const { count } = await engine.store.prisma.replicationPolicy.deleteMany({ where: { clusterId } });
-  if (count > 0) engine.logger.info({ clusterId }, 'stored replication policy taken away');
+  if (count > 0) engine.logger.info({ clusterId }, 'Stored replication policy deleted');
   requestPlanRefresh(engine, cluster);
-  const inForce = (await readPolicies(engine, [clusterId])).get(clusterId);
-  if (inForce !== undefined) return inForce;
-  throw new TypeError(`the configured cluster ${clusterId} has no policy`);
+  const effective = (await readPolicies(engine, [clusterId])).get(clusterId);
+  if (effective !== undefined) return effective;
+  throw new TypeError(`Configured cluster ${clusterId} has no policy`);
 }
 
-/** Holds a cluster's replication, or goes on with it: null. @throws ReplicationError CLUSTER_NOT_FOUND */
+/**
+ * Pauses a cluster's replication, or resumes it if `pause` is null. @throws {JobError} `CLUSTER_NOT_FOUND`
+ */
 export async function setPaused(
   engine: JobRuntime,
   clusterId: string,
@@ -118,7 +121,7 @@ export async function setPaused(
 ): Promise<void> {
   getCluster(engine, clusterId);
   const paused = pause !== null;
-  // One that is held already is held since then, by who did it.
+  // Pausing again keeps the original time and actor.
   await engine.store.prisma.cluster.updateMany({
     where: { id: clusterId, paused: !paused },
     data: {
@@ -127,6 +130,6 @@ export async function setPaused(
       pausedBy: pause?.by ?? null,
     },
   });
-  engine.logger.info({ clusterId, paused }, paused ? 'replication paused' : 'replication resumed');
+  engine.logger.info({ clusterId, paused }, paused ? 'Replication paused' : 'Replication resumed');
   await wakeWorker(engine, clusterId);
 }

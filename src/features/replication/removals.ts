@@ -27,48 +27,51 @@ import type { DeferredRemoval, KeepReason, RemovalRequest, RemovalResult, Replic
 type RequestedRemoval = RemovalTarget & ReplicaRemoval;
 
 /**
- * Queues the removal of replicas, and says what will stay all the same: a step of the run gives the reason again, or
- * removes it when the reason is gone by then. What the rows tell is checked at once.
+ * Queues the removal of replicas and reports which are currently blocked. Blocked replicas also get a step,
+ * which checks again when it executes.
  *
- * @throws ReplicationError TEMPLATE_NOT_FOUND, NOT_A_REPLICA, CLUSTER_NOT_FOUND, CLUSTER_UNREACHABLE (dry runs only),
- * CONFIRMATION_NEEDED
+ * @throws {JobError} `TEMPLATE_NOT_FOUND`, `NOT_A_REPLICA`, `CLUSTER_NOT_FOUND`, `CONFIRMATION_NEEDED`, or
+ * `CLUSTER_UNREACHABLE` (dry runs only).
  */
 export async function removeReplicas(engine: Engine, request: RemovalRequest): Promise<RemovalResult> {
   const { clusterId, vmids, trigger, idempotencyKey, confirm, dryRun = false } = request;
   const cluster = getCluster(engine, clusterId);
-  const wanted = [...new Set(vmids)];
-  const rows = await engine.store.prisma.template.findMany({ where: { clusterId, vmid: { in: wanted } } });
-  const doomed = wanted.map((vmid) => {
-    const row = rows.find((one) => one.vmid === vmid && one.state !== 'MISSING');
+  const uniqueVmids = [...new Set(vmids)];
+  const rows = await engine.store.prisma.template.findMany({ where: { clusterId, vmid: { in: uniqueVmids } } });
+  const targets = uniqueVmids.map((vmid) => {
+    const row = rows.find((candidate) => candidate.vmid === vmid && candidate.state !== 'MISSING');
     return toRequestedRemoval(row, { clusterId, vmid });
   });
-  const answer = describeRemovals(await checkRemovals(cluster, doomed, dryRun));
-  if (dryRun) return answer;
-  const unconfirmed = findConfirmationError({ count: wanted.length, name: clusterId, confirm });
+  const preview = describeRemovals(await checkRemovals(cluster, targets, dryRun));
+  if (dryRun) return preview;
+  const unconfirmed = findConfirmationError({ count: uniqueVmids.length, name: clusterId, confirm });
   if (unconfirmed !== undefined) throw new JobError('CONFIRMATION_NEEDED', unconfirmed);
   const run = await submitRun(engine, {
     kind: 'REMOVAL',
     clusterId,
     trigger,
     idempotencyKey,
-    request: { vmids: wanted },
-    steps: doomed.map((replica) => toNewStep(toRemoveStepSpec(replica, createToken(engine.random)))),
+    request: { vmids: uniqueVmids },
+    steps: targets.map((replica) => toNewStep(toRemoveStepSpec(replica, createToken(engine.random)))),
   });
-  return { ...answer, run };
+  return { ...preview, run };
 }
 
-/** A cluster that does not answer now is looked at by the steps; only a dry run has nothing to say then. */
+/**
+ * Checks for blockers. An unreachable cluster fails only a dry run, because the steps of a real run check
+ * again.
+ */
 async function checkRemovals(
   { id, client }: EngineCluster,
-  doomed: readonly RequestedRemoval[],
+  targets: readonly RequestedRemoval[],
   dryRun: boolean,
 ): Promise<PartitionedRemovals<RequestedRemoval>> {
   try {
-    return await partitionRemovals({ client }, doomed);
+    return await partitionRemovals({ client }, targets);
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
-    if (!dryRun) return { remove: [...doomed], keep: [] };
-    const message = `Cluster "${id}" cannot be asked now: ${error.message}`;
+    if (!dryRun) return { remove: [...targets], keep: [] };
+    const message = `Cannot query cluster "${id}": ${error.message}`;
     throw new JobError('CLUSTER_UNREACHABLE', message, { cause: error });
   }
 }
@@ -78,28 +81,27 @@ function toRequestedRemoval(
   { clusterId, vmid }: { clusterId: string; vmid: number },
 ): RequestedRemoval {
   if (row === undefined || row.node === null) {
-    throw new JobError('TEMPLATE_NOT_FOUND', `Cluster ${clusterId} has no template ${vmid}; scan it first.`);
+    throw new JobError('TEMPLATE_NOT_FOUND', `Template ${vmid} was not found in cluster ${clusterId}. Check the VMID or scan the cluster.`);
   }
   if (!row.isReplica || row.sourceVmid === null) {
-    throw new JobError('NOT_A_REPLICA', `Template ${vmid} is an original; only replicas are removed.`);
+    throw new JobError('NOT_A_REPLICA', `Template ${vmid} is an original; only replicas can be removed.`);
   }
   if (row.isClassTemplate) {
     const owner = row.classId === null ? 'a class' : `class ${row.classId}`;
     throw new JobError(
       'NOT_A_REPLICA',
-      `Template ${vmid} is a base of ${owner}, which machines hang on; it goes with its class: hub class delete.`,
+      `Template ${vmid} is a base template of ${owner}, whose VMs depend on it. To remove it with the class, use hub class delete.`,
     );
   }
   const { node, name, kind, sourceVmid } = row;
-  return { vmid, node, name, sourceVmid, guestKind: fromRowKind(kind), why: 'REQUESTED' };
+  return { vmid, node, name, sourceVmid, guestKind: fromRowKind(kind), cause: 'REQUESTED' };
 }
 
-/** What is to go, as far as a look at it needs to know. */
 export interface RemovalCandidate {
   vmid: number;
-  /** What its marker must name. */
+  /** The source that the lineage marker must refer to. */
   sourceVmid: number;
-  /** It is an original: as what it was given up. */
+  /** The identity that an original must still have. */
   original?: RetiredOriginal;
 }
 
@@ -109,8 +111,8 @@ export interface PartitionedRemovals<Candidate> {
 }
 
 /**
- * Looks at replicas and originals that are to go, and sorts out those that cannot go now. Nothing is touched. Those that are gone
- * already are in neither list.
+ * Inspects the candidates and separates removable from blocked guests. Omits guests that no longer exist.
+ * Read-only.
  */
 export async function partitionRemovals<Candidate extends RemovalCandidate>(
   access: { client: ProxmoxClient; signal?: AbortSignal },
@@ -118,9 +120,9 @@ export async function partitionRemovals<Candidate extends RemovalCandidate>(
 ): Promise<PartitionedRemovals<Candidate>> {
   const sorted: PartitionedRemovals<Candidate> = { remove: [], keep: [] };
   for (const candidate of candidates) {
-    const verdict = await checkCandidate(access, candidate);
-    if (verdict === 'GO') sorted.remove.push(candidate);
-    else if (verdict !== 'GONE') sorted.keep.push({ ...candidate, reason: verdict });
+    const result = await checkCandidate(access, candidate);
+    if (result === 'REMOVABLE') sorted.remove.push(candidate);
+    else if (result !== 'GONE') sorted.keep.push({ ...candidate, reason: result });
   }
   return sorted;
 }
@@ -128,28 +130,28 @@ export async function partitionRemovals<Candidate extends RemovalCandidate>(
 async function checkCandidate(
   { client, signal }: { client: ProxmoxClient; signal?: AbortSignal },
   { vmid, sourceVmid, original }: RemovalCandidate,
-): Promise<'GO' | 'GONE' | KeepReason> {
+): Promise<'REMOVABLE' | 'GONE' | KeepReason> {
   try {
     const guest = await inspectVmid(client, vmid, signal);
     if (guest.state === 'absent') return 'GONE';
     if (guest.state === 'hidden') return describeHidden(vmid);
-    if (original) return (await checkOriginalRemoval({ client, signal, guest, original })) ?? 'GO';
+    if (original) return (await checkOriginalRemoval({ client, signal, guest, original })) ?? 'REMOVABLE';
     if (guest.marker?.source === sourceVmid)
       return (
         (await checkRepurposed({ client, signal }, guest)) ??
         (await checkRemoval({ client, signal, guest, stop: false })) ??
-        'GO'
+        'REMOVABLE'
       );
-    const message = `Guest ${vmid} does not carry our marker of a replica of ${sourceVmid}, so it stays.`;
-    return { code: 'NOT_OURS', message };
+    const message = `Cannot remove guest ${vmid}: no lineage marker identifies it as a replica of ${sourceVmid}.`;
+    return { code: 'NOT_MANAGED', message };
   } catch (error) {
     if (isProxmoxError(error, 'NODE_UNREACHABLE'))
-      return { code: 'NODE_UNREACHABLE', message: `Guest ${vmid} stays for now: ${error.message}` };
+      return { code: 'NODE_UNREACHABLE', message: `Cannot remove guest ${vmid} yet: ${error.message}` };
     throw error;
   }
 }
 
-/** Sorted removals in the words of answers. */
+/** Converts partitioned removals to their API representation. */
 export function describeRemovals({ remove, keep }: PartitionedRemovals<ReplicaRemoval>): {
   remove: ReplicaRemoval[];
   keep: DeferredRemoval[];
@@ -164,6 +166,6 @@ export function describeRemovals({ remove, keep }: PartitionedRemovals<ReplicaRe
   };
 }
 
-function toReplicaRemoval({ vmid, name, node, sourceVmid, why, goesAt }: ReplicaRemoval): ReplicaRemoval {
-  return { vmid, name, node, sourceVmid, why, goesAt };
+function toReplicaRemoval({ vmid, name, node, sourceVmid, cause, removeAfter }: ReplicaRemoval): ReplicaRemoval {
+  return { vmid, name, node, sourceVmid, cause, removeAfter };
 }

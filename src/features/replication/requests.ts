@@ -18,7 +18,7 @@ import type { ReplicationRuntime } from './runtime.ts';
 import { scanOnce } from './scan.ts';
 import type { ReplicationRequest } from './types.ts';
 
-/** Asks for runs of every cluster that a request means. @throws ReplicationError */
+/** Queues a replication run for the requested cluster, or for every cluster. See `Replicator.request`. */
 export async function requestReplication(
   engine: ReplicationRuntime,
   request: ReplicationRequest,
@@ -50,7 +50,7 @@ interface ClusterRequest {
   request: ReplicationRequest;
 }
 
-/** Asks for a run of one cluster, and tells of it. */
+/** Queues a replication run for one cluster and wakes its worker. */
 export async function queueReplication(engine: JobRuntime, request: ClusterRequest): Promise<RunRow> {
   const run = await engine.store.transaction((database) => joinOrQueue(engine, database, request));
   announceRuns(engine, [run]);
@@ -58,8 +58,8 @@ export async function queueReplication(engine: JobRuntime, request: ClusterReque
 }
 
 /**
- * A request that comes while a run of its kind (asked for by somebody, or by the clock) is queued becomes part of it; one
- * that runs already is not changed any more.
+ * Merges the request into a queued run if possible, or else creates a run. Manual and automatic requests are
+ * never merged with each other.
  */
 async function joinOrQueue(
   { clock }: JobRuntime,
@@ -68,17 +68,17 @@ async function joinOrQueue(
 ): Promise<RunRow> {
   const { vmids, nodes, places, trigger, retry = false } = request;
   const queued = await database.replicationRun.findFirst({
-    // One that was begun and is held has its steps already.
+    // A run that was started and requeued already has its steps.
     where: { clusterId, kind: 'REPLICATION', status: 'QUEUED', cancelRequestedAt: null, startedAt: null },
     orderBy: { id: 'desc' },
   });
-  const asked = trigger === 'MUTATION' || trigger === 'COMMAND';
-  const scope = { vmids, nodes, places, asked, retry };
+  const isManual = trigger === 'MUTATION' || trigger === 'COMMAND';
+  const scope = { vmids, nodes, places, asked: isManual, retry };
   const planned = queued === null ? undefined : storedRequestSchema.parse(JSON.parse(queued.request));
-  const both = planned?.asked === asked ? mergeScopes(planned, scope) : undefined;
-  if (queued !== null && both !== undefined) {
-    const joined = JSON.stringify({ ...both, asked, retry: retry || planned?.retry });
-    // Another server may have begun it meanwhile, or added to it.
+  const merged = planned?.asked === isManual ? mergeScopes(planned, scope) : undefined;
+  if (queued !== null && merged !== undefined) {
+    const joined = JSON.stringify({ ...merged, asked: isManual, retry: retry || planned?.retry });
+    // Another server may have started or extended the run since it was read.
     const asRead = { id: queued.id, startedAt: null, cancelRequestedAt: null, request: queued.request };
     const data = { request: joined };
     const { count } = await database.replicationRun.updateMany({ where: asRead, data });
@@ -97,25 +97,28 @@ export async function retryReplication(
   trigger: ManualTrigger,
 ): Promise<RunRow> {
   const { vmids, nodes, places } = storedRequestSchema.parse(JSON.parse(run.request));
-  // Its names were checked when it was asked for, of several clusters perhaps.
+  // Skip validation: the original request was validated, possibly against several clusters.
   return queueReplication(engine, {
     clusterId: run.clusterId,
     request: { vmids, nodes, places, trigger, retry: true },
   });
 }
 
-/** What a request asked for, as stored in its run. */
+/** The JSON in a replication run's `request` column. */
 export const storedRequestSchema = z.object({
   vmids: z.array(z.int()).optional(),
   nodes: z.array(z.string()).optional(),
   places: z.array(z.object({ vmid: z.int(), node: z.string() })).optional(),
-  /** Somebody asked for it: it covers templates that are replicated on demand only. */
+  /** True for manual requests, which also cover on-demand templates. */
   asked: z.boolean().default(false),
-  /** Also what was refused before. */
+  /** Whether to retry previously rejected copies. */
   retry: z.boolean().default(false),
 });
 
-/** What a request is about: templates and nodes, or single places; nothing given = everything. */
+/**
+ * The templates and nodes, or the individual placements, that a request covers. An empty scope covers
+ * everything.
+ */
 export interface RequestScope {
   readonly vmids?: readonly number[];
   readonly nodes?: readonly string[];
@@ -123,8 +126,8 @@ export interface RequestScope {
 }
 
 /**
- * The smallest scope that covers both; whoever asks for everything gets everything. undefined where it would cover places
- * that nobody asked for: single places do not go together with lists of templates and nodes.
+ * Returns the smallest scope that covers both scopes. Returns undefined if only one of them lists individual
+ * placements, because merging would add placements that were not requested.
  */
 export function mergeScopes(a: RequestScope, b: RequestScope): RequestScope | undefined {
   if (isEverything(a) || isEverything(b)) return {};
@@ -148,39 +151,40 @@ function mergeLists<Item>(
   return a === undefined || b === undefined ? undefined : [...new Set([...a, ...b])];
 }
 
-/** What a request names, and the clusters that it is about. */
+/** A request scope and the clusters it applies to. */
 export interface NamedScope extends RequestScope {
   readonly clusters: readonly EngineCluster[];
 }
 
-/** What one cluster knows of the names in a request. */
+/** The VMIDs and node names of one cluster, for validating requests. */
 interface ClusterNames {
   readonly clusterId: string;
-  /** Guests that are originals, or bases of classes. */
+  /** Originals and class bases. */
   readonly originals: ReadonlySet<number>;
-  /** Replicas and their sources. */
+  /** Source VMID by replica VMID. */
   readonly replicas: ReadonlyMap<number, number | null>;
-  /** Guests that are no templates; only a scan knows them. */
+  /** Guests that are not templates. Available only from a scan. */
   readonly guests: ReadonlySet<number>;
-  /** Guests of which nobody can tell: they are on a node that is offline, or may not be read. */
-  readonly doubtful: ReadonlySet<number>;
+  /** Guests that may be templates but are unreadable or on an offline node. */
+  readonly unreadable: ReadonlySet<number>;
   readonly nodes: ReadonlySet<string>;
-  /** Nothing could be seen: what is not known here may be there all the same. */
+  /** True if the scan failed or saw no guests, so these lists may be incomplete. */
   readonly hidden: boolean;
 }
 
 /**
- * Refuses names that no cluster of the request has: a typing error would find nothing to do, and succeed. What the store
- * does not know is looked for on the clusters first; where one cannot be seen, nothing is refused.
- * @throws ReplicationError TEMPLATE_NOT_FOUND, NODE_NOT_FOUND
+ * Rejects unknown VMIDs and nodes, so that a typo does not produce an empty, successful run. Scans the
+ * clusters before rejecting, and accepts the request if any cluster cannot be read.
+ *
+ * @throws {JobError} `TEMPLATE_NOT_FOUND`, `NODE_NOT_FOUND`
  */
 export async function validateRequest(engine: ReplicationRuntime, scope: NamedScope): Promise<void> {
   if (listNames(scope).length === 0) return;
   const stored = await Promise.all(scope.clusters.map((cluster) => readClusterNames(engine, cluster.id)));
   if (findUnknownName(stored, scope) === undefined) return;
-  const seen = await Promise.all(scope.clusters.map((cluster) => scanClusterNames(engine, cluster)));
-  const fault = findUnknownName(seen, scope);
-  if (fault && seen.every(({ hidden }) => !hidden)) throw fault;
+  const scanned = await Promise.all(scope.clusters.map((cluster) => scanClusterNames(engine, cluster)));
+  const error = findUnknownName(scanned, scope);
+  if (error && scanned.every(({ hidden }) => !hidden)) throw error;
 }
 
 async function scanClusterNames(engine: ReplicationRuntime, cluster: EngineCluster): Promise<ClusterNames> {
@@ -203,7 +207,7 @@ async function readClusterNames(
       rows.filter(({ isReplica }) => isReplica).map(({ vmid, sourceVmid }) => [vmid, sourceVmid]),
     ),
     guests: listVmids(observation, false),
-    doubtful: listVmids(observation, undefined),
+    unreadable: listVmids(observation, undefined),
     nodes: new Set(nodes.map(({ name }) => name)),
     hidden: observation !== undefined && (!observation.reachable || observation.guestsHidden !== undefined),
   };
@@ -214,7 +218,7 @@ function listVmids(observation: ClusterObservation | undefined, template: boolea
   return new Set(found.map(({ vmid }) => vmid));
 }
 
-/** A template or a node that a request names, and where it does so; undefined where its code says that. */
+/** A VMID or node in a request. `field` is its input path, if the error code does not imply it. */
 interface RequestedName {
   readonly vmid?: number;
   readonly node?: string;
@@ -225,39 +229,39 @@ function listNames({ vmids = [], nodes = [], places = [] }: RequestScope): Reque
   return [
     ...vmids.map((vmid) => ({ vmid })),
     ...nodes.map((node) => ({ node })),
-    ...places.flatMap(({ vmid, node }, place) => [
-      { vmid, field: ['places', String(place), 'vmid'] },
-      { node, field: ['places', String(place), 'node'] },
+    ...places.flatMap(({ vmid, node }, index) => [
+      { vmid, field: ['placements', String(index), 'vmid'] },
+      { node, field: ['placements', String(index), 'node'] },
     ]),
   ];
 }
 
-/** What is wrong with a request; undefined when every name in it is known. Pure. */
-function findUnknownName(known: readonly ClusterNames[], scope: RequestScope): JobError | undefined {
-  const originals = new Set(known.flatMap((one) => [...one.originals, ...one.doubtful]));
-  const nodes = new Set(known.flatMap((one) => [...one.nodes]));
-  const wrong = listNames(scope).find(({ vmid, node }) =>
+/** Returns an error for the first VMID or node that none of the clusters has. */
+function findUnknownName(clusterNames: readonly ClusterNames[], scope: RequestScope): JobError | undefined {
+  const originals = new Set(clusterNames.flatMap((cluster) => [...cluster.originals, ...cluster.unreadable]));
+  const nodes = new Set(clusterNames.flatMap((cluster) => [...cluster.nodes]));
+  const unknown = listNames(scope).find(({ vmid, node }) =>
     vmid === undefined ? !nodes.has(node ?? '') : !originals.has(vmid),
   );
-  if (wrong === undefined) return undefined;
-  const where = known.map(({ clusterId }) => clusterId).join(' or ');
-  const { vmid, node = '', field } = wrong;
+  if (unknown === undefined) return undefined;
+  const where = clusterNames.map(({ clusterId }) => clusterId).join(' or ');
+  const { vmid, node = '', field } = unknown;
   if (vmid !== undefined)
-    return new JobError('TEMPLATE_NOT_FOUND', describeVmid(vmid, { known, where }), { field });
+    return new JobError('TEMPLATE_NOT_FOUND', describeVmid(vmid, { clusterNames, where }), { field });
   const names = [...nodes].sort();
-  const message = `There is no node "${node}" in ${where}${didYouMean(node, names) || `; there are ${names.join(', ')}`}`;
+  const message = `Node "${node}" does not exist in ${where}${didYouMean(node, names) || `; available nodes: ${names.join(', ')}`}`;
   return new JobError('NODE_NOT_FOUND', message, { field });
 }
 
 function describeVmid(
   vmid: number,
-  { known, where }: { known: readonly ClusterNames[]; where: string },
+  { clusterNames, where }: { clusterNames: readonly ClusterNames[]; where: string },
 ): string {
-  const copies = known.find(({ replicas }) => replicas.has(vmid));
+  const copies = clusterNames.find(({ replicas }) => replicas.has(vmid));
   const source = copies?.replicas.get(vmid);
   if (copies)
-    return `Template ${vmid} of ${copies.clusterId} is a replica${source ? ` of ${source}: ask for that` : ''}`;
-  const guest = known.find(({ guests }) => guests.has(vmid));
-  if (guest) return `Guest ${vmid} of ${guest.clusterId} is no template`;
-  return `There is no template ${vmid} in ${where}: hub template list shows those that are there`;
+    return `Template ${vmid} in ${copies.clusterId} is a replica${source ? ` of ${source}; request the original instead` : ''}`;
+  const guest = clusterNames.find(({ guests }) => guests.has(vmid));
+  if (guest) return `Guest ${vmid} in ${guest.clusterId} is not a template`;
+  return `Template ${vmid} does not exist in ${where}. To see the available templates, run: hub template list`;
 }

@@ -5,18 +5,20 @@ import type { Store } from '../../store/store.ts';
 import type { EffectivePolicy, ReplicationPolicy } from './policy/policy.ts';
 import { findQuietEnd, findQuietStart, inQuietHours } from './policy/timing.ts';
 
-/** Where it is read from what holds runs. */
 export interface RunWaitSources {
   store: Pick<Store, 'prisma'>;
   clock: Clock;
-  /** Of a process that works on clusters: its name in leases, and the policies of the clusters that it knows. */
+  /** This process's lease owner ID and policies. Omitted if the process executes no runs. */
   worker?: {
     owner: string;
     readPolicies(clusterIds: readonly string[]): Promise<ReadonlyMap<string, EffectivePolicy>>;
   };
 }
 
-/** What holds runs, by their numbers; nothing for those that are over, under way, or about to begin. */
+/**
+ * Returns the reason each run is waiting, by run ID. Omits runs that are finished, progressing or about to
+ * start.
+ */
 export async function readRunWaits(
   sources: RunWaitSources,
   runIds: readonly number[],
@@ -39,11 +41,11 @@ export async function readRunWaits(
     }),
     sources.worker?.readPolicies(clusterIds),
   ]);
-  const known = { clusters, leases, open, steps, policies };
+  const rows = { clusters, leases, open, steps, policies };
   return new Map(
     runs.flatMap((run): [number, RunWait][] => {
-      const hold = findRunWait(collectFacts(run, known, sources));
-      return hold === undefined ? [] : [[run.id, hold]];
+      const wait = findRunWait(collectFacts(run, rows, sources));
+      return wait === undefined ? [] : [[run.id, wait]];
     }),
   );
 }
@@ -51,17 +53,17 @@ export async function readRunWaits(
 interface LoadedRows {
   clusters: readonly Cluster[];
   leases: readonly Lease[];
-  /** Runs of the clusters that are not finished, the oldest first. */
+  /** The clusters' unfinished runs, oldest first. */
   open: readonly RunRow[];
   steps: readonly StepRow[];
   policies?: ReadonlyMap<string, EffectivePolicy>;
 }
 
-function collectFacts(run: RunRow, known: LoadedRows, { clock, worker }: RunWaitSources): RunWaitFacts {
+function collectFacts(run: RunRow, rows: LoadedRows, { clock, worker }: RunWaitSources): RunWaitFacts {
   const { clusterId } = run;
-  const cluster = known.clusters.find(({ id }) => id === clusterId);
-  const lease = known.leases.find(({ name }) => name === clusterLeaseName(clusterId));
-  const others = known.open.filter((one) => one.clusterId === clusterId && one.id !== run.id);
+  const cluster = rows.clusters.find(({ id }) => id === clusterId);
+  const lease = rows.leases.find(({ name }) => name === clusterLeaseName(clusterId));
+  const others = rows.open.filter((other) => other.clusterId === clusterId && other.id !== run.id);
   return {
     now: clock.now(),
     run,
@@ -69,10 +71,10 @@ function collectFacts(run: RunRow, known: LoadedRows, { clock, worker }: RunWait
       others.find(({ status }) => status === 'RUNNING') ??
       others.find(({ id, kind }) => id < run.id && kind === run.kind),
     pause: cluster?.paused ? { since: cluster.pausedAt?.getTime() } : undefined,
-    policy: known.policies?.get(clusterId)?.policy,
-    configured: known.policies?.has(clusterId),
+    policy: rows.policies?.get(clusterId)?.policy,
+    configured: rows.policies?.has(clusterId),
     worker: lease && describeWorker(lease, worker?.owner),
-    steps: known.steps.filter(({ runId }) => runId === run.id),
+    steps: rows.steps.filter(({ runId }) => runId === run.id),
   };
 }
 
@@ -83,7 +85,6 @@ function describeWorker({ owner, expiresAt }: Lease, own: string | undefined): R
   return { name, expiresAt: end, own: owner === own };
 }
 
-/** What a run waits for, as words for programs. */
 export type RunWaitReason =
   | 'PAUSED'
   | 'QUIET_HOURS'
@@ -91,40 +92,39 @@ export type RunWaitReason =
   | 'OTHER_SERVER'
   | 'NO_SERVER'
   | 'NOT_CONFIGURED'
-  | 'NEXT_TRY';
+  | 'RETRY_BACKOFF';
 
-/** Why nothing of a run is done at the moment. Times in epoch milliseconds. */
+/** The reason a run is not progressing. Times are in epoch milliseconds. */
 export interface RunWait {
   reason: RunWaitReason;
-  /** Undefined where nobody wrote it down. */
+  /** The start of the wait, if recorded. */
   since?: number;
-  /** When it is over by itself, as far as that is known. */
+  /** The expected end of the wait, if known. */
   until?: number;
-  /** One sentence, with the command that ends it where there is one. */
+  /** An explanation, including the command that ends the wait if there is one. */
   message: string;
 }
 
-/** What is known of a run that is not finished. */
 export interface RunWaitFacts {
   now: number;
   run: Pick<
     RunRow,
     'id' | 'clusterId' | 'kind' | 'status' | 'createdAt' | 'cancelRequestedAt' | 'errorMessage'
   >;
-  /** The one of the cluster that is under way, or was asked for before. */
+  /** The run that is executing or queued ahead of this run on the same cluster. */
   before?: Pick<RunRow, 'id' | 'startedAt' | 'createdAt' | 'status'>;
   pause?: { since?: number };
-  /** Undefined where this process does not know: it is not configured, or only reads. */
+  /** Undefined if this process is read-only or not configured for the cluster. */
   policy?: Pick<ReplicationPolicy, 'paused' | 'quietHours' | 'timezone'>;
-  /** False: this process works on clusters, but not on this one. Undefined: it works on none. */
+  /** Whether this process is configured for the cluster. Undefined if it executes no runs. */
   configured?: boolean;
-  /** Who has the right to work on the cluster, if anybody has. */
+  /** The most recent holder of the cluster's lease. */
   worker?: { name: string; expiresAt: number; own: boolean };
-  /** The run's steps that are not final. */
+  /** The run's unfinished steps. */
   steps: readonly Pick<StepRow, 'name' | 'targetNode' | 'phase' | 'notBefore' | 'errorMessage'>[];
 }
 
-/** What holds a run; undefined when it is over, under way, or about to begin. Pure. */
+/** Returns the reason a run is waiting, or undefined if it is finished, progressing or about to start. */
 export function findRunWait(facts: RunWaitFacts): RunWait | undefined {
   const { run, steps, now } = facts;
   if (run.status === 'FINISHED' || run.cancelRequestedAt !== null) return undefined;
@@ -141,65 +141,65 @@ function isLater(notBefore: Date | null, now: number): boolean {
   return notBefore !== null && notBefore.getTime() > now;
 }
 
-/** Somebody began it and is gone: whoever comes next goes on with it. */
+/** Detects a run whose server stopped before finishing it. */
 function findDeadServer({ run, worker, now }: RunWaitFacts): RunWait | undefined {
   if (run.status !== 'RUNNING' || (worker !== undefined && worker.expiresAt > now)) return undefined;
-  const message = `No server works on cluster ${run.clusterId}; the next one that is started goes on with the run: hub serve`;
+  const message = `No server is working on cluster ${run.clusterId}. To resume the run, start one with: hub serve`;
   return { reason: 'NO_SERVER', since: worker?.expiresAt || undefined, message };
 }
 
-/** Pause and quiet hours hold replication only. */
+/** Pausing and quiet hours apply only to replication runs. */
 function findPause({ run, pause, policy, now }: RunWaitFacts): RunWait | undefined {
   const { clusterId } = run;
   if (run.kind !== 'REPLICATION') return undefined;
   if (pause !== undefined) {
     const since = pause.since === undefined ? '' : ` since ${describeTime(pause.since)}`;
-    const message = `Replication of ${clusterId} is paused${since}; let it go on with: hub replicate resume ${clusterId}`;
+    const message = `Replication of ${clusterId} has been paused${since}. To resume it, run: hub replicate resume ${clusterId}`;
     return { reason: 'PAUSED', since: pause.since, message };
   }
   if (policy?.paused) {
-    const message = `The replication policy of ${clusterId} says "paused"; see: hub replicate policy ${clusterId}`;
+    const message = `Replication of ${clusterId} is paused by its policy; see: hub replicate policy ${clusterId}`;
     return { reason: 'PAUSED', message };
   }
   if (policy === undefined || !inQuietHours(policy, now)) return undefined;
   const until = findQuietEnd(policy, now);
-  const end = until === undefined ? 'that never end' : `until ${describeTime(until, policy.timezone)}`;
-  const message = `Quiet hours of ${clusterId} ${end}: no copy is begun`;
+  const end = until === undefined ? 'indefinitely' : `until ${describeTime(until, policy.timezone)}`;
+  const message = `Cluster ${clusterId} is in quiet hours ${end}, so no new copies will start`;
   return { reason: 'QUIET_HOURS', since: findQuietStart(policy, now), until, message };
 }
 
-/** One run a cluster at a time, by one server. */
+/** Explains why a run is still queued. Each cluster executes one run at a time, on one server. */
 function findQueue({ run, before, configured, worker, now }: RunWaitFacts): RunWait | undefined {
   const { clusterId } = run;
   if (before !== undefined) {
     const since = (before.startedAt ?? before.createdAt).getTime();
-    const state = before.status === 'RUNNING' ? 'is under way' : 'comes first';
-    const message = `Run ${before.id} of ${clusterId} ${state}: one run a cluster at a time; see: hub replicate status ${before.id}`;
+    const state = before.status === 'RUNNING' ? 'is in progress' : 'is ahead in the queue';
+    const message = `Run ${before.id} ${state}, and cluster ${clusterId} executes one run at a time; see: hub replicate status ${before.id}`;
     return { reason: 'OTHER_RUN', since, message };
   }
   if (configured === false) {
-    const message = `Cluster ${clusterId} is not in the clusters file of this server; one that has it there does the work`;
+    const message = `Cluster ${clusterId} is not in this server's clusters file. The run is waiting for a server that is configured for it`;
     return { reason: 'NOT_CONFIGURED', since: run.createdAt.getTime(), message };
   }
   if (worker === undefined || worker.own || worker.expiresAt <= now) return undefined;
-  const message = `Server ${worker.name} works on ${clusterId}; should it be gone, this one begins at ${describeTime(worker.expiresAt)}`;
+  const message = `Server ${worker.name} is working on ${clusterId}. If it has stopped, this server will take over at ${describeTime(worker.expiresAt)}`;
   return { reason: 'OTHER_SERVER', until: worker.expiresAt, message };
 }
 
-/** Everything that is left of it failed before and waits for its next try. */
+/** Detects a run that is waiting to retry its planning or a failed step. */
 function findRetryBackoff({ run, steps, now }: RunWaitFacts): RunWait | undefined {
   if (run.status === 'QUEUED' && steps.length === 0) return undefined;
   if (steps.length === 0 && run.errorMessage !== null)
-    return { reason: 'NEXT_TRY', message: `It is tried again: ${run.errorMessage}` };
+    return { reason: 'RETRY_BACKOFF', message: `Planning will be retried: ${run.errorMessage}` };
   const waiting = steps.filter(({ notBefore }) => isLater(notBefore, now));
   const [next] = waiting.toSorted((a, b) => Number(a.notBefore) - Number(b.notBefore));
   if (next?.notBefore === undefined || next.notBefore === null) return undefined;
   const until = next.notBefore.getTime();
-  const message = `${next.name} → ${next.targetNode} is tried again at ${describeTime(until)}: ${next.errorMessage ?? 'it waits'}`;
-  return { reason: 'NEXT_TRY', until, message };
+  const message = `${next.name} → ${next.targetNode} will be retried at ${describeTime(until)}: ${next.errorMessage ?? 'no error was recorded'}`;
+  return { reason: 'RETRY_BACKOFF', until, message };
 }
 
-/** `28 Nov 2026, 07:00 Europe/Vienna`. */
+/** Formats a time like `28 Nov 2026, 07:00 Europe/Vienna`. */
 function describeTime(moment: number, timeZone = 'UTC'): string {
   const format = new Intl.DateTimeFormat('en-GB', { timeZone, dateStyle: 'medium', timeStyle: 'short' });
   return `${format.format(moment)} ${timeZone}`;

@@ -16,11 +16,10 @@ import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import type { PendingOriginalRemoval, DeferralReason, PlanRequest } from './plan/types.ts';
 
-/** Intervals in milliseconds. */
 export interface ReplicationIntervals extends JobIntervals {
-  /** Between two runs by timer where the policy has no cron; 0 = no timer. Default 15 minutes. */
+  /** Interval between automatic runs if the policy has no schedule; 0 disables them. Default 15 minutes. */
   runMs?: number;
-  /** Between two scans without replication; 0 = none. Default 0: runs scan. */
+  /** Interval between scans outside of runs. The default, 0, disables them. */
   scanMs?: number;
 }
 
@@ -43,7 +42,7 @@ export interface ReplicationHooks {
   /** Lists the originals that are pending removal, each with its blocker if it has one. */
   listOriginalRemovals(
     clusterId: string,
-  ): Promise<readonly (PendingOriginalRemoval & { stays?: DeferralReason })[]>;
+  ): Promise<readonly (PendingOriginalRemoval & { blocker?: DeferralReason })[]>;
 }
 
 /** The job runtime, extended with the settings for scanning and planning. */
@@ -78,33 +77,31 @@ export function createReplicationRuntime(
   };
 }
 
-/** A pass over a cluster: the planning of a replication run, whoever asked for it. */
+/** The input of a planner hook, which is called when a replication run is planned. */
 export interface PlannerContext {
-  /** What is written goes through its transactions: they are refused once another server works on the cluster. */
+  /** Write through `transaction`, which fails once the cluster's lease is lost. */
   store: Store;
   client: ProxmoxClient;
   clusterId: string;
   random: Random;
-  /** What the pass saw of the cluster. */
   observation: ClusterObservation;
-  /** What was asked for, where somebody did. */
+  /** The scope of a manual run. */
   request?: PlanRequest;
   signal?: AbortSignal;
 }
 
-/** An order of a pass: with `adoptedIn`, one that goes on with what is there already, from this phase on. */
+/** A step spec. If `adoptedIn` is set, the step adopts an existing guest and starts in that phase. */
 export type PlannedStepSpec = StepSpec & { readonly adoptedIn?: StepPhase };
 
-/** What a part of the house adds to a pass. */
+/** The steps that a feature adds to a replication run. */
 export interface PlannerResult {
   readonly steps: readonly PlannedStepSpec[];
-  /** Called in the transaction that writes the orders as steps: what holds only once they are there. */
+  /** Writes related rows in the transaction that creates the steps. */
   onCreated?(database: Database): Promise<void>;
 }
 
-/** A scan of a cluster that was recorded. */
 export interface RecordedScan extends Pick<PlannerContext, 'client'> {
-  /** What is written goes through its transactions: they are refused once a later scan is recorded. */
+  /** Write through `transaction`, which fails once a newer scan has been recorded. */
   store: Store;
   observation: ClusterObservation;
   signal?: AbortSignal;

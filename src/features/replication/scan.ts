@@ -25,16 +25,15 @@ export interface ScanOptions {
   engine: ReplicationRuntime;
   cluster: EngineCluster;
   request?: PlanRequest;
-  /** To plan by; the one that holds for the cluster unless told. */
+  /** Defaults to the cluster's effective policy. */
   policy?: ReplicationPolicy;
-  /** While a lease is held: what is recorded is written under it. */
+  /** If set, database writes are fenced by this lease. */
   lease?: Pick<Lease, 'guard'>;
-  /** Where the cluster waits until others are read; the engine's unless told. */
+  /** Limits concurrent scans. Defaults to the engine's limiter. */
   limiter?: Pick<Limiter, 'run'>;
   signal?: AbortSignal;
 }
 
-/** What is there and what is to be done about it. */
 export interface ClusterPlan {
   observation: ClusterObservation;
   policy: ReplicationPolicy;
@@ -42,20 +41,21 @@ export interface ClusterPlan {
 }
 
 /**
- * Observes a cluster, records what was seen, and plans. A plan that has something to do, or that somebody asked for, is
- * made again from what the nodes themselves say, because the cluster's lists lag behind; and where there are copies to
- * be made, from what they want of the nodes.
+ * Scans a cluster, records the result and computes a plan. Cluster-wide lists lag behind, so a plan that
+ * contains work or was requested manually is recomputed from per-node data. Planned copies are also checked
+ * against privileges and host resources.
  */
 export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   const { engine, cluster, request } = options;
   const policy = options.policy ?? (await readPolicy(engine, cluster.id));
   const first = await observe(options);
-  // What was refused before may be possible by now: only what is read next can tell.
+  // Include rejected copies: only the facts read below show whether they are possible now.
   const draft = await computePlan(options, { observation: first, policy, ignoreRejections: true });
   if (isIdle(draft) && (request === undefined || draft.blocker !== undefined)) {
     await record(options, first);
     const plan = await computePlan(options, { observation: first, policy });
-    // What was recorded may have told something new: that a template was none in between, say.
+    // Recording the scan may reveal new work, for example if a template has been a regular guest in the
+    // meantime.
     if (isIdle(plan)) return { observation: first, policy, plan };
   }
   const observation = await confirm(options, first, draft);
@@ -79,7 +79,10 @@ function confirm(
   return confirmObservation({ client, observation, cache, nodes, sources, signal });
 }
 
-/** What the copies that could be made want of their nodes; undefined when there are none. */
+/**
+ * Reads the privileges and host resources that the possible copies need. Returns undefined if there are no
+ * copies.
+ */
 async function readFacts(
   options: ScanOptions,
   { observation, policy }: PlanSources,
@@ -87,7 +90,7 @@ async function readFacts(
   const { cluster, signal } = options;
   const { steps } = await computePlan(options, { observation, policy, ignoreRejections: true });
   if (steps.length === 0) return undefined;
-  const vmids = new Set(steps.flatMap(({ sourceVmid, copyVmid }) => [sourceVmid, copyVmid]));
+  const vmids = new Set(steps.flatMap(({ sourceVmid, cloneSourceVmid }) => [sourceVmid, cloneSourceVmid]));
   const guests = observation.templates.flatMap(({ vmid, details }) =>
     details && vmids.has(vmid) ? [details] : [],
   );
@@ -95,7 +98,7 @@ async function readFacts(
   return readClusterFacts({ client: cluster.client, guests, nodes, storages: observation.storages, signal });
 }
 
-/** One scan: observes and records. */
+/** Scans a cluster and records the result, without planning. */
 export function scanOnce(
   options: ScanOptions,
 ): Promise<{ observation: ClusterObservation; summary: RecordSummary }> {
@@ -117,7 +120,7 @@ async function observe({
   return observeCluster({ client, clusterId, known, cache, clock: engine.clock, limiter, signal });
 }
 
-/** Where a later scan is recorded already nothing follows from this one, and nobody is told of it. */
+/** Records a scan and notifies listeners, unless a newer scan has already been recorded. */
 async function record(
   { engine, cluster, lease, signal }: ScanOptions,
   observation: ClusterObservation,
@@ -138,19 +141,18 @@ async function record(
     events.emit('template', { clusterId, vmid, node, change: kind });
   }
   if (reached)
-    await unlessScanSuperseded(store, observation, async (following) => {
+    await unlessScanSuperseded(store, observation, async (guardedStore) => {
       for (const listener of engine.hooks.scanListeners)
-        await listener({ store: following, client: cluster.client, observation, signal });
+        await listener({ store: guardedStore, client: cluster.client, observation, signal });
     });
   return summary;
 }
 
-/** What is planned from, beside the store. */
+/** The planning inputs that do not come from the database. */
 interface PlanSources {
   observation: ClusterObservation;
   policy: ReplicationPolicy;
   facts?: ClusterFacts;
-  /** As if nothing had been refused before. */
   ignoreRejections?: boolean;
 }
 
@@ -160,7 +162,7 @@ async function computePlan(
 ): Promise<Plan> {
   const { prisma } = engine.store;
   const unfinished = { clusterId: cluster.id, phase: { notIn: [...finalPhases] } };
-  const [rows, running, rejections, retired, leaving, findFamily] = await Promise.all([
+  const [rows, running, rejections, retired, pendingRemovals, findFamily] = await Promise.all([
     readTemplateRows(prisma, await readKey(engine, cluster.id)),
     prisma.replicationStep.findMany({ where: unfinished }),
     ignoreRejections ? [] : readRejections(prisma, cluster.id),
@@ -168,7 +170,7 @@ async function computePlan(
     engine.hooks.listOriginalRemovals(cluster.id),
     engine.hooks.loadFamilyLookup(cluster.id),
   ]);
-  return planReplication({ ...basis, rows, running, rejections, retired, leaving, findFamily, request });
+  return planReplication({ ...basis, rows, running, rejections, retired, pendingRemovals, findFamily, request });
 }
 
 function readKey({ store }: ReplicationRuntime, id: string): Promise<ClusterKey & { name: string }> {
@@ -176,28 +178,28 @@ function readKey({ store }: ReplicationRuntime, id: string): Promise<ClusterKey 
   return store.prisma.cluster.findUniqueOrThrow({ where: { id }, select });
 }
 
-/** Copies that were refused for good, the last of each source and node, unless a later one was made. */
+/** Returns the latest permanent rejection of each placement, unless a later copy succeeded. */
 async function readRejections(
   database: Pick<Database, 'replicationStep'>,
   clusterId: string,
 ): Promise<PastRejection[]> {
-  const refused = await database.replicationStep.findMany({
+  const rejected = await database.replicationStep.findMany({
     where: { clusterId, kind: 'REPLICA', refusedAt: { not: null }, basis: { not: null } },
     orderBy: { id: 'asc' },
   });
-  if (refused.length === 0) return [];
-  const sources = [...new Set(refused.map(({ sourceVmid }) => sourceVmid))];
-  const made = await database.replicationStep.groupBy({
+  if (rejected.length === 0) return [];
+  const sources = [...new Set(rejected.map(({ sourceVmid }) => sourceVmid))];
+  const completed = await database.replicationStep.groupBy({
     by: ['sourceVmid', 'targetNode'],
     where: { clusterId, kind: 'REPLICA', phase: 'DONE', sourceVmid: { in: sources } },
     _max: { id: true },
   });
-  const lastMade = new Map(made.map((row) => [placementKey(row), row._max.id ?? 0]));
-  const last = new Map(refused.map((row) => [placementKey(row), row]));
+  const lastCompleted = new Map(completed.map((row) => [placementKey(row), row._max.id ?? 0]));
+  const last = new Map(rejected.map((row) => [placementKey(row), row]));
   return [...last].flatMap(([pair, row]) => {
     const { id, sourceVmid, targetNode, runId, errorMessage, basis } = row;
-    if (basis === null || id < (lastMade.get(pair) ?? 0)) return [];
-    const message = errorMessage ?? 'Proxmox refused the copy';
+    if (basis === null || id < (lastCompleted.get(pair) ?? 0)) return [];
+    const message = errorMessage ?? 'Proxmox rejected the copy';
     const code = readFailureCode(row) ?? 'TASK_FAILED';
     return [{ sourceVmid, targetNode, runId, code, message, basis }];
   });
@@ -207,7 +209,7 @@ function placementKey({ sourceVmid, targetNode }: { sourceVmid: number; targetNo
   return `${sourceVmid}/${targetNode}`;
 }
 
-/** VMIDs of a cluster's originals whose version was retired, and that no channel points to. */
+/** Returns the VMIDs of originals whose version is retired and not referenced by any channel. */
 export async function readRetired(
   database: Pick<Database, 'template'>,
   clusterId: string,
@@ -220,8 +222,8 @@ export async function readRetired(
 }
 
 /**
- * Plans once after a policy was set or reset, and begins nothing: what the policy wants is told at once, and not only by
- * the next run. Where the cluster fails meanwhile, that one tells it.
+ * Updates the placement decisions after a policy change, without starting any work. If Proxmox fails, the
+ * next run updates them.
  */
 export async function refreshPlan({
   engine,
@@ -236,19 +238,19 @@ export async function refreshPlan({
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
     const { code, message } = error;
-    engine.logger.warn({ clusterId: cluster.id, code }, `no plan by the new policy yet: ${message}`);
+    engine.logger.warn({ clusterId: cluster.id, code }, `Failed to refresh the plan after a policy change: ${message}`);
   }
 }
 
-/** Keeps what a plan says of originals on nodes where no current replica is. Only what has changed is written. */
-export async function savePlanDecisions(database: Pick<Database, 'planVerdict'>, plan: Plan): Promise<void> {
+/** Stores the plan's reasons for missing replicas, writing only the rows that changed. */
+export async function savePlanDecisions(database: Pick<Database, 'placementDecision'>, plan: Plan): Promise<void> {
   const { clusterId } = plan;
-  const known = await database.planVerdict.findMany({ where: { clusterId } });
-  const { written, taken } = diffPlacementDecisions(known, plan);
-  for (const [sourceVmid, verdicts] of Map.groupBy(taken, (verdict) => verdict.sourceVmid)) {
-    const nodes = verdicts.map(({ node }) => node);
-    await database.planVerdict.deleteMany({ where: { clusterId, sourceVmid, node: { in: nodes } } });
+  const known = await database.placementDecision.findMany({ where: { clusterId } });
+  const { toInsert, toDelete } = diffPlacementDecisions(known, plan);
+  for (const [sourceVmid, decisions] of Map.groupBy(toDelete, (decision) => decision.sourceVmid)) {
+    const nodes = decisions.map(({ node }) => node);
+    await database.placementDecision.deleteMany({ where: { clusterId, sourceVmid, node: { in: nodes } } });
   }
-  for (const verdicts of chunk(written))
-    await database.planVerdict.createMany({ data: verdicts.map((verdict) => ({ ...verdict, clusterId })) });
+  for (const decisions of chunk(toInsert))
+    await database.placementDecision.createMany({ data: decisions.map((decision) => ({ ...decision, clusterId })) });
 }

@@ -25,14 +25,14 @@ import { refreshPlan, scanOnce } from './scan.ts';
 import { readSchedule, runTimers } from './timers.ts';
 import type { Replicator, ScanReport } from './types.ts';
 
-/** Makes a replicator; nothing happens until it is started. */
+/** Creates the replication service. It executes no runs until `start` is called. */
 export function createReplicator(runtime: ReplicationRuntime, handlers: JobHandlers): Replicator {
   const engine = { ...runtime, handlers, scheduler: createScheduler(runtime) };
-  const life = createLifecycle(engine);
+  const lifecycle = createLifecycle(engine);
   return {
     events: engine.events,
-    start: life.start,
-    stop: life.stop,
+    start: lifecycle.start,
+    stop: lifecycle.stop,
     scan: (clusterId) => scanClusters(engine, clusterId),
     request: (request) => requestReplication(engine, request),
     plan: (request) => previewPlan(engine, request),
@@ -49,10 +49,10 @@ export function createReplicator(runtime: ReplicationRuntime, handlers: JobHandl
     submit: async (run) => submitRun(engine, { ...run, steps: run.steps.map(toNewStep) }),
     progress: (runId) => readProgress(engine, runId),
     findRunWaits: (runIds) => findRunWaits(engine, runIds),
-    finished: (runId, waiting) => waitForRun(engine, runId, waiting),
+    finished: (runId, options) => waitForRun(engine, runId, options),
     steps: (runId) =>
       engine.store.prisma.replicationStep.findMany({ where: { runId }, orderBy: { id: 'asc' } }),
-    settled: (waiting) => waitUntilSettled(engine, waiting),
+    settled: (options) => waitUntilSettled(engine, options),
   };
 }
 
@@ -71,14 +71,17 @@ function findRunWaits(engine: ReplicationRuntime, runIds: readonly number[]): Pr
   return readRunWaits({ store, clock, worker }, runIds);
 }
 
-/** A store that is away now keeps nobody from working once it is back. */
+/**
+ * Queues the startup runs. Only logs errors, so that a database outage does not prevent the workers from
+ * starting.
+ */
 async function requestAtStart(engine: ReplicationRuntime): Promise<void> {
   try {
     await requestReplication(engine, { trigger: 'BOOT' });
   } catch (error) {
     engine.logger.error(
       { err: error },
-      'the run at the start could not be asked for: ask for one, or wait for the timer',
+      'Failed to queue the startup run; request a run manually or wait for the next scheduled run',
     );
   }
 }
@@ -96,7 +99,7 @@ function createLifecycle(engine: Engine & ReplicationRuntime): Pick<Replicator, 
       joinWorkers = await startWorkers(engine, { shares, signal: stopping.signal });
     },
     stop: async () => {
-      stopping.abort(new Stopped('the server stops'));
+      stopping.abort(new Stopped('The server is shutting down'));
       await joinWorkers?.();
     },
   };
@@ -112,8 +115,8 @@ function scanClusters(engine: ReplicationRuntime, clusterId?: string): Promise<S
         clusterId: cluster.id,
         reached: observation.reachable && !observation.guestsHidden,
         templates: observation.templates.length,
-        appeared: count('APPEARED'),
-        missing: count('VANISHED'),
+        appeared: count('DISCOVERED'),
+        missing: count('MISSING'),
         errorCode: observation.failure?.code,
         errorMessage: observation.failure?.message,
       };

@@ -9,9 +9,9 @@ import { scanOnce } from './scan.ts';
 import type { Schedule } from './types.ts';
 
 /**
- * Asks for a run when the policy's schedule or the timer says so, and scans in between when that is wanted.
+ * Queues a replication run or scans the cluster if either is due.
  *
- * @returns when there is something to be done by the timers again, epoch milliseconds; Infinity = never as things are.
+ * @returns The next due time in epoch milliseconds, or Infinity if nothing is scheduled.
  */
 export async function runTimers(
   engine: ReplicationRuntime,
@@ -36,22 +36,21 @@ async function hasUnfinishedRun({ store }: ReplicationRuntime, clusterId: string
 }
 
 /**
- * Another server scans a cluster that went to it while this one waited for its turn to read, or read: what this one saw is not
- * written then.
+ * Scans the cluster, but discards the scan if the cluster is reassigned to another server in the meantime.
  */
 async function scanIfAssigned(
   engine: ReplicationRuntime,
   cluster: EngineCluster,
   signal: AbortSignal,
 ): Promise<void> {
-  const assertOurs = async () => {
+  const assertAssigned = async () => {
     if (!cluster.isAssigned()) throw new LeaseLostError(clusterLeaseName(cluster.id));
   };
   const limiter: Pick<Limiter, 'run'> = {
-    run: (read, aborted) => engine.scanLimiter.run(() => assertOurs().then(read), aborted),
+    run: (read, aborted) => engine.scanLimiter.run(() => assertAssigned().then(read), aborted),
   };
   try {
-    await scanOnce({ engine, cluster, limiter, lease: { guard: assertOurs }, signal });
+    await scanOnce({ engine, cluster, limiter, lease: { guard: assertAssigned }, signal });
   } catch (error) {
     if (!(error instanceof LeaseLostError)) throw error;
   }
@@ -59,7 +58,6 @@ async function scanIfAssigned(
 
 const minute = 60_000;
 
-/** A cluster as far as the timers look at it. */
 interface TimedCluster {
   readonly id: string;
   readonly paused: boolean;
@@ -69,28 +67,28 @@ interface TimedCluster {
 
 const timerColumns = { id: true, paused: true, lastScanAt: true, lastErrorAt: true } as const;
 
-/** When the timers begin something next on a cluster, epoch milliseconds; undefined = never as things are. */
+/** Due times in epoch milliseconds. Undefined if nothing is scheduled. */
 export interface DueTimes {
   scanAt: number | undefined;
   runAt: number | undefined;
 }
 
-/** The same for one cluster that is configured here. In quiet hours it is worth a look each minute whether they are over. */
+/** Returns a cluster's due times. During quiet hours, an overdue run is postponed one minute at a time. */
 async function readDueTimes(engine: ReplicationRuntime, clusterId: string): Promise<DueTimes> {
   const [cluster, policy] = await Promise.all([
     engine.store.prisma.cluster.findUnique({ where: { id: clusterId }, select: timerColumns }),
     readPolicy(engine, clusterId),
   ]);
-  const pass = await readNextRunTime(engine, clusterId, policy);
+  const nextRunAt = await readNextRunTime(engine, clusterId, policy);
   const now = engine.clock.now();
-  const isHeld = pass !== undefined && pass <= now && inQuietHours(policy, now);
+  const isPostponed = nextRunAt !== undefined && nextRunAt <= now && inQuietHours(policy, now);
   return {
     scanAt: cluster === null ? undefined : findNextClusterScan(engine, cluster),
-    runAt: isHeld ? Math.floor(now / minute) * minute + minute : pass,
+    runAt: isPostponed ? Math.floor(now / minute) * minute + minute : nextRunAt,
   };
 }
 
-/** When the timers begin something next on one of these clusters. */
+/** Returns the intervals and the earliest upcoming scan and run among the given clusters. */
 export async function readSchedule(
   engine: ReplicationRuntime,
   clusterIds: readonly string[],
@@ -104,7 +102,7 @@ export async function readSchedule(
   return {
     scanMs: intervals.scanMs,
     runMs: intervals.runMs,
-    nextScanAt: findEarliest(clusters.map((one) => findNextClusterScan(engine, one))),
+    nextScanAt: findEarliest(clusters.map((cluster) => findNextClusterScan(engine, cluster))),
     nextRunAt: findEarliest(await findNextRuns(engine, clusters)),
   };
 }
@@ -136,7 +134,9 @@ async function findNextRuns(
   );
 }
 
-/** Without what may hold it then: quiet hours, another run, a cluster that does not answer. A moment that is over means now. */
+/**
+ * Returns the nominal due time, which may be in the past. Ignores quiet hours, other runs and reachability.
+ */
 async function readNextRunTime(
   { store, clock, intervals, startedAt }: ReplicationRuntime,
   clusterId: string,
@@ -153,7 +153,7 @@ async function readNextRunTime(
   return findNextRunTime(policy, { lastStartedAt, now, intervalMs: intervals.runMs });
 }
 
-function findEarliest(moments: readonly (number | undefined)[]): number | undefined {
-  const known = moments.filter((moment) => moment !== undefined);
+function findEarliest(times: readonly (number | undefined)[]): number | undefined {
+  const known = times.filter((time) => time !== undefined);
   return known.length === 0 ? undefined : Math.min(...known);
 }

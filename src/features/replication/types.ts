@@ -15,85 +15,86 @@ import type { DeferralReason, PlacementKey, PlannedPlacementStatus } from './pla
 import type { EffectivePolicy } from './policy/policy.ts';
 import type { RunWait } from './run-waits.ts';
 
-/** Which templates and nodes a run is about; nothing given = everything the policies want. */
+/** A request for replication. Without filters, it covers every placement that the policies select. */
 export interface ReplicationRequest {
   /** Default: every configured cluster. */
   clusterId?: string;
   vmids?: readonly number[];
   nodes?: readonly string[];
-  /** Only these sources on these nodes, in place of the two lists above. */
+  /** Individual placements, as an alternative to `vmids` and `nodes`. */
   places?: readonly PlacementKey[];
-  /** Also what Proxmox refused before and nothing that matters has changed about. */
+  /** Whether to retry rejected copies even if their planning inputs have not changed. */
   retry?: boolean;
   trigger: RunTrigger;
-  /** The same key gives the first answer; with another request IDEMPOTENCY_CONFLICT. */
+  /**
+   * Repeating a key returns the first result, or fails with `IDEMPOTENCY_CONFLICT` if the request differs.
+   */
   idempotencyKey?: string;
 }
 
-/** One (original, node) of a plan and what is to be done about it. */
+/** One placement in a plan preview. */
 export interface PlanLine {
   clusterId: string;
   sourceVmid: number;
   sourceName: string;
-  /** Undefined when the last scan did not see it. */
+  /** Undefined if the scan did not find the source. */
   sourceNode?: string;
   guestKind: GuestKind;
   targetNode: string;
   state: PlannedPlacementStatus;
-  /** The replica (or original) that is there. */
+  /** VMID of the replica or original on the target node. */
   vmid?: number;
-  /** How it would be made; of WANTED and OUTDATED. */
-  way?: string;
+  /** The copy method, if a copy is planned. */
+  method?: string;
   targetStorage?: string;
-  /** Guest the bytes would come from. */
-  copyVmid?: number;
-  /** Bytes to be copied. */
+  /** The guest that would be cloned. */
+  cloneSourceVmid?: number;
   bytes?: bigint;
-  /** Why, as a word for programs and a sentence for people. */
+  /** The reason no copy is planned. */
   reasonCode?: string;
   reason?: string;
-  /** What deserves a look although it is made. */
+  /** Problems that do not prevent the copy. */
   warnings: readonly { code: string; message: string }[];
 }
 
-/** A replica, or an original that its family gives up, that is to go. */
+/** A replica or retired original to remove. */
 export interface ReplicaRemoval {
   vmid: number;
   name: string;
   node: string;
-  /** Of an original its own. */
+  /** For an original, its own VMID. */
   sourceVmid: number;
   /**
-   * REPLACED: something newer is there, or is when the plan is carried out; ORPHANED; RETIRED: its version was;
-   * RETIRED_ORIGINAL: it is an original whose version was; REQUESTED: somebody asks.
+   * REPLACED: a newer replica exists or is planned. ORPHANED: the source is gone. RETIRED, RETIRED_ORIGINAL:
+   * the version is retired. REQUESTED: a user requested the removal.
    */
-  why: 'REPLACED' | 'ORPHANED' | 'RETIRED' | 'RETIRED_ORIGINAL' | 'REQUESTED';
-  /** Of an original: from when on it goes. */
-  goesAt?: Date;
+  cause: 'REPLACED' | 'ORPHANED' | 'RETIRED' | 'RETIRED_ORIGINAL' | 'REQUESTED';
+  /** The earliest time at which an original may be removed. */
+  removeAfter?: Date;
 }
 
-/** What is to go and stays for now, and why. */
+/** A removal that is currently blocked. */
 export interface DeferredRemoval extends ReplicaRemoval {
   reasonCode: KeepReason['code'];
   reason: string;
 }
 
-/** What a dry run answers, one for each cluster. A cluster that cannot be reached has an error and no lines. */
+/** The result of a dry run for one cluster. An unreachable cluster has an error and no lines. */
 export interface PlanPreview {
   clusterId: string;
   lines: PlanLine[];
-  /** What goes: replicas, some of them only when their successors are there, and originals of retired versions. */
+  /** Includes outdated replicas that are removed only after their replacements exist. */
   remove: ReplicaRemoval[];
   keep: DeferredRemoval[];
-  /** What deserves a look of the policy as a whole, a sentence each. */
-  remarks: string[];
+  /** Warnings about the policy as a whole. */
+  warnings: string[];
   errorCode?: string;
   errorMessage?: string;
 }
 
 export interface ScanReport {
   clusterId: string;
-  /** False: nothing could be read; rows stay as they were. */
+  /** False if the cluster could not be read. Its template rows are then unchanged. */
   reached: boolean;
   templates: number;
   appeared: number;
@@ -104,111 +105,123 @@ export interface ScanReport {
 
 export interface RemovalRequest {
   clusterId: string;
-  /** The replicas to be removed. Originals and guests without our marker are refused. */
+  /** The replicas to remove. Originals and guests without a lineage marker are rejected. */
   vmids: readonly number[];
   trigger: RunTrigger;
-  /** The cluster's id; needed where more than a few go. */
+  /** The cluster ID. Required to remove more than `maxUnconfirmedRemovals` replicas. */
   confirm?: string;
-  /** Only say what would go and what would stay. Default false. */
+  /** Reports the outcome without removing anything. Default false. */
   dryRun?: boolean;
   idempotencyKey?: string;
 }
 
-/** What becomes of replicas that are to be removed. */
 export interface RemovalResult {
-  /** Undefined of a dry run. A replica that is kept has a step in it all the same, which says why. */
+  /** Undefined for a dry run. Blocked replicas also have a step, which records the blocker. */
   run?: RunRow;
   remove: ReplicaRemoval[];
   keep: DeferredRemoval[];
 }
 
-/** A policy that is to hold for a cluster from now on. */
 export interface PolicyChange {
   clusterId: string;
-  /** As it is written in the clusters file; checked here. It replaces the one that holds, defaults for what it leaves out. */
+  /** An unvalidated policy in the format of the clusters file. Omitted settings revert to their defaults. */
   policy: unknown;
-  /** Store nothing, answer the plan that it would lead to. Default false. */
+  /** Returns the resulting plan without storing the policy. Default false. */
   dryRun?: boolean;
-  /** The same key gives the first answer; with another policy IDEMPOTENCY_CONFLICT. */
+  /** Repeating a key returns the first result, or fails with `IDEMPOTENCY_CONFLICT` if the policy differs. */
   idempotencyKey?: string;
 }
 
-/** What holds now, or in a dry run would hold. */
 export interface PolicyChangeResult extends EffectivePolicy {
-  /** Of a dry run only. */
+  /** Set only for a dry run. */
   plan?: PlanPreview;
-  /** What deserves a look, a sentence each: names that the cluster does not have. */
-  remarks?: string[];
+  /** Warnings about names in the policy that do not exist in the cluster. */
+  warnings?: string[];
 }
 
 /**
- * Keeps replicas where the policies want them. All state is in the store and in Proxmox: any number of servers may run
- * one on the same store; per cluster one of them works at a time.
+ * The replication service. All durable state is in the database and in Proxmox, so any number of servers can
+ * share a database. Only one server at a time executes a cluster's runs.
  */
 export interface Replicator {
   readonly events: JobEvents;
   /**
-   * Adopts what a former process left, asks for a boot run of each cluster, and starts the timers. A server `shares` the
-   * clusters with the others on its store; else whatever is free is worked on.
+   * Resumes interrupted runs, queues the startup runs and starts the timers. With `shares`, the clusters are
+   * divided among the servers; otherwise this process works on any cluster whose lease is free.
    */
   start(options?: { shares?: boolean }): Promise<void>;
-  /** Ends in order: what is written is finished, leases are given back, tasks in Proxmox go on and are adopted later. */
+  /** Finishes pending writes and releases the leases. Proxmox tasks keep running and are adopted later. */
   stop(): Promise<void>;
-  /** Observes and records, without replicating. @throws ReplicationError CLUSTER_NOT_FOUND */
+  /** Scans one or all clusters without replicating. @throws {JobError} `CLUSTER_NOT_FOUND` */
   scan(clusterId?: string): Promise<ScanReport[]>;
-  /** Asks for a run of each cluster meant; joins one that is queued. @throws ReplicationError */
+  /**
+   * Queues a run for each requested cluster, or extends a run that is already queued.
+   *
+   * @throws {JobError} `CLUSTER_NOT_FOUND`, `TEMPLATE_NOT_FOUND`, `NODE_NOT_FOUND`, `IDEMPOTENCY_CONFLICT`
+   */
   request(request: ReplicationRequest): Promise<RunRow[]>;
-  /** What a request would do, without doing it. */
+  /** Previews a request without executing it. */
   plan(request: Omit<ReplicationRequest, 'trigger' | 'idempotencyKey'>): Promise<PlanPreview[]>;
-  /** Stops a run's Proxmox tasks, takes back what is half made; returns the run at once, see its status. */
+  /**
+   * Requests cancellation and returns immediately. The worker stops the tasks and rolls back incomplete
+   * guests.
+   */
   cancel(runId: number): Promise<RunRow>;
-  /** A new run for the FAILED and CANCELLED steps of a finished one. */
+  /** Queues a new run for the failed and cancelled steps of a finished run. */
   retry(runId: number, trigger: ManualTrigger): Promise<RunRow>;
-  /** Holds a cluster: steps under way are finished, no other begins. Survives restarts, with `by`: who wants it. */
+  /**
+   * Lets active replication steps finish but starts no new ones, even after a restart. `by` records the
+   * actor.
+   */
   pause(clusterId: string, by?: string): Promise<void>;
   resume(clusterId: string): Promise<void>;
-  /** The policies that hold, by cluster id; without clusters that are not configured. */
+  /** Returns the effective policies by cluster ID, omitting clusters that are not configured. */
   readPolicies(clusterIds: readonly string[]): Promise<ReadonlyMap<string, EffectivePolicy>>;
   /**
-   * Does something on a cluster beside its runs, while no other server does the same. False: one does, or took it over; it
-   * is to be looked at again. @throws ReplicationError CLUSTER_NOT_FOUND
+   * Runs background work under a dedicated lease. Returns false if another server holds the lease or took it
+   * over.
+   *
+   * @throws {JobError} `CLUSTER_NOT_FOUND`
    */
-  withLease(request: LeaseRequest, work: (tools: LeasedResources) => Promise<void>): Promise<boolean>;
-  /** When the timers begin something next on one of these clusters. */
+  withLease(request: LeaseRequest, work: (resources: LeasedResources) => Promise<void>): Promise<boolean>;
+  /** Returns the earliest upcoming scan and run among the given clusters. */
   readSchedule(clusterIds: readonly string[]): Promise<Schedule>;
-  /** Stores a policy, which stands over the clusters file's. @throws InvalidPolicyError, ReplicationError */
+  /** Stores a policy that overrides the clusters file. @throws {InvalidPolicyError | JobError} */
   setPolicy(change: PolicyChange): Promise<PolicyChangeResult>;
-  /** Takes a stored policy away: the clusters file's holds again. @throws ReplicationError CLUSTER_NOT_FOUND */
+  /**
+   * Deletes the stored policy, so that the clusters file applies again. @throws {JobError}
+   * `CLUSTER_NOT_FOUND`
+   */
   resetPolicy(clusterId: string): Promise<EffectivePolicy>;
-  /** Removes replicas that carry our marker, as far as nothing stands in the way. @throws ReplicationError */
+  /** Queues the removal of managed replicas and reports any blockers. @throws {JobError} */
   removeReplicas(request: RemovalRequest): Promise<RemovalResult>;
-  /** Runs steps of other kinds on the same machine. Returns the queued run. @throws ReplicationError INVALID_ORDER */
-  submit(order: RunSpec<StepSpec>): Promise<RunRow>;
-  /** A run's progress and estimate. @throws ReplicationError RUN_NOT_FOUND */
+  /** Queues a run whose steps the caller has planned. @throws {JobError} `INVALID_RUN_REQUEST` */
+  submit(spec: RunSpec<StepSpec>): Promise<RunRow>;
+  /** Returns a run's progress and estimated completion time. @throws {JobError} `RUN_NOT_FOUND` */
   progress(runId: number): Promise<RunProgress>;
-  /** What holds runs that are not finished, by their numbers: the others are under way, or about to begin. */
+  /** Returns the reason each run is waiting, by run ID. Omits runs that are not waiting. */
   findRunWaits(runIds: readonly number[]): Promise<ReadonlyMap<number, RunWait>>;
   /** Resolves when the run has finished. */
   finished(runId: number, options?: { signal?: AbortSignal }): Promise<RunRow>;
-  /** Steps of a run in their order. */
+  /** Lists a run's steps in creation order. */
   steps(runId: number): Promise<StepRow[]>;
-  /** Resolves when no run of this store is queued or running on a reachable cluster that is not paused. */
+  /** Resolves when no run is queued or running. Ignores runs queued on paused clusters. */
   settled(options?: { signal?: AbortSignal }): Promise<void>;
 }
 
-/** Why something that is to go stays for now. */
+/** The reason a removal is deferred. */
 export interface KeepReason {
   code: OriginalBlocker['code'] | DeferralReason['code'] | 'NODE_UNREACHABLE';
   message: string;
 }
 
-/** When this server scans and replicates by itself. Intervals in milliseconds, moments in epoch milliseconds. */
+/** The schedule of automatic scans and runs. Times are in epoch milliseconds. */
 export interface Schedule {
-  /** 0 = never. */
+  /** Scan interval, or 0 if disabled. */
   readonly scanMs: number;
-  /** Where a policy has no schedule of its own; 0 = never. */
+  /** Run interval for policies without a schedule, or 0 if disabled. */
   readonly runMs: number;
-  /** Of the cluster whose turn is first; undefined when none will have one. */
+  /** The earliest due time among the clusters, if any. */
   readonly nextScanAt: number | undefined;
   readonly nextRunAt: number | undefined;
 }

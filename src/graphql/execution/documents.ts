@@ -21,75 +21,72 @@ import { findModels } from '../sql/table-dependencies.ts';
 import { redactErrorMessage } from './error-masking.ts';
 import { createLimitCheck, limits } from './limits.ts';
 
-/** One operation that may be executed. */
+/** A validated operation that is ready to execute. */
 export interface PreparedOperation {
   readonly kind: 'query' | 'mutation' | 'subscription';
   /** The operation and all fragments, without other operations. */
   readonly document: DocumentNode;
-  /** The tables that its answers are read from, by Prisma's names. */
+  /** Prisma models that the operation reads. */
   readonly models: readonly string[];
-  /** Fields of a mutation, each a change of its own; 0 for what changes nothing. */
+  /** Number of root fields in a mutation; 0 for other operations. */
   readonly changes: number;
 }
 
-/** A document that was read and checked against the schema. */
+/** The result of parsing and validating a document. */
 export type PreparedDocument =
   | { readonly errors: readonly GraphQLError[] }
   | { readonly document: DocumentNode; readonly operations: ReadonlyMap<string, PreparedOperation> };
 
-/** How documents are prepared. */
 export interface PrepareOptions {
   readonly schema: GraphQLSchema;
-  /** Whether clients may ask for the schema; without it, error messages tell no names either. */
+  /** Allows introspection. If false, schema names are also removed from error messages. */
   readonly introspection: boolean;
 }
 
-/** How many prepared documents are kept. */
 const maxCachedDocuments = 1000;
-/** Characters of all kept documents together: what is read of them takes about a hundred times as much memory. */
+/** Maximum total source length of cached documents. A parsed document uses about 100 times as much memory. */
 const maxCachedCharacters = 200_000;
-/** Longer documents are not kept, characters: people's are shorter. */
+/** Documents with more characters are not cached. Handwritten documents are normally shorter. */
 const maxCachedDocumentLength = 10_000;
-/** How many refused documents are kept, with why, and the characters of all of them together. */
+/** Limits of the cache of invalid documents. */
 const maxRejectedDocuments = 200;
 const maxRejectedCharacters = 100_000;
-/** Errors that are told of one document. */
+/** Maximum validation errors reported per document. */
 const maxErrors = 20;
 
-/** Makes the function that prepares documents; it remembers what it prepared. */
+/** Creates a function that parses and validates documents and caches the results. */
 export function createPreparer(options: PrepareOptions): (source: string) => PreparedDocument {
   const checkLimits = createLimitCheck(options.schema);
-  const kept = new LRUCache<string, PreparedDocument>({
+  const validCache = new LRUCache<string, PreparedDocument>({
     max: maxCachedDocuments,
     maxSize: maxCachedCharacters,
     maxEntrySize: maxCachedDocumentLength,
     sizeCalculation: measureDocument,
   });
-  // Apart, so that nobody pushes out what others ask for by sending nonsense.
-  const refused = new LRUCache<string, PreparedDocument>({
+  // Use a separate cache, so that invalid documents cannot evict valid ones.
+  const invalidCache = new LRUCache<string, PreparedDocument>({
     max: maxRejectedDocuments,
     maxSize: maxRejectedCharacters,
     maxEntrySize: maxCachedDocumentLength,
     sizeCalculation: measureDocument,
   });
   return (source) => {
-    const known = kept.get(source) ?? refused.get(source);
-    if (known) return known;
+    const cached = validCache.get(source) ?? invalidCache.get(source);
+    if (cached) return cached;
     const prepared = prepare(source, options, checkLimits);
-    ('errors' in prepared ? refused : kept).set(source, prepared);
+    ('errors' in prepared ? invalidCache : validCache).set(source, prepared);
     return prepared;
   };
 }
 
-/** Nothing that is kept has the size 0, the empty document neither. */
+/** Returns at least 1, because the LRU cache requires a positive size. */
 function measureDocument(_prepared: PreparedDocument, source: string): number {
   return Math.max(1, source.length);
 }
 
 /**
- * Picks the operation that is to be executed.
- *
- * @throws {RequestError} BAD_USER_INPUT when the name does not say which one.
+ * Selects the operation to execute.
+ * @throws {RequestError} `BAD_USER_INPUT` if the operation is missing or ambiguous.
  */
 export function selectOperation(
   operations: ReadonlyMap<string, PreparedOperation>,
@@ -105,7 +102,7 @@ export function selectOperation(
   if (others.length === 0) return first;
   throw new RequestError(
     'BAD_USER_INPUT',
-    'The document has several operations: say which one by operationName.',
+    'The document has several operations. Select one with operationName.',
   );
 }
 
@@ -138,7 +135,7 @@ function prepare(
   return { document, operations: splitOperations(document, schema) };
 }
 
-/** Texts that a document has itself; those of its variables are checked before they get here. */
+/** Rejects string literals that the database cannot store. Variables are validated earlier. */
 const storableStringsRule: ValidationRule = (context) => ({
   [Kind.STRING]: (node) => {
     if (!isStorable(node.value)) context.reportError(new GraphQLError(unstorableMessage, { nodes: node }));
@@ -170,28 +167,28 @@ function withCode(error: GraphQLError, code: string, names: boolean): GraphQLErr
 }
 
 /**
- * Counts the fields at the root of a document's operation, those in fragments included, each answer's name once: the same
- * field twice is executed once.
+ * Counts distinct root response keys, including those in fragments. Fields with the same key execute only
+ * once.
  */
 function countRootFields(document: DocumentNode): number {
   const names = new Set<string>();
   const spread = new Set<string>();
   const fragments = new Map(
-    document.definitions.flatMap((one) =>
-      one.kind === Kind.FRAGMENT_DEFINITION ? [[one.name.value, one]] : [],
+    document.definitions.flatMap((node) =>
+      node.kind === Kind.FRAGMENT_DEFINITION ? [[node.name.value, node]] : [],
     ),
   );
   const add = ({ selections }: SelectionSetNode): void => {
-    for (const one of selections) {
-      if (one.kind === Kind.FIELD) names.add((one.alias ?? one.name).value);
-      else if (one.kind === Kind.INLINE_FRAGMENT) add(one.selectionSet);
-      else if (!spread.has(one.name.value)) {
-        spread.add(one.name.value);
-        const fragment = fragments.get(one.name.value);
+    for (const node of selections) {
+      if (node.kind === Kind.FIELD) names.add((node.alias ?? node.name).value);
+      else if (node.kind === Kind.INLINE_FRAGMENT) add(node.selectionSet);
+      else if (!spread.has(node.name.value)) {
+        spread.add(node.name.value);
+        const fragment = fragments.get(node.name.value);
         if (fragment) add(fragment.selectionSet);
       }
     }
   };
-  for (const one of document.definitions) if (one.kind === Kind.OPERATION_DEFINITION) add(one.selectionSet);
+  for (const node of document.definitions) if (node.kind === Kind.OPERATION_DEFINITION) add(node.selectionSet);
   return names.size;
 }

@@ -2,7 +2,6 @@ import { PothosValidationError } from '@pothos/core';
 import { GraphQLError } from 'graphql';
 import type { Logger } from '../../telemetry/logger.ts';
 
-/** Where masked errors are told in full. */
 export interface MaskOptions {
   readonly logger: Pick<Logger, 'error'>;
   readonly requestId: string;
@@ -10,8 +9,8 @@ export interface MaskOptions {
 }
 
 /**
- * Prepares an error for the caller: one that was raised for them goes as it is, always with a code; anything else is a
- * bug, told in the log in full and to the caller by the id of the request only.
+ * Prepares an error for the client. Expected errors keep their message and always get a code. Unexpected
+ * errors are logged and replaced with a generic message that contains the request ID.
  */
 export function maskError(error: GraphQLError, { logger, requestId, redaction }: MaskOptions): GraphQLError {
   if (typeof error.extensions['code'] === 'string') return error;
@@ -25,7 +24,7 @@ export function maskError(error: GraphQLError, { logger, requestId, redaction }:
     });
   }
   logger.error({ requestId, err: originalError, path: error.path }, 'GraphQL field failed');
-  const message = `This is a fault of the server. Its log tells more under the request id ${requestId}.`;
+  const message = `Internal server error. See the server log for request ID ${requestId}.`;
   return rewrite(error, message, { code: 'INTERNAL_SERVER_ERROR', requestId });
 }
 
@@ -33,21 +32,21 @@ function rewrite(error: GraphQLError, message: string, extensions: Record<string
   return new GraphQLError(message, { nodes: error.nodes, path: error.path, extensions });
 }
 
-/** Whether names of the schema are told that the client did not write. */
+/** `names` controls whether messages may reveal schema names that the client did not send. */
 export interface RedactionOptions {
   readonly names: boolean;
 }
 
 /**
- * What is told of a fault in a document or its variables, of graphql's own message. It leaves out the object that is
- * repeated at the end: it holds all its fields, secrets too. Which field of which type is wrong is said before.
+ * Removes input values, which may contain secrets, from a graphql-js error message. Optionally removes schema
+ * names too.
  */
 export function redactErrorMessage(message: string, { names }: RedactionOptions): string {
   const short = hideValues(message);
   return names ? short : hideNames(short);
 }
 
-/** Leaves out suggestions, types, and what else would have to be there. */
+/** Removes suggestions, type names and the names of required fields and arguments. */
 function hideNames(message: string): string {
   return message
     .replaceAll(/ Did you mean [^?]*\?/g, '')
@@ -62,7 +61,7 @@ function hideNames(message: string): string {
     .replaceAll(/ in "[^"]*" enum/g, ' in its enum');
 }
 
-/** Leaves out what was sent: the object with a wrong field, a number for a text, a text where none may stand. */
+/** Removes the input values that graphql-js echoes in its messages. */
 function hideValues(message: string): string {
   return message
     .replace(/[,.;] found: [^]*$/i, '.')

@@ -22,70 +22,64 @@ import { maskError } from './error-masking.ts';
 import { createEventExecutor, type ExecuteEvent } from './event-executor.ts';
 import { createCostEstimator, type CostEstimator, type CostResult } from './limits.ts';
 
-/** Longest time that an operation may take, milliseconds. Mutations may have to wait for Proxmox, queries never do. */
+/** Operation timeouts in milliseconds. Mutations get more time because they may wait for Proxmox. */
 export const timeLimits = { query: 10_000, mutation: 60_000 } as const;
 
-/** What an operation needs besides its document. */
 export interface ExecuteOptions {
   readonly variables: Record<string, unknown>;
   readonly context: GraphqlContext;
-  /** Ends the work when it is aborted: the client has gone. */
+  /** Cancels execution when the client disconnects. */
   readonly signal?: AbortSignal;
 }
 
-/** What came of a query or mutation: the whole result as JSON where the planner wrote it, else the result. */
+/** Serialized JSON from the SQL planner, or an execution result from the resolvers. */
 export type OperationResult = ({ readonly json: string } | { readonly result: ExecutionResult }) & {
-  /** What the operation was weighed with; undefined where it was not. */
+  /** The estimated cost, if it was computed. */
   readonly cost?: number;
 };
 
 /** Executes operations against the schema. */
 export interface Executor {
   readonly schema: GraphQLSchema;
-  /** Reads and checks a document: it, or the errors that forbid it. */
+  /** Parses and validates a document. */
   read(source: string): PreparedDocument;
-  /**
-   * Reads, checks and picks an operation. The answer is either the operation or the errors that forbid it.
-   */
+  /** Parses and validates a document, then selects the operation to execute. */
   prepare(
     source: string,
     operationName?: string,
   ): PreparedOperation | { readonly errors: readonly GraphQLError[] };
   /**
-   * Answers a query or mutation. The planner is asked first; what it leaves alone is resolved field by field. Errors are
-   * in the result, masked.
+   * Executes a query or mutation. Queries try the SQL planner first and fall back to the resolvers. Errors
+   * are masked and returned in the result.
    */
   execute(operation: PreparedOperation, options: ExecuteOptions): Promise<OperationResult>;
-  /** Starts a subscription: its results, or one result with the errors that forbid it. */
+  /** Starts a subscription. Returns the result stream, or a single error result if it cannot start. */
   subscribe(
     operation: PreparedOperation,
     options: ExecuteOptions,
   ): Promise<AsyncGenerator<ExecutionResult, void, void> | ExecutionResult>;
 }
 
-/** What an executor is made of. */
 export interface ExecutorOptions {
   readonly schema: GraphQLSchema;
   readonly introspection: boolean;
   readonly logger: Logger;
   readonly clock: Clock;
-  /** Answers queries by SQL; without it all are resolved field by field. */
+  /** If omitted, all queries use the resolvers. */
   readonly planner?: Planner;
 }
 
-/** What the work on an operation needs. */
 interface ExecutorState extends ExecutorOptions {
   readonly deadlines: Deadlines;
   readonly estimateCost: CostEstimator;
   readonly executeEvent: ExecuteEvent;
 }
 
-/** Makes the executor of a server. */
-export function createExecutor(given: ExecutorOptions): Executor {
-  const { schema, introspection } = given;
+export function createExecutor(input: ExecutorOptions): Executor {
+  const { schema, introspection } = input;
   const options: ExecutorState = {
-    ...given,
-    deadlines: createDeadlines(given.clock),
+    ...input,
+    deadlines: createDeadlines(input.clock),
     estimateCost: createCostEstimator(schema, { names: introspection }),
     executeEvent: createEventExecutor(),
   };
@@ -110,10 +104,10 @@ export function createExecutor(given: ExecutorOptions): Executor {
 
 async function executeOperation(
   operation: PreparedOperation,
-  given: ExecuteOptions,
+  input: ExecuteOptions,
   options: ExecutorState,
 ): Promise<OperationResult> {
-  const request = operation.kind === 'query' ? { ...given, context: toQueryContext(given.context) } : given;
+  const request = operation.kind === 'query' ? { ...input, context: toQueryContext(input.context) } : input;
   const { cost, error } = checkOperationCost(operation, request, options);
   if (error) return { result: { errors: [error] }, cost };
   const { planner } = options;
@@ -124,7 +118,7 @@ async function executeOperation(
   return { result: await resolveOperation(operation, request, options), cost };
 }
 
-/** undefined where the resolvers are to answer. */
+/** Executes a query with the SQL planner. Returns undefined to fall back to the resolvers. */
 async function tryPlanner(
   planner: Planner,
   {
@@ -133,8 +127,8 @@ async function tryPlanner(
     options: { deadlines, logger },
   }: { operation: PreparedOperation; request: ExecuteOptions; options: ExecutorState },
 ): Promise<OperationResult | undefined> {
-  const late = Promise.withResolvers<never>();
-  const release = deadlines.watch(timeLimits.query, () => late.reject(timeoutError(timeLimits.query)));
+  const timeout = Promise.withResolvers<never>();
+  const release = deadlines.watch(timeLimits.query, () => timeout.reject(timeoutError(timeLimits.query)));
   try {
     const { unlimited } = context;
     const work = planner.execute({
@@ -144,12 +138,12 @@ async function tryPlanner(
       unlimited,
       now: () => readTimeUncached(context),
     });
-    const json = await Promise.race([work, late.promise]);
+    const json = await Promise.race([work, timeout.promise]);
     return json === undefined ? undefined : { json };
   } catch (error) {
     if (error instanceof RequestError) return { result: { errors: [error] } };
-    // The resolvers meet the same fault, or answer all the same.
-    logger.warn({ err: error, requestId: context.requestId }, 'The read planner failed');
+    // The resolvers either succeed or report the same error.
+    logger.warn({ err: error, requestId: context.requestId }, 'The SQL planner failed; falling back to resolvers');
     return undefined;
   } finally {
     release();
@@ -163,10 +157,10 @@ async function resolveOperation(
 ): Promise<ExecutionResult> {
   const stop = new AbortController();
   const limit = timeLimits[operation.kind === 'mutation' ? 'mutation' : 'query'];
-  const clientGone = () => stop.abort(request.signal?.reason);
-  // Not AbortSignal.any: what it joins, and all that hangs on it, is kept until the next full collection.
-  request.signal?.addEventListener('abort', clientGone);
-  if (request.signal?.aborted) clientGone();
+  const onDisconnect = () => stop.abort(request.signal?.reason);
+  // Avoid AbortSignal.any: it retains the signals and their listeners until the next full garbage collection.
+  request.signal?.addEventListener('abort', onDisconnect);
+  if (request.signal?.aborted) onDisconnect();
   let release: (() => void) | undefined;
   try {
     const work = execute({
@@ -180,7 +174,7 @@ async function resolveOperation(
     if (stop.signal.reason instanceof RequestError) return { errors: [stop.signal.reason] };
     throw error;
   } finally {
-    request.signal?.removeEventListener('abort', clientGone);
+    request.signal?.removeEventListener('abort', onDisconnect);
     release?.();
   }
 }
@@ -199,8 +193,8 @@ async function startSubscription(
   if (!('schema' in args)) return maskResult({ errors: args }, request, options);
   const events = await createSourceEventStream(args);
   if (!(Symbol.asyncIterator in events)) return maskResult(events, request, options);
-  const results = mapSourceToResponseEvent(args, events, (given) =>
-    options.executeEvent(given, request.context),
+  const results = mapSourceToResponseEvent(args, events, (input) =>
+    options.executeEvent(input, request.context),
   );
   return maskResults(results, request, options);
 }
@@ -222,7 +216,7 @@ function toExecutionArgs(operation: PreparedOperation, request: ExecuteOptions, 
   };
 }
 
-/** This server's own documents are not weighed. */
+/** Checks the cost limit. Internal documents are exempt. */
 function checkOperationCost(
   { document }: PreparedOperation,
   { variables, context }: ExecuteOptions,
@@ -236,7 +230,7 @@ function maskResult(
   request: ExecuteOptions,
   { logger, introspection }: ExecutorOptions,
 ): ExecutionResult {
-  // What was broken off because the client has gone is nobody's fault, and nobody's to read.
+  // Do not log errors caused by a client disconnect. The result is never sent.
   if (!result.errors || request.signal?.aborted) return result;
   const { requestId } = request.context;
   const redaction = { names: introspection };
@@ -250,17 +244,16 @@ function timeoutError(limit: number): RequestError {
   const seconds = limit / 1000;
   return new RequestError(
     'REQUEST_TIMEOUT',
-    `The operation took longer than ${seconds} s and was stopped: ask for less.`,
+    `The operation timed out after ${seconds} s. Request less data.`,
   );
 }
 
-/** Watches over work that must not take longer than a limit. */
+/** Enforces operation timeouts. */
 export interface Deadlines {
-  /** Calls `stop` once `limit` milliseconds have passed. Returns what ends the watch. */
+  /** Calls `stop` after `limit` milliseconds. Returns a function that cancels the timeout. */
   watch(limit: number, stop: () => void): () => void;
 }
 
-/** How exact the limit is kept, milliseconds. */
 const deadlineCheckIntervalMs = 500;
 
 interface Deadline {
@@ -269,31 +262,31 @@ interface Deadline {
 }
 
 /**
- * Makes the watch over all work of a server. It looks at everything every half second, as a timer for each request
- * would cost more than most requests do; while there is nothing to watch it sleeps for good.
+ * Checks all deadlines in one polling loop, because a timer per request would cost more than most requests.
+ * The loop stops while no deadline is pending.
  */
 function createDeadlines(clock: Clock): Deadlines {
   const watched = new Set<Deadline>();
-  let looking = false;
-  async function look(): Promise<void> {
-    looking = true;
+  let isPolling = false;
+  async function poll(): Promise<void> {
+    isPolling = true;
     while (watched.size > 0) {
       await clock.sleep(deadlineCheckIntervalMs);
       const now = clock.now();
-      for (const one of watched) {
-        if (one.until > now) continue;
-        watched.delete(one);
-        one.stop();
+      for (const deadline of watched) {
+        if (deadline.until > now) continue;
+        watched.delete(deadline);
+        deadline.stop();
       }
     }
-    looking = false;
+    isPolling = false;
   }
   return {
     watch: (limit, stop) => {
-      const one = { until: clock.now() + limit, stop };
-      watched.add(one);
-      if (!looking) void look();
-      return () => watched.delete(one);
+      const deadline = { until: clock.now() + limit, stop };
+      watched.add(deadline);
+      if (!isPolling) void poll();
+      return () => watched.delete(deadline);
     },
   };
 }

@@ -18,9 +18,9 @@ import {
 import { RequestError } from '../errors.ts';
 import { redactErrorMessage, type RedactionOptions } from './error-masking.ts';
 
-/** What one request may ask for. */
+/** Per-request limits. */
 export const limits = {
-  /** Levels of fields. */
+  /** Maximum field nesting depth. */
   depth: 10,
   /** Aliases and directives are counted after fragments are expanded. */
   aliases: 15,
@@ -33,46 +33,44 @@ export const limits = {
   selections: 10_000,
   /** Size of an introspection result, as a multiple of the standard introspection result. */
   introspectionFactor: 3,
-  /** Fields, each counted as often as it can occur: the size of a page multiplies what is below it. */
+  /** Estimated number of fields in the response. A page size multiplies the cost of the nested selection. */
   cost: 5000,
 } as const;
 
-/** What is weighed: a document of one operation (and its fragments) with its variables. */
+/** A single-operation document and its variables. */
 export interface CostRequest {
   readonly document: DocumentNode;
   readonly variables: Record<string, unknown>;
 }
 
-/** What an operation costs with its variables. */
 export interface CostResult {
-  /** Undefined where its variables do not fit. */
+  /** Undefined if the variables are invalid. */
   readonly cost?: number;
   /** Set if the cost exceeds the limit or the variables are invalid. */
   readonly error?: GraphQLError;
 }
 
-/** Weighs an operation. */
-export type CostEstimator = (weighed: CostRequest) => CostResult;
+export type CostEstimator = (request: CostRequest) => CostResult;
 
 /**
- * Makes what weighs operations. Of the variables only those that say how long a page is matter, so an operation is weighed
- * once for each of their values.
+ * Creates a cost estimator. Only page size variables affect the cost, so results are cached per document and
+ * combination of page sizes.
  */
 export function createCostEstimator(schema: GraphQLSchema, redaction: RedactionOptions): CostEstimator {
-  const known = new WeakMap<DocumentNode, CachedCosts>();
+  const cache = new WeakMap<DocumentNode, CachedCosts>();
   return ({ document, variables }) => {
-    let costs = known.get(document);
+    let costs = cache.get(document);
     if (!costs)
-      known.set(document, (costs = { pageVariables: listPageVariables(document), results: new Map() }));
+      cache.set(document, (costs = { pageVariables: listPageVariables(document), results: new Map() }));
     const key = toPageSizeKey(costs.pageVariables.map((name) => variables[name]));
-    const found = key === undefined ? undefined : costs.results.get(key);
-    if (found) return found;
+    const cached = key === undefined ? undefined : costs.results.get(key);
+    if (cached) return cached;
     try {
-      const weight = checkCost(complexityFromQuery(document, { schema, variables }).complexity);
-      if (key !== undefined && costs.results.size < maxCachedCosts) costs.results.set(key, weight);
-      return weight;
+      const result = checkCost(complexityFromQuery(document, { schema, variables }).complexity);
+      if (key !== undefined && costs.results.size < maxCachedCosts) costs.results.set(key, result);
+      return result;
     } catch (error) {
-      // Variables that do not fit their types: execution says so, too, but must not be reached with a cost unknown.
+      // Reject invalid variables here, so that execution never starts with an unknown cost.
       if (error instanceof GraphQLError) return { error: badInput(error, redaction) };
       throw error;
     }
@@ -81,19 +79,19 @@ export function createCostEstimator(schema: GraphQLSchema, redaction: RedactionO
 
 interface CachedCosts {
   readonly pageVariables: readonly string[];
-  /** By the values of those variables. */
+  /** Keyed by the values of `pageVariables`. */
   readonly results: Map<string, CostResult>;
 }
 
-/** Lengths of pages as a text; undefined when one of them is no length, but whatever else a client may send. */
+/** Builds a cache key from page sizes. Returns undefined if the client sent a non-numeric value. */
 function toPageSizeKey(values: readonly unknown[]): string | undefined {
-  const areLengths = values.every(
+  const arePageSizes = values.every(
     (value) => typeof value === 'number' || value === null || value === undefined,
   );
-  return areLengths ? values.map(String).join() : undefined;
+  return arePageSizes ? values.map(String).join() : undefined;
 }
 
-/** Lengths of pages that are remembered of one document. */
+/** Maximum cached page size combinations per document. */
 const maxCachedCosts = 200;
 
 function listPageVariables(document: DocumentNode): string[] {
@@ -109,7 +107,7 @@ function listPageVariables(document: DocumentNode): string[] {
 
 function checkCost(cost: number): CostResult {
   if (cost <= limits.cost) return { cost };
-  const reason = `it costs ${cost}, and ${limits.cost} is the limit: ask for smaller pages or fewer fields.`;
+  const reason = `its cost of ${cost} exceeds the limit of ${limits.cost}. Request smaller pages or fewer fields.`;
   return { cost, error: tooComplex(reason) };
 }
 

@@ -14,20 +14,20 @@ import { describeRoot } from '../sql/descriptors.ts';
 import { pageSize } from '../sql/pagination.ts';
 import { auditPlugin, columnsPlugin, idempotencyPlugin } from './plugins.ts';
 
-/** How many items a list without a page size is taken to have when costs are counted. */
+/** Assumed length of an unpaginated list in cost estimates. */
 const listCost = 5;
 
-/** The one typed builder: every file of this folder that describes a type adds to it. */
+/** The shared Pothos builder. Schema modules register their types on it when imported. */
 export const builder = new SchemaBuilder<{
   Context: GraphqlContext;
   AuthScopes: {
-    /** Scans, replicates and deploys. */
+    /** May scan, replicate and deploy classes. */
     operator: boolean;
-    /** The same of all clusters: moves what every cluster goes by. */
+    /** An operator with access to all clusters. May also move channels and revoke versions. */
     hubOperator: boolean;
-    /** Also decides what is kept where, and what goes. */
+    /** May also set policies and remove guests. */
     admin: boolean;
-    /** The same of all clusters: also who may do what, and who is told. */
+    /** An administrator with access to all clusters. May also manage tokens and webhooks. */
     hubAdmin: boolean;
   };
   PrismaTypes: PrismaTypes;
@@ -52,7 +52,7 @@ export const builder = new SchemaBuilder<{
     columnsPlugin,
   ],
   defaultFieldNullability: false,
-  // What a caller may do. What there is for them is decided below the schema, see store/cut-store.ts.
+  // Scopes authorize actions. Row visibility is enforced by the caller's scoped store.
   scopeAuth: {
     authScopes: ({ caller }) => ({
       operator: hasRole(caller, 'OPERATOR'),
@@ -60,48 +60,48 @@ export const builder = new SchemaBuilder<{
       admin: hasRole(caller, 'ADMIN'),
       hubAdmin: isHubAdmin(caller),
     }),
-    unauthorizedError: (_parent, { caller, origin, audit }, { fieldName, parentType }) => {
-      // Mutations are in the books anyway.
+    unauthorizedError: (_parent, { caller, clientAddress, audit }, { fieldName, parentType }) => {
+      // The audit plugin already records denied mutations.
       if (parentType.name !== 'Mutation')
-        audit?.recordDenial({ caller, origin, what: fieldName, code: 'FORBIDDEN' });
-      return new RequestError('FORBIDDEN', `${fieldName} is not for ${describeCaller(caller)}`);
+        audit?.recordDenial({ caller, clientAddress, action: fieldName, code: 'FORBIDDEN' });
+      return new RequestError('FORBIDDEN', `Access to ${fieldName} is denied for ${describeCaller(caller)}.`);
     },
   },
   prisma: { client: (context) => context.prisma, dmmf: getDatamodel(), onUnusedQuery: null },
-  // Costs are checked before execution, see limits.ts; the plugin only carries them.
+  // The plugin only declares costs. execution/limits.ts enforces them before execution.
   complexity: { disabled: true, defaultComplexity: 1, defaultListMultiplier: listCost },
   relay: {
     cursorType: 'String',
     clientMutationId: 'omit',
     decodeGlobalID: parseGlobalId,
-    idFieldOptions: { description: 'Global id.' },
+    idFieldOptions: { description: 'Global ID.' },
     nodesOnConnection: {
-      description: 'The rows of this page, without the edges.',
+      description: 'The items on this page.',
       complexity: { field: 0, multiplier: 1 },
     },
     edgesFieldOptions: {
-      description: 'The rows of this page with their cursors.',
+      description: 'The items on this page, with their cursors.',
       complexity: { field: 0, multiplier: 1 },
       nullable: { list: false, items: false },
     },
-    nodeFieldOptions: { description: 'The row itself.', nullable: false },
-    cursorFieldOptions: { description: 'Where this row is: for `after` and `before`.' },
-    pageInfoFieldOptions: { description: 'Whether there are more rows, and how to get them.' },
-    pageInfoTypeOptions: { description: 'Where a page of a connection stands in the whole.' },
-    hasNextPageFieldOptions: { description: 'True when rows follow this page.' },
-    hasPreviousPageFieldOptions: { description: 'True when rows come before this page.' },
-    startCursorFieldOptions: { description: 'Cursor of the first row of this page.' },
-    endCursorFieldOptions: { description: 'Cursor of the last row of this page.' },
-    beforeArgOptions: { description: 'Only rows before this cursor.' },
-    afterArgOptions: { description: 'Only rows after this cursor.' },
+    nodeFieldOptions: { description: 'The item.', nullable: false },
+    cursorFieldOptions: { description: 'Cursor of the item, for use with `after` and `before`.' },
+    pageInfoFieldOptions: { description: 'Information for fetching adjacent pages.' },
+    pageInfoTypeOptions: { description: 'Pagination state of a connection.' },
+    hasNextPageFieldOptions: { description: 'Whether more items follow this page.' },
+    hasPreviousPageFieldOptions: { description: 'Whether more items precede this page.' },
+    startCursorFieldOptions: { description: 'Cursor of the first item on this page.' },
+    endCursorFieldOptions: { description: 'Cursor of the last item on this page.' },
+    beforeArgOptions: { description: 'Return items before this cursor.' },
+    afterArgOptions: { description: 'Return items after this cursor.' },
     firstArgOptions: {
-      description: `How many rows from the start: ${pageSize.default} unless told, at most ${pageSize.max}.`,
+      description: `Return the first n items. Default ${pageSize.default}, maximum ${pageSize.max}.`,
     },
-    lastArgOptions: { description: `How many rows from the end: at most ${pageSize.max}.` },
-    nodeTypeOptions: { description: 'Anything that has a global id.' },
+    lastArgOptions: { description: `Return the last n items. Maximum ${pageSize.max}.` },
+    nodeTypeOptions: { description: 'An object with a global ID.' },
     nodeQueryOptions: {
-      description: 'Whatever has this global id; null when there is nothing.',
-      args: { id: { description: 'A global id.' } },
+      description: 'Returns the object with a global ID, or null if not found.',
+      args: { id: { description: 'A global ID.' } },
       extensions: describeRoot({ kind: 'node' }),
     },
     nodesQueryOptions: false,
@@ -110,12 +110,12 @@ export const builder = new SchemaBuilder<{
 
 builder.addScalarType('BigInt', GraphQLBigInt);
 builder.addScalarType('DateTime', GraphQLDateTime);
-builder.queryType({ description: 'Everything that can be asked.' });
+builder.queryType({ description: 'Read operations.' });
 builder.mutationType({
   authScopes: { operator: true },
   description:
-    'Everything that can be changed. Each field has one input and a payload with the errors that one can mend.',
+    'Write operations. Each takes one input object and reports correctable errors in `userErrors`.',
 });
 builder.subscriptionType({
-  description: 'What can be watched, over server-sent events. The present state comes first.',
+  description: 'Live updates over server-sent events. The current state is sent first.',
 });

@@ -1,9 +1,9 @@
-/** A moment in epoch milliseconds as the API tells it. */
-export function toDate(moment: number | undefined): Date | null {
-  return moment === undefined ? null : new Date(moment);
+/** Converts epoch milliseconds to a nullable DateTime value. */
+export function toDate(epochMs: number | undefined): Date | null {
+  return epochMs === undefined ? null : new Date(epochMs);
 }
 
 /** Splits a stored list; Proxmox separates tags by semicolons, Template Hub by commas. */
 export function splitList(text: string | null): string[] {
-  return (text ?? '').split(/[,;]/).filter((word) => word !== '');
+  return (text ?? '').split(/[,;]/).filter((item) => item !== '');
 }

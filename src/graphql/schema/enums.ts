@@ -3,7 +3,7 @@ import { builder } from './builder.ts';
 
 export const GuestKind = builder.enumType(stored.GuestKind, {
   name: 'GuestKind',
-  description: 'What a guest is.',
+  description: 'Proxmox guest type.',
   values: {
     QEMU: { description: 'A virtual machine.' },
     LXC: { description: 'A container.' },
@@ -12,10 +12,10 @@ export const GuestKind = builder.enumType(stored.GuestKind, {
 
 export const TemplateState = builder.enumType(stored.TemplateState, {
   name: 'TemplateState',
-  description: 'What is known of a template at the moment.',
+  description: 'Last known state of a template.',
   values: {
-    PRESENT: { description: 'The last scan that could have seen it saw it.' },
-    MISSING: { description: 'A scan that saw everything no longer found it.' },
+    PRESENT: { description: 'The last scan that covered the template found it.' },
+    MISSING: { description: 'A complete scan no longer found the template.' },
     OUTDATED: { description: 'A replica of an older generation of its source.' },
     ORPHANED: { description: 'A replica whose source no longer exists.' },
   },
@@ -23,60 +23,60 @@ export const TemplateState = builder.enumType(stored.TemplateState, {
 
 export const ClusterStatus = builder.enumType(stored.ClusterStatus, {
   name: 'ClusterStatus',
-  description: 'What came of the last scan of a cluster.',
+  description: 'Health of a cluster at its last scan.',
   values: {
-    NEVER_SCANNED: { description: 'There was none yet.' },
-    ONLINE: { description: 'It answered, and all of it is well.' },
+    NEVER_SCANNED: { description: 'The cluster has not been scanned yet.' },
+    ONLINE: { description: 'The cluster is reachable and healthy.' },
     DEGRADED: {
-      description: 'It answered, but a part of it was not seen, a node is down, or it has no quorum.',
+      description: 'The cluster is reachable, but the scan was incomplete, a node is down, or quorum is lost.',
     },
-    UNREACHABLE: { description: 'It did not answer, or it was not trusted, or it refused the login.' },
+    UNREACHABLE: { description: 'The connection, certificate verification or authentication failed.' },
   },
 });
 
 export const NodeState = builder.enumType(stored.NodeState, {
   name: 'NodeState',
-  description: 'Whether a node answers.',
+  description: 'Availability of a node.',
   values: {
-    ONLINE: { description: 'It takes part in its cluster.' },
-    OFFLINE: { description: 'Its cluster says that it is down.' },
+    ONLINE: { description: 'The node is an active cluster member.' },
+    OFFLINE: { description: 'The cluster reports the node as down.' },
     UNKNOWN: {
-      description: 'Nobody knows: no scan has seen its cluster yet, or the last one did not reach it.',
+      description: 'The cluster has not been scanned or was unreachable at the last scan.',
     },
   },
 });
 
 export const RunKind = builder.enumType(stored.RunKind, {
   name: 'RunKind',
-  description: 'What a run is for.',
+  description: 'The operation that a run performs.',
   values: {
-    REPLICATION: { description: 'Makes the replicas that are missing.' },
-    REMOVAL: { description: 'Removes replicas that are no longer wanted.' },
-    CLASS_DEPLOY: { description: 'Makes the machines of a class.' },
+    REPLICATION: { description: 'Creates missing replicas.' },
+    REMOVAL: { description: 'Removes replicas that are no longer needed.' },
+    CLASS_DEPLOY: { description: 'Creates the VMs of a class.' },
     CLASS_STUDENTS: { description: 'Changes the number of students of a class.' },
-    CLASS_RESET: { description: "Makes students' machines anew." },
-    CLASS_DELETE: { description: 'Removes the machines of a class.' },
+    CLASS_RESET: { description: 'Recreates student VMs.' },
+    CLASS_DELETE: { description: 'Removes the VMs of a class.' },
   },
 });
 
 export const RunTrigger = builder.enumType(stored.RunTrigger, {
   name: 'RunTrigger',
-  description: 'What started a run.',
+  description: 'The event that started a run.',
   values: {
-    BOOT: { description: 'The start of the server.' },
-    TIMER: { description: 'The timer of the replication.' },
+    BOOT: { description: 'Server startup.' },
+    TIMER: { description: 'The replication interval or schedule.' },
     MUTATION: { description: 'A GraphQL mutation.' },
-    COMMAND: { description: 'A command on the command line.' },
+    COMMAND: { description: 'A CLI command.' },
   },
 });
 
 export const RunStatus = builder.enumType(stored.RunStatus, {
   name: 'RunStatus',
-  description: 'How far a run is; how it ended is its outcome.',
+  description: 'Execution status of a run. See `RunOutcome` for its result.',
   values: {
-    QUEUED: { description: 'It waits for another run or for its cluster.' },
-    RUNNING: { description: 'Its steps are under way.' },
-    FINISHED: { description: 'It is over.' },
+    QUEUED: { description: 'The run is waiting for another run or for its cluster.' },
+    RUNNING: { description: 'The run is executing its steps.' },
+    FINISHED: { description: 'The run has finished.' },
   },
 });
 
@@ -84,136 +84,136 @@ export const RunOutcome = builder.enumType(stored.RunOutcome, {
   name: 'RunOutcome',
   description: 'How a finished run ended.',
   values: {
-    SUCCEEDED: { description: 'Every step was done.' },
-    PARTIAL: { description: 'Some steps were done, others failed.' },
-    FAILED: { description: 'No step was done.' },
-    CANCELLED: { description: 'It was cancelled.' },
+    SUCCEEDED: { description: 'All steps succeeded.' },
+    PARTIAL: { description: 'Some steps succeeded and others failed.' },
+    FAILED: { description: 'No step succeeded.' },
+    CANCELLED: { description: 'The run was cancelled.' },
   },
 });
 
 export const StepKind = builder.enumType(stored.StepKind, {
   name: 'StepKind',
-  description: 'What a step makes or removes.',
+  description: 'The operation that a step performs.',
   values: {
-    REPLICA: { description: 'A replica of a template on another node.' },
-    CLASS_TEACHER: { description: "The teacher's machine of a class." },
-    CLASS_BASE: { description: 'The base template of a class.' },
-    CLASS_STUDENT: { description: "A student's machine of a class." },
-    REMOVE: { description: 'Removes a guest that Template Hub made.' },
-    TRANSFER: { description: 'A copy of a template for another cluster.' },
+    REPLICA: { description: 'Creates a replica on another node.' },
+    CLASS_TEACHER: { description: 'Creates the teacher VM of a class.' },
+    CLASS_BASE: { description: 'Creates a base template for a class.' },
+    CLASS_STUDENT: { description: 'Creates a student VM.' },
+    REMOVE: { description: 'Removes a guest that Template Hub created.' },
+    TRANSFER: { description: 'Copies a template to another cluster.' },
   },
 });
 
 export const StepPhase = builder.enumType(stored.StepPhase, {
   name: 'StepPhase',
-  description: 'Where a step is.',
+  description: 'Execution phase of a step.',
   values: {
-    PLANNED: { description: 'Nothing was done yet.' },
-    CLONING: { description: 'Proxmox copies the source.' },
-    PREPARING: { description: 'The copy is set up.' },
-    MIGRATING: { description: 'The copy moves to its node.' },
-    CONVERTING: { description: 'The copy becomes a template.' },
-    REGISTERING: { description: 'The result is written into the store.' },
-    STARTING: { description: 'The machine is started.' },
-    REMOVING: { description: 'The guest is removed.' },
-    TAKING_BACK: { description: 'What was begun is undone.' },
-    DONE: { description: 'It is done.' },
-    FAILED: { description: 'It failed for good.' },
-    CANCELLED: { description: 'It was cancelled.' },
+    PLANNED: { description: 'The step has not started.' },
+    CLONING: { description: 'Proxmox is cloning the source.' },
+    PREPARING: { description: 'The clone is being configured.' },
+    MIGRATING: { description: 'The clone is migrating to its target node.' },
+    CONVERTING: { description: 'The clone is being converted to a template.' },
+    REGISTERING: { description: 'The result is being recorded in the database.' },
+    STARTING: { description: 'The guest is starting.' },
+    REMOVING: { description: 'The guest is being removed.' },
+    ROLLING_BACK: { description: 'Partial changes are being rolled back.' },
+    DONE: { description: 'The step succeeded.' },
+    FAILED: { description: 'The step failed permanently.' },
+    CANCELLED: { description: 'The step was cancelled.' },
   },
 });
 
 export const ChangeKind = builder.enumType(stored.ChangeKind, {
   name: 'ChangeKind',
-  description: 'What happened to a template.',
+  description: 'Type of change to a template.',
   values: {
-    APPEARED: { description: 'A scan saw it for the first time.' },
-    MOVED: { description: 'It is on another node than before.' },
-    RENAMED: { description: 'It has another name than before.' },
-    VANISHED: { description: 'A complete scan no longer found it.' },
-    RETURNED: { description: 'It had vanished and is there again.' },
-    REPLICATED: { description: 'A run made it.' },
-    REBUILT: { description: 'Its content was replaced.' },
-    OUTDATED: { description: 'Its source has a newer generation.' },
-    ORPHANED: { description: 'Its source is gone.' },
-    REGISTERED: { description: 'It was registered as the base template of a class.' },
-    REMOVED: { description: 'Template Hub removed it.' },
-    FOUND: { description: 'A guest with our marker that no row named was found.' },
+    DISCOVERED: { description: 'A scan found the template for the first time.' },
+    MOVED: { description: 'The template moved to another node.' },
+    RENAMED: { description: 'The template was renamed.' },
+    MISSING: { description: 'A complete scan no longer found the template.' },
+    REAPPEARED: { description: 'A missing template was found again.' },
+    REPLICATED: { description: 'A run created the replica.' },
+    REBUILT: { description: "The template's content was replaced." },
+    OUTDATED: { description: "The replica's source has a newer generation." },
+    ORPHANED: { description: "The replica's source no longer exists." },
+    REGISTERED: { description: 'The template was registered as the base template of a class.' },
+    REMOVED: { description: 'Template Hub removed the template.' },
+    UNTRACKED_FOUND: { description: 'An untracked guest with a Template Hub marker was found.' },
   },
 });
 
 export const HubEventKind = builder.enumType(stored.HubEventKind, {
   name: 'HubEventKind',
-  description: 'What webhooks are told of besides changes to templates.',
+  description: 'Type of cluster, run or family event delivered to webhooks.',
   values: {
-    CLUSTER_UNREACHABLE: { description: 'A scan could not reach a cluster that was reached before.' },
+    CLUSTER_UNREACHABLE: { description: 'A previously reachable cluster became unreachable.' },
     CLUSTER_CERTIFICATE_CHANGED: {
-      description: 'A cluster shows a certificate that is not trusted: nothing is sent to it.',
+      description: 'A cluster presented an untrusted certificate. No requests are sent to it.',
     },
-    CLUSTER_LOGIN_REFUSED: { description: 'A cluster refuses the login.' },
-    CLUSTER_RETURNED: { description: 'A cluster answers scans again.' },
+    CLUSTER_AUTH_FAILED: { description: 'A cluster rejected the credentials.' },
+    CLUSTER_RECOVERED: { description: 'A cluster is reachable again.' },
     RUN_FINISHED: {
       description:
-        'A run is over: it did what it was to do, or was cancelled. Not told where nobody asked for it and nothing was to be done.',
+        'A run succeeded or was cancelled. Not emitted for automatic runs that had no work.',
     },
-    RUN_FAILED: { description: 'A run is over, and it or a part of it failed.' },
-    VERSION_APPEARED: { description: 'A family has a new version.' },
-    VERSION_READY: { description: 'A version is on every node where it is wanted.' },
-    VERSION_REVOKED: { description: 'Somebody revoked a version.' },
+    RUN_FAILED: { description: 'A run failed completely or partially.' },
+    VERSION_DISCOVERED: { description: 'A family has a new version.' },
+    VERSION_READY: { description: 'A version is available on all required nodes.' },
+    VERSION_REVOKED: { description: 'A version was revoked.' },
     CHANNEL_MOVED: { description: 'A channel points to another version.' },
   },
 });
 
 export const ClassState = builder.enumType(stored.ClassState, {
   name: 'ClassState',
-  description: 'How far a class is.',
+  description: 'Deployment state of a class.',
   values: {
-    DRAFT: { description: 'It has no machines yet.' },
-    DEPLOYING: { description: 'Its machines are being made.' },
-    READY: { description: 'Every machine is there.' },
-    DEGRADED: { description: 'Machines are missing, or something that is to go is still there.' },
-    DELETING: { description: 'Its machines are being removed.' },
-    DELETED: { description: 'Its machines were removed.' },
+    DRAFT: { description: 'The class has no VMs yet.' },
+    DEPLOYING: { description: 'The class VMs are being created.' },
+    READY: { description: 'All class VMs exist.' },
+    DEGRADED: { description: 'VMs are missing, or guests are still pending removal.' },
+    DELETING: { description: 'The class VMs are being removed.' },
+    DELETED: { description: 'The class VMs were removed.' },
   },
 });
 
 export const MachineRole = builder.enumType(stored.MachineRole, {
   name: 'MachineRole',
-  description: 'Whose machine it is.',
+  description: 'Whether the VM belongs to the teacher or a student.',
   values: {
-    TEACHER: { description: "The teacher's." },
-    STUDENT: { description: "A student's." },
+    TEACHER: { description: 'The teacher VM.' },
+    STUDENT: { description: 'A student VM.' },
   },
 });
 
 export const MachineState = builder.enumType(stored.MachineState, {
   name: 'MachineState',
-  description: 'What is known of a machine of a class.',
+  description: 'Last known state of a class VM.',
   values: {
-    PLANNED: { description: 'It is to be made.' },
-    PRESENT: { description: 'It is there.' },
-    MISSING: { description: 'It was there and no longer is.' },
-    IMPORTED: { description: 'It came from the database of the predecessor and was not seen yet.' },
+    PLANNED: { description: 'The VM has not been created yet.' },
+    PRESENT: { description: 'The VM exists.' },
+    MISSING: { description: 'The VM no longer exists.' },
+    IMPORTED: { description: 'The VM was imported from the legacy database and has not been verified by a scan.' },
   },
 });
 
-export const LeftoverGuestRole = builder.enumType(stored.LooseGuestRole, {
-  name: 'LooseGuestRole',
-  description: 'What a guest was made for that nothing stands for any more.',
+export const LeftoverGuestRole = builder.enumType(stored.LeftoverGuestRole, {
+  name: 'LeftoverGuestRole',
+  description: 'Original purpose of a leftover guest.',
   values: {
-    TEACHER: { description: "The teacher's machine of a class." },
-    BASE: { description: 'The base template of a class.' },
-    STUDENT: { description: "A student's machine of a class." },
+    TEACHER: { description: 'The teacher VM of a class.' },
+    BASE: { description: 'A base template of a class.' },
+    STUDENT: { description: 'A student VM of a class.' },
     REPLICA: { description: 'A replica.' },
-    TRANSFER: { description: 'A copy from another cluster that never came.' },
+    TRANSFER: { description: 'An incomplete transfer from another cluster.' },
   },
 });
 
-export const LeftoverGuestState = builder.enumType(stored.LooseGuestState, {
-  name: 'LooseGuestState',
-  description: 'What becomes of a guest that nothing stands for any more.',
+export const LeftoverGuestState = builder.enumType(stored.LeftoverGuestState, {
+  name: 'LeftoverGuestState',
+  description: 'Cleanup state of a leftover guest.',
   values: {
-    LEAVING: { description: 'It goes as soon as nothing stands in its way.' },
-    UNKNOWN: { description: 'Only its marker says that it is ours: it is told, and never touched.' },
+    PENDING_REMOVAL: { description: 'The guest will be removed as soon as nothing blocks its removal.' },
+    UNKNOWN: { description: 'Only a marker attributes the guest to Template Hub, so it is reported but never modified.' },
   },
 });

@@ -4,32 +4,32 @@ import { builder } from './builder.ts';
 import * as enums from './enums.ts';
 
 const operatorDescriptions = {
-  eq: 'Equal to this.',
-  ne: 'Not equal to this; a row without a value counts as not equal.',
-  in: 'One of these (at most 1000).',
-  notIn: 'None of these (at most 1000); a row without a value counts as none of them.',
-  gt: 'Greater than this.',
-  gte: 'Greater than this, or equal.',
-  lt: 'Less than this.',
-  lte: 'Less than this, or equal.',
-  isNull: 'True: only rows without a value. False: only rows with one.',
+  eq: 'Equal to the value.',
+  ne: 'Not equal to the value. Also matches null.',
+  in: 'In the list (at most 1000 values).',
+  notIn: 'Not in the list (at most 1000 values). Also matches null.',
+  gt: 'Greater than the value.',
+  gte: 'Greater than or equal to the value.',
+  lt: 'Less than the value.',
+  lte: 'Less than or equal to the value.',
+  isNull: 'True matches null values; false matches non-null values.',
 };
 
 export const StringFilter = builder.inputType('StringFilter', {
-  description: 'What a text has to be. All given words must hold.',
+  description: 'String filter. All specified operators must match.',
   fields: (t) => ({
-    eq: t.string({ description: `${operatorDescriptions.eq} Upper and lower case differ.` }),
+    eq: t.string({ description: `${operatorDescriptions.eq} Case-sensitive.` }),
     ne: t.string({ description: operatorDescriptions.ne }),
     in: t.stringList({ description: operatorDescriptions.in }),
     notIn: t.stringList({ description: operatorDescriptions.notIn }),
-    contains: t.string({ description: 'Contains this, in upper or lower case.' }),
-    startsWith: t.string({ description: 'Begins with this, in upper or lower case.' }),
+    contains: t.string({ description: 'Contains the value. Case-insensitive.' }),
+    startsWith: t.string({ description: 'Starts with the value. Case-insensitive.' }),
     isNull: t.boolean({ description: operatorDescriptions.isNull }),
   }),
 });
 
 export const IntFilter = builder.inputType('IntFilter', {
-  description: 'What a number has to be. All given words must hold.',
+  description: 'Integer filter. All specified operators must match.',
   fields: (t) => ({
     eq: t.int({ description: operatorDescriptions.eq }),
     ne: t.int({ description: operatorDescriptions.ne }),
@@ -44,7 +44,7 @@ export const IntFilter = builder.inputType('IntFilter', {
 });
 
 export const BigIntFilter = builder.inputType('BigIntFilter', {
-  description: 'What a number of bytes has to be. All given words must hold.',
+  description: 'Filter for 64-bit integers. All specified operators must match.',
   fields: (t) => ({
     eq: t.field({ type: 'BigInt', description: operatorDescriptions.eq }),
     ne: t.field({ type: 'BigInt', description: operatorDescriptions.ne }),
@@ -57,20 +57,20 @@ export const BigIntFilter = builder.inputType('BigIntFilter', {
 });
 
 export const DateTimeFilter = builder.inputType('DateTimeFilter', {
-  description: 'What a time has to be. All given words must hold.',
+  description: 'Timestamp filter. All specified operators must match.',
   fields: (t) => ({
     eq: t.field({ type: 'DateTime', description: operatorDescriptions.eq }),
     ne: t.field({ type: 'DateTime', description: operatorDescriptions.ne }),
-    gt: t.field({ type: 'DateTime', description: 'Later than this.' }),
-    gte: t.field({ type: 'DateTime', description: 'Later than this, or the same.' }),
-    lt: t.field({ type: 'DateTime', description: 'Earlier than this.' }),
-    lte: t.field({ type: 'DateTime', description: 'Earlier than this, or the same.' }),
+    gt: t.field({ type: 'DateTime', description: 'After this time.' }),
+    gte: t.field({ type: 'DateTime', description: 'At or after this time.' }),
+    lt: t.field({ type: 'DateTime', description: 'Before this time.' }),
+    lte: t.field({ type: 'DateTime', description: 'At or before this time.' }),
     isNull: t.boolean({ description: operatorDescriptions.isNull }),
   }),
 });
 
 export const BooleanFilter = builder.inputType('BooleanFilter', {
-  description: 'What a yes or no has to be. All given words must hold.',
+  description: 'Boolean filter. All specified operators must match.',
   fields: (t) => ({
     eq: t.boolean({ description: operatorDescriptions.eq }),
     ne: t.boolean({ description: operatorDescriptions.ne }),
@@ -80,36 +80,36 @@ export const BooleanFilter = builder.inputType('BooleanFilter', {
 
 export const TemplateStateFilter = defineEnumFilter(
   enums.TemplateState,
-  'What the state of a template has to be. All given words must hold.',
+  'Template state filter. All specified operators must match.',
 );
 
 export const GuestKindFilter = defineEnumFilter(
   enums.GuestKind,
-  'What kind of guest it has to be. All given words must hold.',
+  'Guest type filter. All specified operators must match.',
 );
 
 export const NodeStateFilter = defineEnumFilter(
   enums.NodeState,
-  'What the state of a node has to be. All given words must hold.',
+  'Node state filter. All specified operators must match.',
 );
 
 export const ClassStateFilter = defineEnumFilter(
   enums.ClassState,
-  'What the state of a class has to be. All given words must hold.',
+  'Class state filter. All specified operators must match.',
 );
 
-/** Adds the input type of a filter: AND, OR and NOT beside its fields. */
+/** Defines a filter input type with the given fields plus AND, OR and NOT. */
 export function defineFilterInput(name: string, description: string, fields: FilterFields): InputRef<Where> {
   const ref: InputRef<Where> = builder.inputRef<Where>(name).implement({
     description,
     fields: (t) => ({
-      AND: t.field({ type: [ref], description: 'All of these must hold.' }),
-      OR: t.field({ type: [ref], description: 'At least one of these must hold.' }),
-      NOT: t.field({ type: ref, description: 'This must not hold.' }),
+      AND: t.field({ type: [ref], description: 'All of these filters must match.' }),
+      OR: t.field({ type: [ref], description: 'At least one of these filters must match.' }),
+      NOT: t.field({ type: ref, description: 'This filter must not match.' }),
       ...Object.fromEntries(
-        Object.entries(fields).map(([field, one]) => [
+        Object.entries(fields).map(([field, definition]) => [
           field,
-          t.field({ type: one.type(), description: one.description }),
+          t.field({ type: definition.type(), description: definition.description }),
         ]),
       ),
     }),

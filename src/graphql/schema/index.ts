@@ -31,7 +31,7 @@ import './templates/types.ts';
 import './webhooks/mutations.ts';
 import './webhooks/types.ts';
 
-/** Builds the schema. It is pure: what its resolvers need comes with the context. */
+/** Builds the schema. It holds no state: resolvers get their dependencies from the context. */
 export function createSchema(): GraphQLSchema {
   return builder.toSchema();
 }

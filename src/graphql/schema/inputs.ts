@@ -1,30 +1,31 @@
 import { maxUnconfirmedRemovals } from '../../guests/index.ts';
 
-/** The key argument of mutations that must not be done twice. */
 export const idempotencyKeyDescription =
-  'Any text of the caller of 1 to 200 characters, unique for what is asked: a repeat with the same key within 30 days answers the first result and does nothing again.';
+  'A unique client-chosen key of 1 to 200 characters. Repeating the request with the same key within 30 days returns the first result without running it again.';
 
-/** The confirmation of mutations that remove guests. */
-export function confirmDescription(what: string): string {
-  return `The name of ${what}: needed where more than ${maxUnconfirmedRemovals} machines or replicas would go.`;
+/** Returns the description of a destructive mutation's `confirm` field. */
+export function confirmDescription(subject: string): string {
+  return `The name of ${subject}, as confirmation. Required to remove more than ${maxUnconfirmedRemovals} guests.`;
 }
 
-/** Leaves out what GraphQL gives as null, so that the service's own defaults hold. */
+/** Removes null properties, so that the service applies its defaults. */
 export function dropNulls<Input extends Record<string, unknown>>(input: Input): WithoutNulls<Input> {
-  const kept: Partial<Input> = { ...input };
-  for (const key in kept) if (kept[key] === null) delete kept[key];
-  if (hasNoNulls(kept)) return kept;
-  throw new TypeError('an input has a null that was dropped');
+  const result: Partial<Input> = { ...input };
+  for (const key in result) if (result[key] === null) delete result[key];
+  if (hasNoNulls(result)) return result;
+  throw new TypeError('The input still contains null after null properties were removed');
 }
 
 type WithoutNulls<Input> = { [Key in keyof Input]: Exclude<Input[Key], null> };
 
-/** Required fields are never null in GraphQL, so only optional ones are missing from what is left. */
+/**
+ * Narrows the type. Required GraphQL fields are never null, so only optional fields can have been dropped.
+ */
 function hasNoNulls<Input>(input: Partial<Input>): input is Partial<Input> & WithoutNulls<Input> {
   return Object.values(input).every((value) => value !== null);
 }
 
-/** In the input null is the same as absent; in the clusters file's form there is no null. */
+/** Recursively removes null properties, because the format of the clusters file does not allow null. */
 export function dropAllNulls(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(dropAllNulls);
   if (typeof value !== 'object' || value === null) return value;

@@ -10,71 +10,70 @@ import type { GraphqlContext } from '../context.ts';
 import type { Services } from '../services.ts';
 import { builder } from './builder.ts';
 
-/** Codes of errors that the caller of a mutation can mend, with what they mean. */
+/** User error codes and their schema descriptions. */
 const codes = {
-  CHANNEL_MOVES_ITSELF: 'The channel `latest` is not moved by hand.',
+  CHANNEL_READ_ONLY: 'The `latest` channel cannot be moved manually.',
   CHANNEL_NOT_FOUND: 'The family has no such channel.',
   BELONGS_TO_ANOTHER_CLASS: 'The guest belongs to another class.',
-  CLASS_BUSY: 'A run of the class is under way.',
+  CLASS_BUSY: 'The class has a run in progress.',
   CLASS_DELETED: 'The class was deleted.',
-  CLASS_NOT_DEPLOYED: 'The class has no machines yet.',
-  CLASS_NOT_FOUND: 'There is no class with that number.',
-  CLASS_TEMPLATE_AS_SOURCE: 'The base of a class can not be the source of another.',
-  CLUSTER_NOT_FOUND: 'There is no cluster with that id.',
-  CLUSTER_UNREACHABLE: 'The cluster does not answer.',
-  CONFIRMATION_NEEDED: 'Many guests would go: the caller has to say by name what it is about.',
-  FAMILY_IN_FILE: 'The family stands in the clusters file and is changed there.',
-  FAMILY_NOT_FOUND: 'There is no such family.',
+  CLASS_NOT_DEPLOYED: 'The class has not been deployed.',
+  CLASS_NOT_FOUND: 'The class does not exist.',
+  CLASS_TEMPLATE_AS_SOURCE: 'A class base template cannot be the source of another class.',
+  CLUSTER_NOT_FOUND: 'The cluster does not exist.',
+  CLUSTER_UNREACHABLE: 'The cluster is unreachable.',
+  CONFIRMATION_NEEDED: 'The operation removes many guests and must be confirmed with `confirm`.',
+  FAMILY_READ_ONLY: 'The family is defined in the clusters file and must be edited there.',
+  FAMILY_NOT_FOUND: 'The family does not exist.',
   GUEST_NOT_FOUND: 'There is no guest with that VMID.',
-  IDEMPOTENCY_CONFLICT: 'The idempotency key was used with another input.',
-  INVALID_INPUT: 'A value does not fit.',
-  INVALID_ORDER: 'What is asked for can not be done in this way.',
-  LINKED_CLONES_NOT_POSSIBLE: 'The storage can not make linked clones.',
-  NOTHING_TO_ROLL_BACK: 'The channel pointed to no other version that may be used.',
+  IDEMPOTENCY_CONFLICT: 'The idempotency key was already used with a different input.',
+  INVALID_INPUT: 'An input value is invalid.',
+  INVALID_RUN_REQUEST: 'The requested run is invalid.',
+  LINKED_CLONES_NOT_POSSIBLE: 'The storage does not support linked clones.',
+  NOTHING_TO_ROLL_BACK: 'The channel has no usable previous version.',
   NOTHING_TO_RETRY: 'The run has no step that failed or was cancelled.',
-  NOT_A_REPLICA: 'The template is no replica that Template Hub made.',
-  NOT_A_TEMPLATE: 'The guest is no template.',
-  NOT_MADE_HERE: 'Template Hub did not make the guest.',
+  NOT_A_REPLICA: 'The template is not a replica created by Template Hub.',
+  NOT_A_TEMPLATE: 'The guest is not a template.',
+  NOT_MANAGED: 'Template Hub did not create the guest.',
   NODE_NOT_FOUND: 'There is no node with that name.',
-  COPY_NOT_POSSIBLE: 'Proxmox would refuse every copy of the original.',
-  NO_NODE: 'No node can take it.',
+  COPY_NOT_POSSIBLE: 'Proxmox would reject any clone of the original.',
+  NO_NODE: 'No node can host the guest.',
   NO_QUORUM: 'The cluster has no quorum.',
-  OFFLINE: 'This server runs offline and does not contact Proxmox.',
-  POOL_NOT_FOUND: 'There is no such pool.',
-  PROXMOX_FAILURE: 'Proxmox did not answer as it should, or refused; nothing was begun.',
-  REMOVAL_NOT_ALLOWED: 'The template can not be removed now.',
-  RUN_FINISHED: 'The run is over.',
-  RUN_NOT_FINISHED: 'The run is not over yet.',
-  RUN_NOT_FOUND: 'There is no run with that id.',
+  OFFLINE: 'This server is in offline mode and does not contact Proxmox.',
+  POOL_NOT_FOUND: 'The resource pool does not exist.',
+  PROXMOX_FAILURE: 'A Proxmox request failed or was rejected. No work was started.',
+  REMOVAL_NOT_ALLOWED: 'The template cannot currently be removed.',
+  RUN_FINISHED: 'The run has already finished.',
+  RUN_NOT_FINISHED: 'The run has not finished yet.',
+  RUN_NOT_FOUND: 'The run does not exist.',
   SECRET_KEY_MISSING: 'The server has no key to encrypt the secret with.',
-  SOURCE_NOT_FOUND: 'There is no such original.',
-  STOPPED: 'The server is shutting down.',
+  SOURCE_NOT_FOUND: 'The original template does not exist.',
+  SHUTTING_DOWN: 'The server is shutting down.',
   STUDENT_NOT_FOUND: 'The class has no student with that number.',
-  TEMPLATE_NOT_FOUND: 'There is no such template.',
-  TOKEN_NOT_FOUND: 'There is no such token.',
-  TOKEN_REVOKED: 'The token was revoked for good.',
-  VERSION_GONE: 'No original of the version is there any more.',
+  TEMPLATE_NOT_FOUND: 'The template does not exist.',
+  TOKEN_NOT_FOUND: 'The token does not exist.',
+  TOKEN_REVOKED: 'The token was permanently revoked.',
+  VERSION_GONE: 'No original of the version exists anymore.',
   VERSION_NOT_FOUND: 'The family has no such version.',
-  VERSION_NOT_READY: 'The version is not on every node yet where it is wanted, or was retired.',
+  VERSION_NOT_READY: 'The version is retired or not yet on all required nodes.',
   VERSION_REVOKED: 'The version was revoked.',
-  VMID_RANGE_TAKEN: 'VMIDs of the range are in use.',
+  VMID_RANGE_TAKEN: 'The range contains VMIDs that are in use.',
   VMID_RANGE_TOO_SMALL: 'The range has too few VMIDs.',
-  WEBHOOK_NOT_FOUND: 'There is no such webhook.',
+  WEBHOOK_NOT_FOUND: 'The webhook does not exist.',
 } as const;
 
-/** A code that a client may rely on. */
 export type UserErrorCode = keyof typeof codes;
 
-/** An error that the caller can mend, as data. */
+/** A correctable error, returned in a mutation payload. */
 export interface UserErrorShape {
   readonly code: UserErrorCode;
-  /** Where the mistake is in the arguments, for example ['input', 'clusterId']; null when it is nowhere in particular. */
+  /** Path to the invalid argument, such as `['input', 'clusterId']`. Null for a general error. */
   readonly field: readonly string[] | null;
   readonly message: string;
 }
 
 const UserErrorCodeRef = builder.enumType('UserErrorCode', {
-  description: 'What is wrong, as a word for programs.',
+  description: 'Machine-readable error code.',
   values: Object.entries(codes).reduce<Record<string, { description: string }>>(
     (values, [code, description]) => ({ ...values, [code]: { description } }),
     {},
@@ -82,19 +81,19 @@ const UserErrorCodeRef = builder.enumType('UserErrorCode', {
 });
 
 const UserError = builder.objectRef<UserErrorShape>('UserError').implement({
-  description: 'An error that the caller can mend.',
+  description: 'An error that the client can correct.',
   fields: (t) => ({
-    code: t.expose('code', { type: UserErrorCodeRef, description: 'What is wrong, as a word for programs.' }),
+    code: t.expose('code', { type: UserErrorCodeRef, description: 'Machine-readable error code.' }),
     field: t.stringList({
       nullable: true,
-      description: 'Where the mistake is in the arguments; null when it is nowhere in particular.',
+      description: 'Path to the invalid argument. Null if the error is not specific to one argument.',
       resolve: ({ field }) => (field ? [...field] : null),
     }),
-    message: t.exposeString('message', { description: 'What is wrong and what to do, in words.' }),
+    message: t.exposeString('message', { description: 'Description of the error and how to fix it.' }),
   }),
 });
 
-/** An error that a rule of this folder raises for the caller to mend. */
+/** An error that `runMutation` returns in `userErrors`. */
 export class MutationError extends HubError {
   declare readonly code: UserErrorCode;
   readonly field: readonly string[] | undefined;
@@ -105,7 +104,7 @@ export class MutationError extends HubError {
   }
 }
 
-/** What a payload is made of: the result, or the errors that one can mend. */
+/** The value behind a mutation payload: a result or user errors. */
 export interface MutationResult<Result> {
   readonly result: Result | null;
   readonly userErrors: readonly UserErrorShape[];
@@ -128,14 +127,14 @@ export function definePayload<Result>(
   builder.objectField(ref, 'userErrors', (t) =>
     t.field({
       type: [UserError],
-      description: errorsDescription ?? 'What the caller can mend; empty when it was done.',
+      description: errorsDescription ?? 'Errors the client can correct. Empty on success.',
       resolve: ({ userErrors }) => userErrors,
     }),
   );
   return ref;
 }
 
-/** Fields that a code of the replicator is about. */
+/** Default input paths for errors that do not specify a field. */
 const inputPathsByCode: Partial<Record<UserErrorCode, readonly string[]>> = {
   CLUSTER_NOT_FOUND: ['input', 'clusterId'],
   CLUSTER_UNREACHABLE: ['input', 'clusterId'],
@@ -152,7 +151,7 @@ const inputPathsByCode: Partial<Record<UserErrorCode, readonly string[]>> = {
   TEMPLATE_NOT_FOUND: ['input', 'vmids'],
 };
 
-/** Does the work of a mutation; errors that the caller can mend become data, others stay errors. */
+/** Runs a mutation and converts errors with a `UserErrorCode` to `userErrors`. Other errors are rethrown. */
 export async function runMutation<Result>(work: () => Promise<Result>): Promise<MutationResult<Result>> {
   try {
     return { result: await work(), userErrors: [] };

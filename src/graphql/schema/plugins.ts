@@ -17,7 +17,7 @@ const run = z.object({ id: z.int(), trigger: z.string() });
 const withRun = z.union([
   run.transform(({ id }) => id),
   z.object({ runs: z.array(run) }).transform(({ runs }) => runs[0]?.id),
-  z.object({ run: run.nullish() }).transform(({ run: one }) => one?.id),
+  z.object({ run: run.nullish() }).transform(({ run: startedRun }) => startedRun?.id),
 ]);
 
 type Resolver<Types extends SchemaTypes> = GraphQLFieldResolver<unknown, Types['Context'], object>;
@@ -38,10 +38,10 @@ class AuditPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
     if (field.kind !== 'Mutation') return resolve;
     return (parent, args, context, info) => {
       // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Plugins are generic, but only our builder uses this one.
-      const { audit, caller, origin } = context as GraphqlContext;
+      const { audit, caller, clientAddress } = context as GraphqlContext;
       const input = 'input' in args ? args.input : undefined;
       const work = async (): Promise<unknown> => resolve(parent, args, context, info);
-      return audit ? audit.record({ caller, origin, what: field.name, input }, work, toOutcome) : work();
+      return audit ? audit.record({ caller, clientAddress, action: field.name, input }, work, toOutcome) : work();
     };
   }
 }
@@ -49,9 +49,9 @@ class AuditPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
 export const auditPlugin = 'audit';
 SchemaBuilder.registerPlugin(auditPlugin, AuditPlugin);
 
-function toOutcome(ended: { readonly result: unknown } | { readonly error: unknown }): AuditResult {
-  if ('error' in ended) return toErrorOutcome(ended.error);
-  const { result, userErrors } = payload.parse(ended.result);
+function toOutcome(settled: { readonly result: unknown } | { readonly error: unknown }): AuditResult {
+  if ('error' in settled) return toErrorOutcome(settled.error);
+  const { result, userErrors } = payload.parse(settled.result);
   const [error] = userErrors;
   if (error) return { outcome: 'FAILED', code: error.code };
   return { outcome: 'DONE', runId: withRun.safeParse(result).data };
@@ -59,7 +59,7 @@ function toOutcome(ended: { readonly result: unknown } | { readonly error: unkno
 
 function toErrorOutcome(error: unknown): AuditResult {
   const code = error instanceof RequestError ? String(error.extensions['code']) : 'INTERNAL_SERVER_ERROR';
-  return { outcome: code === 'FORBIDDEN' ? 'REFUSED' : 'FAILED', code };
+  return { outcome: code === 'FORBIDDEN' ? 'DENIED' : 'FAILED', code };
 }
 
 const keyedArguments = z.object({
@@ -88,7 +88,7 @@ export const idempotencyPlugin = 'idempotency';
 SchemaBuilder.registerPlugin(idempotencyPlugin, IdempotencyPlugin);
 
 /**
- * Tells the SQL planner that a Prisma field with the default resolver reads the column of the same name. A field with
+ * Declares to the SQL planner that a Prisma field with the default resolver reads the column of the same name. A field with
  * another name declares its column with `exposesColumn`.
  */
 class ColumnsPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {

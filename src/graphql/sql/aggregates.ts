@@ -6,11 +6,10 @@ import type { Store } from '../../store/store.ts';
 import type { AggregateRead } from './descriptors.ts';
 import type { RowList } from './rows.ts';
 
-/** How rows of a list are read and arranged, by id. */
 interface AggregateOptions<Args, Values, Row, Source> {
-  /** Columns that are read of each row, by Prisma's names. */
+  /** Prisma names of the columns to read. */
   readonly columns: readonly (keyof Row & string)[];
-  /** What else is known of each row, true or false, by the names that it is put under. */
+  /** Additional boolean properties of each row, computed in SQL. */
   readonly conditions?: Readonly<Record<string, (row: RowRef, values: Values) => Sql>>;
   /** @throws {RequestError} BAD_USER_INPUT */
   read(args: Args): Values;
@@ -18,7 +17,7 @@ interface AggregateOptions<Args, Values, Row, Source> {
   aggregate(rows: readonly Row[], values: Values): Source | null;
 }
 
-/** Describes something that is arranged from columns of the rows of a list. */
+/** Defines a root field whose value is computed from the rows of a list, sorted by ID. */
 export function defineAggregate<Args, Values, Row extends { readonly id: number }, Source>(
   list: RowList<Values>,
   { columns, conditions = {}, read, needsResolver, aggregate }: AggregateOptions<Args, Values, Row, Source>,
@@ -30,21 +29,21 @@ export function defineAggregate<Args, Values, Row extends { readonly id: number 
     needsResolver,
     select: (values, target, { write }) => {
       const row = new RowRef(target, list.model, 't');
-      const known = Object.values(conditions).map((condition) => condition(row, values));
-      return sql`SELECT ${encodeColumns(row, columns, known)} AS facts, ${write(row)} AS written
+      const flags = Object.values(conditions).map((condition) => condition(row, values));
+      return sql`SELECT ${encodeColumns(row, columns, flags)} AS facts, ${write(row)} AS written
         FROM ${row.from} WHERE ${list.where(values, row)}`;
     },
     parse: (facts, { tables }) => {
       const table = tables.get(list.model);
       const row: Record<string, ColumnValue> = {};
-      for (const [place, value] of asList(facts).entries()) {
-        const name = names[place] ?? '';
+      for (const [index, value] of asList(facts).entries()) {
+        const name = names[index] ?? '';
         row[name] = decodeColumn(table?.columns.get(name) ?? { type: 'Boolean' }, value);
       }
       // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the columns and conditions are the keys of Row
       return row as Row;
     },
-    // Sorted here: SQLite takes longer to make ready for that than for all else.
+    // Sort in JavaScript: in SQLite, setting up the sort costs more than the rest of the query.
     aggregate: (rows, values) => aggregate(rows.toSorted(byId), values),
   };
 }
@@ -59,7 +58,7 @@ export const aggregateResultSchema = z.tuple([
 
 const everyField = { selects: () => true, write: () => sql`''` };
 
-/** Reads the facts of many rows by one statement, and arranges them. */
+/** Resolves an aggregate field with a single SQL statement. */
 export async function resolveAggregate<Args, Values, Row, Source>(
   read: AggregateRead<Args, Values, Row, Source>,
   args: Args,
@@ -71,19 +70,21 @@ export async function resolveAggregate<Args, Values, Row, Source>(
   return read.aggregate(parseAggregateRows(read, facts, store), values);
 }
 
-/** Reads the facts of all rows from what `collectRows` gave. */
+/** Parses the `facts` column produced by `collectRows`. */
 export function parseAggregateRows<Row>(
   read: Pick<AggregateRead<never, unknown, Row>, 'parse'>,
   facts: string,
   target: SqlTarget,
 ): Row[] {
-  return asList(JSON.parse(facts)).map((one) => read.parse(one, target));
+  return asList(JSON.parse(facts)).map((item) => read.parse(item, target));
 }
 
-/** Stands between the texts of two rows; JSON has no such character. */
+/** Separates serialized rows. This control character cannot occur unescaped in JSON. */
 export const rowSeparator = '\u0003';
 
-/** Collects what a SELECT gives in one row: all facts as a JSON list, all texts between marks. */
+/**
+ * Collapses a SELECT into one row: `facts` becomes a JSON array and `written` is joined with `rowSeparator`.
+ */
 export function collectRows(select: Sql): Sql {
   return sql`SELECT concat('[', string_agg(facts, ','), ']') AS facts, string_agg(written, '${raw(rowSeparator)}') AS written FROM (${select}) AS found`;
 }

@@ -9,25 +9,24 @@ import { RequestError } from '../errors.ts';
 import { writeOrderedBy, type Order, type Orders } from './rows.ts';
 
 /**
- * A place in a list: what a row there has in each column that the list is ordered by. It stays where it is when the row
- * goes or changes.
+ * A keyset pagination position: one value per sort column. It stays valid if the row is changed or deleted.
  */
 export type Position = readonly (SqlValue | null)[];
 
 /**
- * Writes the position of a row as JSON: a list of what it has in each column that the list is ordered by. Where that is
- * more than its id, `readCursor` has to be told of which: that stands before the list.
+ * Builds SQL that encodes a row's position as a JSON array. The array is prefixed with the names of the sort
+ * columns, so that `readCursor` can reject a cursor from a different sort order.
  */
 export function writePosition(orders: Orders, row: RowRef): Sql {
-  const facts = encodeColumns(
+  const values = encodeColumns(
     row,
     orders.map(({ column }) => column),
   );
   const name = nameOrder(orders);
-  return name === '' ? facts : sql`concat(${raw(`'${name} '`)}, ${facts})`;
+  return name === '' ? values : sql`concat(${raw(`'${name} '`)}, ${values})`;
 }
 
-/** The columns before the last one, which is the same in every order of a list. */
+/** Joins the names of the sort columns, except the final tie-breaker that all sort orders share. */
 function nameOrder(orders: Orders): string {
   return orders
     .slice(0, -1)
@@ -35,7 +34,7 @@ function nameOrder(orders: Orders): string {
     .join();
 }
 
-/** A cursor, as clients get it: they only hand it back. */
+/** Encodes a position as an opaque cursor. */
 export function writeCursor(position: string): string {
   return Buffer.from(position).toString('base64');
 }
@@ -43,21 +42,20 @@ export function writeCursor(position: string): string {
 const positionList = z.array(z.union([z.string(), z.number(), z.null()]));
 
 /**
- * Reads a cursor of a list.
- *
- * @throws {RequestError} BAD_USER_INPUT when it is none of this list in this order.
+ * Decodes a cursor into a position.
+ * @throws {RequestError} `BAD_USER_INPUT` if the cursor is malformed or belongs to a different sort order.
  */
 export function readCursor(cursor: string, orders: Orders, row: RowRef): Position {
   const name = nameOrder(orders);
   const head = name === '' ? '' : `${name} `;
   const text = Buffer.from(cursor, 'base64').toString('utf8');
-  const given = positionList.safeParse(
+  const parsed = positionList.safeParse(
     text.startsWith(head) ? parseJson(text.slice(head.length)) : undefined,
   );
-  if (given.data?.length !== orders.length) throw invalidCursor();
-  const values = given.data;
-  return orders.map(({ column }, place) => {
-    const value = readValue(values[place] ?? null, row.describe(column), row.target.provider);
+  if (parsed.data?.length !== orders.length) throw invalidCursor();
+  const values = parsed.data;
+  return orders.map(({ column }, columnIndex) => {
+    const value = readValue(values[columnIndex] ?? null, row.describe(column), row.target.provider);
     if (value === undefined) throw invalidCursor();
     return value;
   });
@@ -66,7 +64,7 @@ export function readCursor(cursor: string, orders: Orders, row: RowRef): Positio
 function invalidCursor(): RequestError {
   return new RequestError(
     'BAD_USER_INPUT',
-    'this is no cursor of this list in this order: take "endCursor" or "startCursor" of one of its pages',
+    'Invalid cursor for this list and sort order. Use "endCursor" or "startCursor" from a page of the same query.',
   );
 }
 
@@ -83,7 +81,7 @@ const wholeNumber = z.int32();
 const timeText = z.iso.datetime();
 const enumValues: Readonly<Record<string, Readonly<Record<string, string>>>> = enums;
 
-/** undefined for what no such column can have. */
+/** Parses one cursor value. Returns undefined if it is invalid for the column type. */
 function readValue(
   value: string | number | null,
   column: Column,
@@ -98,7 +96,10 @@ function readValue(
   return column.type === 'BigInt' ? readBigInt(value) : value;
 }
 
-/** SQLite holds whatever others wrote for a time, and compares it as it is. */
+/**
+ * Parses a cursor timestamp. SQLite may contain other formats written by other tools, and compares them as
+ * stored.
+ */
 function readTime(value: string | number, provider: SqlTarget['provider']): string | number | undefined {
   const time = timeText.safeParse(value);
   if (time.success) return isStorable(new Date(time.data)) ? time.data : undefined;
@@ -111,18 +112,20 @@ function readBigInt(value: string): bigint | undefined {
   return isStorable(number) ? number : undefined;
 }
 
-/** What the rows fulfil that come after a position. */
+/** Builds the condition that matches rows after a position. */
 export function isAfter(position: Position, orders: Orders, row: RowRef): Sql {
-  const ways = orders.map((order, place) => {
-    const agreeing = orders
-      .slice(0, place)
-      .map((one, index) => columnEquals(row, one, position[index] ?? null));
-    return all([...agreeing, isBeyond(row, order, position[place] ?? null)]);
+  const alternatives = orders.map((order, columnIndex) => {
+    const equalPrefix = orders
+      .slice(0, columnIndex)
+      .map((previous, index) => columnEquals(row, previous, position[index] ?? null));
+    return all([...equalPrefix, isBeyond(row, order, position[columnIndex] ?? null)]);
   });
-  return all([...writeIndexBound(position, orders, row), any(ways)]);
+  return all([...writeIndexBound(position, orders, row), any(alternatives)]);
 }
 
-/** Follows from the rest where there are several columns, and tells the database where in an index to begin. */
+/**
+ * Builds a redundant bound on the first of several sort columns, which lets the database seek in an index.
+ */
 function writeIndexBound([value]: Position, [first, second]: Orders, row: RowRef): Sql[] {
   if (!first || !second || value === null || value === undefined) return [];
   const name = writeOrderedBy(row, first.column);
@@ -134,7 +137,7 @@ function columnEquals(row: RowRef, { column }: Order, value: SqlValue | null): S
   return value === null ? sql`${row.column(column)} IS NULL` : sql`${row.column(column)} = ${value}`;
 }
 
-/** Rows without a value are before all others, and in the other direction after them. */
+/** Matches rows that sort after `value`. NULL sorts first in ascending order and last in descending order. */
 function isBeyond(row: RowRef, { column, direction }: Order, value: SqlValue | null): Sql {
   const name = writeOrderedBy(row, column);
   if (direction === 'asc') return value === null ? sql`${name} IS NOT NULL` : sql`${name} > ${value}`;

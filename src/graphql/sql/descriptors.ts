@@ -5,63 +5,67 @@ import type { Sql } from '../../store/sql/sql.ts';
 import type { PageArguments, PagedList } from './pagination.ts';
 import type { Orders, RowList } from './rows.ts';
 
-/** Columns of a row by Prisma's names. */
+/** Column values keyed by Prisma field name. */
 export type ColumnValues = Readonly<Record<string, ColumnValue>>;
 
-/** A column as it is. */
+/** Reads a column unchanged. */
 export interface ColumnRead {
   readonly kind: 'column';
   readonly column: string;
-  /** A number that stands for no value. */
+  /** Sentinel value that is returned as null. */
   readonly none?: number;
 }
 
-/** A relation of Prisma's, with the query that narrows and orders it in Prisma's words. */
+/** Reads a Prisma relation, filtered and sorted by a Prisma query. */
 export interface RelationRead {
   readonly kind: 'relation';
   readonly relation: string;
   readonly query: object;
 }
 
-/** How many rows a relation of Prisma's leads to that fulfil a condition in Prisma's words. */
+/** Counts the related rows that match a Prisma `where` condition. */
 export interface CountRead {
   readonly kind: 'count';
   readonly relation: string;
   readonly where: object;
 }
 
-/** Rows that belong to a row by what their columns say, without a key in the store. */
+/** Reads rows that are related by a join condition instead of a foreign key. */
 export interface LinkRead {
   readonly kind: 'link';
-  /** Prisma's name of their table. */
+  /** Prisma model of the related rows. */
   readonly model: string;
   readonly orders: Orders;
-  /** What a row fulfils that belongs to the row `from`. */
+  /** Builds the join condition between a related `row` and its parent `from`. */
   where(row: RowRef, from: RowRef): Sql;
 }
 
-/** A value that follows from columns of its row alone, and from the time where that is asked for. */
+/** Computes a value from the row's own columns and, optionally, the current time. */
 export interface ComputedRead {
   readonly kind: 'computed';
   readonly columns: readonly string[];
-  /** `now` gives epoch milliseconds. */
-  compute(facts: ColumnValues, now: () => number): unknown;
-}
-
-/** A value that follows from rows of other tables, which an SQL expression gathers as JSON. */
-export interface SubqueryRead<Value = unknown> {
-  readonly kind: 'subquery';
-  write(row: RowRef): Sql;
-  finish(gathered: unknown): Value;
+  /** `now` returns epoch milliseconds. */
+  compute(values: ColumnValues, now: () => number): unknown;
 }
 
 /**
- * How a field of a row is read. It stands in the extensions of the field beside its resolver, which goes by it as the
- * read planner does. schema/plugins.ts adds it to fields that expose the column of the same name.
+ * Computes a value from a subquery: `write` builds SQL that returns JSON, and `finish` converts the parsed
+ * JSON.
+ */
+export interface SubqueryRead<Value = unknown> {
+  readonly kind: 'subquery';
+  write(row: RowRef): Sql;
+  finish(json: unknown): Value;
+}
+
+/**
+ * Describes how to read a field from the database. The resolver and the SQL planner share this descriptor,
+ * which is stored in the field's extensions. schema/plugins.ts adds it to fields that expose the column of
+ * the same name.
  */
 export type FieldRead = ColumnRead | RelationRead | CountRead | LinkRead | ComputedRead | SubqueryRead;
 
-/** The extensions by which a field says how it is read. */
+/** Returns the extensions that attach a read descriptor to a field. */
 export function describeField(read: FieldRead): { readonly fieldRead: FieldRead } {
   return { fieldRead: read };
 }
@@ -71,66 +75,64 @@ export function exposesColumn(column: string): ReturnType<typeof describeField> 
   return describeField({ kind: 'column', column });
 }
 
-/** One row, or all rows, of a list. */
+/** Reads the first row or all rows of a list. */
 export interface RowsRead<Args = never, Values = unknown> {
   readonly kind: 'one' | 'list';
   readonly list: RowList<Values>;
   /**
-   * Checks the arguments and picks what the list needs of them.
-   *
-   * @throws {RequestError} BAD_USER_INPUT
+   * Validates the arguments and extracts the values that the list query needs.
+   * @throws {RequestError} `BAD_USER_INPUT` if an argument is invalid.
    */
   read(args: Args): Values;
 }
 
-/** A page of a list. */
+/** Reads one page of a Relay connection. */
 export interface PageRead {
   readonly kind: 'page';
   readonly list: PagedList<PageArguments, unknown>;
 }
 
-/** Whatever has a global id. */
+/** Reads an object by its global ID. */
 export interface NodeRead {
   readonly kind: 'node';
 }
 
-/** What is wanted of rows besides their facts. */
 export interface RowSelection {
-  /** Whether a field of this name is selected anywhere in the answer. */
+  /** Returns whether a field with this name is selected at any depth below the root field. */
   selects(field: string): boolean;
-  /** What is written of each row. */
+  /** Builds SQL that serializes the selected fields of a row. */
   write(row: RowRef): Sql;
 }
 
-/** Something that is arranged from facts of many rows. */
+/** Computes one value from many rows. */
 export interface AggregateRead<Args = never, Values = unknown, Row = unknown, Source = unknown> {
   readonly kind: 'aggregate';
   /**
-   * The tables (by Prisma's names) that all facts are of, where it takes long to read them: they are kept until one of
-   * these is written, or one of what is selected of their rows.
+   * Enables result caching for an expensive query. A write to one of these Prisma models, or to a model read
+   * by the nested selection, invalidates the result.
    */
   readonly cacheModels?: readonly string[];
   /** @throws {RequestError} BAD_USER_INPUT */
   read(args: Args): Values;
-  /** Writes the SELECT that gives, of each row, its `facts` as JSON and the text `written`; in any order. */
-  select(values: Values, target: SqlTarget, wanted: RowSelection): Sql;
-  /** Reads what was written of a row. */
-  parse(facts: unknown, target: SqlTarget): Row;
   /**
-   * Whether a mistyped name may be why this was found, and no more: the resolver is to look.
+   * Builds a SELECT with the columns `facts` (JSON input for `parse`) and `written` (the serialized
+   * selection). Row order does not matter.
+   */
+  select(values: Values, target: SqlTarget, selection: RowSelection): Sql;
+  /** Parses the `facts` column of one row. */
+  parse(values: unknown, target: SqlTarget): Row;
+  /**
+   * Returns true if the planner must defer to the resolver, for example to report an unknown cluster or node.
    */
   needsResolver?(rows: readonly Row[], values: Values): boolean;
-  /** null when there is nothing. */
+  /** Computes the field value, or null if nothing matches. */
   aggregate(rows: readonly Row[], values: Values): Source | null;
 }
 
-/**
- * How a field of Query is read. It stands in the extensions of the field beside its resolver, which goes by it as the
- * read planner does.
- */
+/** Describes how to read a `Query` field. The resolver and the SQL planner share this descriptor. */
 export type RootRead = RowsRead | PageRead | NodeRead | AggregateRead;
 
-/** The extensions by which a field of Query says how it is read. */
+/** Returns the extensions that attach a read descriptor to a `Query` field. */
 export function describeRoot(read: RootRead): { readonly rootRead: RootRead } {
   return { rootRead: read };
 }
@@ -145,10 +147,11 @@ declare module 'graphql' {
 
 const plainTypeExtension = 'plainType';
 
-/** The extensions of a type whose fields follow from its object alone: their resolvers need neither context nor store. */
+/**
+ * Marks a type whose resolvers use only their parent object, so the planner can call them without a context.
+ */
 export const plainType = { [plainTypeExtension]: true } as const;
 
-/** Whether a type says so of itself. */
 export function isPlainType({ extensions }: GraphQLObjectType): boolean {
   return extensions[plainTypeExtension] === true;
 }

@@ -9,8 +9,8 @@ import { describeField, exposesColumn, type ColumnValues, type RowsRead } from '
 import { equalColumns } from './rows.ts';
 
 /**
- * Describes a field whose value follows from columns of its row alone, and from the time where that is asked for (epoch
- * milliseconds). The type of the row says of which columns: they are those that are selected.
+ * Returns the options of a field that is computed from the selected columns and, optionally, the current time
+ * in epoch milliseconds. Calling `now` makes the response uncacheable.
  */
 export function computed<Row, Value>(
   select: { readonly [Column in keyof Row]: true },
@@ -24,17 +24,17 @@ export function computed<Row, Value>(
       kind: 'computed',
       columns: Object.keys(select),
       // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the selected columns are the keys of Row
-      compute: (facts: ColumnValues, now) => compute(facts as Row, now),
+      compute: (values: ColumnValues, now) => compute(values as Row, now),
     }),
   };
 }
 
-/** Describes a field that shows the rows of a relation: they are narrowed and ordered by a query in Prisma's words. */
+/** Returns the options of a to-many relation field, filtered and sorted by a Prisma query. */
 export function related<const Query extends object>(relation: string, query: Query) {
   return { query, extensions: describeField({ kind: 'relation', relation, query }) };
 }
 
-/** Describes a field that shows the one row that a relation leads to. */
+/** Returns the options of a to-one relation field. */
 export function belongsTo(relation: string) {
   return { extensions: describeField({ kind: 'relation', relation, query: {} }) };
 }
@@ -65,10 +65,13 @@ export function crossClusterField<
   };
 }
 
-/** Describes a field that shows one row of a table, named by its global id or its number; `word` is what people call it. */
+/**
+ * Defines a root field that looks up a row by global ID or database ID. `label` names the type in error
+ * messages.
+ */
 export function defineLookupById(
   model: string,
-  word: string,
+  label: string,
 ): RowsRead<IdArguments, { readonly id: SqlValue }> {
   return {
     kind: 'one',
@@ -81,7 +84,7 @@ export function defineLookupById(
     read: (args) => {
       const id = parseIdArguments(model, args);
       if (id !== undefined) return { id };
-      throw new RequestError('BAD_USER_INPUT', `say which ${word} by "id" or "databaseId"`);
+      throw new RequestError('BAD_USER_INPUT', `Specify the ${label} by "id" or "databaseId".`);
     },
   };
 }

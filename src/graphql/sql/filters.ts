@@ -4,41 +4,41 @@ import { substringPosition, type RowRef } from '../../store/sql/row-ref.ts';
 import { all, any, isOneOf, raw, sql, type Sql, type SqlValue } from '../../store/sql/sql.ts';
 import { RequestError } from '../errors.ts';
 
-/** What a query gives for a filter, or for a part of it. */
+/** A filter argument, or any value nested in it. */
 export type FilterValue = SqlValue | null | undefined | readonly FilterValue[] | FilterObject;
 export interface FilterObject {
   readonly [name: string]: FilterValue;
 }
 
-/** What rows have to be: a group of conditions, which must all hold. */
+/** A group of filter conditions, combined with AND. */
 export interface Where extends FilterObject {
   readonly AND?: readonly Where[] | null;
   readonly OR?: readonly Where[] | null;
   readonly NOT?: Where | null;
 }
 
-/** One field of a filter: its type, and what it means for a row. */
+/** The GraphQL type and SQL translation of one filter field. */
 export interface FilterField {
   readonly description: string;
   type(): InputRef;
-  /** The fields of the group that it takes; absent where it takes words. */
+  /** Fields of the nested filter. Absent if the field takes operators such as `eq`. */
   readonly inner?: () => FilterFields;
-  /** Writes what is given as conditions that must all hold, each of them true or false for every row. */
-  write(given: FilterObject, row: RowRef): Sql[];
+  /** Translates the input into conditions that are combined with AND. No condition may evaluate to NULL. */
+  write(input: FilterObject, row: RowRef): Sql[];
 }
 
 export type FilterFields = Readonly<Record<string, FilterField>>;
 
-/** Describes a field that takes words about a column (by Prisma's name). */
+/** Defines a filter field that applies operators to a column, identified by its Prisma name. */
 export function columnFilter(column: string, type: InputRef, description: string): FilterField {
   return {
     description,
     type: () => type,
-    write: (words: FilterOperators, row) => writeOperators(words, row, column),
+    write: (operators: FilterOperators, row) => writeOperators(operators, row, column),
   };
 }
 
-/** Describes a field that takes a group about the row that a relation (by Prisma's name) leads to; no row fits nothing. */
+/** Defines a nested filter on a Prisma relation. A row without a related row never matches. */
 export function relationFilter(
   relation: string,
   type: InputRef<Where>,
@@ -56,15 +56,15 @@ export function relationFilter(
 }
 
 /**
- * Writes a group. An empty AND holds for every row, an empty OR for none. What comes out is true or false for every
- * row, never unknown.
+ * Translates a filter into a condition that never evaluates to NULL. An empty AND matches all rows; an empty
+ * OR matches none.
  */
 export function writeWhere(where: Where, row: RowRef, fields: FilterFields): Sql {
   const inner = (part: Where): Sql => writeWhere(part, row, fields);
   const parts: Sql[] = [];
   for (const name in fields) {
-    const given = where[name];
-    if (isGroup(given)) parts.push(...(fields[name]?.write(given, row) ?? []));
+    const input = where[name];
+    if (isGroup(input)) parts.push(...(fields[name]?.write(input, row) ?? []));
   }
   if (isDefined(where.AND)) parts.push(all(where.AND.map(inner)));
   if (isDefined(where.OR)) parts.push(any(where.OR.map(inner)));
@@ -72,14 +72,13 @@ export function writeWhere(where: Where, row: RowRef, fields: FilterFields): Sql
   return all(parts);
 }
 
-/** Whether something is an object with words or fields. */
-function isGroup(given: FilterValue): given is FilterObject {
-  return typeof given === 'object' && given !== null && !Array.isArray(given) && !(given instanceof Date);
+function isGroup(input: FilterValue): input is FilterObject {
+  return typeof input === 'object' && input !== null && !Array.isArray(input) && !(input instanceof Date);
 }
 
-/** The words of a filter as they come from a query. A word that is absent or null asks for nothing. */
+/** The operators of a column filter. Omitted and null operators are ignored. */
 export type FilterOperators<Value = SqlValue> = {
-  readonly [Word in keyof typeof comparisons | 'ne' | 'contains' | 'startsWith']?: Value | null;
+  readonly [Operator in keyof typeof comparisons | 'ne' | 'contains' | 'startsWith']?: Value | null;
 } & {
   readonly in?: readonly Value[] | null;
   readonly notIn?: readonly Value[] | null;
@@ -89,56 +88,54 @@ export type FilterOperators<Value = SqlValue> = {
 const comparisons = { eq: '=', gt: '>', gte: '>=', lt: '<', lte: '<=' } as const;
 
 /**
- * Writes the words of one filter as conditions which must all hold. SQL knows a third truth value for rows without a
- * value; here such a row simply fails every comparison, so that `ne`, `notIn` and NOT keep it.
+ * Translates operators into conditions that are combined with AND. Unlike in SQL's three-valued logic, a
+ * comparison with a NULL column is false, so `ne`, `notIn` and NOT match such rows.
  */
-export function writeOperators(words: FilterOperators, row: RowRef, name: string): Sql[] {
+export function writeOperators(operators: FilterOperators, row: RowRef, name: string): Sql[] {
   const column = row.visibleColumn(name);
   const { nullable } = row.describe(name);
-  const holds = (condition: Sql): Sql =>
+  const nullSafe = (condition: Sql): Sql =>
     nullable ? sql`(${column} IS NOT NULL AND ${condition})` : condition;
-  const parts = listComparisons(words, column).map(holds);
-  if (isDefined(words.in)) parts.push(holds(isOneOf(column, words.in)));
-  if (isDefined(words.contains)) parts.push(holds(sql`${substringPosition(row, name, words.contains)} > 0`));
-  if (isDefined(words.startsWith))
-    parts.push(holds(sql`${substringPosition(row, name, words.startsWith)} = 1`));
-  if (isDefined(words.ne)) parts.push(not(holds(sql`${column} = ${words.ne}`)));
-  if (isDefined(words.notIn)) parts.push(not(holds(isOneOf(column, words.notIn))));
-  if (isDefined(words.isNull)) parts.push(words.isNull ? sql`${column} IS NULL` : sql`${column} IS NOT NULL`);
+  const parts = listComparisons(operators, column).map(nullSafe);
+  if (isDefined(operators.in)) parts.push(nullSafe(isOneOf(column, operators.in)));
+  if (isDefined(operators.contains)) parts.push(nullSafe(sql`${substringPosition(row, name, operators.contains)} > 0`));
+  if (isDefined(operators.startsWith))
+    parts.push(nullSafe(sql`${substringPosition(row, name, operators.startsWith)} = 1`));
+  if (isDefined(operators.ne)) parts.push(not(nullSafe(sql`${column} = ${operators.ne}`)));
+  if (isDefined(operators.notIn)) parts.push(not(nullSafe(isOneOf(column, operators.notIn))));
+  if (isDefined(operators.isNull)) parts.push(operators.isNull ? sql`${column} IS NULL` : sql`${column} IS NOT NULL`);
   return parts;
 }
 
-function listComparisons(words: FilterOperators, column: Sql): Sql[] {
+function listComparisons(operators: FilterOperators, column: Sql): Sql[] {
   const parts: Sql[] = [];
-  for (const word of ['eq', 'gt', 'gte', 'lt', 'lte'] as const) {
-    const value = words[word];
-    if (isDefined(value)) parts.push(sql`${column} ${raw(comparisons[word])} ${value}`);
+  for (const operator of ['eq', 'gt', 'gte', 'lt', 'lte'] as const) {
+    const value = operators[operator];
+    if (isDefined(value)) parts.push(sql`${column} ${raw(comparisons[operator])} ${value}`);
   }
   return parts;
 }
 
-/** The opposite of a condition that is never unknown. */
+/** Negates a condition, which must never evaluate to NULL. */
 function not(condition: Sql): Sql {
   return sql`NOT ${all([condition])}`;
 }
 
-/** Whether something is asked for. */
 export function isDefined<Value>(value: Value | null | undefined): value is Value {
   return value !== null && value !== undefined;
 }
 
-/** Most values that one `in` or `notIn` may have, and most parts of an AND or OR. */
+/** Maximum length of an `in`, `notIn`, AND or OR list. */
 const maxListLength = 1000;
-/** Most groups that a filter may have, counting itself. */
+/** Maximum number of groups in a filter, including the root. */
 const maxParts = 50;
-/** How deep groups may lie within each other. */
+/** Maximum nesting depth of groups. */
 const maxDepth = 15;
 
 /**
- * Refuses a filter that is larger than people write, or has values that no column can hold: it would take the store
- * long, or be refused by it.
- *
- * @throws {RequestError} BAD_USER_INPUT
+ * Rejects filters that would be slow or fail in the database.
+ * @throws {RequestError} `BAD_USER_INPUT` if the filter exceeds a size limit or contains an out-of-range
+ * value.
  */
 export function validateFilter(where: Where, fields: FilterFields): void {
   let parts = 0;
@@ -146,9 +143,9 @@ export function validateFilter(where: Where, fields: FilterFields): void {
   for (let next = queue.pop(); next; next = queue.pop()) {
     const { part, level } = next;
     parts += 1;
-    if (level > maxDepth) rejectFilter(`groups of a filter lie at most ${maxDepth} levels deep`);
+    if (level > maxDepth) rejectFilter(`A filter can be nested at most ${maxDepth} levels deep.`);
     if (parts > maxParts)
-      rejectFilter(`a filter has at most ${maxParts} parts: use "in", or split the query`);
+      rejectFilter(`A filter can have at most ${maxParts} parts. Use "in", or split the query.`);
     for (const inner of listGroups(part, next.fields)) queue.push({ ...inner, level: level + 1 });
   }
 }
@@ -158,41 +155,40 @@ interface Group {
   readonly fields: FilterFields;
 }
 
-/** The groups within a group, the words beside them checked. */
+/** Returns the nested groups of a filter and validates its operator values. */
 function listGroups(part: Where, fields: FilterFields): Group[] {
   const groups: Group[] = [];
-  for (const [name, given] of Object.entries(part)) {
+  for (const [name, input] of Object.entries(part)) {
     const inner = name === 'NOT' ? fields : fields[name]?.inner?.();
     if (name === 'AND' || name === 'OR') {
       const list = checkLength(name, part[name] ?? []);
-      groups.push(...list.map((one) => ({ part: one, fields })));
+      groups.push(...list.map((item) => ({ part: item, fields })));
     } else if (inner) {
-      if (isGroup(given)) groups.push({ part: given, fields: inner });
-    } else if (isGroup(given)) validateFilterValues(given);
+      if (isGroup(input)) groups.push({ part: input, fields: inner });
+    } else if (isGroup(input)) validateFilterValues(input);
   }
   return groups;
 }
 
 /**
- * Refuses values that no column can hold, each by the name that it was given under.
- *
- * @throws {RequestError} BAD_USER_INPUT
+ * Validates filter values. Error messages refer to each value by its key.
+ * @throws {RequestError} `BAD_USER_INPUT` if a value is out of range or a list is too long.
  */
 export function validateFilterValues(values: FilterObject): void {
   for (const [name, value] of Object.entries(values)) checkValue(name, value);
 }
 
-function checkValue(word: string, value: FilterValue): void {
-  if (Array.isArray(value)) for (const one of checkLength(word, value)) checkValue(word, one);
+function checkValue(operator: string, value: FilterValue): void {
+  if (Array.isArray(value)) for (const item of checkLength(operator, value)) checkValue(operator, item);
   else if (typeof value === 'bigint' && !isStorable(value))
-    rejectFilter(`"${word}" takes whole numbers of 64 bits`);
+    rejectFilter(`"${operator}" must be a 64-bit integer.`);
   else if (value instanceof Date && !isStorable(value))
-    rejectFilter(`"${word}" takes times of the years 1 to 9999`);
+    rejectFilter(`"${operator}" must be a date between the years 1 and 9999.`);
 }
 
-function checkLength<Value>(word: string, values: readonly Value[]): readonly Value[] {
+function checkLength<Value>(operator: string, values: readonly Value[]): readonly Value[] {
   if (values.length > maxListLength)
-    rejectFilter(`"${word}" takes at most ${maxListLength} values: split the query`);
+    rejectFilter(`"${operator}" accepts at most ${maxListLength} values. Split the query.`);
   return values;
 }
 

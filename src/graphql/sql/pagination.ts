@@ -5,10 +5,9 @@ import { isAfter, readCursor, type Position } from './cursors.ts';
 import { isDefined } from './filters.ts';
 import { reverseOrder, type Orders, type RowQuery } from './rows.ts';
 
-/** How many rows a page has when nobody says, and how many at most. */
 export const pageSize = { default: 50, max: 100 } as const;
 
-/** The page that a connection is asked for. */
+/** Relay pagination arguments. */
 export interface PageArguments {
   readonly first?: number | null;
   readonly last?: number | null;
@@ -16,28 +15,26 @@ export interface PageArguments {
   readonly before?: string | null;
 }
 
-/** A list that is read in pages: one description for every way to read it. */
+/** Definition of a paginated list, shared by the resolver and the SQL planner. */
 export interface PagedList<Args extends PageArguments, Values> {
-  /** Prisma's name of the table. */
+  /** Prisma model name. */
   readonly model: string;
   orders(args: Args): Orders;
   /**
-   * Checks the arguments and picks what `where` needs of them.
-   *
-   * @throws {RequestError} BAD_USER_INPUT
+   * Validates the arguments and extracts the values that `where` needs.
+   * @throws {RequestError} `BAD_USER_INPUT` if an argument is invalid.
    */
   read(args: Args): Values;
-  /** What rows of the list fulfil. */
   where(values: Values, row: RowRef): Sql;
 }
 
-/** What is asked of a list. */
+/** Parsed connection arguments: `form` determines the SQL text and `values` supplies its parameters. */
 export interface PageRequest<Values> {
   readonly form: {
     readonly orders: Orders;
-    /** Rows at most. */
+    /** Maximum number of rows. */
     readonly size: number;
-    /** Whether the page is at the end of what it is cut from. */
+    /** True when paginating with `last` or `before`. */
     readonly backward: boolean;
   };
   readonly values: {
@@ -47,20 +44,19 @@ export interface PageRequest<Values> {
   };
 }
 
-/** For whom a list is read. */
 export interface PageReader {
   readonly target: SqlTarget;
-  /** Whether any number of rows may be asked for, and all are meant when nothing is said. */
+  /** Removes the page size limit and returns all rows by default. */
   readonly unlimited: boolean;
 }
 
-/** Rows of one page for who has no limit: more than there are. */
+/** Default page size of unlimited requests, larger than any expected table. */
 const allRows = 1_000_000;
 
 /**
- * Reads what a page is asked for.
- *
- * @throws {RequestError} BAD_USER_INPUT when that makes no sense, or is more than is given at a time.
+ * Parses the arguments of a connection field.
+ * @throws {RequestError} `BAD_USER_INPUT` for conflicting arguments, or an invalid page size, cursor or
+ * filter.
  */
 export function parsePageRequest<Args extends PageArguments, Values>(
   list: PagedList<Args, Values>,
@@ -91,13 +87,13 @@ function checkPage(args: PageArguments, unlimited: boolean): void {
     if (size < 0 || (size > pageSize.max && !unlimited)) {
       throw new RequestError(
         'BAD_USER_INPUT',
-        `"${name}" must be from 0 to ${pageSize.max}: ask for further pages by cursor`,
+        `"${name}" must be from 0 to ${pageSize.max}. Use a cursor to fetch more pages.`,
       );
     }
   }
-  for (const [one, other] of exclusive) {
-    if (isDefined(args[one]) && isDefined(args[other]))
-      throw new RequestError('BAD_USER_INPUT', `"${one}" and "${other}" can not be used together`);
+  for (const [name, other] of exclusive) {
+    if (isDefined(args[name]) && isDefined(args[other]))
+      throw new RequestError('BAD_USER_INPUT', `"${name}" and "${other}" cannot be used together.`);
   }
 }
 
@@ -108,7 +104,10 @@ const exclusive = [
   ['last', 'after'],
 ] as const;
 
-/** The rows of a page and one more, which tells that there are more; from the end for a page that is there. */
+/**
+ * Builds the query for a page, with one extra row to detect further pages. Backward pages are read in reverse
+ * order.
+ */
 export function queryPage<Args extends PageArguments, Values>(
   list: PagedList<Args, Values>,
   { form: { orders, size, backward }, values }: PageRequest<Values>,
@@ -126,35 +125,34 @@ export function queryPage<Args extends PageArguments, Values>(
   };
 }
 
-/** A page as it is answered. */
 export interface Page<Row> {
   readonly rows: readonly Row[];
   readonly hasNextPage: boolean;
   readonly hasPreviousPage: boolean;
 }
 
-/** Makes a page of what was found for `queryPage`. */
+/** Converts the result of `queryPage` into a page. */
 export function toPage<Row>(
   found: readonly Row[],
   { form: { size, backward }, values }: PageRequest<unknown>,
 ): Page<Row> {
-  const more = found.length > size;
-  const kept = more ? found.slice(0, size) : found;
+  const hasMore = found.length > size;
+  const rows = hasMore ? found.slice(0, size) : found;
   return {
-    rows: backward ? kept.toReversed() : kept,
-    hasNextPage: backward ? values.before !== null : more,
-    hasPreviousPage: backward ? more : values.after !== null,
+    rows: backward ? rows.toReversed() : rows,
+    hasNextPage: backward ? values.before !== null : hasMore,
+    hasPreviousPage: backward ? hasMore : values.after !== null,
   };
 }
 
-/** What a page costs: one for itself, and what a row costs for each row. */
+/** Returns the cost of a connection: 1 plus the cost of a row times the page size. */
 export function pageComplexity(page: PageArguments): { field: number; multiplier: number } {
   const size = page.first ?? page.last ?? pageSize.default;
   return { field: 1, multiplier: Math.max(1, size) };
 }
 
-/** The field for how many rows there are in all. The store is asked only when it is selected. */
+/** Options of the `totalCount` field. The count query runs only if the field is selected. */
 export const totalCountField = {
-  description: 'How many rows there are in all, on this page and the others.',
+  description: 'Total number of matching items across all pages.',
   resolve: (page: { totalCount?: () => number | Promise<number> }) => page.totalCount?.() ?? 0,
 };

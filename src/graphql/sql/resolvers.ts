@@ -16,15 +16,14 @@ import {
 } from './pagination.ts';
 import { loadKeyed, loadList, writeCount, writeRowQuery, type KeyedRow, type RowsToLoad } from './rows.ts';
 
-/** A request for rows, as a resolver gets it. */
 interface RowsRequest<Args, Key> {
   readonly args: Args;
   readonly store: Store;
-  /** What the rows are known by. */
+  /** Schema of the primary key. */
   readonly keys: z.ZodType<Key>;
 }
 
-/** Loads all rows that arguments ask for. */
+/** Loads all rows that match the arguments. */
 export async function resolveList<Args, Values, Key, Row extends KeyedRow<Key>>(
   { list, read }: RowsRead<Args, Values>,
   { args, store, keys }: RowsRequest<Args, Key>,
@@ -33,7 +32,7 @@ export async function resolveList<Args, Values, Key, Row extends KeyedRow<Key>>(
   return loadList(list, { values: read(args), store, keys }, load);
 }
 
-/** Loads the row that arguments ask for; null when there is none. */
+/** Loads the first row that matches the arguments, or returns null. */
 export async function resolveOne<Args, Values, Key, Row extends KeyedRow<Key>>(
   read: RowsRead<Args, Values>,
   request: RowsRequest<Args, Key>,
@@ -42,49 +41,51 @@ export async function resolveOne<Args, Values, Key, Row extends KeyedRow<Key>>(
   return (await resolveList(read, request, load))[0] ?? null;
 }
 
-/** One request to a connection, as a resolver gets it. */
 interface ConnectionRequest<Args> {
   readonly args: Args;
   readonly context: GraphqlContext;
   readonly info: GraphQLResolveInfo;
 }
 
-/** Answers a connection: one statement finds the rows, Prisma loads what is selected of them and of their relations. */
+/**
+ * Resolves a connection: one SQL statement finds the IDs, then Prisma loads the selected columns and
+ * relations.
+ */
 export async function resolvePage<Args extends PageArguments, Values, Row extends KeyedRow<number>>(
   list: PagedList<Args, Values>,
   { args, context, info }: ConnectionRequest<Args>,
   load: (rows: RowsToLoad<number> & { select: { id: true } }) => Promise<Row[]>,
 ) {
   const { store, unlimited } = context;
-  const asked = parsePageRequest(list, args, { target: store, unlimited });
-  const { rows: keys, ...more } = toPage(await findKeys(list, asked, store), asked);
+  const request = parsePageRequest(list, args, { target: store, unlimited });
+  const { rows: keys, ...pageFlags } = toPage(await findKeys(list, request, store), request);
   const query = queryFromInfo({ context, info, select: { id: true }, paths });
-  const rows = await loadKeyed(keys, (wanted) => load({ ...query, ...wanted }));
+  const rows = await loadKeyed(keys, (batch) => load({ ...query, ...batch }));
   const edges = keys.flatMap(({ id, position }) => {
     const node = rows.get(id);
     return node ? [{ cursor: writeCursor(position), node }] : [];
   });
   return {
     edges,
-    pageInfo: { ...more, startCursor: edges[0]?.cursor ?? null, endCursor: edges.at(-1)?.cursor ?? null },
-    totalCount: () => countRows(list, asked, store),
+    pageInfo: { ...pageFlags, startCursor: edges[0]?.cursor ?? null, endCursor: edges.at(-1)?.cursor ?? null },
+    totalCount: () => countRows(list, request, store),
   };
 }
 
-/** Where rows are selected in a connection. */
+/** Paths from a connection to its row selections. */
 const paths = [['nodes'], ['edges', 'node']];
 
 const keyList = z.array(z.object({ id: z.number(), position: z.string() }));
 
 async function findKeys<Args extends PageArguments, Values>(
   list: PagedList<Args, Values>,
-  asked: PageRequest<Values>,
+  request: PageRequest<Values>,
   store: Store,
 ) {
   const statement = writeRowQuery(
-    queryPage(list, asked),
+    queryPage(list, request),
     store,
-    (row) => sql`${row.column('id')} AS id, ${writePosition(asked.form.orders, row)} AS position`,
+    (row) => sql`${row.column('id')} AS id, ${writePosition(request.form.orders, row)} AS position`,
   );
   return keyList.parse(await store.prisma.$queryRaw(statement));
 }

@@ -17,8 +17,9 @@ import { isProgressModel, nonProgressKey, includesProgressColumn } from '../../s
 const fieldExtensions = z.object({ reads: z.array(z.string()).optional() });
 
 /**
- * Finds the tables (by Prisma's names) that an answer to a document is read from: those of the types of its fields, and
- * those that fields name by `alsoReads`. Of runs and steps whose progress it does not show only other changes count.
+ * Returns the Prisma models that a document reads, for cache invalidation: the models of its field types and
+ * those declared with `alsoReads`. Progress updates to runs and steps count only if the document selects a
+ * progress field.
  */
 export function findModels(schema: GraphQLSchema, document: DocumentNode): string[] {
   const models = new Set<string>();
@@ -46,16 +47,16 @@ function readsProgress(field: GraphQLField<unknown, unknown>): boolean {
 
 function findTypeModels(type: GraphQLNamedType, schema: GraphQLSchema): string[] {
   if (isAbstractType(type))
-    return schema.getPossibleTypes(type).flatMap((one) => findTypeModels(one, schema));
+    return schema.getPossibleTypes(type).flatMap((member) => findTypeModels(member, schema));
   if (!isObjectType(type)) return [];
   const { model } = type.extensions;
   if (model !== undefined) return [model];
-  // Cursors and counts of a connection are read from the table of its rows, whether rows are asked for or not.
+  // A connection reads its table for cursors and counts even if no rows are selected.
   const nodes = type.name.endsWith('Connection') ? type.getFields()['nodes'] : undefined;
   return nodes ? findTypeModels(getNamedType(nodes.type), schema) : [];
 }
 
-/** A table, by Prisma's name; with `/still` behind it where its progress is not read. */
+/** A Prisma model name. The suffix `/still` excludes writes that only update progress. */
 export type Model = keyof PrismaTypes | `${'ReplicationRun' | 'ReplicationStep'}/still`;
 
 declare module 'graphql' {
@@ -66,8 +67,8 @@ declare module 'graphql' {
 }
 
 /**
- * Names the tables that a field reads besides those of the rows that it answers, for its `extensions`: an answer with the
- * field grows old by writes to them, too. A test holds it against what is really read.
+ * Returns field extensions that declare the tables a field reads in addition to that of its return type.
+ * Writes to them invalidate cached responses. A test compares these declarations with the actual queries.
  */
 export function alsoReads(...models: readonly Model[]): { readonly reads: readonly Model[] } {
   return { reads: models };

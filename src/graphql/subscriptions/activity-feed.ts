@@ -5,58 +5,60 @@ import type { Store } from '../../store/store.ts';
 import { findActivity, type Activity } from './activity-query.ts';
 import { StepChangeTracker } from './step-change-tracker.ts';
 
-/** Between two looks at the store, and so between two messages of a stream, milliseconds. */
+/** Database polling interval, which also limits the message rate of each stream. */
 const pollIntervalMs = 250;
-/** Characters of the questions whose answers are kept until the next change. */
+/** Maximum total length of the cache keys, in characters. */
 const maxCacheSize = 1_000_000;
 
-/** What happens, for all streams of a server: found once for all who see the same and were told the same. */
+/**
+ * The source of all `activity` subscriptions. Subscribers with the same access scope and cursor share one
+ * query.
+ */
 export interface ActivityFeed {
-  /** Looks at the store now: who begins is told what is written by now. */
+  /** Polls immediately, so that a new subscriber sees all committed changes. */
   poll(): Promise<void>;
-  /** Calls `notify` whenever something was written. Returns what ends that. */
+  /** Calls `notify` after each change. Returns an unsubscribe function. */
   listen(notify: () => void): () => void;
   /**
-   * What a caller was not told yet. As long as nothing is written, equal questions get the same object.
-   *
-   * @param after cursor of the last answer, where there was one.
+   * Returns the activity since the cursor `after`. Identical calls return the same object until the next
+   * change.
    */
   read(after: string | undefined, caller: Caller): Promise<Activity>;
 }
 
-/** Makes the feed of a server. While nobody listens it looks at nothing. */
+/** Creates the activity feed, which polls only while it has listeners. */
 export function createActivityFeed({ store, clock }: { store: Store; clock: Clock }): ActivityFeed {
-  const memory = new StepChangeTracker();
+  const stepTracker = new StepChangeTracker();
   const listeners = new Set<() => void>();
-  const answers = new LRUCache<string, Promise<Activity>>({
+  const cache = new LRUCache<string, Promise<Activity>>({
     maxSize: maxCacheSize,
-    sizeCalculation: (_answer, key) => key.length,
+    sizeCalculation: (_activity, key) => key.length,
   });
-  /** How far it is told; between two looks that is the same for all. */
+  /** End cursor of the change feed as of the last poll. */
   let end: string | undefined;
   let revision: unknown;
-  let looking = false;
-  let underWay: Promise<void> | undefined;
+  let isPolling = false;
+  let pendingPoll: Promise<void> | undefined;
 
-  /** One look at a time: the end never moves back. */
+  /** Runs one poll at a time, so that the end cursor never moves backward. */
   function poll(): Promise<void> {
-    underWay ??= lookOnce().finally(() => (underWay = undefined));
-    return underWay;
+    pendingPoll ??= pollOnce().finally(() => (pendingPoll = undefined));
+    return pendingPoll;
   }
 
-  async function lookOnce(): Promise<void> {
+  async function pollOnce(): Promise<void> {
     const now = store.revision.current();
     if (now === revision) return;
     const next = await store.changes.findEnd(end);
     revision = now;
     if (next === end) return;
     end = next;
-    answers.clear();
+    cache.clear();
     for (const notify of listeners) notify();
   }
 
-  async function keepLooking(): Promise<void> {
-    looking = true;
+  async function pollLoop(): Promise<void> {
+    isPolling = true;
     for (;;) {
       await clock.sleep(pollIntervalMs);
       if (listeners.size === 0) break;
@@ -64,32 +66,32 @@ export function createActivityFeed({ store, clock }: { store: Store; clock: Cloc
     }
     end = undefined;
     revision = undefined;
-    looking = false;
+    isPolling = false;
   }
 
   return {
     poll,
     listen: (notify) => {
       listeners.add(notify);
-      if (!looking) void keepLooking();
+      if (!isPolling) void pollLoop();
       return () => listeners.delete(notify);
     },
     read: async (after, caller) => {
       const until = (end ??= await store.changes.findEnd());
       const key = [accessScopeKey(caller), until, after].join('\n');
-      const known = answers.get(key);
-      if (known) return known;
-      const affectsPlacements = memory.compare(after, until);
+      const cached = cache.get(key);
+      if (cached) return cached;
+      const affectsPlacements = stepTracker.compare(after, until);
       const found = findActivity({ store, caller, after, until, now: clock.now(), affectsPlacements });
-      answers.set(key, found);
-      // What failed is asked anew.
-      found.catch(() => answers.delete(key));
+      cache.set(key, found);
+      // Do not cache failures.
+      found.catch(() => cache.delete(key));
       return found;
     },
   };
 }
 
-/** A store that does not answer is looked at again: nothing is left out by that. */
+/** Ignores a database error. The next poll resumes from the same cursor, so no changes are lost. */
 function ignorePollError(error: unknown): void {
   if (!(error instanceof Error)) throw error;
 }

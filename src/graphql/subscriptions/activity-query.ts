@@ -4,11 +4,11 @@ import type { FeedEntry, FeedEntryKind } from '../../store/change-feed.ts';
 import type { Store } from '../../store/store.ts';
 import type { StepSnapshot } from './step-change-tracker.ts';
 
-/** What is new, by the ids of rows. */
+/** The IDs of the rows that changed since a cursor. */
 export interface Activity {
-  /** Where the next one begins. */
+  /** The cursor to resume from. */
   readonly cursor: string;
-  /** False: it can not be told what happened, and everything may be another. */
+  /** False if the changes could not be listed and the client must reload everything. */
   readonly complete: boolean;
   readonly at: Date;
   readonly clusterIds: readonly string[];
@@ -20,57 +20,57 @@ export interface Activity {
   readonly changeIds: readonly number[];
 }
 
-/** What is looked for: what a caller may see of what was written after one place in the change feed, up to another. */
+/** A request for the changes between two change feed cursors. */
 export interface ActivityQuery {
-  /** Of the whole hub. */
+  /** The unrestricted database. */
   readonly store: Store;
   readonly caller: Caller;
   readonly after: string | undefined;
   readonly until: string;
   /** Epoch milliseconds. */
   readonly now: number;
-  /** Whether placements may be others by a step; else it only went on. */
+  /** Returns false if only the step's progress changed. */
   affectsPlacements(step: StepSnapshot): boolean;
 }
 
-/** Where more things are new, or more templates are to be shown anew, whoever shows them asks for everything. */
+/** Above this number of changes or affected templates, clients must reload everything. */
 const maxChanges = 500;
 
-/** Finds out what is new for a caller. */
-export async function findActivity(question: ActivityQuery): Promise<Activity> {
-  const { store, caller, after, until, now, affectsPlacements } = question;
-  const nothing = { ...noRows, cursor: until, at: new Date(now) };
-  const unknown = { ...nothing, complete: false };
+/** Returns the changes that are visible to the caller. */
+export async function findActivity(query: ActivityQuery): Promise<Activity> {
+  const { store, caller, after, until, now, affectsPlacements } = query;
+  const empty = { ...noRows, cursor: until, at: new Date(now) };
+  const incomplete = { ...empty, complete: false };
   const changed =
     after === undefined ? undefined : await store.changes.read({ after, until, limit: maxChanges });
-  if (!changed) return unknown;
+  if (!changed) return incomplete;
   const families = await findFamilies(store, caller, listIds(changed, 'Family'));
-  if (!families) return unknown;
-  const seen = changed.filter((one) => one.kind !== 'Family' && isVisible(one, caller));
-  if (seen.length === 0) return { ...nothing, complete: true, familyIds: families };
+  if (!families) return incomplete;
+  const visible = changed.filter((entry) => entry.kind !== 'Family' && isVisible(entry, caller));
+  if (visible.length === 0) return { ...empty, complete: true, familyIds: families };
   const [templates, changeIds, stepIds] = [
-    listIds(seen, 'Template'),
-    listIds(seen, 'TemplateChange'),
-    listIds(seen, 'ReplicationStep'),
+    listIds(visible, 'Template'),
+    listIds(visible, 'TemplateChange'),
+    listIds(visible, 'ReplicationStep'),
   ];
-  const clusterIds = listKeys(seen, 'Placements');
-  const happened = { templates, changeIds, stepIds, clusterIds, most: maxChanges, affectsPlacements };
-  const found = await findAffectedTemplates(store.prisma, happened);
-  if (found.shown.length > maxChanges) return unknown;
+  const clusterIds = listKeys(visible, 'Placements');
+  const changedRows = { templates, changeIds, stepIds, clusterIds, limit: maxChanges, affectsPlacements };
+  const found = await findAffectedTemplates(store.prisma, changedRows);
+  if (found.updated.length > maxChanges) return incomplete;
   return {
-    ...nothing,
+    ...empty,
     complete: true,
-    clusterIds: listKeys(seen, 'Cluster'),
+    clusterIds: listKeys(visible, 'Cluster'),
     familyIds: families,
-    templateIds: found.shown,
+    templateIds: found.updated,
     removedTemplateIds: found.removed,
-    runIds: listIds(seen, 'ReplicationRun'),
+    runIds: listIds(visible, 'ReplicationRun'),
     stepIds,
     changeIds,
   };
 }
 
-/** Whether anything is to be told. */
+/** Returns whether there is anything to send to a subscriber. */
 export function hasActivity(activity: Activity): boolean {
   return !activity.complete || Object.values(activity).some((part) => Array.isArray(part) && part.length > 0);
 }
@@ -86,8 +86,8 @@ const noRows = {
 } as const;
 
 /**
- * Those of these families that there are for a caller. Undefined where one is gone: that can only be told by asking for
- * everything anew. Who sees some clusters hears of that by the templates that were its own.
+ * Filters family IDs by visibility. Returns undefined if a family was deleted, which forces a full reload.
+ * Callers restricted to some clusters learn of a deletion through the family's templates instead.
  */
 async function findFamilies(
   { prisma }: Store,
@@ -98,11 +98,11 @@ async function findFamilies(
   const where = { id: { in: [...ids] }, dormant: false };
   if (clusters === null) return (await prisma.family.count({ where })) < ids.length ? undefined : [...ids];
   const templates = { some: { clusterId: { in: [...clusters] } } };
-  const seen = await prisma.family.findMany({
+  const visible = await prisma.family.findMany({
     where: { ...where, versions: { some: { templates } } },
     select: { id: true },
   });
-  return seen.map(({ id }) => id);
+  return visible.map(({ id }) => id);
 }
 
 function isVisible({ clusterId }: FeedEntry, caller: Caller): boolean {
@@ -110,45 +110,46 @@ function isVisible({ clusterId }: FeedEntry, caller: Caller): boolean {
 }
 
 function listKeys(changed: readonly FeedEntry[], kind: FeedEntryKind): string[] {
-  return changed.filter((one) => one.kind === kind).map(({ key }) => key);
+  return changed.filter((entry) => entry.kind === kind).map(({ key }) => key);
 }
 
 function listIds(changed: readonly FeedEntry[], kind: FeedEntryKind): number[] {
   return listKeys(changed, kind).map(Number);
 }
 
-/** What happened that shows on templates and their placements, by ids. */
 interface ChangedRows {
   /** Templates whose rows were written or deleted. */
   readonly templates: readonly number[];
   readonly changeIds: readonly number[];
   readonly stepIds: readonly number[];
-  /** Clusters in which every placement may be another. */
+  /** Clusters in which any placement may have changed. */
   readonly clusterIds: readonly string[];
-  /** More originals than this are not looked for: one more is told. */
-  readonly most: number;
-  /** Whether placements may be others by a step; else it only went on. */
+  /** Limit on the originals to load. One extra row is loaded to detect overflow. */
+  readonly limit: number;
+  /** Returns false if only the step's progress changed. */
   affectsPlacements(step: StepSnapshot): boolean;
 }
 
-/** A template by its place. */
 interface TemplateLocation {
   readonly clusterId: string;
   readonly vmid: number;
 }
 
-/** Templates that are to be shown anew: those that changed, and the originals whose placements may be others; and those that are gone. */
+/**
+ * Returns the deleted templates and those to refresh: changed templates and originals whose placements may
+ * have changed.
+ */
 async function findAffectedTemplates(
   prisma: PrismaClient,
-  { templates, changeIds, stepIds, clusterIds, most, affectsPlacements }: ChangedRows,
-): Promise<{ readonly shown: number[]; readonly removed: number[] }> {
+  { templates, changeIds, stepIds, clusterIds, limit, affectsPlacements }: ChangedRows,
+): Promise<{ readonly updated: number[]; readonly removed: number[] }> {
   const changes = await prisma.templateChange.findMany({
     where: { id: { in: [...changeIds] } },
     select: { templateId: true },
   });
-  const told = changes.flatMap(({ templateId }) => (templateId === null ? [] : [templateId]));
+  const changedIds = changes.flatMap(({ templateId }) => (templateId === null ? [] : [templateId]));
   const rows = await prisma.template.findMany({
-    where: { id: { in: [...new Set([...templates, ...told])] } },
+    where: { id: { in: [...new Set([...templates, ...changedIds])] } },
     select: { id: true, clusterId: true, isReplica: true, sourceVmid: true },
   });
   const steps = await prisma.replicationStep.findMany({
@@ -167,10 +168,10 @@ async function findAffectedTemplates(
   const sources = [...rows.filter(({ isReplica }) => isReplica), ...steps.filter(affectsPlacements)].flatMap(
     ({ clusterId, sourceVmid }) => (clusterId && sourceVmid ? [{ clusterId, vmid: sourceVmid }] : []),
   );
-  const originals = await readOriginals(prisma, { sources, clusterIds, most });
+  const originals = await readOriginals(prisma, { sources, clusterIds, limit });
   const ids = rows.map(({ id }) => id);
   return {
-    shown: [...new Set([...ids, ...originals])].toSorted((a, b) => a - b),
+    updated: [...new Set([...ids, ...originals])].toSorted((a, b) => a - b),
     removed: templates.filter((id) => !ids.includes(id)),
   };
 }
@@ -180,20 +181,20 @@ async function readOriginals(
   {
     sources,
     clusterIds,
-    most,
-  }: { readonly sources: readonly TemplateLocation[] } & Pick<ChangedRows, 'clusterIds' | 'most'>,
+    limit,
+  }: { readonly sources: readonly TemplateLocation[] } & Pick<ChangedRows, 'clusterIds' | 'limit'>,
 ): Promise<number[]> {
   const byCluster = Map.groupBy(sources, ({ clusterId }) => clusterId);
-  const places = [...byCluster].map(([clusterId, group]) => ({
+  const locations = [...byCluster].map(([clusterId, group]) => ({
     clusterId,
     vmid: { in: [...new Set(group.map(({ vmid }) => vmid))] },
   }));
-  const whole = clusterIds.length > 0 ? [{ clusterId: { in: [...clusterIds] } }] : [];
-  if (places.length + whole.length === 0) return [];
+  const wholeClusters = clusterIds.length > 0 ? [{ clusterId: { in: [...clusterIds] } }] : [];
+  if (locations.length + wholeClusters.length === 0) return [];
   const originals = await prisma.template.findMany({
-    where: { isReplica: false, OR: [...places, ...whole] },
+    where: { isReplica: false, OR: [...locations, ...wholeClusters] },
     select: { id: true },
-    take: most + 1,
+    take: limit + 1,
   });
   return originals.map(({ id }) => id);
 }

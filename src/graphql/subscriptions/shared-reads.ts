@@ -3,20 +3,20 @@ import { isUnchanged, type TableVersions } from '../../store/revision.ts';
 import type { Store } from '../../store/store.ts';
 import { lockEventTables, readLatestChangeId } from '../../webhooks/fan-out.ts';
 
-/** Keys whose values are known at the same time. */
 const maxCachedReads = 1_000;
 
-/** What was read, or is being read. */
+/** A pending or completed read. */
 export interface SharedRead<Value> {
-  /** As of when it is true at least. */
+  /** The table versions captured before the read started. */
   readonly versions: TableVersions;
   readonly value: Promise<Value>;
 }
 
 /**
- * Reads once for all who ask for a key, until one of these tables is written. Who ask in the same turn of the event loop share a
- * read in any case: a busy process does not know for a while what others have written. So it may be older than the present
- * moment: who wants to know of later writes compares with its own versions. What failed is read anew.
+ * Shares one read per key until one of the tables changes. Failed reads are not cached.
+ *
+ * Calls in the same event loop tick always share a read, because a busy process learns of other processes'
+ * writes late. The value may therefore be stale; compare against its `versions` to detect later writes.
  */
 export function shareReads<Key extends string | number, Value>(
   { revision }: Pick<Store, 'revision'>,
@@ -24,40 +24,39 @@ export function shareReads<Key extends string | number, Value>(
   read: (key: Key) => Promise<Value>,
 ): (key: Key) => SharedRead<Value> {
   const latest = new LRUCache<Key, SharedRead<Value>>({ max: maxCachedReads });
-  /** What was begun in this turn of the event loop. */
-  const begun = new WeakSet<SharedRead<Value>>();
+  /** Reads started in the current event loop tick. */
+  const startedThisTick = new WeakSet<SharedRead<Value>>();
   return (key) => {
-    // Before the statement: what is written meanwhile makes it old at once.
+    // Capture the versions before querying, so that a concurrent write invalidates the entry.
     const versions = revision.current();
-    const known = latest.get(key);
-    if (known && (begun.has(known) || isUnchanged(tables, known.versions, versions))) return known;
-    const reading = { versions, value: read(key) };
-    latest.set(key, reading);
-    begun.add(reading);
-    setImmediate(() => begun.delete(reading));
-    reading.value.catch(() => latest.delete(key));
-    return reading;
+    const cached = latest.get(key);
+    if (cached && (startedThisTick.has(cached) || isUnchanged(tables, cached.versions, versions))) return cached;
+    const entry = { versions, value: read(key) };
+    latest.set(key, entry);
+    startedThisTick.add(entry);
+    setImmediate(() => startedThisTick.delete(entry));
+    entry.value.catch(() => latest.delete(key));
+    return entry;
   };
 }
 
-/** What the state of a run depends on. */
+/** The tables that determine the state of a run. */
 export const runTables = ['replication_runs', 'replication_steps'];
 
-/** A run at a moment, told by a text that is another whenever the run or one of its steps changed. */
+/** A snapshot of a run. The fingerprint changes whenever the run or one of its steps changes. */
 export interface RunState {
   readonly fingerprint: string;
-  /** No further state will come: it is finished, or not there. */
+  /** True if the run has finished or does not exist. */
   readonly final: boolean;
 }
 
-/** The states of runs, read once for all who watch the same run. */
+/** Shares run state queries among all subscribers to a run. */
 export interface RunStates {
-  /** Without a change of `runTables` no run has another state. */
+  /** Used to detect writes to `runTables`. */
   readonly revision: Store['revision'];
   read(runId: number): SharedRead<RunState>;
 }
 
-/** Makes the states that the subscriptions of a server share. */
 export function createRunStates(store: Store): RunStates {
   return {
     revision: store.revision,
@@ -81,18 +80,18 @@ async function readState({ prisma }: Store, runId: number): Promise<RunState> {
   return { fingerprint, final: status === 'FINISHED' };
 }
 
-/** JSON knows no big integers. */
+/** Converts bigint values, which `JSON.stringify` rejects, to strings. */
 function writeBigInt(_key: string, value: unknown): unknown {
   return typeof value === 'bigint' ? String(value) : value;
 }
 
-/** How far the changes of templates may be told. */
 export interface CommittedChanges {
-  /** Id of the newest change that none with a lower one can follow any more; found once for all who watch. */
+  /**
+   * Returns the highest change ID below which no further change can commit. All subscribers share the query.
+   */
   findLast(): SharedRead<number>;
 }
 
-/** Makes what the subscriptions of a server share. */
 export function createCommittedChanges(store: Store): CommittedChanges {
   const read = shareReads(store, ['template_changes'], () => findLast(store));
   return { findLast: () => read('last') };

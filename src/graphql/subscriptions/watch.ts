@@ -1,22 +1,19 @@
 import type { Clock } from '../../lib/clock.ts';
 
-/** When to look again. */
 export interface WatchOptions {
   readonly clock: Clock;
-  /** Longest pause between two looks, milliseconds. */
+  /** Maximum time to wait for a notification, in milliseconds. */
   readonly interval: number;
-  /** Shortest pause between two looks, milliseconds: what happens more often is told as it is then. None by default. */
+  /** Minimum time between iterations, in milliseconds. Default 0. */
   readonly throttle?: number;
-  /** Ends the watch. */
   readonly signal?: AbortSignal;
-  /** Registers what to call when something happened; returns the function that ends it. */
+  /** Subscribes to change notifications and returns an unsubscribe function. */
   listen(notify: () => void): () => void;
 }
 
 /**
- * Tells when to look at something: at once, then whenever it was notified, and at least once an interval. What happens
- * while the consumer is busy is told once: a slow consumer misses states in between, never the last one, and nothing
- * piles up.
+ * Yields immediately, then after each notification or polling interval. Notifications are coalesced while the
+ * consumer is busy, so a slow consumer skips intermediate states but always sees the latest.
  */
 export async function* watch({
   clock,
@@ -44,16 +41,16 @@ export async function* watch({
   }
 }
 
-/** Resolves when notified, after the interval, or when the watch is ended. */
+/** Resolves on a notification, after the interval, or when the signal aborts. */
 async function waitForNotification(
   { clock, interval, signal }: Pick<WatchOptions, 'clock' | 'interval' | 'signal'>,
   register: (notify: () => void) => void,
 ): Promise<void> {
-  const noticed = new AbortController();
-  const ended = signal ? AbortSignal.any([signal, noticed.signal]) : noticed.signal;
-  const notice = new Promise<void>((resolve) => register(resolve));
-  await Promise.race([notice, sleepUnlessAborted(clock, interval, ended)]);
-  noticed.abort();
+  const cancelSleep = new AbortController();
+  const ended = signal ? AbortSignal.any([signal, cancelSleep.signal]) : cancelSleep.signal;
+  const notification = new Promise<void>((resolve) => register(resolve));
+  await Promise.race([notification, sleepUnlessAborted(clock, interval, ended)]);
+  cancelSleep.abort();
 }
 
 async function sleepUnlessAborted(clock: Clock, milliseconds: number, signal?: AbortSignal): Promise<void> {

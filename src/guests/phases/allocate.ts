@@ -15,13 +15,13 @@ import { formatCloneState, readCloneState } from '../step-state.ts';
 import { findConflictingVolumes, addVolumeAdvice, type UnreferencedVolume } from '../volumes.ts';
 
 /**
- * PLANNED: fills in a source that another step had to make first, picks an id and writes the intent to clone to it. The
- * claim and the intent are one write; a step that was begun before keeps its id.
+ * PLANNED: resolves a source created by another step, claims a VMID and records the intent to clone. A
+ * restarted step keeps its VMID.
  */
 export async function allocatePhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const error = await findPredecessorError(context, step);
   if (error !== undefined) {
-    const message = `What had to be made before was not: ${error}`;
+    const message = `A prerequisite step failed: ${error}`;
     throw new StepFailure('leave', { code: 'SOURCE_STEP_FAILED', message });
   }
   const source = await resolveSource(context, step);
@@ -36,8 +36,8 @@ export async function allocatePhase(context: StepContext, step: StepRow): Promis
 }
 
 /**
- * One pick at a time in the whole process would be too strict: a claim that was faster makes this one pick again. An id
- * under which somebody else's volumes were left is passed over.
+ * Claims a VMID optimistically, and picks another if a concurrent step claimed it first. Skips VMIDs that
+ * have leftover volumes.
  */
 async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: number; parameters: string }> {
   const { client, journal, store, signal } = context;
@@ -46,31 +46,31 @@ async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: n
     const claimed = await readReservedVmids(store.prisma, step.clusterId);
     for (const vmid of state.avoid) claimed.add(vmid);
     const vmid = await pickVmid(client, { range: state.recipe.vmids, claimed, signal });
-    const inTheWay = await findConflictingVolumes(context, step, vmid);
-    if (inTheWay.length > 0) {
+    const conflicts = await findConflictingVolumes(context, step, vmid);
+    if (conflicts.length > 0) {
       state = addVolumeAdvice(
         { ...state, avoid: [...state.avoid, vmid] },
-        await filterUnreported(context, inTheWay),
+        await filterUnreported(context, conflicts),
       );
       continue;
     }
-    const ours = await journal.transaction(async (database) => {
-      const now = await readClaimedVmids(database, step.clusterId);
-      if (now.has(vmid)) return false;
+    const isClaimed = await journal.transaction(async (database) => {
+      const current = await readClaimedVmids(database, step.clusterId);
+      if (current.has(vmid)) return false;
       await database.replicationStep.update({ where: { id: step.id }, data: { vmid } });
       return true;
     });
-    if (ours) return { vmid, parameters: formatCloneState(state) };
+    if (isClaimed) return { vmid, parameters: formatCloneState(state) };
   }
 }
 
-/** Volumes that no other step has told of: one word to the administrator is enough. */
+/** Filters out volumes that another step has already reported. */
 async function filterUnreported(
   { store, client }: StepContext,
   volumes: readonly UnreferencedVolume[],
 ): Promise<UnreferencedVolume[]> {
   const { clusterId } = client;
-  const told = await Promise.all(
+  const reportCounts = await Promise.all(
     volumes.map(({ volume }) =>
       store.prisma.replicationStep.count({
         where: {
@@ -80,31 +80,36 @@ async function filterUnreported(
       }),
     ),
   );
-  return volumes.filter((_volume, index) => told[index] === 0);
+  return volumes.filter((_volume, index) => reportCounts[index] === 0);
 }
 
 async function resolveSource(context: StepContext, step: StepRow): Promise<Partial<StepRow>> {
   const token = readCloneState(step).recipe.sourceStep;
   if (token === undefined) return {};
-  const made = await context.store.prisma.replicationStep.findUnique({ where: { token } });
-  if (made?.phase === 'DONE' && made.vmid !== null) {
-    return { sourceVmid: made.vmid, sourceNode: made.targetNode, copyVmid: null, copyNode: null };
+  const sourceStep = await context.store.prisma.replicationStep.findUnique({ where: { token } });
+  if (sourceStep?.phase === 'DONE' && sourceStep.vmid !== null) {
+    return { sourceVmid: sourceStep.vmid, sourceNode: sourceStep.targetNode, cloneSourceVmid: null, cloneSourceNode: null };
   }
-  const message = `The guest to be cloned was not made: ${made?.errorMessage ?? 'its step is missing'}`;
+  const message = `The source guest was not created: ${sourceStep?.errorMessage ?? 'its step is missing'}`;
   throw new StepFailure('leave', { code: 'SOURCE_STEP_FAILED', message });
 }
 
 const maxVmid = 999_999_999;
 
 export interface VmidChoice {
-  /** The ids to take from; without it Proxmox's own lowest free one and those above it. */
+  /** Inclusive VMID range. By default, it starts at the next free VMID reported by Proxmox. */
   range?: { first: number; last: number };
-  /** Ids that other steps have claimed. */
+  /** VMIDs claimed by other steps. */
   claimed: ReadonlySet<number>;
   signal?: AbortSignal;
 }
 
-/** The lowest id that nothing has and no step claims. Nothing reserves it in Proxmox: the clone call claims it. */
+/**
+ * Returns the lowest VMID that is neither used nor claimed. Proxmox does not reserve it until the clone
+ * request.
+ *
+ * @throws {StepFailure} `NO_FREE_VMID`
+ */
 export async function pickVmid(client: ProxmoxClient, choice: VmidChoice): Promise<number> {
   const { range, claimed, signal } = choice;
   const { guests } = await listClusterResources(client, { type: 'vm', signal });
@@ -114,14 +119,11 @@ export async function pickVmid(client: ProxmoxClient, choice: VmidChoice): Promi
   for (let vmid = first; vmid <= last; vmid += 1) {
     if (!taken.has(vmid) && (await isVmidFree(client, vmid, signal))) return vmid;
   }
-  const message = `No id is free between ${first} and ${last}. Widen the policy's vmidRange.`;
+  const message = `No VMID is free between ${first} and ${last}. Widen the policy's vmidRange.`;
   throw new StepFailure('give-up', { code: 'NO_FREE_VMID', message });
 }
 
-/**
- * Ids that unfinished steps of the cluster have claimed, failed ones have left something under, and copies from other
- * clusters will have.
- */
+/** Returns the VMIDs held by unfinished steps, leftover guests and incoming transfers. */
 export async function readClaimedVmids(database: Database, clusterId: string): Promise<Set<number>> {
   const rows = await database.replicationStep.findMany({
     where: {
@@ -131,11 +133,11 @@ export async function readClaimedVmids(database: Database, clusterId: string): P
     },
     select: { vmid: true },
   });
-  const coming = await database.replicationStep.findMany({
+  const incoming = await database.replicationStep.findMany({
     where: { remoteClusterId: clusterId, remoteVmid: { not: null }, phase: { notIn: [...finalPhases] } },
     select: { remoteVmid: true },
   });
-  const vmids = [...rows.map(({ vmid }) => vmid), ...coming.map(({ remoteVmid }) => remoteVmid)];
+  const vmids = [...rows.map(({ vmid }) => vmid), ...incoming.map(({ remoteVmid }) => remoteVmid)];
   return new Set(vmids.flatMap((vmid) => vmid ?? []));
 }
 

@@ -25,40 +25,39 @@ import {
 } from '../tasks.ts';
 
 /**
- * CLONING: the intent is written. Waits for the task where it is known, then looks at the id that was claimed: what is
- * there decides, whatever the call or the task said.
+ * CLONING: waits for the clone task, if any, then inspects the claimed VMID. The observed guest determines
+ * the next action, regardless of what the request or task reported.
  */
 export async function clonePhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
-  const sight = await inspectVmid(context.client, requireVmid(step), context.signal);
-  const made = result !== undefined && isSuccess(result);
-  const own = made && sight.state === 'present' ? await acknowledge(context, step, sight) : step;
-  const judgement = classifyOwnership(sight, own);
-  if (judgement === 'ABSENT') return result === undefined ? startClone(context, step) : failAbsent(result);
-  if (judgement === 'OURS' && sight.state === 'present') return finishClone(context, own, { sight, result });
-  // To begin again would leave this one behind, and the next one too.
-  if (judgement === 'HIDDEN' && (result !== undefined || (await hasCloned(context, step))))
+  const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
+  const succeeded = result !== undefined && isSuccess(result);
+  const updated = succeeded && inspection.state === 'present' ? await acknowledge(context, step, inspection) : step;
+  const ownership = classifyOwnership(inspection, updated);
+  if (ownership === 'ABSENT') return result === undefined ? startClone(context, step) : failAbsent(result);
+  if (ownership === 'OURS' && inspection.state === 'present') return finishClone(context, updated, { inspection, result });
+  // Restarting would leave another unreadable guest behind on every attempt.
+  if (ownership === 'HIDDEN' && (result !== undefined || (await hasCloned(context, step))))
     throw new StepFailure('leave', describeHidden(requireVmid(step)));
-  if (judgement === 'FOREIGN' || judgement === 'HIDDEN') throw vmidTaken(step, sight);
-  if (judgement === 'STUB' && !(await mayOwnStub(context, step, result))) throw vmidTaken(step, sight);
+  if (ownership === 'FOREIGN' || ownership === 'HIDDEN') throw vmidTaken(step, inspection);
+  if (ownership === 'STUB' && !(await mayOwnStub(context, step, result))) throw vmidTaken(step, inspection);
   return awaitClone(context, step);
 }
 
 /**
- * Our own task ended well, so what is under the id that we asked for is ours, also where the server dropped the notes
- * that the clone was given. Noted before anything else, so that it is not left behind.
+ * Records the fingerprint of an unmarked guest after a successful clone task. This proves ownership even if
+ * Proxmox dropped the description, so the guest can still be rolled back.
  */
-async function acknowledge(context: StepContext, step: StepRow, sight: PresentGuest): Promise<StepRow> {
-  if (sight.marker !== undefined || sight.config.lock !== undefined) return step;
-  return context.journal.writeStep(step, { parameters: withFingerprint(step, sight) });
+async function acknowledge(context: StepContext, step: StepRow, inspection: PresentGuest): Promise<StepRow> {
+  if (inspection.marker !== undefined || inspection.config.lock !== undefined) return step;
+  return context.journal.writeStep(step, { parameters: withFingerprint(step, inspection) });
 }
 
-/** The step's state with the fingerprint of its guest. */
 function withFingerprint(step: StepRow, guest: PresentGuest): string {
   return formatCloneState({ ...readCloneState(step), made: fingerprintGuest(guest) });
 }
 
-/** Nothing is there: the clone call was not made, or had no effect. Two calls with one id cannot both succeed. */
+/** Sends the clone request. Repeating it is safe, because only one clone to a given VMID can succeed. */
 async function startClone(context: StepContext, step: StepRow): Promise<StepRow> {
   const { client, journal, signal } = context;
   const source = await readSource(context, step);
@@ -66,12 +65,12 @@ async function startClone(context: StepContext, step: StepRow): Promise<StepRow>
   const upid = await cloneGuest(client, source.address, request).catch((error: unknown) => {
     throw toCallFailure(error);
   });
-  const copyNode = source.address.node;
-  const begun = { upid, copyNode, sourceGeneration: source.generation, bytesDone: 0n };
-  return journal.writeStep(step, begun);
+  const cloneSourceNode = source.address.node;
+  const change = { upid, cloneSourceNode, sourceGeneration: source.generation, bytesDone: 0n };
+  return journal.writeStep(step, change);
 }
 
-/** The clone call as the step's recipe has it. */
+/** Builds the parameters of the clone request. */
 export function describeClone(step: StepRow, source: CopySource): CloneParameters {
   const { recipe } = readCloneState(step);
   return {
@@ -89,14 +88,17 @@ export function describeClone(step: StepRow, source: CopySource): CloneParameter
 
 const ambiguousCodes: ReadonlySet<string> = new Set(['VMID_TAKEN', 'OUTCOME_UNKNOWN', 'LOCK_TIMEOUT']);
 
-/** A refusal did nothing, so the place is free for others meanwhile. After a cut connection there may be a clone. */
+/**
+ * A rejected request had no effect, so the step frees its slot. After a lost connection, a clone may be
+ * running.
+ */
 function toCallFailure(error: unknown): unknown {
   if (!(error instanceof ProxmoxError)) return error;
-  // The id may have been taken by our own, earlier call: the look will tell.
+  // An earlier request from this step may have taken the VMID. The next inspection will show that.
   if (ambiguousCodes.has(error.code)) return toRetryFailure(error);
   const failure = toFailure(error);
   if (failure.action !== 'retry' || error.retryable === 'unknown-outcome') return failure;
-  return new StepFailure('begin-again', { code: error.code, message: error.message }, error);
+  return new StepFailure('restart', { code: error.code, message: error.message }, error);
 }
 
 function toRetryFailure(error: ProxmoxError): StepFailure {
@@ -105,41 +107,41 @@ function toRetryFailure(error: ProxmoxError): StepFailure {
 
 function failAbsent(result: TaskResult): never {
   if (isSuccess(result)) {
-    const message = `The task ${result.upid} ended well, but its guest is not there: somebody removed it.`;
-    throw new StepFailure('begin-again', { code: 'GUEST_VANISHED', message });
+    const message = `Task ${result.upid} succeeded, but its guest has since been deleted.`;
+    throw new StepFailure('restart', { code: 'GUEST_VANISHED', message });
   }
   const reason = describeTaskFailure(result);
   if (reason.code === 'VMID_TAKEN') throw new StepFailure('new-vmid', reason);
   if (reason.code === 'VOLUME_EXISTS') throw new StepFailure('new-vmid', adviseOnVolume(reason));
-  throw new StepFailure(isRetryableTask(result) ? 'begin-again' : 'give-up', reason);
+  throw new StepFailure(isRetryableTask(result) ? 'restart' : 'give-up', reason);
 }
 
 function adviseOnVolume(reason: FailureReason): FailureReason {
   const advice =
-    'a volume of a guest that is gone was left there; look for it and run "pvesm free" on that node';
+    'a deleted guest left this volume behind; remove it with "pvesm free" on that node';
   return { ...reason, message: `${reason.message}: ${advice}.` };
 }
 
-function vmidTaken(step: StepRow, sight: GuestInspection): StepFailure {
-  const where = sight.state === 'present' ? ` on ${sight.address.node}` : '';
-  const message = `Guest id ${requireVmid(step)} was taken by another guest${where}; the next try takes another id.`;
+function vmidTaken(step: StepRow, inspection: GuestInspection): StepFailure {
+  const where = inspection.state === 'present' ? ` on ${inspection.address.node}` : '';
+  const message = `VMID ${requireVmid(step)} was taken by another guest${where}; the next attempt will use a different VMID.`;
   return new StepFailure('new-vmid', { code: 'VMID_TAKEN', message });
 }
 
-/** It is ours and has no lock. Without a task that ended well, the disks tell whether it is whole. */
+/** Advances to PREPARING. Verifies the disks first unless the clone task is known to have succeeded. */
 async function finishClone(
   context: StepContext,
   step: StepRow,
-  { sight, result }: { sight: PresentGuest; result: TaskResult | undefined },
+  { inspection, result }: { inspection: PresentGuest; result: TaskResult | undefined },
 ): Promise<StepRow> {
-  if (!(result && isSuccess(result)) && !sight.config.template) await checkComplete(context, step, sight);
-  const { marker } = await ensureMarked(context, step, sight);
+  if (!(result && isSuccess(result)) && !inspection.config.template) await checkComplete(context, step, inspection);
+  const { marker } = await ensureMarked(context, step, inspection);
   return context.journal.writeStep(step, {
     phase: 'PREPARING',
     upid: null,
     bytesDone: countCloned(step),
     attempts: 0,
-    parameters: withFingerprint(step, sight),
+    parameters: withFingerprint(step, inspection),
     sourceGeneration: marker?.generation ?? step.sourceGeneration,
     errorCode: null,
     errorMessage: null,
@@ -147,25 +149,26 @@ async function finishClone(
   });
 }
 
-async function checkComplete(context: StepContext, step: StepRow, sight: PresentGuest): Promise<void> {
+async function checkComplete(context: StepContext, step: StepRow, inspection: PresentGuest): Promise<void> {
   const source = await readSourceIfSame(context, step);
-  const generation = sight.marker?.generation ?? step.sourceGeneration;
+  const generation = inspection.marker?.generation ?? step.sourceGeneration;
   const same = source !== undefined && source.generation === generation;
-  if (same && isComplete(sight.config, source.config)) return;
-  const message = `Guest ${requireVmid(step)} was left half copied; it is removed and copied again.`;
-  throw new StepFailure('take-back', { code: 'INCOMPLETE_COPY', message });
+  if (same && isComplete(inspection.config, source.config)) return;
+  const message = `Guest ${requireVmid(step)} was only partially copied; it will be removed and cloned again.`;
+  throw new StepFailure('roll-back', { code: 'INCOMPLETE_COPY', message });
 }
 
 /**
- * A stub tells nothing about whose it is. It is not ours when our task failed (it cleans up), or when no clone of the
- * source began since the step did; in doubt it counts as ours, which means that it is waited for and never touched.
+ * Returns whether an unmarked stub could belong to this step. It cannot if the step's task failed (Proxmox
+ * cleans up) or the source has not been cloned since the step started. A false positive is safe: stubs are
+ * only waited for, never modified.
  */
 function mayOwnStub(context: StepContext, step: StepRow, result: TaskResult | undefined): Promise<boolean> {
   if (result !== undefined) return Promise.resolve(result.outcome !== 'failed');
   return hasCloned(context, step);
 }
 
-/** A clone to our id is under way, or was: we wait for its end. */
+/** Waits for a clone to the step's VMID to release its lock. */
 async function awaitClone(context: StepContext, step: StepRow): Promise<StepRow> {
   await awaitUnlock(context, step, {
     types: cloneTypes,

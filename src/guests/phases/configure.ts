@@ -6,7 +6,7 @@ import { formatCloneState, nextPhase, readCloneState, type CloneOptions } from '
 
 const emptyDrive = 'none,media=cdrom';
 
-/** PREPARING: changes the copy's configuration, never the source's. Changes that are there already are not made again. */
+/** PREPARING: applies any outstanding configuration changes to the copy. Never modifies the source. */
 export async function configurePhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const guest = await findOwnGuest(context, step, ['qmconfig', 'qmclone', 'vzclone']);
   if (guest === undefined) return step;
@@ -17,34 +17,34 @@ export async function configurePhase(context: StepContext, step: StepRow): Promi
     await updateGuestConfig(context.client, address, { ...change, digest: config.digest, signal });
   }
   const parameters = formatCloneState({ ...readCloneState(step), prepared: true });
-  const onward = address.node === step.targetNode && isCopiedOnce(step) ? arrived(step) : moving;
-  return context.journal.writeStep(step, { ...onward, parameters, upid: null, attempts: 0 });
+  const transition = address.node === step.targetNode && isCopiedOnce(step) ? arrived(step) : moving;
+  return context.journal.writeStep(step, { ...transition, parameters, upid: null, attempts: 0 });
 }
 
 const moving = { phase: 'MIGRATING' } as const;
 
-/** The clone was made where it is to be: nothing moves. */
+/** Skips the migration of a clone that is already on its target node. */
 function arrived(step: StepRow): { phase: StepPhase; bytesDone: bigint } {
   return { phase: nextPhase('MIGRATING', readCloneState(step).recipe), bytesDone: step.bytesTotal };
 }
 
-/** What differs between a copy's configuration and the wanted one; undefined when nothing does. */
+/** Computes the configuration update that a copy needs, or undefined if it needs none. */
 export function computeChange(
   config: Pick<GuestConfig, 'options' | 'tags' | 'protection'>,
-  recipe: CloneOptions,
+  options: CloneOptions,
 ): { set: Record<string, string>; remove: string[] } | undefined {
-  const attached = recipe.detach.filter((drive) => drive in config.options);
+  const attached = options.detach.filter((drive) => drive in config.options);
   const emptied = Object.fromEntries(attached.map((drive): [string, string] => [drive, emptyDrive]));
-  const wanted = Object.entries({ ...emptied, ...recipe.set });
-  const set = Object.fromEntries(wanted.filter(([key, value]) => !isSet(config, key, value)));
-  // The copy must not stand in the way of its own removal while it is half made.
+  const desired = Object.entries({ ...emptied, ...options.set });
+  const set = Object.fromEntries(desired.filter(([key, value]) => !isSet(config, key, value)));
+  // Inherited protection would block a rollback.
   const unprotect = config.protection ? ['protection'] : [];
-  const remove = [...recipe.remove, ...unprotect].filter((key) => key in config.options && !(key in set));
+  const remove = [...options.remove, ...unprotect].filter((key) => key in config.options && !(key in set));
   if (Object.keys(set).length === 0 && remove.length === 0) return undefined;
   return { set, remove: [...new Set(remove)] };
 }
 
-/** Proxmox sorts tags and writes them in small letters. */
+/** Compares an option with its desired value. Proxmox sorts and lowercases tags. */
 function isSet(
   { options, tags }: Pick<GuestConfig, 'options' | 'tags'>,
   key: string,

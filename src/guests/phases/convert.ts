@@ -11,7 +11,7 @@ import { awaitTask, failWithoutEffect, findRunningTasks, isSuccess } from '../ta
 
 const convertTypes = ['qmtemplate', 'vztemplate'];
 
-/** CONVERTING: makes the guest a template, drive by drive where an earlier conversion stopped half way. */
+/** CONVERTING: converts the guest to a template. Completes an interrupted conversion one disk at a time. */
 export async function convertPhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const { recipe } = readCloneState(step);
   const done = { phase: nextPhase('CONVERTING', recipe), upid: null, attempts: 0 };
@@ -20,25 +20,28 @@ export async function convertPhase(context: StepContext, step: StepRow): Promise
   const guest = await findOwnGuest(context, step, convertTypes);
   if (guest === undefined) return step;
   if (result !== undefined && !guest.config.template)
-    failWithoutEffect(result, { missing: `guest ${guest.address.vmid} is no template` });
+    failWithoutEffect(result, { missing: `guest ${guest.address.vmid} is not a template` });
   if (result === undefined && (await isConverting(context, guest))) return step;
   const drive = guest.config.template ? await findPlainDrive(context, guest, result) : undefined;
   if (!guest.config.template || drive !== undefined) return startConversion(context, step, { guest, drive });
   return context.journal.writeStep(step, done);
 }
 
-/** A conversion that an earlier process began; it holds no lock that could be seen. Containers' have no UPID at all. */
+/**
+ * Searches the task list for a conversion started by an earlier process, because conversions take no visible
+ * lock.
+ */
 async function isConverting(context: StepContext, { address }: PresentGuest): Promise<boolean> {
   const { client, clock, signal, settings } = context;
   const type = address.kind === 'qemu' ? 'qmtemplate' : 'vztemplate';
   const running = await findRunningTasks(client, { node: address.node, type, vmid: address.vmid, signal });
-  if (running.length > 0) await clock.sleep(settings.lookMs, signal);
+  if (running.length > 0) await clock.sleep(settings.guestPollMs, signal);
   return running.length > 0;
 }
 
 /**
- * A drive of a template that is no base volume yet. After a conversion that ended well there is none worth a try: such a
- * drive lies on a storage that has no bases, which Proxmox passes over silently.
+ * Finds a template disk that still needs conversion to a base volume. After a successful task, any such disk
+ * is on a storage without base volume support, which Proxmox skips silently.
  */
 async function findPlainDrive(
   context: StepContext,
@@ -61,7 +64,7 @@ async function startConversion(
     const upid = await convertToTemplate(client, guest.address, { disk: drive, signal });
     return await journal.writeStep(step, { upid: upid ?? (await findWorker(context, guest)) });
   } catch (error) {
-    // It is one since the look, by an earlier call: the next look sees it, or will never.
+    // An earlier request may have converted the guest since the inspection, so inspect it again.
     if (isProxmoxError(error, 'ALREADY_TEMPLATE'))
       throw new StepFailure('retry', { code: error.code, message: error.message }, error);
     throw error;
@@ -69,17 +72,19 @@ async function startConversion(
 }
 
 /**
- * Containers are converted by a task that the call does not name. When none runs it has ended: the guest tells how.
- * @throws StepFailure NO_EFFECT
+ * Finds the UPID of a container conversion, which Proxmox does not return. Returns null if the conversion has
+ * completed.
+ *
+ * @throws {StepFailure} `NO_EFFECT`
  */
 async function findWorker(context: StepContext, { address }: PresentGuest): Promise<string | null> {
   const { client, clock, settings, signal } = context;
   const { node, vmid } = address;
-  await clock.sleep(settings.lookMs, signal);
+  await clock.sleep(settings.guestPollMs, signal);
   const [running] = await findRunningTasks(client, { node, type: 'vztemplate', vmid, signal });
   if (running !== undefined) return running.upid;
   const { template } = await getGuestConfig(client, address, { signal });
   if (template) return null;
-  const message = `The conversion of guest ${vmid} on ${node} was accepted, but had no effect: it is no template`;
+  const message = `Proxmox accepted the conversion of guest ${vmid} on ${node}, but the guest is still not a template`;
   throw new StepFailure('retry', { code: 'NO_EFFECT', message });
 }

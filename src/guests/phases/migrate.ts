@@ -8,19 +8,22 @@ import { formatCloneState, nextPhase, readCloneState } from '../step-state.ts';
 import { awaitTask, describeTaskFailure, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
 import { findUnreferencedVolumes, addVolumeAdvice } from '../volumes.ts';
 
-/** MIGRATING: brings the guest to its node, unless it is there. Where it is decides, not how the task ended. */
+/**
+ * MIGRATING: moves the guest to its target node. The guest's location determines success, not the task's exit
+ * status.
+ */
 export async function migratePhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
   const guest = await findOwnGuest(context, step, ['qmigrate', 'vzmigrate']);
   if (guest === undefined) return step;
   if (guest.address.node === step.targetNode) return finishMigration(context, step, result);
-  // The migration undid itself, or did nothing.
+  // Proxmox rolled the migration back, or it had no effect.
   if (result !== undefined)
     failWithoutEffect(result, { missing: `guest ${guest.address.vmid} is still on ${guest.address.node}` });
   return (await adoptMigration(context, step, guest)) ?? startMigration(context, step, guest);
 }
 
-/** The guest has moved; whether everything that belongs to moving was done, the former node's storages tell. */
+/** Advances to the next phase and reports any volumes that the migration left behind. */
 async function finishMigration(
   context: StepContext,
   step: StepRow,
@@ -28,17 +31,17 @@ async function finishMigration(
 ): Promise<StepRow> {
   if (result !== undefined && !isSuccess(result)) {
     const { message } = describeTaskFailure(result);
-    context.logger.warn({ stepId: step.id, vmid: step.vmid }, `arrived in spite of: ${message}`);
+    context.logger.warn({ stepId: step.id, vmid: step.vmid }, `Guest reached its target node despite a task error: ${message}`);
   }
   const state = readCloneState(step);
-  const loose = state.recipe.cloneTarget ? [] : await findUnreferencedVolumes(context, step);
-  const parameters = formatCloneState(addVolumeAdvice(state, loose));
+  const unreferenced = state.recipe.cloneTarget ? [] : await findUnreferencedVolumes(context, step);
+  const parameters = formatCloneState(addVolumeAdvice(state, unreferenced));
   const phase = nextPhase('MIGRATING', state.recipe);
   const change = { phase, upid: null, attempts: 0, bytesDone: step.bytesTotal };
   return context.journal.writeStep(step, { ...change, parameters });
 }
 
-/** A migration that an earlier process began and that has not locked the guest yet. */
+/** Adopts a migration that an earlier process started and that has not locked the guest yet. */
 async function adoptMigration(
   context: StepContext,
   step: StepRow,
@@ -61,7 +64,7 @@ async function startMigration(
   return journal.writeStep(step, { upid, bytesDone });
 }
 
-/** The migration as the step's recipe has it. */
+/** Builds the parameters of the migration request. */
 export function describeMigration(step: StepRow): MigrateParameters {
   const { recipe } = readCloneState(step);
   return {

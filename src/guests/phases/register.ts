@@ -23,23 +23,22 @@ export function completeStep(
     upid: null,
     bytesDone: step.bytesTotal,
     finishedAt: now,
-    errorCode: advice === undefined ? null : 'LOOSE_VOLUMES',
+    errorCode: advice === undefined ? null : 'UNREFERENCED_VOLUMES',
     errorMessage: advice ?? null,
     errorDetail: null,
   } as const;
   return journal.writeStep(step, done, (database, written) => write(database, written, now));
 }
 
-/** What is written of a template besides what its step says. */
 export interface CreatedTemplate {
   readonly now: Date;
-  /** Whether it is the base of the step's class. */
+  /** Whether the template is the base of the step's class. */
   readonly isClassTemplate?: true;
-  /** Told with the change. */
+  /** Recorded in the template's change history. */
   readonly detail?: string;
 }
 
-/** Writes the row of a template that a step has made, as the next scan would find it: nobody has to wait for that. */
+/** Records a template that a step created, so that it is available before the next scan. */
 export async function recordCreatedTemplate(
   database: Database,
   step: StepRow,
@@ -58,7 +57,7 @@ export async function recordCreatedTemplate(
     sourceGeneration: step.sourceGeneration,
     isClassTemplate: isClassTemplate ?? false,
     classId,
-    // An id that was used before says nothing about this guest; the next scan fills it in.
+    // Clear values left by an earlier guest with this VMID. The next scan fills them in.
     generation: null,
     versionId: null,
     sourceClusterId: null,

@@ -15,21 +15,21 @@ import { addAdvice, findUnreferencedVolumes, addVolumeAdvice } from '../volumes.
 const lockingTaskTypes = ['qmigrate', 'vzmigrate', 'qmtemplate', 'vztemplate', 'qmdestroy', 'vzdestroy'];
 
 /**
- * TAKING_BACK: removes what the step made so far: only a guest that carries the marker with its own id and this step's
- * token, and that nobody uses. Then the step begins again, has failed or is cancelled, as its verdict says.
+ * ROLLING_BACK: removes the step's guest, provided that the step owns it and no user has started it.
+ * The stored rollback outcome then determines whether the step restarts, fails or is cancelled.
  */
 export async function rollbackPhase(context: StepContext, step: StepRow): Promise<StepRow> {
   if (step.upid !== null) await endTask(context, step, step.upid);
-  const sight = await inspectVmid(context.client, requireVmid(step), context.signal);
-  if (sight.state === 'hidden') throw new StepFailure('leave', describeHidden(requireVmid(step)));
-  const judgement = classifyOwnership(sight, step);
-  if (judgement === 'OURS' && sight.state === 'present') {
-    const user = await detectManualStart(context, step, sight);
-    if (user === undefined) return removeOwn(context, step, sight);
+  const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
+  if (inspection.state === 'hidden') throw new StepFailure('leave', describeHidden(requireVmid(step)));
+  const ownership = classifyOwnership(inspection, step);
+  if (ownership === 'OURS' && inspection.state === 'present') {
+    const manualStart = await detectManualStart(context, step, inspection);
+    if (manualStart === undefined) return removeOwn(context, step, inspection);
     const state = readCloneState(step);
-    return finishRollback(context, step, { ...state, advice: addAdvice(state.advice, user.message) });
+    return finishRollback(context, step, { ...state, advice: addAdvice(state.advice, manualStart.message) });
   }
-  if (judgement === 'LOCKED' || (judgement === 'STUB' && (await hasCloned(context, step)))) {
+  if (ownership === 'LOCKED' || (ownership === 'STUB' && (await hasCloned(context, step)))) {
     await awaitLock(context, step);
     return step;
   }
@@ -40,16 +40,22 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
   );
 }
 
-/** What is under way is stopped (it cleans up after itself), except what removes it, and a migration that is as good as over. */
+/**
+ * Stops the step's task and waits for its cleanup. Lets destroy tasks, stop tasks and nearly complete
+ * migrations finish.
+ */
 async function endTask(context: StepContext, step: StepRow, upid: string): Promise<void> {
   const { type } = parseUpid(upid);
-  const goesOn =
+  const mustFinish =
     /(?:destroy|stop)$/.test(type) || (type.endsWith('migrate') && (await hasArrived(context, step)));
-  if (!goesOn) await stop(context, upid);
+  if (!mustFinish) await stop(context, upid);
   await awaitTask(context, step, upid);
 }
 
-/** Whether a migration has handed its guest over: stopped now, it leaves a lock that only root can take off. */
+/**
+ * Checks whether the guest is on its target node. Stopping the migration then would leave a lock that only
+ * root can clear.
+ */
 async function hasArrived({ client, signal }: StepContext, step: StepRow): Promise<boolean> {
   const { guestKind, vmid, targetNode: node } = step;
   if (vmid === null) return false;
@@ -72,42 +78,43 @@ async function stop({ client, signal }: StepContext, upid: string): Promise<void
 
 async function removeOwn(context: StepContext, step: StepRow, guest: PresentGuest): Promise<StepRow> {
   if (step.upid !== null && parseUpid(step.upid).type.endsWith('destroy')) {
-    // It was deleted and is still there: a failure, so that the pause grows.
+    // The guest survived its destroy task. Count this as a failure so that the backoff grows.
     await context.journal.writeStep(step, { upid: null });
     throw new StepFailure('retry', {
       code: 'TASK_FAILED',
-      message: `Guest ${guest.address.vmid} could not be removed yet.`,
+      message: `Guest ${guest.address.vmid} still exists after an attempt to remove it.`,
     });
   }
-  // A copy has its source's protection until it is prepared; later only a person can have given it one.
+  // Protection is inherited from the source until PREPARING clears it. After that, only a user can have set
+  // it.
   const halfMade = !readCloneState(step).prepared;
   return beginDeletion(context, step, { guest, stop: true, halfMade });
 }
 
-/** A lock of a task that still runs is waited for; one of a task that is gone is an administrator's matter. */
+/** Waits for a running task to release its lock. Fails if the lock is stale. */
 async function awaitLock(context: StepContext, step: StepRow): Promise<void> {
-  if (await isCloning(context, step)) return context.clock.sleep(context.settings.lookMs, context.signal);
+  if (await isCloning(context, step)) return context.clock.sleep(context.settings.guestPollMs, context.signal);
   const nodes = [...new Set([...cloneSourceNodes(step), step.targetNode])];
   await awaitUnlock(context, step, { types: lockingTaskTypes, nodes, vmid: requireVmid(step) });
 }
 
-/** Nothing of ours is left that we could remove. */
+/** Restarts, fails or cancels the step once there is nothing left to remove. */
 function finishRollback(context: StepContext, step: StepRow, state: CloneState): Promise<StepRow> {
   const { settings, clock, random, journal } = context;
-  const nothing = { vmid: null, upid: null, bytesDone: 0n, attempts: 0 };
+  const reset = { vmid: null, upid: null, bytesDone: 0n, attempts: 0 };
   const now = clock.now();
   if (state.verdict === 'RETRY' && state.rounds < settings.rounds) {
-    const pause = computeBackoff(state.rounds + 1, settings.backOff, random);
+    const delayMs = computeBackoff(state.rounds + 1, settings.backOff, random);
     const rounds = state.rounds + 1;
     const cleared = { verdict: undefined, because: undefined, prepared: false, made: undefined };
     const parameters = formatCloneState({ ...state, ...cleared, rounds });
-    const notBefore = new Date(now + pause);
-    return journal.writeStep(step, { ...nothing, ...state.because, phase: 'PLANNED', parameters, notBefore });
+    const notBefore = new Date(now + delayMs);
+    return journal.writeStep(step, { ...reset, ...state.because, phase: 'PLANNED', parameters, notBefore });
   }
   const phase = state.verdict === 'CANCEL' ? 'CANCELLED' : 'FAILED';
-  const why = state.because?.errorMessage ?? step.errorMessage;
-  const reason = [why, state.advice].filter((text) => text !== undefined && text !== null);
+  const cause = state.because?.errorMessage ?? step.errorMessage;
+  const reason = [cause, state.advice].filter((text) => text !== undefined && text !== null);
   const errorMessage = reason.length === 0 ? null : reason.join(' ');
   const finishedAt = new Date(now);
-  return journal.writeStep(step, { ...nothing, ...state.because, phase, errorMessage, finishedAt });
+  return journal.writeStep(step, { ...reset, ...state.because, phase, errorMessage, finishedAt });
 }

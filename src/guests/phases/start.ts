@@ -11,7 +11,7 @@ import { awaitTask, failWithoutEffect, isSuccess } from '../tasks.ts';
 
 const startTypes = ['qmsnapshot', 'vzsnapshot', 'qmstart', 'vzstart'];
 
-/** STARTING: a snapshot and a start, where the recipe asks for them. */
+/** STARTING: takes a snapshot and starts the guest, if the step's options request it. */
 export async function startPhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const { recipe } = readCloneState(step);
   const { journal, signal, client } = context;
@@ -28,13 +28,13 @@ export async function startPhase(context: StepContext, step: StepRow): Promise<S
     return startTask(context, step, () => createSnapshot(client, address, { snapname, signal }));
   }
   if (recipe.start && !wasStarted(result) && !(await isRunning(context, guest))) {
-    if (result !== undefined && !isSuccess(result)) failWithoutEffect(result, { missing: 'it does not run' });
+    if (result !== undefined && !isSuccess(result)) failWithoutEffect(result, { missing: 'the guest is not running' });
     return startTask(context, step, () => startGuest(client, address, { signal }));
   }
   return journal.writeStep(step, { phase: 'REGISTERING', upid: null, attempts: 0 });
 }
 
-/** A guest that was started and is down again has a fault of its own; starting it over and over heals nothing. */
+/** A guest that stops after a successful start has a problem that starting it again would not fix. */
 function wasStarted(result: TaskResult | undefined): boolean {
   return result !== undefined && isSuccess(result) && parseUpid(result.upid).type.endsWith('start');
 }

@@ -11,15 +11,18 @@ import type { StorageMap } from './storage.ts';
 export interface HostBlockerInput {
   vmid: number;
   guest: GuestRequirements;
-  /** Where the guest is, and where its copy is to be. */
+  /** The guest's current node. */
   node: string;
   target: string;
-  /** The copy is migrated there, which local devices stop. */
+  /** Whether the copy must be migrated, which local devices prevent. */
   migrates: boolean;
   facts: ClusterFacts;
 }
 
-/** Why Proxmox would refuse to clone or move a guest because of what it has of its host; undefined when nothing is known. */
+/**
+ * Returns the reason Proxmox would reject a clone or migration because of the guest's host resources, if any
+ * is known.
+ */
 export function findHostBlocker(input: HostBlockerInput): Reason | undefined {
   return (
     findLocalDevice(input) ??
@@ -35,12 +38,12 @@ function findLocalDevice({ vmid, guest, node, migrates, facts }: HostBlockerInpu
   );
   if (!device) return undefined;
   const { key, rootOnly } = device;
-  const mappable = rootOnly ? ', or give the template a mapped device in its place' : '';
-  const message = `${key} of template ${vmid} is a device of node ${node} itself, which no copy takes along; take it out (qm set ${vmid} --delete ${key})${mappable}`;
+  const mappable = rootOnly ? ', or replace it with a mapped device' : '';
+  const message = `Template ${vmid} uses a local device of node ${node} (${key}), which cannot be copied. Remove it (qm set ${vmid} --delete ${key})${mappable}`;
   return { code: 'SOURCE_USES_HOST_DEVICES', message };
 }
 
-/** Only what Proxmox answered counts: rights that could not be read may be there. */
+/** Reports only privileges that are known to be missing, not those that could not be read. */
 function findMissingPrivilege({ vmid, guest, facts }: HostBlockerInput): Reason | undefined {
   if (facts.isRoot) return undefined;
   const missing = listClonePrivileges(guest).find(
@@ -48,8 +51,8 @@ function findMissingPrivilege({ vmid, guest, facts }: HostBlockerInput): Reason 
   );
   if (!missing) return undefined;
   const { key, description, path, privilege } = missing;
-  const message = `${key} of template ${vmid} is ${description}, and the account lacks ${privilege} on ${path}, without which Proxmox refuses every clone; give it that right (hub doctor has the command), or take ${key} out of the template`;
-  return { code: 'RIGHT_MISSING', message };
+  const message = `Cannot clone template ${vmid}: ${key} is ${description}, and the account lacks ${privilege} on ${path}. Grant the privilege (hub doctor shows the command) or remove ${key} from the template`;
+  return { code: 'PRIVILEGE_MISSING', message };
 }
 
 function findMissingMapping({ vmid, guest, target, migrates, facts }: HostBlockerInput): Reason | undefined {
@@ -58,7 +61,7 @@ function findMissingMapping({ vmid, guest, target, migrates, facts }: HostBlocke
     ({ mapping }) => mapping !== undefined && facts.mappings.get(mapping)?.has(target) === false,
   );
   if (!missing) return undefined;
-  const message = `Node ${target} has no device under the mapping ${missing.mapping}, which ${missing.key} of template ${vmid} wants; add one there (Datacenter, Resource Mappings)`;
+  const message = `Node ${target} has no device for mapping ${missing.mapping}, which template ${vmid} uses as ${missing.key}. Add one under Datacenter > Resource Mappings`;
   return { code: 'SOURCE_USES_HOST_DEVICES', message };
 }
 
@@ -67,33 +70,33 @@ function findMissingIso({ vmid, guest, facts }: HostBlockerInput): Reason | unde
     ({ cdrom, storage }) => cdrom && storage !== undefined && facts.missingStorages.has(storage),
   );
   if (!lost) return undefined;
-  const message = `CD drive ${lost.drive} of template ${vmid} holds ${lost.volume}, and there is no storage ${lost.storage} any more, so Proxmox refuses every clone; eject it (qm set ${vmid} --${lost.drive} none,media=cdrom)`;
+  const message = `Cannot clone template ${vmid}: CD drive ${lost.drive} contains ${lost.volume}, but storage ${lost.storage} no longer exists. Eject the image (qm set ${vmid} --${lost.drive} none,media=cdrom)`;
   return { code: 'SOURCE_ISO_LOST', message };
 }
 
-/** Why a node cannot take anything now. */
+/** Returns the reason a node cannot receive copies now, if any. */
 export function findNodeBlocker(node: ObservedNode, { facts }: { facts?: ClusterFacts }): Reason | undefined {
   if (node.state === 'OFFLINE') return { code: 'NODE_OFFLINE', message: `Node ${node.name} is offline` };
   if (node.state === 'UNKNOWN') {
     return {
       code: 'NODE_UNKNOWN',
-      message: node.failure?.message ?? `Node ${node.name} sends no statistics`,
+      message: node.failure?.message ?? `Node ${node.name} is not reporting its status`,
     };
   }
   if (facts?.maintenance.has(node.name)) {
-    const message = `Node ${node.name} is in maintenance (HA): it gets no copies until that ends`;
+    const message = `Node ${node.name} is in HA maintenance mode and receives no copies until maintenance ends`;
     return { code: 'NODE_IN_MAINTENANCE', message };
   }
   if (node.listed) return undefined;
-  const why = node.failure ? `: ${node.failure.message}` : '';
-  return { code: 'NODE_NOT_LISTED', message: `Not every template on node ${node.name} could be read${why}` };
+  const detail = node.failure ? `: ${node.failure.message}` : '';
+  return { code: 'NODE_NOT_LISTED', message: `Some templates on node ${node.name} could not be read${detail}` };
 }
 
 const allocatePrivilege = 'VM.Allocate';
 
 /**
- * Why the account may make no guest, wherever and of whatever: it needs the right to on all guests, or, where the policy
- * names a pool, in that. Undefined when its rights could not be read. Pure.
+ * Returns a reason if the account cannot create guests, which requires VM.Allocate on `/vms` or on the
+ * policy's pool. Returns undefined if the privileges could not be read.
  */
 export function findPrivilegeBlocker(
   { permissions, isRoot }: Pick<ClusterFacts, 'permissions' | 'isRoot'>,
@@ -101,28 +104,28 @@ export function findPrivilegeBlocker(
 ): Reason | undefined {
   if (isRoot || permissions === undefined) return undefined;
   const paths = ['/vms', ...(pool === undefined ? [] : [`/pool/${pool}`])];
-  const isHeld = paths.some((path) => permissions[path]?.[allocatePrivilege] !== undefined);
-  // Rights on single ids that replicas may have: Proxmox knows better than we do.
-  const isPartly = vmidRange !== undefined && canAllocateInRange(permissions, vmidRange);
-  if (isHeld || isPartly) return undefined;
+  const isGranted = paths.some((path) => permissions[path]?.[allocatePrivilege] !== undefined);
+  // If the privilege is granted on individual VMIDs in the range, let Proxmox decide.
+  const isGrantedInRange = vmidRange !== undefined && canAllocateInRange(permissions, vmidRange);
+  if (isGranted || isGrantedInRange) return undefined;
   const where = paths.toReversed().join(' and on ');
-  const otherwise = pool === undefined ? ', or name a pool in the policy in which it has that right' : '';
-  const message = `The account may make no guests: ${allocatePrivilege} is missing on ${where}; give it that right (hub doctor has the command)${otherwise}`;
-  return { code: 'RIGHT_MISSING', message };
+  const otherwise = pool === undefined ? ", or set the policy's pool to one on which the account has it" : '';
+  const message = `The account cannot create guests: ${allocatePrivilege} is missing on ${where}. Grant the privilege (hub doctor shows the command)${otherwise}`;
+  return { code: 'PRIVILEGE_MISSING', message };
 }
 
 function canAllocateInRange(
   permissions: NonNullable<ClusterFacts['permissions']>,
   { first, last }: { first: number; last: number },
 ): boolean {
-  return Object.entries(permissions).some(([path, held]) => {
+  return Object.entries(permissions).some(([path, granted]) => {
     const vmid = Number(/^\/vms\/(\d+)$/.exec(path)?.[1]);
-    return vmid >= first && vmid <= last && held[allocatePrivilege] !== undefined;
+    return vmid >= first && vmid <= last && granted[allocatePrivilege] !== undefined;
   });
 }
 
 export interface StartBlockerInput {
-  /** The guest, or what machines are cloned from. */
+  /** The guest to start, or the template it will be cloned from. */
   guest: GuestRequirements;
   node: string;
   facts: ClusterFacts;
@@ -130,8 +133,8 @@ export interface StartBlockerInput {
 }
 
 /**
- * What machines like this one would miss when they start on a node: bridges, files, mapped devices. A warning where only
- * a template is put there, and a reason against the node where machines are to start. What is not known is not told.
+ * Lists the bridges, files and mapped devices that a guest needs to start and that a node is known to lack.
+ * Callers treat these as warnings for templates and as blockers for guests that must run.
  */
 export function findStartBlockers({ guest, node, facts, storages }: StartBlockerInput): Warning[] {
   const { cards, files, devices } = guest.needs;
@@ -145,29 +148,29 @@ export function findStartBlockers({ guest, node, facts, storages }: StartBlocker
     }),
     ...files.flatMap((file): Warning[] => {
       if (getFileAvailability(file, { node, facts, storages }) !== 'MISSING') return [];
-      return [{ code: 'SNIPPET_MISSING', message: `Node ${node} has no ${file.volume} (${file.key})` }];
+      return [{ code: 'SNIPPET_MISSING', message: `Node ${node} is missing the file ${file.volume} (${file.key})` }];
     }),
     ...devices.flatMap(({ key, mapping }): Warning[] => {
       if (mapping === undefined || facts.mappings.get(mapping)?.has(node) !== false) return [];
       return [
         {
           code: 'MAPPING_MISSING',
-          message: `Node ${node} has no device under the mapping ${mapping} (${key})`,
+          message: `Node ${node} has no device for mapping ${mapping} (${key})`,
         },
       ];
     }),
   ];
 }
 
-/** Whether a node can read a file of a storage. */
+/** Determines whether a file on a storage is available to a node. */
 export function getFileAvailability(
   { volume, storage }: Pick<RequiredFile, 'volume' | 'storage'>,
   { node, facts, storages }: Omit<StartBlockerInput, 'guest'>,
 ): 'PRESENT' | 'MISSING' | 'UNKNOWN' {
   if (facts.missingStorages.has(storage)) return 'MISSING';
-  const there = storages.find(node, storage);
-  if (there?.shared && there.active) return 'PRESENT';
-  if (there === undefined && storages.isSeen(storage)) return 'MISSING';
+  const nodeStorage = storages.find(node, storage);
+  if (nodeStorage?.shared && nodeStorage.active) return 'PRESENT';
+  if (nodeStorage === undefined && storages.isSeen(storage)) return 'MISSING';
   const files = facts.files.get(`${node}/${storage}`);
   if (files === undefined) return 'UNKNOWN';
   return files.has(volume) ? 'PRESENT' : 'MISSING';

@@ -1,16 +1,15 @@
 import { finalPhases } from '../../jobs/index.ts';
 import type { Database } from '../../store/database.ts';
 
-/** What the store knows that keeps an original from being removed, as words for programs. */
 export type DependentCode = 'HAS_REPLICAS' | 'USED_BY_CLASS' | 'BEING_COPIED';
 
-/** Why an original stays, whatever Proxmox says. */
+/** A dependency recorded in the database that prevents the removal of an original. */
 export interface DependentBlocker {
   code: DependentCode;
   message: string;
 }
 
-/** What is made of an original, or being made, as far as the store knows: replicas and bases go before it. */
+/** Checks the database for copies, classes and unfinished steps that depend on an original. */
 export async function findDependentBlocker(
   database: Pick<Database, 'template' | 'class' | 'replicationStep'>,
   { clusterId, vmid }: { clusterId: string; vmid: number },
@@ -26,20 +25,20 @@ export async function findDependentBlocker(
     select: { name: true },
     orderBy: { id: 'asc' },
   });
-  if (user) return { code: 'USED_BY_CLASS', message: `Original ${vmid} stays: class ${user.name} uses it.` };
+  if (user) return { code: 'USED_BY_CLASS', message: `Cannot remove original ${vmid}: class ${user.name} uses it.` };
   const copying = await database.replicationStep.count({
     where: {
       clusterId,
       kind: { not: 'REMOVE' },
       phase: { notIn: [...finalPhases] },
-      OR: [{ sourceVmid: vmid }, { copyVmid: vmid }],
+      OR: [{ sourceVmid: vmid }, { cloneSourceVmid: vmid }],
     },
   });
   if (copying === 0) return undefined;
-  return { code: 'BEING_COPIED', message: `Original ${vmid} stays for now: it is being copied.` };
+  return { code: 'BEING_COPIED', message: `Cannot remove original ${vmid} while it is being copied.` };
 }
 
-/** Replicas go first, by the rules that hold for them. */
+/** Builds the blocker for an original whose copies must be removed first. */
 export function describeDependentCopies(
   vmid: number,
   copies: readonly { readonly vmid: number }[],
@@ -47,6 +46,6 @@ export function describeDependentCopies(
   const list = copies.map((copy) => copy.vmid).join(', ');
   return {
     code: 'HAS_REPLICAS',
-    message: `Original ${vmid} stays as long as copies of it are there: ${list}.`,
+    message: `Cannot remove original ${vmid} while copies of it exist: ${list}.`,
   };
 }

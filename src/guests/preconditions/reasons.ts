@@ -1,23 +1,23 @@
-/** Why a replica is not made, as words for programs. The list is closed. */
+/** Machine-readable reasons for not creating a replica. */
 export type ReasonCode =
-  // The cluster as a whole
+  // Cluster
   | 'CLUSTER_UNREACHABLE'
   | 'NO_GUESTS_VISIBLE'
   | 'NO_QUORUM'
   | 'PAUSED'
-  // The node
+  // Node
   | 'NODE_OFFLINE'
   | 'NODE_UNKNOWN'
   | 'NODE_NOT_LISTED'
   | 'NODE_IN_MAINTENANCE'
-  // The source
-  | 'SOURCE_NOT_SEEN'
+  // Source
+  | 'SOURCE_UNAVAILABLE'
   | 'SOURCE_LOCKED'
   | 'SOURCE_USES_HOST_DEVICES'
   | 'SOURCE_ISO_LOST'
-  | 'RIGHT_MISSING'
-  // What happened before
-  | 'REFUSED_BEFORE'
+  | 'PRIVILEGE_MISSING'
+  // Earlier attempts
+  | 'PREVIOUSLY_REJECTED'
   // Storage
   | 'NO_STORAGE'
   | 'STORAGE_UNAVAILABLE'
@@ -32,30 +32,28 @@ export type ReasonCode =
   | 'ON_DEMAND'
   | 'NOT_REQUESTED'
   | 'SHARED_STORAGE'
-  | 'CLASS_DOES_NOT_ASK'
+  | 'NOT_REQUIRED_BY_CLASS'
   | 'SAME_NAME'
   | 'VERSION_RETIRED'
   | 'OUTDATED_KEPT';
 
-/** A code and a sentence that says what to do. */
 export interface Reason {
   code: ReasonCode;
   message: string;
 }
 
-/** What deserves a look although the replica is made, as words for programs. The list is closed. */
+/** Machine-readable codes for problems that do not prevent replication. */
 export type WarningCode =
   | 'NO_DISK'
   | 'BRIDGE_MISSING'
   | 'SNIPPET_MISSING'
   | 'HOST_DEVICE'
   | 'MAPPING_MISSING'
-  | 'CD_EMPTIED'
+  | 'ISO_EJECTED'
   | 'HOOK_SCRIPT_REMOVED'
   | 'OVERCOMMITTED'
   | 'SAME_NAME';
 
-/** A code and a sentence that says what follows. */
 export interface Warning {
   code: WarningCode;
   message: string;

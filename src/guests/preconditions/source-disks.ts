@@ -6,7 +6,7 @@ import type { Reason } from './reasons.ts';
 import type { SpaceUse } from './space.ts';
 import { getStorageKey, getVolumeFormat, type StorageMap, type VolumeFormat } from './storage.ts';
 
-/** A drive that a full clone copies, and where it lies. */
+/** A disk that a full clone copies. */
 export interface CopiedDisk {
   drive: string;
   storage: ObservedStorage;
@@ -15,23 +15,26 @@ export interface CopiedDisk {
   size: number;
 }
 
-/** What is to be copied, seen from the node where it is. */
+/** The drives of a guest to copy, with their storages as seen from its node. */
 export interface CopySource {
   kind: GuestKind;
   node: string;
   /** Disks and the cloud-init drive. */
   disks: CopiedDisk[];
-  /** CD drives with an image in a storage. */
+  /** CD drives that contain an image from a storage. */
   cds: { drive: string; storage: string }[];
 }
 
-/** Looks up the storages of a guest's disks; a reason when one cannot be seen or is none of Proxmox's. */
+/**
+ * Resolves the storage of each disk. Returns a reason if a storage is unavailable or a disk is passed through
+ * from the host.
+ */
 export function resolveCopySource(
   { kind, node, disks }: { kind: GuestKind; node: string; disks: readonly Disk[] },
   storages: StorageMap,
 ): { source: CopySource } | { reason: Reason } {
   const copied: CopiedDisk[] = [];
-  for (const disk of disks.filter((one) => isCopiedDisk(one) || one.cloudinit || isHostDisk(one))) {
+  for (const disk of disks.filter((candidate) => isCopiedDisk(candidate) || candidate.cloudinit || isHostDisk(candidate))) {
     const storage = disk.storage === undefined ? undefined : storages.find(node, disk.storage);
     if (disk.storage === undefined) return { reason: describeHostDisk(disk, node) };
     if (!storage?.active) return { reason: describeUnavailableStorage(disk.storage, node) };
@@ -48,7 +51,7 @@ export function resolveCopySource(
   return { source: { kind, node, disks: copied, cds } };
 }
 
-/** The room that copies of the disks take on one storage, or each on its own. */
+/** Lists the space needed to copy the disks to `storage`, or by default to their current storages. */
 export function listSpaceUses(
   disks: readonly CopiedDisk[],
   { target, storage }: { target: string; storage?: ObservedStorage },
@@ -61,17 +64,17 @@ export function listSpaceUses(
   }));
 }
 
-/** A disk of the host itself, which no clone can take along. */
+/** Detects a passed-through device or bind mount, which cannot be cloned. */
 function isHostDisk(disk: Disk): boolean {
   return disk.storage === undefined && !disk.cdrom && !disk.cloudinit && !disk.unused;
 }
 
 function describeHostDisk({ drive }: Disk, node: string): Reason {
-  const message = `Drive ${drive} is a device or folder of node ${node} itself and cannot be copied; detach it from the template`;
+  const message = `Drive ${drive} is a local device or directory of node ${node} and cannot be copied. Detach it from the template`;
   return { code: 'SOURCE_USES_HOST_DEVICES', message };
 }
 
 function describeUnavailableStorage(storage: string, node: string): Reason {
-  const message = `Storage ${storage} of the source is not available on node ${node}, or the account lacks Datastore.Audit on it`;
+  const message = `Source storage ${storage} is unavailable on node ${node}, or the account lacks Datastore.Audit on it`;
   return { code: 'STORAGE_UNAVAILABLE', message };
 }

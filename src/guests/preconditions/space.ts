@@ -3,75 +3,74 @@ import type { ObservedStorage } from '../../inventory/observation.ts';
 import { blockedBy, type Reason, type Warning } from './reasons.ts';
 import { getStorageKey, isThinStorage } from './storage.ts';
 
-/** Bytes that a step puts on a storage; storages by their keys as `getStorageKey` makes them. */
+/** The space that a step needs on one storage. Storages are identified by `getStorageKey`. */
 export interface SpaceUse {
   key: string;
-  /** The size of the disks, whatever is written on them. */
+  /** Virtual disk size, regardless of how much data is written. */
   bytes: number;
-  /** The storage that they lie on now. */
+  /** Key of the source storage. */
   from: string;
-  /** The node that they are for in the end. */
+  /** The copy's target node. */
   target: string;
 }
 
 /** The storage space that one copy needs. */
 export interface SpaceDemand {
-  /** What stays on storages of the target for good. */
+  /** Space used on the target node. */
   permanent: SpaceUse[];
-  /** What lies on storages of the source's node until the copy has moved. */
+  /** Space used on the source node until the copy has migrated. */
   temporary: SpaceUse[];
 }
 
-/** What is free, less what the steps planned so far will take. */
+/** Tracks the free space of each storage as a plan adds copies. */
 export interface SpaceLedger {
-  /** Why the route does not fit, or what it promises beyond what is free; with no reason its space is taken. */
+  /** Reserves the space and returns any overcommit warnings, or returns the reason the copy does not fit. */
   reserve(demand: SpaceDemand): { reason: Reason } | { warnings: Warning[] };
-  /** Bytes of a storage that are free and promised to nobody; below 0 where more is promised. */
+  /** Returns the free bytes minus the reservations. Negative if the storage is overcommitted. */
   getUnreservedBytes(key: string): number | undefined;
 }
 
-/** A storage's room, and what was promised of it. */
 interface StorageBalance {
   free: number;
   thin: boolean;
-  /** Virtual bytes by where they come from and go to. */
+  /** Reserved virtual bytes, grouped by source storage and target node. */
   reserved: ReadonlyMap<string, { bytes: number; from: string }>;
 }
 
-type SpaceCheckResult = { reason: Reason } | { warnings: Warning[]; account: StorageBalance };
+type SpaceCheckResult = { reason: Reason } | { warnings: Warning[]; balance: StorageBalance };
 
 /**
- * Begins with what the storages say. Where one does not say, anything fits. On thin storages only what is written takes
- * room: copies may be promised up to `overcommit` times what is free, or, where that is not given, as long as what
- * their source's storage holds altogether would fit.
+ * Creates a ledger from the reported free space. Storages that report none are treated as unlimited. Thin
+ * storage may be reserved up to `overcommit` times its free space or, by default, as long as all data written
+ * on the source storage would fit.
  */
 export function createSpaceLedger(storages: readonly ObservedStorage[], overcommit?: number): SpaceLedger {
-  const accounts = createBalances(storages);
+  const balances = createBalances(storages);
   const used = getUsedBytes(storages);
-  const judge = (key: string, uses: readonly SpaceUse[], code: SpaceCode): SpaceCheckResult | undefined => {
-    const account = accounts.get(key);
-    return account && checkSpace({ key, uses, code, account, used, overcommit });
+  const check = (key: string, uses: readonly SpaceUse[], code: SpaceCode): SpaceCheckResult | undefined => {
+    const balance = balances.get(key);
+    return balance && checkSpace({ key, uses, code, balance, used, overcommit });
   };
   return {
     getUnreservedBytes(key) {
-      const account = accounts.get(key);
-      return account && account.free - sum([...account.reserved.values()].map(({ bytes }) => bytes));
+      const balance = balances.get(key);
+      return balance && balance.free - sum([...balance.reserved.values()].map(({ bytes }) => bytes));
     },
     reserve(demand) {
       const permanent = [...Map.groupBy(demand.permanent, ({ key }) => key)].map(
-        ([key, uses]) => [key, judge(key, uses, 'NO_SPACE')] as const,
+        ([key, uses]) => [key, check(key, uses, 'NO_SPACE')] as const,
       );
       const temporary = [...Map.groupBy(demand.temporary, ({ key }) => key)].map(([key, uses]) =>
-        judge(key, uses, 'NO_SPACE_ON_SOURCE'),
+        check(key, uses, 'NO_SPACE_ON_SOURCE'),
       );
-      const verdicts = [...permanent.map(([, verdict]) => verdict), ...temporary];
-      const refused = verdicts.find((verdict) => verdict && 'reason' in verdict);
-      if (refused && 'reason' in refused) return { reason: refused.reason };
-      // What only passes through is gone before the next copy comes.
-      for (const [key, verdict] of permanent)
-        if (verdict && 'account' in verdict) accounts.set(key, verdict.account);
+      const results = [...permanent.map(([, result]) => result), ...temporary];
+      const blocked = results.find((result) => result && 'reason' in result);
+      if (blocked && 'reason' in blocked) return { reason: blocked.reason };
+      // Temporary space is not reserved, because it is released before the next copy.
+      for (const [key, result] of permanent)
+        if (result && 'balance' in result) balances.set(key, result.balance);
       return {
-        warnings: verdicts.flatMap((verdict) => (verdict && 'warnings' in verdict ? verdict.warnings : [])),
+        warnings: results.flatMap((result) => (result && 'warnings' in result ? result.warnings : [])),
       };
     },
   };
@@ -83,30 +82,30 @@ interface SpaceCheckInput {
   key: string;
   uses: readonly SpaceUse[];
   code: SpaceCode;
-  account: StorageBalance;
-  /** Bytes in use by storage. */
+  balance: StorageBalance;
+  /** Used bytes by storage key. */
   used: ReadonlyMap<string, number>;
   overcommit?: number;
 }
 
-function checkSpace({ key, uses, code, account, used, overcommit }: SpaceCheckInput): SpaceCheckResult {
-  const next = { ...account, reserved: addReservations(account, uses) };
-  const bytes = sum([...next.reserved.values()].map((one) => one.bytes));
-  const { free, thin } = account;
-  if (bytes <= free) return { warnings: [], account: next };
-  const needs = `The copies planned for storage ${key} need ${formatBytes(bytes)}, and ${formatBytes(free)} are free`;
+function checkSpace({ key, uses, code, balance, used, overcommit }: SpaceCheckInput): SpaceCheckResult {
+  const next = { ...balance, reserved: addReservations(balance, uses) };
+  const bytes = sum([...next.reserved.values()].map((entry) => entry.bytes));
+  const { free, thin } = balance;
+  if (bytes <= free) return { warnings: [], balance: next };
+  const needs = `The copies planned for storage ${key} need ${formatBytes(bytes)}, but only ${formatBytes(free)} is free`;
   if (!thin) return blockedBy(code, needs);
-  const limit = `the policy's overcommit lets thin storages promise more than is free`;
+  const limit = `raise overcommit in the policy`;
   if (overcommit === undefined) {
     const written = estimateWrittenBytes(next, used);
-    if (written > free) return blockedBy(code, `${needs}; if they hold less than that, ${limit}`);
-    const message = `${needs}: it holds as long as they stay thin (at most ${formatBytes(written)} are written today)`;
-    return { warnings: [{ code: 'OVERCOMMITTED', message }], account: next };
+    if (written > free) return blockedBy(code, `${needs}. Free some space or, if the disks are sparse, ${limit}`);
+    const message = `${needs}. They fit as long as they stay thin-provisioned (currently at most ${formatBytes(written)} of data)`;
+    return { warnings: [{ code: 'OVERCOMMITTED', message }], balance: next };
   }
   if (bytes > overcommit * free)
-    return blockedBy(code, `${needs}; ${limit}, but only ${overcommit} times as much`);
-  const message = `${needs}: the policy's overcommit of ${overcommit} allows it, and it holds as long as they stay thin`;
-  return { warnings: [{ code: 'OVERCOMMITTED', message }], account: next };
+    return blockedBy(code, `${needs}. Free some space or ${limit} (currently ${overcommit})`);
+  const message = `${needs}. The policy's overcommit factor of ${overcommit} allows this, but the disks must stay thin-provisioned`;
+  return { warnings: [{ code: 'OVERCOMMITTED', message }], balance: next };
 }
 
 function addReservations(
@@ -121,22 +120,22 @@ function addReservations(
   return next;
 }
 
-/** Copies of what lies on a storage never hold more than is written there, whatever their disks promise. */
+/** Returns an upper bound: copies cannot contain more data than is written on their source storage. */
 function estimateWrittenBytes({ reserved }: StorageBalance, used: ReadonlyMap<string, number>): number {
   return sum([...reserved.values()].map(({ bytes, from }) => Math.min(bytes, used.get(from) ?? bytes)));
 }
 
-/** What every node agrees on; where they do not, the least. */
+/** Uses the lowest value if nodes report different free space for a shared storage. */
 function createBalances(storages: readonly ObservedStorage[]): Map<string, StorageBalance> {
-  const accounts = new Map<string, StorageBalance>();
+  const balances = new Map<string, StorageBalance>();
   for (const storage of storages) {
     const { available, type } = storage;
     const key = getStorageKey(storage);
     if (available === undefined) continue;
-    const free = Math.min(available, accounts.get(key)?.free ?? available);
-    accounts.set(key, { free, thin: isThinStorage(type), reserved: new Map() });
+    const free = Math.min(available, balances.get(key)?.free ?? available);
+    balances.set(key, { free, thin: isThinStorage(type), reserved: new Map() });
   }
-  return accounts;
+  return balances;
 }
 
 function getUsedBytes(storages: readonly ObservedStorage[]): Map<string, number> {
@@ -151,7 +150,7 @@ function getUsedBytes(storages: readonly ObservedStorage[]): Map<string, number>
 }
 
 function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, one) => total + one, 0);
+  return numbers.reduce((total, entry) => total + entry, 0);
 }
 
 function formatBytes(bytes: number): string {

@@ -3,14 +3,14 @@ import { compareStrings } from '../../lib/compare.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 
-/** The storages of a cluster, found by node and name. */
+/** A cluster's storages, indexed by node and name. */
 export interface StorageMap {
   find(node: string, name: string): ObservedStorage | undefined;
-  /** Every storage of a node, by name. */
+  /** Lists a node's storages, sorted by name. */
   all(node: string): ObservedStorage[];
-  /** Whether any node has a storage of this name, as far as was seen. */
+  /** Whether the scan found a storage with this name on any node. */
   isSeen(name: string): boolean;
-  /** Storages of a node that can take disks of this kind of guest now, the roomiest first. */
+  /** Lists a node's storages that accept disks of this guest kind, most free space first. */
   usable(node: string, kind: GuestKind): ObservedStorage[];
 }
 
@@ -26,12 +26,12 @@ export function createStorageMap(storages: readonly ObservedStorage[]): StorageM
   };
 }
 
-/** Whether new disks can be put on the storage now. */
+/** Returns whether the storage is active and allows disks of this guest kind. */
 export function acceptsDisks(storage: ObservedStorage, kind: GuestKind): boolean {
   return storage.active && storage.content.includes(kind === 'qemu' ? 'images' : 'rootdir');
 }
 
-/** One name for what is one disk behind it: a shared storage is the same from every node. */
+/** Returns a cluster-wide key: `name` for shared storage, `node/name` for local storage. */
 export function getStorageKey({
   node,
   name,
@@ -44,7 +44,6 @@ function byFreeSpace(a: ObservedStorage, b: ObservedStorage): number {
   return (b.available ?? 0) - (a.available ?? 0) || compareStrings(a.name, b.name);
 }
 
-/** How a volume's bytes are laid out; what an offline migration keeps as it is. */
 export type VolumeFormat = 'raw' | 'qcow2' | 'vmdk' | 'subvol';
 
 const fileTypes = new Set(['dir', 'nfs', 'cifs']);
@@ -52,22 +51,25 @@ const blockTypes = new Set(['lvmthin', 'lvm', 'btrfs', 'rbd']);
 const thinTypes = new Set(['dir', 'nfs', 'cifs', 'btrfs', 'lvmthin', 'rbd']);
 const fullCloneOnlyTypes = new Set(['lvm', 'iscsi', 'iscsidirect']);
 
-/** Whether bases of linked clones can lie on a storage of this type; of unknown types nobody can tell, so they may. */
+/** Returns whether a storage type supports linked clones. Unknown types are assumed to support them. */
 export function supportsLinkedClones(type: string): boolean {
   return !fullCloneOnlyTypes.has(type);
 }
 
-/** Whether a storage of this type keeps images as files, and so in any format. */
+/** Returns whether a storage type stores images as files and therefore supports every image format. */
 export function isFileStorage(type: string): boolean {
   return fileTypes.has(type);
 }
 
-/** Whether volumes on a storage of this type take only as much room as is written; of ZFS its options decide. */
+/**
+ * Returns whether a storage type is thin-provisioned. Excludes ZFS, for which this depends on the storage's
+ * options.
+ */
 export function isThinStorage(type: string): boolean {
   return thinTypes.has(type);
 }
 
-/** A volume's format, by its name and where it lies. */
+/** Infers a volume's format from its name and storage type. */
 export function getVolumeFormat(disk: Pick<Disk, 'volume'>, type: string): VolumeFormat {
   const volume = disk.volume ?? '';
   if (volume.endsWith('.qcow2')) return 'qcow2';
@@ -83,8 +85,8 @@ export interface VolumeMigration {
 }
 
 /**
- * Whether an offline migration can carry a local volume from one type of storage to another. It never converts: images
- * of other formats than raw go from files to files only, and ZFS talks to ZFS only.
+ * Returns whether an offline migration can move a local volume between two storage types. Migration never
+ * converts: non-raw images move only between file storages, and ZFS volumes only between ZFS pools.
  */
 export function canMigrateVolume({ from, format, to }: VolumeMigration): boolean {
   if (from === 'zfspool' || to === 'zfspool') return from === to;

@@ -13,18 +13,20 @@ import { findClonesOfOriginal, findLinkedClones } from './linked-clones.ts';
 export interface RemovalCheck {
   client: ProxmoxClient;
   guest: PresentGuest;
-  /** It may be stopped when it runs. */
+  /** Whether a running guest may be stopped. */
   stop: boolean;
-  /** It was never finished: a protection on it was inherited from its source, nobody meant it. */
+  /**
+   * Whether the guest is incomplete. Its protection flag is then inherited from the source and is ignored.
+   */
   halfMade?: boolean;
-  /** Linked clones do not count: the caller sees to them. */
+  /** Skips the check for linked clones because the caller handles them. */
   ignoreClones?: boolean;
-  /** What hangs on it, where the caller has looked. */
+  /** VMIDs of the linked clones, if the caller has already found them. */
   clones?: readonly number[];
   signal?: AbortSignal;
 }
 
-/** Looks for what would keep a guest from being removed; changes nothing. Undefined: it can be removed now. */
+/** Returns the first blocker to removing a guest, or undefined if it can be removed now. Read-only. */
 export async function checkRemoval(search: RemovalCheck): Promise<DeletionBlocker | undefined> {
   return findDeletionBlocker(await readFacts(search));
 }
@@ -54,16 +56,16 @@ async function readFacts(search: RemovalCheck): Promise<RemovalFacts> {
   };
 }
 
-/** What Proxmox itself will check, asked beforehand: a guest that was stopped in vain is down for nothing. */
+/** Checks privileges in advance, to avoid stopping a guest that then cannot be deleted. */
 async function findMissingPrivileges(
   { client, guest, signal }: RemovalCheck,
   needed: readonly string[],
 ): Promise<string[]> {
   const path = `/vms/${guest.address.vmid}`;
-  const held = await ignoreUnsupported(getPermissions(client, { path, signal }));
-  if (held === undefined) return [];
-  const rights = held[path] ?? {};
-  return needed.filter((privilege) => !(privilege in rights));
+  const permissions = await ignoreUnsupported(getPermissions(client, { path, signal }));
+  if (permissions === undefined) return [];
+  const privileges = permissions[path] ?? {};
+  return needed.filter((privilege) => !(privilege in privileges));
 }
 
 async function listJobs({ client, guest, signal }: RemovalCheck): Promise<string[]> {
@@ -79,15 +81,15 @@ async function readLock({ client, guest, signal }: RemovalCheck): Promise<LockFa
   return { name: config.lock, held: tasks.some((task) => task.running && isHolder(task)) };
 }
 
-/** One task of a backup job locks one guest after the other and names none. */
+/** A backup job locks its guests in turn from a single task that has no VMID. */
 function isMultiGuestBackup({ type, id }: Pick<TaskRow, 'type' | 'id'>): boolean {
   return type === 'vzdump' && id === undefined;
 }
 
-/** What a server does not tell is no obstacle: the removal itself will say. */
-async function ignoreUnsupported<Result>(asked: Promise<Result>): Promise<Result | undefined> {
+/** Skips a check that Proxmox denies or does not support. The delete request will report any real problem. */
+async function ignoreUnsupported<Result>(request: Promise<Result>): Promise<Result | undefined> {
   try {
-    return await asked;
+    return await request;
   } catch (error) {
     if (isProxmoxError(error, 'FORBIDDEN', 'NOT_IMPLEMENTED', 'PARAMETER', 'PARAMETER_UNSUPPORTED'))
       return undefined;
@@ -95,9 +97,9 @@ async function ignoreUnsupported<Result>(asked: Promise<Result>): Promise<Result
   }
 }
 
-/** Why an original that is to go stays. */
+/** The reason an original cannot be removed. */
 export interface OriginalBlocker {
-  code: DeletionBlocker['code'] | 'NOT_OURS' | 'CLONES_UNKNOWN';
+  code: DeletionBlocker['code'] | 'NOT_MANAGED' | 'CLONES_UNKNOWN';
   message: string;
 }
 
@@ -108,33 +110,32 @@ interface OriginalSearch {
   signal?: AbortSignal;
 }
 
-/** Looks for what would keep an original from being removed; changes nothing. Undefined: nothing does. */
+/** Returns the first blocker to removing an original, or undefined if it can be removed now. Read-only. */
 export async function checkOriginalRemoval(search: OriginalSearch): Promise<OriginalBlocker | undefined> {
   const { client, guest, original, signal } = search;
-  const other = checkOriginalIdentity(guest, original);
-  if (other) return other;
+  const mismatch = checkOriginalIdentity(guest, original);
+  if (mismatch) return mismatch;
   const clones = await findClonesOfOriginal({ client, signal }, guest);
   if (clones) return checkRemoval({ client, signal, guest, stop: false, clones });
-  const message = `Original ${guest.address.vmid} stays: nobody can tell whether linked clones hang on it. Remove it yourself.`;
+  const message = `Cannot determine whether linked clones depend on original ${guest.address.vmid}. Check this and remove it manually.`;
   return { code: 'CLONES_UNKNOWN', message };
 }
 
-/** Under its id there must be the very guest that was given up, and it must be an original still. Pure. */
+/** Returns a blocker unless the guest is still the unmarked template that was scheduled for removal. */
 export function checkOriginalIdentity(
   { address, config, marker }: Pick<PresentGuest, 'address' | 'config' | 'marker'>,
   { name, generation }: OriginalSearch['original'],
-): (OriginalBlocker & { code: 'NOT_OURS' }) | undefined {
+): (OriginalBlocker & { code: 'NOT_MANAGED' }) | undefined {
   const isSame =
     config.template &&
     marker === undefined &&
     config.name === name &&
     fingerprintGeneration(address.kind, config) === generation;
   if (isSame) return undefined;
-  const message = `Guest ${address.vmid} stays: it is no longer the original ${name} that was to go.`;
-  return { code: 'NOT_OURS', message };
+  const message = `Cannot remove guest ${address.vmid}: it is no longer the original ${name} that was scheduled for removal.`;
+  return { code: 'NOT_MANAGED', message };
 }
 
-/** What stands in the way of removing a guest, as words for programs. */
 export type DeletionBlockerCode =
   | 'PROTECTED'
   | 'HA_MANAGED'
@@ -144,40 +145,39 @@ export type DeletionBlockerCode =
   | 'FORBIDDEN'
   | 'LOCKED';
 
-/** Why a guest cannot be removed now, and what would have to be done so that it can. */
+/** The reason a guest cannot be removed now, and how to resolve it. */
 export interface DeletionBlocker {
   code: DeletionBlockerCode;
   message: string;
 }
 
-/** What decides whether a guest can be removed: read before anything is touched. */
+/** The observed state that determines whether a guest can be removed. */
 export interface RemovalFacts {
   address: GuestAddress;
-  /** Somebody has protected it against removal. */
+  /** Whether a user has set the protection flag. */
   isProtected: boolean;
   haManaged: boolean;
-  /** Jobs of Proxmox's storage replication. */
+  /** IDs of the guest's Proxmox storage replication jobs. */
   jobs: readonly string[];
-  /** Guests that hang on its disks. */
+  /** VMIDs of the guest's linked clones. */
   clones: readonly number[];
   running: boolean;
-  /** It may be stopped when it runs. */
+  /** Whether a running guest may be stopped. */
   stop: boolean;
-  /** Privileges that its removal needs and that the account does not hold. */
   missingPrivileges: readonly string[];
   lock?: LockFacts;
 }
 
 export interface LockFacts {
-  /** Proxmox's word, for instance `backup`. */
+  /** The Proxmox lock type, such as `backup`. */
   name: string;
-  /** A task runs that will take it off. */
+  /** Whether a running task will release the lock. */
   held: boolean;
 }
 
 /**
- * The first thing that stands in the way of a removal. Pure. What a person decided comes first: protection, HA and
- * replication jobs are never taken off, they say that the guest is wanted.
+ * Returns the first blocker to a removal. Protection, HA and replication jobs take precedence and are never
+ * overridden, because they show that an administrator wants to keep the guest.
  */
 export function findDeletionBlocker(facts: RemovalFacts): DeletionBlocker | undefined {
   return findProtection(facts) ?? findUse(facts) ?? findPrivilegeBlocker(facts) ?? findLock(facts);
@@ -192,27 +192,27 @@ function findProtection({
   const { vmid, kind, node } = address;
   const [tool, type] = kind === 'qemu' ? ['qm', 'vm'] : ['pct', 'ct'];
   if (isProtected) {
-    const message = `Guest ${vmid} on ${node} is protected against removal and stays. To let it go: ${tool} set ${vmid} --protection 0`;
+    const message = `Guest ${vmid} on ${node} is protected. To allow its removal, run: ${tool} set ${vmid} --protection 0`;
     return { code: 'PROTECTED', message };
   }
   if (haManaged) {
-    const message = `Guest ${vmid} on ${node} is managed by HA and stays as it is. To let it go: ha-manager remove ${type}:${vmid}`;
+    const message = `Guest ${vmid} on ${node} is managed by HA. To allow its removal, run: ha-manager remove ${type}:${vmid}`;
     return { code: 'HA_MANAGED', message };
   }
   if (jobs.length === 0) return undefined;
   const commands = jobs.map((job) => `pvesr delete ${job}`).join(' && ');
-  const message = `Guest ${vmid} on ${node} has a replication job and stays as it is. To let it go: ${commands}`;
+  const message = `Guest ${vmid} on ${node} has a replication job. To allow its removal, run: ${commands}`;
   return { code: 'REPLICATION_JOB', message };
 }
 
 function findUse({ address, clones, running, stop }: RemovalFacts): DeletionBlocker | undefined {
   const { vmid } = address;
   if (clones.length > 0) {
-    const message = `Template ${vmid} stays: the linked clones ${clones.join(', ')} hang on it.`;
+    const message = `Cannot remove template ${vmid} while linked clones depend on it: ${clones.join(', ')}.`;
     return { code: 'HAS_LINKED_CLONES', message };
   }
   if (!running || stop) return undefined;
-  return { code: 'RUNNING', message: `Guest ${vmid} is running; it is not removed.` };
+  return { code: 'RUNNING', message: `Cannot remove guest ${vmid} while it is running. Stop it first.` };
 }
 
 function findPrivilegeBlocker({
@@ -222,20 +222,20 @@ function findPrivilegeBlocker({
 }: RemovalFacts): DeletionBlocker | undefined {
   if (missingPrivileges.length === 0) return undefined;
   const { vmid, node } = address;
-  const rights = missingPrivileges.join(' and ');
-  const state = running ? ', which runs,' : '';
-  const message = `Guest ${vmid} on ${node}${state} stays as it is: the account lacks ${rights} on /vms/${vmid}.`;
+  const privileges = missingPrivileges.join(' and ');
+  const state = running ? ' (running)' : '';
+  const message = `Cannot remove guest ${vmid} on ${node}${state}: the account lacks ${privileges} on /vms/${vmid}.`;
   return { code: 'FORBIDDEN', message };
 }
 
-/** A lock that no task holds stays for ever: only root takes it off. */
+/** A lock without a running task never expires, and only root can clear it. */
 function findLock({ address, lock }: RemovalFacts): DeletionBlocker | undefined {
   if (lock === undefined) return undefined;
   const { vmid, node, kind } = address;
   const command = `${kind === 'qemu' ? 'qm' : 'pct'} unlock ${vmid}`;
   const advice = lock.held
     ? ''
-    : ` No task is seen that would take it off; if there is none, run "${command}" on ${node}.`;
-  const message = `Guest ${vmid} on ${node} is locked (${lock.name}) and stays until the lock is off.${advice}`;
+    : ` No running task appears to hold the lock. If it is stale, run "${command}" on ${node}.`;
+  const message = `Cannot remove guest ${vmid} on ${node} while it is locked (${lock.name}).${advice}`;
   return { code: 'LOCKED', message };
 }

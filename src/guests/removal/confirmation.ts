@@ -1,19 +1,18 @@
-/** So many machines or replicas may be removed by a request that does not say by name what it is about. */
+/** Removing more guests than this in one request requires confirmation by name. */
 export const maxUnconfirmedRemovals = 5;
 
 export interface RemovalConfirmation {
-  /** How many machines or replicas would go. */
+  /** Number of guests to remove. */
   count: number;
-  /** The name that a confirmation has to say. */
+  /** The name that `confirm` must match. */
   name: string;
-  /** What the caller said. */
   confirm: string | undefined;
 }
 
-/** Why a removal is not begun before it is confirmed, in words; undefined when it may begin. */
+/** Returns an error message if the confirmation is wrong, or required but missing. */
 export function findConfirmationError({ count, name, confirm }: RemovalConfirmation): string | undefined {
   if (confirm === name || (confirm === undefined && count <= maxUnconfirmedRemovals)) return undefined;
   if (confirm === undefined)
-    return `This removes ${count} machines or replicas. Say so with confirm: "${name}", after a look at a dry run.`;
-  return `Nothing was removed: confirm says "${confirm}", and what this is about is named "${name}".`;
+    return `This would remove ${count} guests. Review a dry run, then repeat the request with confirm: "${name}".`;
+  return `Nothing was removed: confirm is "${confirm}" but must be "${name}".`;
 }

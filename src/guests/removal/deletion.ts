@@ -11,20 +11,24 @@ import { checkOriginalRemoval, checkRemoval } from './blockers.ts';
 
 export interface Deletion {
   guest: PresentGuest;
-  /** Stop it first when it runs. */
+  /** Whether to stop the guest if it is running. */
   stop: boolean;
-  /** It was never finished: protection on it is its source's. */
+  /**
+   * Whether the guest is incomplete. Its protection flag is then inherited from the source and is cleared.
+   */
   halfMade: boolean;
   /** Set for an original, which has no marker. `authorize` runs after all other checks and returns the current address. */
   original?: RetiredOriginal & { authorize(): Promise<GuestAddress> };
 }
 
 /**
- * The only function that deletes a guest.
+ * Starts a task that stops or deletes a guest, and records its UPID. This is the only function that deletes
+ * guests. The caller must have verified the lineage marker.
  *
- * Begins the deletion of a guest whose marker the caller has checked, and notes its task. Everything that could stand in
- * its way is looked at before anything is touched: nothing is stopped that cannot be removed afterwards. Never without
- * quorum: the disks would be gone and the configuration would stay.
+ * All blockers are checked first, so a guest is stopped only if it can also be deleted. Quorum is required,
+ * because without it Proxmox would delete the disks but keep the configuration.
+ *
+ * @throws {StepFailure} `NO_QUORUM`, `NO_EFFECT`, or the code of the blocker.
  */
 export async function beginDeletion(
   context: StepContext,
@@ -34,10 +38,10 @@ export async function beginDeletion(
   const { client, journal, signal } = context;
   const { guest, stop, halfMade, original } = deletion;
   await checkQuorum(context);
-  const obstacle = original
+  const blocker = original
     ? await checkOriginalRemoval({ client, signal, guest, original })
     : await checkRemoval({ client, signal, guest, stop, halfMade });
-  if (obstacle !== undefined) throw new StepFailure('leave', obstacle);
+  if (blocker !== undefined) throw new StepFailure('leave', blocker);
   if (!original && (await getGuestStatus(client, guest.address, { signal })).status === 'running') {
     checkStopped(step, guest);
     return journal.writeStep(step, { upid: await stopGuest(client, guest.address, { signal }) });
@@ -48,17 +52,16 @@ export async function beginDeletion(
   return journal.writeStep(step, { upid: await deleteGuest(client, address, { signal }) });
 }
 
-/** @throws StepFailure NO_QUORUM */
 async function checkQuorum({ client, signal }: Pick<StepContext, 'client' | 'signal'>): Promise<void> {
   const { quorate } = await getClusterStatus(client, { signal });
   if (quorate) return;
-  const message = 'The cluster has no quorum: nothing is removed until it has.';
+  const message = 'Cannot remove guests until the cluster regains quorum.';
   throw new StepFailure('retry', { code: 'NO_QUORUM', message });
 }
 
-/** What was stopped and runs all the same is not stopped again at once. */
+/** Backs off if the guest is still running after a stop task. */
 function checkStopped({ upid }: StepRow, { address }: PresentGuest): void {
   if (upid === null || !parseUpid(upid).type.endsWith('stop')) return;
-  const message = `Guest ${address.vmid} was stopped, but still runs; it is not removed.`;
+  const message = `Cannot remove guest ${address.vmid}: it is still running after a stop request.`;
   throw new StepFailure('retry', { code: 'NO_EFFECT', message });
 }

@@ -6,9 +6,9 @@ import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { findGuestConfig, type PresentGuest } from '../inspection.ts';
 
 /**
- * Guests that may be linked clones of a template: their volume ids name its base, or (on storages whose ids do not tell:
- * lvmthin, btrfs) their descriptions still carry the marker they inherited from it. Reads every guest's configuration;
- * a guest that cannot be read fails the search, because it might be one.
+ * Returns the VMIDs of a managed template's possible linked clones, by reading every guest's configuration.
+ *
+ * @throws {ProxmoxError} If any guest cannot be read, because that guest might be a linked clone.
  */
 export async function findLinkedClones(
   { client, signal }: { client: ProxmoxClient; signal?: AbortSignal },
@@ -25,7 +25,10 @@ export async function findLinkedClones(
   return found.filter((vmid) => vmid !== undefined).sort((a, b) => a - b);
 }
 
-/** Whether a configuration names the template's base, or inherited its marker and lies where volume ids do not tell. */
+/**
+ * Returns whether a guest references the template's base volume or inherited its marker. The marker is the
+ * only evidence on LVM-thin and btrfs, whose volume IDs do not include the base.
+ */
 export function dependsOnTemplate(
   config: Pick<GuestConfig, 'disks' | 'description' | 'template'>,
   vmid: number,
@@ -34,13 +37,13 @@ export function dependsOnTemplate(
   return !config.template && findMarkers(config.description).some((marker) => marker.vmid === vmid);
 }
 
-/** Whether the volume of a disk stands on a template's base. */
+/** Returns whether any disk is backed by a base volume of template `vmid`. */
 export function referencesBase({ disks }: Pick<GuestConfig, 'disks'>, vmid: number): boolean {
   const parent = new RegExp(`(?:^|[:/])base(?:vol)?-${vmid}-[^/]*/`);
   return disks.some(({ volume }) => volume !== undefined && parent.test(volume));
 }
 
-/** Types of storages on which the volume of a linked clone names its base. Of any other nobody can tell. */
+/** Storage types on which a linked clone's volume ID includes its base volume. */
 const baseTrackingStorageTypes: ReadonlySet<string> = new Set([
   'dir',
   'nfs',
@@ -53,24 +56,25 @@ const baseTrackingStorageTypes: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Guests on any node that hang on an original, or that Template Hub made of it. An original has no marker that its clones
- * inherit: where volumes do not tell (LVM-thin, btrfs), each guest counts that has its time of creation, which clones
- * inherit as well, and a disk on the same storage. Undefined: there is no such time, so nobody can tell.
+ * Returns the VMIDs of an original's linked clones and managed copies. Originals have no marker to inherit,
+ * so on LVM-thin and btrfs any guest with the same creation time (which clones inherit) and a disk on the
+ * same storage counts as a clone.
  *
- * A guest that cannot be read fails the search, because it might be one.
+ * @returns Undefined if the creation time is needed but the original has none.
+ * @throws {ProxmoxError} If any guest cannot be read, because that guest might be a linked clone.
  */
 export async function findClonesOfOriginal(
   { client, signal }: { client: ProxmoxClient; signal?: AbortSignal },
   { address, config }: PresentGuest,
 ): Promise<number[] | undefined> {
   const { guests, storages } = await listClusterResources(client, { signal });
-  const silent = listStorages(config).filter((name) => !tracksBaseVolumes(name, storages));
-  if (silent.length > 0 && config.createdAt === undefined) return undefined;
+  const opaqueStorages = listStorages(config).filter((name) => !tracksBaseVolumes(name, storages));
+  if (opaqueStorages.length > 0 && config.createdAt === undefined) return undefined;
   const others = guests.filter(({ vmid }) => vmid !== address.vmid);
   const found = await Promise.all(
     others.map(async ({ kind, node, vmid }) => {
       const other = await findGuestConfig(client, { kind, node, vmid }, signal);
-      return other && isClonedFrom({ vmid, config: other }, { vmid: address.vmid, config, silent })
+      return other && isClonedFrom({ vmid, config: other }, { vmid: address.vmid, config, opaqueStorages })
         ? [vmid]
         : [];
     }),
@@ -83,10 +87,13 @@ interface GuestFacts {
   readonly config: Pick<GuestConfig, 'disks' | 'description' | 'template' | 'createdAt'>;
 }
 
-/** Whether a guest was made of an original. `silent`: storages of the original whose volumes do not tell. */
+/**
+ * Returns whether a guest may be a clone of the original. `opaqueStorages` are those whose volume IDs omit
+ * the base.
+ */
 export function isClonedFrom(
   guest: GuestFacts,
-  original: GuestFacts & { readonly silent: readonly string[] },
+  original: GuestFacts & { readonly opaqueStorages: readonly string[] },
 ): boolean {
   if (referencesBase(guest.config, original.vmid)) return true;
   if (parseMarker(guest.config.description, guest.vmid)?.source === original.vmid) return true;
@@ -94,7 +101,7 @@ export function isClonedFrom(
   return (
     !guest.config.template &&
     isSameAge &&
-    listStorages(guest.config).some((name) => original.silent.includes(name))
+    listStorages(guest.config).some((name) => original.opaqueStorages.includes(name))
   );
 }
 
@@ -102,7 +109,7 @@ function listStorages({ disks }: Pick<GuestConfig, 'disks'>): string[] {
   return [...new Set(disks.flatMap(({ storage, cdrom }) => (cdrom ? [] : (storage ?? []))))];
 }
 
-/** A storage that we may not see, or whose type is not known, tells nothing. */
+/** Returns false if the storage is hidden from the account or has an unknown type. */
 function tracksBaseVolumes(name: string, storages: readonly StorageResource[]): boolean {
   const types = storages.flatMap(({ storage, type }) => (storage === name ? [type ?? ''] : []));
   return types.length > 0 && types.every((type) => baseTrackingStorageTypes.has(type));

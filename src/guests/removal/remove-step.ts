@@ -25,7 +25,7 @@ import { awaitTask, failWithoutEffect, findRunningTasks, isSuccess } from '../ta
 import { findLeftoverVolumes, addVolumeAdvice } from '../volumes.ts';
 import { beginDeletion } from './deletion.ts';
 
-/** Looks at a guest that somebody else has locked. */
+/** How often to poll a guest that an unrelated task has locked. */
 const maxLockPolls = 3;
 
 const lockingTaskTypes = [
@@ -58,7 +58,7 @@ export function createRemoveStepHandler(hooks: RemovalHooks): StepHandler {
     phases: {
       PLANNED: beginRemoval,
       REMOVING: (context, step) => removePhase(context, step, hooks),
-      TAKING_BACK: cancelRemoval,
+      ROLLING_BACK: cancelRemoval,
     },
     uninterruptible: ['REMOVING'],
     createsGuest: false,
@@ -73,7 +73,7 @@ async function beginRemoval(context: StepContext, step: StepRow): Promise<StepRo
   const error = await findPredecessorError(context, step);
   if (error === undefined)
     return context.journal.writeStep(step, { phase: 'REMOVING', ...startedColumns(context, step) });
-  const message = `Guest ${step.vmid ?? ''} stays: what had to be done before failed: ${error}`;
+  const message = `Guest ${step.vmid ?? ''} was not removed because a prerequisite step failed: ${error}`;
   throw new StepFailure('leave', { code: 'PREDECESSOR_FAILED', message });
 }
 
@@ -95,30 +95,30 @@ async function removePhase(context: StepContext, step: StepRow, hooks: RemovalHo
 
 async function advanceRemoval(context: StepContext, step: StepRow, hooks: RemovalHooks): Promise<StepRow> {
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
-  const sight = await inspectVmid(context.client, requireVmid(step), context.signal);
-  if (sight.state === 'absent') return finish(context, step, hooks);
-  if (sight.state === 'hidden') throw new StepFailure('leave', describeHidden(requireVmid(step)));
+  const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
+  if (inspection.state === 'absent') return finish(context, step, hooks);
+  if (inspection.state === 'hidden') throw new StepFailure('leave', describeHidden(requireVmid(step)));
   const { stop, halfMade, original } = readRemoveOptions(step);
-  if (!original) await checkMarker(context, step, sight);
+  if (!original) await checkMarker(context, step, inspection);
   if (await hooks.isClaimed(context.store.prisma, step))
-    throw notManaged(step, 'somebody attached it to a class to keep it');
+    throw notManaged(step, 'a user has attached it to a class');
   if (result !== undefined && (!isSuccess(result) || parseUpid(result.upid).type.endsWith('destroy')))
     failWithoutEffect(result, {
-      missing: `guest ${sight.address.vmid} is still there`,
+      missing: `guest ${inspection.address.vmid} still exists`,
       otherwise: 'leave',
     });
-  if (sight.config.lock !== undefined && (await awaitLock(context, sight))) return step;
+  if (inspection.config.lock !== undefined && (await awaitLock(context, inspection))) return step;
   if (original) {
     const authorize = () => hooks.authorizeOriginal(context, step, original);
     return beginDeletion(context, step, {
-      guest: sight,
+      guest: inspection,
       stop: false,
       halfMade: false,
       original: { ...original, authorize },
     });
   }
-  const told = halfMade ? await recordLeftoverVolumes(context, step, sight) : step;
-  return beginDeletion(context, told, { guest: sight, stop, halfMade });
+  const updated = halfMade ? await recordLeftoverVolumes(context, step, inspection) : step;
+  return beginDeletion(context, updated, { guest: inspection, stop, halfMade });
 }
 
 async function recordLeftoverVolumes(
@@ -126,25 +126,25 @@ async function recordLeftoverVolumes(
   step: StepRow,
   guest: PresentGuest,
 ): Promise<StepRow> {
-  const left = await findLeftoverVolumes(context, guest);
-  if (left.length === 0) return step;
-  const parameters = formatRemoveState(addVolumeAdvice(readRemoveState(step), left));
+  const leftovers = await findLeftoverVolumes(context, guest);
+  if (leftovers.length === 0) return step;
+  const parameters = formatRemoveState(addVolumeAdvice(readRemoveState(step), leftovers));
   return context.journal.writeStep(step, { parameters });
 }
 
 /**
- * Waits for the end of a lock; true: look again. A task of a kind that we begin ourselves is waited for to its end,
- * anybody else's for a while: what is still locked then stays, and is taken up by the next pass.
+ * Waits for a lock and returns true if the caller should inspect the guest again. Task types that Template
+ * Hub starts are awaited indefinitely. Other locks are polled briefly and then left to the next run.
  */
 async function awaitLock(context: StepContext, { address }: PresentGuest): Promise<boolean> {
   const { client, clock, signal, settings } = context;
   const { node, vmid } = address;
-  for (let looks = 0; looks < maxLockPolls; looks += 1) {
-    await clock.sleep(settings.lookMs, signal);
+  for (let polls = 0; polls < maxLockPolls; polls += 1) {
+    await clock.sleep(settings.guestPollMs, signal);
     const searches = lockingTaskTypes.map((type) => findRunningTasks(client, { node, type, vmid, signal }));
     if ((await Promise.all(searches)).flat().length > 0) return true;
-    const sight = await inspectVmid(client, vmid, signal);
-    if (sight.state !== 'present' || sight.config.lock === undefined) return true;
+    const inspection = await inspectVmid(client, vmid, signal);
+    if (inspection.state !== 'present' || inspection.config.lock === undefined) return true;
   }
   return false;
 }
@@ -152,7 +152,7 @@ async function awaitLock(context: StepContext, { address }: PresentGuest): Promi
 function finish(context: StepContext, step: StepRow, hooks: RemovalHooks): Promise<StepRow> {
   const { advice, recipe } = readRemoveState(step);
   const { original } = recipe;
-  const detail = original && `The original of ${original.version}, which ${original.family} has given up`;
+  const detail = original && `Original of retired version ${original.version} of family ${original.family}`;
   const write: ResultWriter = async (database, written, now) => {
     const { clusterId, runId } = step;
     const vmid = requireVmid(step);
@@ -168,24 +168,26 @@ function finish(context: StepContext, step: StepRow, hooks: RemovalHooks): Promi
   return completeStep(context, step, { advice, write });
 }
 
-/** Only what we made, and only what was meant: the id may have been given to another guest meanwhile. */
+/**
+ * Verifies that this is the managed guest that was queued for removal, because its VMID may have been reused.
+ */
 async function checkMarker(context: StepContext, step: StepRow, guest: PresentGuest): Promise<void> {
   const { marker } = guest;
-  const { classId, made, halfMade } = readRemoveOptions(step);
-  if (marker === undefined) throw notManaged(step, 'it carries no marker of ours');
+  const { classId, made: expectedToken, halfMade } = readRemoveOptions(step);
+  if (marker === undefined) throw notManaged(step, 'it has no Template Hub lineage marker');
   if (step.sourceVmid !== 0 && marker.source !== step.sourceVmid)
-    throw notManaged(step, 'its marker names another source');
-  if (made !== undefined && marker.token !== made) throw notManaged(step, 'another copy has its id by now');
+    throw notManaged(step, 'its lineage marker refers to a different source');
+  if (expectedToken !== undefined && marker.token !== expectedToken) throw notManaged(step, 'its VMID now belongs to a different copy');
   if (classId !== undefined && marker.classId !== classId)
-    throw notManaged(step, 'its marker names another class');
+    throw notManaged(step, 'its lineage marker refers to a different class');
   const { client, signal } = context;
-  const taken = await checkRepurposed({ client, signal, halfMade }, guest);
-  if (taken) throw new StepFailure('leave', taken);
+  const repurposed = await checkRepurposed({ client, signal, halfMade }, guest);
+  if (repurposed) throw new StepFailure('leave', repurposed);
 }
 
-function notManaged(step: StepRow, why: string): StepFailure {
+function notManaged(step: StepRow, reason: string): StepFailure {
   return new StepFailure('leave', {
-    code: 'NOT_OURS',
-    message: `Guest ${requireVmid(step)} is not removed: ${why}.`,
+    code: 'NOT_MANAGED',
+    message: `Cannot remove guest ${requireVmid(step)}: ${reason}.`,
   });
 }

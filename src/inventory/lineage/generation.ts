@@ -4,9 +4,9 @@ import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 
 /**
- * A fingerprint (16 hexadecimal digits) of what a template is made of: its identity (uuid, generation id, time of
- * creation; a container's network addresses) and its disks with their sizes. It changes when the template is rebuilt;
- * moving it to another node or storage, renaming and retagging leave it as it is.
+ * Computes a template's generation: a 16-digit hexadecimal hash of its identity (UUID, vmgenid and creation
+ * time, or a container's MAC addresses) and its disks and their sizes. Rebuilding the template changes the
+ * hash; migrating, renaming and retagging do not.
  */
 export function fingerprintGeneration(
   kind: GuestKind,
@@ -20,7 +20,7 @@ export function fingerprintGeneration(
   return createHash('sha256').update(JSON.stringify(content)).digest('hex').slice(0, 16);
 }
 
-/** Whether a full clone copies the bytes of this drive: no CD, no cloud-init data, nothing detached. */
+/** Checks whether a full clone copies this drive. CD, cloud-init and unused drives are not copied. */
 export function isCopiedDisk(disk: Disk): boolean {
   return disk.volume !== undefined && !disk.cdrom && !disk.cloudinit && !disk.unused;
 }
@@ -35,13 +35,16 @@ function listIdentityParts(options: Readonly<Record<string, string>>): string[] 
   return parts.map((part) => part?.toLowerCase() ?? '');
 }
 
-/** When a guest was made, epoch milliseconds, as its configuration says; undefined where it does not. */
+/** Returns the guest's creation time in epoch milliseconds, if its configuration records one. */
 export function readBuildTime(options: Readonly<Record<string, string>>): number | undefined {
   const seconds = matchGroup(options['meta'], /(?:^|,)ctime=(\d{1,11})(?:,|$)/);
   return seconds === undefined ? undefined : Number(seconds) * 1000;
 }
 
-/** A container has neither uuid nor time of creation; the addresses it was made with stay through a migration. */
+/**
+ * Lists a container's MAC addresses. They survive migration and substitute for the UUID and creation time
+ * that containers lack.
+ */
 function listMacAddresses(options: Readonly<Record<string, string>>): string[] {
   return Object.keys(options)
     .filter((key) => /^net\d+$/.test(key))
@@ -53,23 +56,25 @@ function matchGroup(text: string | undefined, pattern: RegExp): string | undefin
   return text === undefined ? undefined : pattern.exec(text)?.[1];
 }
 
-/** Storage, folder, file extension and the word for a base depend on where the volume lies, the rest on what it is. */
+/**
+ * Describes a disk without its storage, directory, file extension and prefix, which depend on its location.
+ */
 function describeDisk({ drive, volume = '', size }: Disk): string {
   const name = volume.replace(/^.*[:/]/, '');
   const own = name.replace(/\.(?:raw|qcow2|vmdk|subvol)$/, '').replace(/^(?:base|basevol|vm|subvol)-/, '');
   return `${drive} ${own} ${size ?? '?'}`;
 }
 
-/** When a copy was made; a row of the `Template` model fits. */
+/** Timestamps of a copy, as in a `Template` row. */
 export interface CopyTimes {
-  /** When its copying began; null where nobody knows. */
+  /** When copying started; null if unknown. */
   copiedAt: Date | null;
   createdAt: Date;
 }
 
 /**
- * Whether the original was found to be no template, or gone, after the copy was made. Whatever was done to its disks
- * meanwhile, or what it was restored from, shows nowhere: the copy counts as outdated.
+ * Checks whether the original went missing or became a regular guest after the copy was created. Changes to
+ * its disks during that time are undetectable, so the copy counts as outdated.
  */
 export function isReopenedSince(
   source: { reopenedAt: Date | null } | undefined,

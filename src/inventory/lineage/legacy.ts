@@ -1,4 +1,7 @@
-/** How the predecessor cleaned a name: lower case, everything strange to one hyphen, at most 63 characters. */
+/**
+ * Normalizes a name as the legacy application did: lowercase, runs of other characters replaced by a hyphen,
+ * at most 63 characters.
+ */
 export function sanitizeLegacyName(name: string): string {
   const cleaned = name
     .toLowerCase()
@@ -8,18 +11,17 @@ export function sanitizeLegacyName(name: string): string {
   return cleaned.slice(0, 63).replace(/-+$/, '');
 }
 
-/** A template as far as its name tells. */
 export interface NamedTemplate {
   vmid: number;
   name: string;
 }
 
 /**
- * Which templates are the predecessor's replicas by their name alone, and of which original. It named a replica
- * `<name>-replica-<node>` and did not know its replicas again, so they were copied in their turn:
- * `<name>-replica-pve2-replica-pve3`. An original of the first name must be there; of several the lowest id counts.
+ * Recognizes legacy replicas by name. The legacy application named them `<name>-replica-<node>` and also
+ * replicated its own replicas, producing `<name>-replica-pve2-replica-pve3`. An original called `<name>` must
+ * exist; if several do, the lowest VMID wins.
  *
- * @returns vmid of the replica → vmid of the original.
+ * @returns A map from replica VMID to original VMID.
  */
 export function findLegacyReplicas(
   templates: readonly NamedTemplate[],
@@ -32,20 +34,20 @@ export function findLegacyReplicas(
   const suffixes = nodes.map((node) => `-replica-${sanitizeLegacyName(node)}`);
   const found = new Map<number, number>();
   for (const { vmid, name } of templates) {
-    const first = stripSuffixes(name, suffixes);
-    const original = first === name ? undefined : originals.get(first);
+    const baseName = stripSuffixes(name, suffixes);
+    const original = baseName === name ? undefined : originals.get(baseName);
     if (original !== undefined && original !== vmid) found.set(vmid, original);
   }
   return found;
 }
 
-/** The name without any `-replica-<node>` at its end. */
+/** Removes all trailing `-replica-<node>` suffixes. */
 function stripSuffixes(name: string, suffixes: readonly string[]): string {
-  const suffix = suffixes.find((one) => name.length > one.length && name.endsWith(one));
+  const suffix = suffixes.find((candidate) => name.length > candidate.length && name.endsWith(candidate));
   return suffix === undefined ? name : stripSuffixes(name.slice(0, -suffix.length), suffixes);
 }
 
-/** A row of the predecessor, which never forgot a template and knew guests by their VMIDs alone. */
+/** A row from the legacy application, which identified guests only by VMID and never deleted rows. */
 export interface ImportedRow {
   readonly isReplica: boolean;
   readonly name: string;
@@ -55,16 +57,16 @@ export interface ImportedRow {
 /** The guest that has the row's VMID now. */
 interface PresentGuest {
   readonly name: string;
-  /** When it was built, or the guest that it was cloned from; epoch milliseconds. Undefined where Proxmox does not tell. */
+  /** Creation time of the guest or its clone source, in epoch milliseconds, if Proxmox reports it. */
   readonly builtAt?: number | undefined;
 }
 
 /**
- * Whether a VMID was given to another guest since the predecessor wrote its row: the row's lineage is not that guest's. It is
- * younger than the row, or is no longer called what the predecessor called its replicas. A clone of the row's source is the
- * replica, whatever a person has called it since.
+ * Checks whether an imported row's VMID now belongs to a different guest: one that is newer than the row or
+ * no longer has the recorded replica name. A clone of the row's source remains the replica even if it was
+ * renamed.
  *
- * @param sourceBuiltAt when the row's source was built
+ * @param sourceBuiltAt - Creation time of the row's source, in epoch milliseconds.
  */
 export function isImportedVmidReused(
   { isReplica, name, createdAt }: ImportedRow,

@@ -2,7 +2,7 @@ import type { ObservedTemplate } from '../observation.ts';
 import { findLegacyReplicas } from './legacy.ts';
 import { registeredToken, unknownGeneration, type Marker, type MarkerTransfer } from './marker.ts';
 
-/** Lineage as the store has it. A row of the `Template` model fits. */
+/** The lineage columns of a `Template` row. */
 export interface LineageRow {
   vmid: number;
   name: string;
@@ -11,7 +11,7 @@ export interface LineageRow {
   isClassTemplate: boolean;
   classId: number | null;
   sourceGeneration: string | null;
-  /** Of a copy that came from another cluster. */
+  /** Set if the copy was transferred from another cluster. */
   sourceClusterId?: string | null;
   copiedAt: Date | null;
   state?: string;
@@ -21,33 +21,35 @@ export interface LineageRow {
   pool?: string | null;
 }
 
-/** What a template is. */
+/** A template's role and its relationship to its source. */
 export interface Lineage {
-  /** A class base is the head of its own lineage: replicas of it are not replicas of its original. */
+  /** A class base starts a new lineage: its replicas are not replicas of its original. */
   role: 'original' | 'replica' | 'class-base';
-  /** What it was made from: of a replica always an original or a class base, however long the chain was. */
+  /** For a replica, the original or class base at the root of the copy chain. */
   sourceVmid?: number;
-  /** Generation of the source at that time; undefined where nobody knew. */
+  /** The source's generation at the time of copying, if known. */
   sourceGeneration?: string;
   classId?: number;
-  /** True when the guest itself says so: Template Hub made it. */
+  /** True if the guest has its own lineage marker. */
   marked: boolean;
-  /** Its marker was only written to it: somebody else made it. */
+  /** True if the marker was added to an existing guest that Template Hub did not create. */
   registered?: boolean;
-  /** It came from another cluster, where its source is. In this one it is an original: replicas are made from it. */
+  /** Set if the template was transferred from another cluster. It acts as an original in this cluster. */
   origin?: RemoteOrigin;
-  /** Such a copy, of which a later one has come: a replica of that one now. */
+  /**
+   * True for a transferred copy that a newer transfer superseded. It counts as a replica of the newer copy.
+   */
   renewed?: boolean;
   /** `sourceVmid` now belongs to an unrelated template, so this copy is an orphan. */
   sourceReused?: boolean;
 }
 
-/** What a copy that came from another cluster was made from. */
+/** The source of a copy transferred from another cluster. */
 export interface RemoteOrigin {
   clusterId: string;
   vmid: number;
   generation?: string;
-  /** When the copy was begun, seconds since the epoch. */
+  /** Start of the transfer, in epoch seconds. */
   at: number;
 }
 
@@ -72,8 +74,8 @@ interface LineageIndex {
 }
 
 /**
- * Lineage of every template and row. The guest's own marker counts first, then the row, then a name in the
- * predecessor's manner; everything else is an original.
+ * Resolves the lineage of every template and row, keyed by VMID. The guest's marker takes precedence, then
+ * its database row, then a legacy replica name. All other templates are originals.
  */
 export function resolveLineage({ templates, rows, nodes, findFamily }: LineageInput): Map<number, Lineage> {
   const lineages = new Map<number, Lineage>();
@@ -175,8 +177,8 @@ function lineageFromTransfer(
   { source: vmid, generation }: Marker,
   { from: clusterId, at }: MarkerTransfer,
 ): Lineage {
-  const known = generation === unknownGeneration ? {} : { generation };
-  return { role: 'original', marked: true, origin: { clusterId, vmid, at, ...known } };
+  const generationField = generation === unknownGeneration ? {} : { generation };
+  return { role: 'original', marked: true, origin: { clusterId, vmid, at, ...generationField } };
 }
 
 function lineageFromRow({
@@ -210,8 +212,8 @@ function lineageFromRow({
 }
 
 /**
- * Of several copies of another cluster's original the last one is what replicas are made from. The others are outdated
- * replicas of it, and so are theirs: they are replaced node by node, new before old. Copies of unrelated templates that
+ * Makes the newest transferred copy of a remote original the local source. Older copies and their replicas
+ * become its outdated replicas, so each is replaced before it is removed. Copies of unrelated templates that
  * shared a VMID do not replace each other.
  */
 function supersedeTransferredCopies(index: LineageIndex): Map<number, Lineage> {
@@ -246,7 +248,7 @@ function supersedeTransferredCopies(index: LineageIndex): Map<number, Lineage> {
   return renewed;
 }
 
-/** The predecessor copied its replicas again: such a chain is one source with many replicas. */
+/** Points replicas of replicas, which the legacy application created, at the root source. */
 function flattenChains(lineages: Map<number, Lineage>): Map<number, Lineage> {
   const shortened = new Map<number, Lineage>();
   for (const [vmid, lineage] of lineages) shortened.set(vmid, flattenChain(lineage, lineages));
@@ -273,7 +275,7 @@ function flattenChain(lineage: Lineage, lineages: ReadonlyMap<number, Lineage>):
       sourceVmid: source,
       sourceGeneration: lineage.sourceGeneration ?? unknownGeneration,
     };
-  // The generation was that of the replica in between, which says nothing about the original.
+  // The recorded generation belongs to the intermediate replica, not to the original.
   return { ...lineage, sourceVmid: source, sourceGeneration: undefined, sourceReused };
 }
 

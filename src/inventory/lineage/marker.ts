@@ -3,47 +3,48 @@ import { createHash } from 'node:crypto';
 const markerKinds = ['replica', 'class-base', 'teacher', 'student', 'arrival'] as const;
 
 /**
- * What a marked guest is. An `arrival` is a copy of another cluster's original. `transit` is never written: so the clone
- * is called that brings it there, in whose notes the marker stands meanwhile.
+ * The role of a marked guest. An `arrival` is a copy of another cluster's original. `transit` is never
+ * written: it denotes the temporary clone that carries the arrival's marker during the transfer.
  */
 export type MarkerKind = (typeof markerKinds)[number] | 'transit';
 
-/** How an arrival came. */
+/** The cross-cluster transfer that created a guest. */
 export interface MarkerTransfer {
-  /** Id of the cluster that its source is in. */
+  /** Source cluster ID. */
   from: string;
-  /** Id of the cluster that it was sent to. */
+  /** Target cluster ID. */
   to: string;
-  /** The clone there that it was sent as: this line makes no more of that one than a passage. */
+  /** VMID of the temporary clone in the source cluster. */
   via: number;
-  /** When it was begun, seconds since the epoch: of several copies of one original the last one counts. */
+  /** Start of the transfer, in epoch seconds. The newest copy of an original supersedes the others. */
   at: number;
 }
 
-/** Lineage as it is written into a guest's description by the clone call that makes it. */
+/** A lineage record, written to a guest's description by the clone request that creates the guest. */
 export interface Marker {
   kind: MarkerKind;
-  /** The marked guest's own id: clones inherit descriptions, so a marker that names another one says nothing. */
+  /**
+   * The marked guest's VMID. Clones inherit descriptions, so a marker with a different VMID does not apply.
+   */
   vmid: number;
   /** The lineage source: an original or a class base, never a replica. */
   source: number;
-  /** The source's generation when the copy was begun: 16 hexadecimal digits, `unknownGeneration` where nobody knew. */
+  /** The source's generation when copying started: 16 hexadecimal digits, or `unknownGeneration`. */
   generation: string;
-  /** Id of the class it belongs to. */
   classId?: number;
-  /** Of an arrival: without it `source` is of the guest's own cluster. */
+  /** Set for an `arrival`. If absent, `source` is in the guest's own cluster. */
   passage?: MarkerTransfer;
-  /** Token of the step that made it: letters, digits, `-` and `_`, at most 64. */
+  /** Token of the step that created the guest: up to 64 letters, digits, `-` and `_`. */
   token: string;
 }
 
-/** Stands in a marker for a source whose generation was not known. */
+/** Marker placeholder for an unknown source generation. */
 export const unknownGeneration = '0'.repeat(16);
 
-/** In the markers of bases that were registered: no run has made them. */
+/** Marker token for class bases that were registered instead of created by a run. */
 export const registeredToken = 'registered';
 
-/** The most characters that Proxmox takes as a description. */
+/** Proxmox's limit for guest descriptions, in characters. */
 export const maxDescriptionLength = 8192;
 
 const markerLine =
@@ -51,11 +52,11 @@ const markerLine =
 
 const anyMarkerLine = /^\s*template-hub: v\d/;
 
-/** The marker as one readable line; its check sum tells a damaged one. */
+/** Formats a marker as one line, with a checksum to detect corruption. */
 export function formatMarker({ kind, vmid, source, generation, classId, passage, token }: Marker): string {
   const classPart = classId === undefined ? '' : ` class=${classId}`;
-  const way = passage === undefined ? '' : ` ${formatTransfer(passage)}`;
-  const text = `template-hub: v1 kind=${kind} vmid=${vmid} source=${source} generation=${generation}${classPart}${way} token=${token}`;
+  const transferPart = passage === undefined ? '' : ` ${formatTransfer(passage)}`;
+  const text = `template-hub: v1 kind=${kind} vmid=${vmid} source=${source} generation=${generation}${classPart}${transferPart} token=${token}`;
   return `${text} check=${checksum(text)}`;
 }
 
@@ -63,14 +64,14 @@ function formatTransfer({ from, to, via, at }: MarkerTransfer): string {
   return `from=${from} to=${to} via=${via} at=${at}`;
 }
 
-/** The marker of the guest `vmid` in its description; undefined when there is none, it is damaged, or another guest's. */
+/** Returns the guest's own marker from its description, ignoring corrupt and inherited markers. */
 export function parseMarker(description: string | undefined, vmid: number): Marker | undefined {
   return findMarkers(description).findLast((marker) => marker.vmid === vmid);
 }
 
 /**
- * The marker of an arrival in the notes of the clone that it is sent as, which is there for nothing else: `vmid` in the
- * cluster that it comes from. Anywhere else the same words say nothing.
+ * Returns the marker that identifies a guest as the temporary clone of a transfer. The marker must name the
+ * guest's VMID as `via` and its cluster as `from`.
  */
 export function parseTransitMarker(
   description: string | undefined,
@@ -82,12 +83,12 @@ export function parseTransitMarker(
   return found && { ...found, kind: 'transit' };
 }
 
-/** Every undamaged marker of a description, inherited ones too: those tell what a guest was cloned from. */
+/** Returns all valid markers in a description, including inherited markers, which reveal the clone source. */
 export function findMarkers(description = ''): Marker[] {
   return description.split(/\r?\n/).flatMap((line) => parseLine(line.trim()));
 }
 
-/** The description without any marker line, damaged ones included. */
+/** Removes all marker lines, including corrupt ones, from a description. */
 export function stripMarkers(description = ''): string {
   const lines = description.split(/\r?\n/);
   if (!lines.some((line) => anyMarkerLine.test(line))) return description;
@@ -98,15 +99,15 @@ export function stripMarkers(description = ''): string {
 }
 
 /**
- * The description of a copy: the source's own text, then the marker. A text that would not fit into 8192 characters is
- * shortened, never the marker.
+ * Appends a marker to the source's description. The text is truncated to fit Proxmox's limit; the marker
+ * never is.
  */
 export function markDescription(description: string | undefined, marker: Marker): string {
   const line = formatMarker(marker);
   const text = Array.from(stripMarkers(description).trimEnd());
-  const room = maxDescriptionLength - line.length - 2;
-  const kept = text.length <= room ? text.join('') : `${text.slice(0, room - 1).join('')}…`;
-  return kept === '' ? line : `${kept}\n\n${line}`;
+  const maxLength = maxDescriptionLength - line.length - 2;
+  const truncated = text.length <= maxLength ? text.join('') : `${text.slice(0, maxLength - 1).join('')}…`;
+  return truncated === '' ? line : `${truncated}\n\n${line}`;
 }
 
 function parseLine(line: string): Marker[] {
@@ -122,7 +123,7 @@ function parseLine(line: string): Marker[] {
 }
 
 function isMarkerKind(kind: string | undefined): kind is (typeof markerKinds)[number] {
-  return markerKinds.some((one) => one === kind);
+  return markerKinds.some((candidate) => candidate === kind);
 }
 
 function checksum(text: string): string {

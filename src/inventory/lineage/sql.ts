@@ -2,8 +2,8 @@ import type { RowRef } from '../../store/sql/row-ref.ts';
 import { all, sql, type Sql } from '../../store/sql/sql.ts';
 
 /**
- * What makes a row the source of a replica: an original (or class base) of its cluster with the VMID it names. That of a
- * copy from another cluster is there.
+ * Builds the condition that joins a replica to its source in the same cluster. Transferred copies do not
+ * match, because their source is in another cluster.
  */
 export function isSourceOf(source: RowRef, replica: RowRef): Sql {
   return all([
@@ -15,7 +15,7 @@ export function isSourceOf(source: RowRef, replica: RowRef): Sql {
   ]);
 }
 
-/** What makes a row the node that a template is on. */
+/** Builds the condition that joins a template to its node. */
 export function isNodeOf(node: RowRef, template: RowRef): Sql {
   return all([
     sql`${node.column('clusterId')} = ${template.column('clusterId')}`,
@@ -23,7 +23,7 @@ export function isNodeOf(node: RowRef, template: RowRef): Sql {
   ]);
 }
 
-/** What makes a row a replica of a template; class templates are among them. */
+/** Builds the condition that joins a template to its replicas, including class templates. */
 export function isReplicaOf(replica: RowRef, source: RowRef): Sql {
   return all([
     sql`${replica.column('isReplica')} = TRUE`,
@@ -39,20 +39,20 @@ export function isNotReused(source: RowRef, replica: RowRef): Sql {
 }
 
 /**
- * Clusters are told apart by their ids. Rows of the predecessor whose cluster nobody has configured have none: of them the
- * address counts, and some have not even that.
+ * Compares clusters by ID. Legacy rows of unconfigured clusters have no ID and are compared by address, which
+ * may also be null.
  */
-function inSameCluster(one: RowRef, other: RowRef): Sql {
-  return sql`${selectClusterKey(one)} IS NOT DISTINCT FROM ${selectClusterKey(other)}`;
+function inSameCluster(left: RowRef, right: RowRef): Sql {
+  return sql`${selectClusterKey(left)} IS NOT DISTINCT FROM ${selectClusterKey(right)}`;
 }
 
 function selectClusterKey(row: RowRef): Sql {
   return sql`coalesce(${row.column('clusterId')}, ${row.column('clusterIp')})`;
 }
 
-/** The same of rows that were read. */
-export function isSameCluster(one: ClusterNames, other: ClusterNames): boolean {
-  return (one.clusterId ?? one.clusterIp) === (other.clusterId ?? other.clusterIp);
+/** Checks whether two loaded rows belong to the same cluster, by the rule of `inSameCluster`. */
+export function isSameCluster(left: ClusterNames, right: ClusterNames): boolean {
+  return (left.clusterId ?? left.clusterIp) === (right.clusterId ?? right.clusterIp);
 }
 
 interface ClusterNames {

@@ -6,7 +6,7 @@ import { formatMeasurementKey, type Measurement } from '../measurements.ts';
 import type { ClusterObservation, ObservedNode, ObservedStorage } from '../observation.ts';
 import { findChangedColumns } from './columns.ts';
 
-/** A configured cluster, and the time of the recording. */
+/** A cluster's configuration and the time at which its scan is recorded. */
 export interface RecordedCluster {
   name: string;
   host: string;
@@ -16,22 +16,22 @@ export interface RecordedCluster {
 }
 
 export interface ClusterRecording extends RecordedCluster {
-  /** Of all its nodes and storages. */
+  /** Usage figures of all nodes and storages. */
   measures: Record<string, Measurement>;
-  /** When the last scan began that is written, as far as is known. */
+  /** Start of the last recorded scan, if known. */
   lastScan?: Date | null;
 }
 
-/** What happened to the cluster, still to be written; undefined where it is as it was. */
+/** A cluster event to insert; undefined if there is nothing to report. */
 export type ClusterEvent = Prisma.HubEventUncheckedCreateInput | undefined;
 
 /**
- * Writes what a scan says of the cluster itself. One that was not reached keeps what was known of it.
- * What is another with each scan is written first of all, by one statement: so two servers take turns at this row.
+ * Updates the cluster row from a scan. An unreachable cluster keeps its last known details. The first
+ * statement updates the scan times, which locks the row and serializes concurrent servers.
  *
- * @returns undefined when a scan that began later is written already: then nothing is, for a server may have stood still.
- *   Otherwise the event of it, which is to be written last: whoever queues webhooks locks the tables of changes and of events
- *   in this order.
+ * @returns Undefined, with nothing written, if a newer scan is already recorded (this server may have
+ * stalled). Otherwise the event, which the caller must insert last, because the webhook queue locks the
+ * change table before the event table.
  */
 export async function recordCluster(
   database: Database,
@@ -56,23 +56,26 @@ export async function recordCluster(
   if (before === null)
     await database.cluster.create({ data: { id, name, host, port, ...times, ...state, statusSince } });
   else if (changed) await database.cluster.update({ where: { id }, data: changed });
-  const known = before === null ? undefined : { status: before.status, code: before.lastErrorCode };
+  const previous = before === null ? undefined : { status: before.status, code: before.lastErrorCode };
   const { code, message } = failure ?? {};
-  const kind = findClusterEvent(known, { status: state.status, code });
+  const kind = findClusterEvent(previous, { status: state.status, code });
   return { event: kind && { at: new Date(now), kind, clusterId: id, code, message } };
 }
 
-/** No two servers' clocks are so far apart, milliseconds: a scan that begins later than that began by a clock that was wrong. */
+/** A scan time further in the future than this must come from an incorrect clock. */
 const maxClockSkewMs = 300_000;
 
-/** The last scan began before this one, or by a clock that was wrong. A scan that was written since is neither. */
+/**
+ * Matches if the last scan is not newer than this one, or still has the invalid future timestamp that was
+ * read earlier.
+ */
 function whereLastScanIsOlder({
   at,
   now,
   lastScan,
 }: { at: number } & Pick<ClusterRecording, 'now' | 'lastScan'>) {
-  const isWrong = lastScan && lastScan.getTime() > now + maxClockSkewMs;
-  const last = [null, { lte: new Date(at) }, ...(isWrong ? [lastScan] : [])];
+  const isInFuture = lastScan && lastScan.getTime() > now + maxClockSkewMs;
+  const last = [null, { lte: new Date(at) }, ...(isInFuture ? [lastScan] : [])];
   return { OR: last.map((lastScanStartedAt) => ({ lastScanStartedAt })) };
 }
 
@@ -87,12 +90,12 @@ function toClusterColumns(observation: ClusterObservation) {
   };
 }
 
-/** Nobody knows how the nodes of a cluster are that was not reached. When each was seen last stays. */
+/** Marks the nodes of an unreachable cluster as UNKNOWN, preserving their last-seen times. */
 export async function resetNodeStates(database: Database, clusterId: string): Promise<void> {
   await database.node.updateMany({ where: { clusterId }, data: { state: 'UNKNOWN' } });
 }
 
-/** Writes the nodes that are another than before. One that is no member any more is UNKNOWN. */
+/** Saves new and changed nodes. Nodes that left the cluster become UNKNOWN. */
 export async function recordNodes(database: Database, observation: ClusterObservation): Promise<void> {
   const { clusterId, nodes } = observation;
   const rows = new Map(
@@ -131,7 +134,7 @@ function toNodeColumns({ state, version, cpus, memoryTotal, guests, listed, fail
   };
 }
 
-/** Writes the storages that are another than before. One that is no longer told of is neither enabled nor active. */
+/** Saves new and changed storages. Storages that are no longer listed become disabled and inactive. */
 export async function recordStorages(database: Database, observation: ClusterObservation): Promise<void> {
   const { clusterId, storages } = observation;
   const rows = new Map(
@@ -141,9 +144,9 @@ export async function recordStorages(database: Database, observation: ClusterObs
     ]),
   );
   const missing = storages.filter((storage) => !rows.has(formatMeasurementKey(storage)));
-  for (const some of chunk(missing))
+  for (const batch of chunk(missing))
     await database.storage.createMany({
-      data: some.map((storage) => {
+      data: batch.map((storage) => {
         const { node, name } = storage;
         return { clusterId, node, name, ...toStorageColumns(storage) };
       }),
@@ -163,38 +166,37 @@ function toStorageColumns({ type, shared, content, active }: ObservedStorage) {
   return { type, shared, content: [...content].sort().join(','), active, enabled: true };
 }
 
-/** What a status follows from. */
 type StatusInput = Pick<ClusterObservation, 'reachable' | 'failure' | 'quorate' | 'nodes'>;
 
 /**
- * What a scan says of its cluster. DEGRADED: it answers, but a part of it was not seen, it has no quorum, or a node of
- * it does not take part. Pure.
+ * Computes a cluster's status. A reachable cluster is DEGRADED if part of the scan failed, it has no quorum,
+ * or a node is not online.
  */
 export function computeClusterStatus({ reachable, failure, quorate, nodes }: StatusInput): ClusterStatus {
   if (!reachable) return 'UNREACHABLE';
-  const isWhole = nodes.every(({ state }) => state === 'ONLINE');
-  return failure === undefined && quorate !== false && isWhole ? 'ONLINE' : 'DEGRADED';
+  const allOnline = nodes.every(({ state }) => state === 'ONLINE');
+  return failure === undefined && quorate !== false && allOnline ? 'ONLINE' : 'DEGRADED';
 }
 
-/** What the last scan of a cluster left behind. */
+/** A cluster's status after a scan. */
 export interface ClusterState {
   readonly status: ClusterStatus;
-  /** Why it was not reached, or not wholly. */
+  /** Error code of a failed or partial scan. */
   readonly code: string | null | undefined;
 }
 
-/** What webhooks are told when the state of a cluster is another than before; each trouble once. Pure. */
+/** Returns the webhook event for a state transition. A persistent failure is reported only once. */
 export function findClusterEvent(
   before: ClusterState | undefined,
   after: ClusterState,
 ): HubEventKind | undefined {
-  const [known, trouble] = [before && getFailureEvent(before), getFailureEvent(after)];
-  if (trouble !== undefined) return trouble === known ? undefined : trouble;
-  return known === undefined ? undefined : 'CLUSTER_RETURNED';
+  const [previous, current] = [before && getFailureEvent(before), getFailureEvent(after)];
+  if (current !== undefined) return current === previous ? undefined : current;
+  return previous === undefined ? undefined : 'CLUSTER_RECOVERED';
 }
 
 function getFailureEvent({ status, code }: ClusterState): HubEventKind | undefined {
   if (status !== 'UNREACHABLE') return undefined;
   if (code === 'TLS_UNTRUSTED') return 'CLUSTER_CERTIFICATE_CHANGED';
-  return code === 'UNAUTHENTICATED' ? 'CLUSTER_LOGIN_REFUSED' : 'CLUSTER_UNREACHABLE';
+  return code === 'UNAUTHENTICATED' ? 'CLUSTER_AUTH_FAILED' : 'CLUSTER_UNREACHABLE';
 }

@@ -39,17 +39,16 @@ export type ScannedColumns = Pick<
 export interface RowContext {
   observation: ClusterObservation;
   host: string;
-  /** Classes that the store has; a marker may name one that is lost. */
+  /** Classes in the database. A marker may reference a class that no longer exists. */
   classIds: ReadonlySet<number>;
-  /** Without those that are deleted: what was only registered for one is nobody's again. */
+  /** Excludes deleted classes, which release their registered templates. */
   activeClassIds: ReadonlySet<number>;
-  /** Clusters that the store has: a marker may name one that was never configured here. */
+  /** Clusters in the database. A marker may reference a cluster that was never configured. */
   clusterIds: ReadonlySet<string>;
-  /** What the scan tells of each template, by vmid. */
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
 }
 
-/** The columns of a template as it was seen now; what the scan does not know stays as the row has it. */
+/** Maps an observed template to row columns. Unknown values are omitted so that the row keeps them. */
 export function toTemplateColumns(
   template: ObservedTemplate,
   { row, lineage, state }: { row: TemplateRow | undefined; lineage: Lineage; state: TemplateRow['state'] },
@@ -72,7 +71,6 @@ export function toTemplateColumns(
   };
 }
 
-/** What the row of a template says that replicas are made from. */
 const originalColumns = {
   isReplica: false,
   isClassTemplate: false,
@@ -96,7 +94,7 @@ function toLineageColumns(
   }
   const owners = marked && registered !== true ? classIds : activeClassIds;
   return {
-    // A class base is a replica too where it says so itself, as the original description has it.
+    // The legacy contract also flags a class base as a replica, so marked class bases have both flags.
     isReplica: role === 'replica' || marked || row?.isReplica === true,
     isClassTemplate: role === 'class-base',
     sourceClusterId: null,
@@ -131,7 +129,7 @@ function toDetailColumns(
   };
 }
 
-/** Undefined, which leaves the column as it is, when a storage cannot be seen. */
+/** Returns undefined, which leaves the column unchanged, if any storage is not visible. */
 function isShared(
   names: readonly string[],
   node: string,
@@ -145,8 +143,8 @@ function isShared(
 }
 
 /**
- * The columns of a row that are to be another than they are; undefined leaves one as it is. Nothing is written of a row that
- * is as it should be.
+ * Returns the columns whose values differ from the row, ignoring undefined values. Returns undefined if no
+ * update is needed.
  */
 export function findChangedColumns<Columns extends object>(
   row: object,

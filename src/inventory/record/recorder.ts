@@ -20,30 +20,28 @@ interface RecordOptions extends RecordedCluster {
   findFamily?: FamilyLookup;
 }
 
-/** One change that a recording wrote. */
 export interface RecordedChange {
   kind: ChangeKind;
   templateId: number;
   vmid: number;
 }
 
-/** What a recording did. */
 export interface RecordSummary {
   clusterId: string;
   reachable: boolean;
   complete: boolean;
-  /** False: a scan that began later is written already, so nothing of this one was. */
+  /** False if the scan was discarded because a newer scan is already recorded. */
   isRecorded: boolean;
-  /** Templates whose `lastVerifiedAt` moved. */
+  /** Number of templates whose `lastVerifiedAt` was updated. */
   verified: number;
-  /** In the order in which they were written. */
+  /** In insertion order. */
   changes: RecordedChange[];
 }
 
 /**
- * Writes an observation into the store, in one short transaction: the cluster with its nodes and storages, then its
- * templates with what happened to them. Where nothing changed these are two statements, however much there is. Nothing is
- * deleted; of a cluster that was not reached only the fault is kept, and that nobody knows how its nodes are.
+ * Saves a scan in one short transaction: the cluster, nodes and storages, then the templates and their change
+ * history. An unchanged cluster needs two writes regardless of its size. No rows are deleted. For an
+ * unreachable cluster, records the failure and marks the nodes UNKNOWN.
  */
 export async function recordObservation(
   store: Store,
@@ -58,11 +56,11 @@ export async function recordObservation(
   const measures = mergeMeasurements(before?.measures ?? {}, observation);
   const recording = { ...cluster, measures, lastScan: before?.lastScanStartedAt };
   const recorded = await store.transaction(async (database) => {
-    const known = await recordCluster(database, observation, recording);
-    if (!known) return { ...emptyResult, isRecorded: false };
+    const clusterResult = await recordCluster(database, observation, recording);
+    if (!clusterResult) return { ...emptyResult, isRecorded: false };
     const parts = reachable ? await recordResources(database, observation, cluster) : emptyResult;
     if (!reachable) await resetNodeStates(database, clusterId);
-    if (known.event) await database.hubEvent.create({ data: known.event });
+    if (clusterResult.event) await database.hubEvent.create({ data: clusterResult.event });
     return { ...parts, isRecorded: true };
   });
   return { clusterId, reachable, complete, ...recorded };
@@ -90,8 +88,8 @@ async function recordTemplates(
   const rows = await readTemplateRows(database, { id: observation.clusterId, host });
   const classes = await database.class.findMany({ select: { id: true, state: true } });
   const clusters = await database.cluster.findMany({ select: { id: true, host: true } });
-  const listIds = (some: typeof classes) => new Set(some.map(({ id }) => id));
-  const wanted = reconcileTemplates({
+  const listIds = (batch: typeof classes) => new Set(batch.map(({ id }) => id));
+  const diff = reconcileTemplates({
     observation,
     rows,
     findFamily,
@@ -100,21 +98,24 @@ async function recordTemplates(
     activeClassIds: listIds(classes.filter(({ state }) => state !== 'DELETED')),
     clusterIds: new Set(clusters.map(({ id }) => id)),
   });
-  const created = await writeRows(database, wanted, new Date(observation.at));
-  await unassignVersions(database, wanted);
-  const changes = wanted.changes.flatMap(({ rowId, ...change }) => {
+  const created = await writeRows(database, diff, new Date(observation.at));
+  await unassignVersions(database, diff);
+  const changes = diff.changes.flatMap(({ rowId, ...change }) => {
     const templateId = rowId ?? created.get(change.vmid);
     return templateId === undefined ? [] : [{ ...change, templateId }];
   });
   const { clusterId, at } = observation;
-  for (const some of chunk(changes))
+  for (const batch of chunk(changes))
     await database.templateChange.createMany({
-      data: some.map((change) => ({ ...change, clusterId, at: new Date(at) })),
+      data: batch.map((change) => ({ ...change, clusterId, at: new Date(at) })),
     });
-  return { verified: wanted.verified.length + created.size, changes };
+  return { verified: diff.verified.length + created.size, changes };
 }
 
-/** Another template under an old id is no version of a family until somebody has looked: it may be a newer one. */
+/**
+ * Detaches rebuilt templates from their family version until they are matched again, because they may be a
+ * newer version.
+ */
 async function unassignVersions(database: Database, { changes }: TemplateChanges): Promise<void> {
   const rebuilt = changes.flatMap(({ kind, rowId }) => (kind === 'REBUILT' ? (rowId ?? []) : []));
   if (rebuilt.length > 0)
@@ -128,38 +129,41 @@ async function unassignVersions(database: Database, { changes }: TemplateChanges
     });
 }
 
-/** @returns the ids of created rows by vmid. */
+/** Applies row changes and returns the IDs of the new rows by VMID. */
 async function writeRows(
   database: Database,
-  wanted: TemplateChanges,
+  diff: TemplateChanges,
   at: Date,
 ): Promise<Map<number, number>> {
-  // Doubles are let go before a survivor takes their place.
-  for (const { id, columns } of wanted.updates)
+  // Apply updates first, so that duplicate rows are retired before new rows are inserted.
+  for (const { id, columns } of diff.updates)
     await database.template.update({ where: { id }, data: columns });
-  if (wanted.verified.length > 0) await markVerified(database, wanted.verified, at);
+  if (diff.verified.length > 0) await markVerified(database, diff.verified, at);
   const created = new Map<number, number>();
-  for (const some of chunk(wanted.creates)) {
-    const data = some.map((columns) => ({ ...columns, createdAt: at, lastVerifiedAt: at }));
+  for (const batch of chunk(diff.creates)) {
+    const data = batch.map((columns) => ({ ...columns, createdAt: at, lastVerifiedAt: at }));
     const rows = await database.template.createManyAndReturn({ data, select: { id: true, vmid: true } });
     for (const { id, vmid } of rows) created.set(vmid, id);
   }
   return created;
 }
 
-/** One statement for all, whose rows are not changed by having been seen. The numbers are the store's own. */
+/**
+ * Uses one raw statement so that verification does not count as a row modification. The IDs come from the
+ * database and are safe to inline.
+ */
 async function markVerified(database: Database, ids: readonly number[], at: Date): Promise<void> {
   await database.$executeRaw(
     sql`UPDATE templates SET last_verified_at = ${at} WHERE id IN (${raw(ids.join(','))})`,
   );
 }
 
-/** What was seen is no longer the newest that is known. */
 class ScanSupersededError extends Error {}
 
 /**
- * Does what follows from a scan, and breaks it off where a later one of the cluster is recorded by the time that something is
- * to be written: that one has the same consequences, by newer facts. `work` writes in transactions of the store that it gets.
+ * Runs follow-up work for a scan. If a newer scan is recorded first, the current transaction rolls back and
+ * the work stops, because the newer scan repeats it with fresher data. `work` must write through transactions
+ * of the store passed to it.
  */
 export async function unlessScanSuperseded(
   store: Store,
@@ -169,7 +173,7 @@ export async function unlessScanSuperseded(
   const transaction: Store['transaction'] = (write) =>
     store.transaction(async (database) => {
       const result = await write(database);
-      // Last: SQLite gives its lock to one process at a time only where the first statement writes.
+      // Check last: SQLite serializes transactions across processes only if their first statement is a write.
       const later = await database.cluster.count({ where: { id, lastScanStartedAt: { gt: new Date(at) } } });
       if (later > 0) throw new ScanSupersededError();
       return result;

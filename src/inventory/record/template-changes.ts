@@ -6,7 +6,7 @@ import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { findChangedColumns, toTemplateColumns, type ScannedColumns } from './columns.ts';
 
-/** One thing that happened to a template; `rowId` is undefined for a row that is yet to be created. */
+/** A change history entry. `rowId` is undefined if the template's row does not exist yet. */
 export interface RowChange {
   kind: ChangeKind;
   rowId: number | undefined;
@@ -17,31 +17,31 @@ export interface RowChange {
   detail?: string;
 }
 
-/** What a scan changes in the store. */
+/** The database changes that result from a scan. */
 export interface TemplateChanges {
   creates: (Partial<ScannedColumns> & { vmid: number; name: string })[];
   updates: { id: number; columns: Partial<ScannedColumns> }[];
-  /** Rows that were seen: their `lastVerifiedAt` moves. */
+  /** IDs of the rows whose `lastVerifiedAt` must be updated. */
   verified: number[];
   changes: RowChange[];
 }
 
 export interface ReconcileInput {
   observation: ClusterObservation;
-  /** The cluster's rows, by id. */
+  /** The cluster's rows, sorted by ID. */
   rows: readonly TemplateRow[];
-  /** What rows name the cluster by besides its id. */
+  /** The cluster address, stored as `clusterIp`. */
   host: string;
   classIds: ReadonlySet<number>;
-  /** Without those that are deleted. */
+  /** Excludes deleted classes. */
   activeClassIds: ReadonlySet<number>;
   clusterIds: ReadonlySet<string>;
   findFamily?: FamilyLookup;
 }
 
 /**
- * What the rows have to become after a scan. Pure. Identity is (cluster, vmid): a template that moved keeps its row.
- * Only what was seen is written, only what is gone for certain becomes MISSING, and nothing is ever deleted.
+ * Computes the row changes for a scan. Templates are identified by cluster and VMID, so a migrated template
+ * keeps its row. A row becomes MISSING only if the template is confirmed gone, and rows are never deleted.
  */
 export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   const { observation, host, classIds, activeClassIds, clusterIds } = input;
@@ -49,25 +49,25 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   const byVmid = Map.groupBy(rows, ({ vmid }) => vmid);
   const newer = new Set(input.rows.filter((row) => isNewer(row, observation.at)).map(({ vmid }) => vmid));
   const templates = observation.templates.filter(({ seen, vmid }) => seen && !newer.has(vmid));
-  const survivors = new Map(
-    templates.map((one) => [one.vmid, choosePrimaryRow(byVmid.get(one.vmid) ?? [], one, host)]),
+  const primaryRows = new Map(
+    templates.map((template) => [template.vmid, choosePrimaryRow(byVmid.get(template.vmid) ?? [], template, host)]),
   );
   const templatesByVmid = new Map(observation.templates.map((template) => [template.vmid, template]));
-  const lineages = readLineages(input, survivors, templatesByVmid);
+  const lineages = readLineages(input, primaryRows, templatesByVmid);
   const gone = new Set(observation.gone);
   const context = { observation, host, classIds, activeClassIds, clusterIds, templatesByVmid };
-  const known = new Map(input.rows.map((row) => [row.vmid, survivors.get(row.vmid) ?? row]));
+  const existingRows = new Map(input.rows.map((row) => [row.vmid, primaryRows.get(row.vmid) ?? row]));
 
   const result: TemplateChanges = { creates: [], updates: [], verified: [], changes: [] };
   for (const template of templates) {
-    const row = survivors.get(template.vmid);
+    const row = primaryRows.get(template.vmid);
     const lineage = lineages.get(template.vmid) ?? { role: 'original', marked: false };
-    const state = computeState({ lineage, row, templatesByVmid, gone, known });
+    const state = computeState({ lineage, row, templatesByVmid, gone, existingRows });
     const columns = toTemplateColumns(template, { row, lineage, state }, context);
     if (row) updateRow(row, columns, result);
     else createRow(template, columns, result);
-    const doubles = (byVmid.get(template.vmid) ?? []).filter((other) => other !== row);
-    for (const double of doubles) markRowMissing(double, { observation, result, isDuplicate: true });
+    const duplicates = (byVmid.get(template.vmid) ?? []).filter((other) => other !== row);
+    for (const duplicate of duplicates) markRowMissing(duplicate, { observation, result, isDuplicate: true });
   }
   for (const { vmid, node, seen } of observation.templates)
     if (!seen)
@@ -75,7 +75,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
         updateUnobservedRow(row, node, {
           templatesByVmid,
           gone,
-          known,
+          existingRows,
           result,
           sourceReused: lineages.get(vmid)?.sourceReused,
         });
@@ -83,35 +83,37 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   return result;
 }
 
-/** Somebody saw it after this scan began: a scan that took long must not take that back. */
+/** Checks whether a row was verified after this scan started. A slow scan must not overwrite newer data. */
 function isNewer({ lastVerifiedAt, imported }: TemplateRow, at: number): boolean {
   return !imported && lastVerifiedAt !== null && lastVerifiedAt.getTime() > at;
 }
 
-/** Of several rows of one vmid (left by the predecessor) the one on the real node lives, or else the oldest. */
+/**
+ * Chooses among duplicate legacy rows for a VMID: the row on the template's current node, or else the oldest.
+ */
 function choosePrimaryRow(
   rows: readonly TemplateRow[],
   { node }: ObservedTemplate,
   host: string,
 ): TemplateRow | undefined {
-  const here = rows.filter((row) => row.node === node);
-  return here.find(({ clusterIp }) => clusterIp === host) ?? here[0] ?? rows[0];
+  const onNode = rows.filter((row) => row.node === node);
+  return onNode.find(({ clusterIp }) => clusterIp === host) ?? onNode[0] ?? rows[0];
 }
 
 function readLineages(
   { observation, rows, findFamily }: ReconcileInput,
-  survivors: ReadonlyMap<number, TemplateRow | undefined>,
+  primaryRows: ReadonlyMap<number, TemplateRow | undefined>,
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>,
 ): Map<number, Lineage> {
-  const unique = new Map(rows.map((row) => [row.vmid, survivors.get(row.vmid) ?? row]));
-  const believed = [...unique.values()].map((row) =>
+  const unique = new Map(rows.map((row) => [row.vmid, primaryRows.get(row.vmid) ?? row]));
+  const trustedRows = [...unique.values()].map((row) =>
     isRowStale(row, templatesByVmid) ? clearLineage(row) : row,
   );
   const nodes = observation.nodes.map(({ name }) => name);
-  return resolveLineage({ templates: observation.templates, rows: believed, nodes, findFamily });
+  return resolveLineage({ templates: observation.templates, rows: trustedRows, nodes, findFamily });
 }
 
-/** Whether the template under a row's id is not what the row says, unless its own marker says so again: it has new content. */
+/** Checks whether a row's VMID now holds different content, which invalidates the stored lineage. */
 function isRowStale(row: TemplateRow, templatesByVmid: ReadonlyMap<number, ObservedTemplate>): boolean {
   const template = templatesByVmid.get(row.vmid);
   if (!template?.seen) return false;
@@ -138,17 +140,16 @@ function clearLineage(row: TemplateRow): TemplateRow {
 interface StateInput {
   lineage: Lineage;
   row: TemplateRow | undefined;
-  /** What the scan tells of each template, by vmid. */
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
   gone: ReadonlySet<number>;
-  /** The rows that were there before, by vmid. */
-  known: ReadonlyMap<number, TemplateRow>;
+  /** Existing rows by VMID. */
+  existingRows: ReadonlyMap<number, TemplateRow>;
 }
 
-/** When the source cannot be seen now, what was known of it stays. */
-function computeState({ lineage, row, templatesByVmid, gone, known }: StateInput): TemplateRow['state'] {
+/** Computes a template's state. A replica keeps its last known state if its source was not observed. */
+function computeState({ lineage, row, templatesByVmid, gone, existingRows }: StateInput): TemplateRow['state'] {
   const { role, sourceVmid, sourceGeneration, origin } = lineage;
-  // Only who sees the other cluster can tell whether its copy is up to date.
+  // A scan of this cluster cannot determine whether a transferred copy is up to date.
   if (origin !== undefined) return row?.state === 'OUTDATED' ? row.state : 'PRESENT';
   if (lineage.sourceReused) return 'ORPHANED';
   // An orphaned class base stays orphaned while its source VMID is free.
@@ -165,7 +166,7 @@ function computeState({ lineage, row, templatesByVmid, gone, known }: StateInput
   const generation = source?.seen === true ? source.details?.generation : undefined;
   if (generation === undefined)
     return row?.state === 'OUTDATED' || row?.state === 'ORPHANED' ? row.state : 'PRESENT';
-  if (isReopenedSince(known.get(sourceVmid), row)) return 'OUTDATED';
+  if (isReopenedSince(existingRows.get(sourceVmid), row)) return 'OUTDATED';
   return sourceGeneration === undefined || sourceGeneration === generation ? 'PRESENT' : 'OUTDATED';
 }
 
@@ -176,7 +177,7 @@ function createRow(
 ): void {
   const { vmid, name, node } = template;
   result.creates.push({ ...columns, vmid, name });
-  result.changes.push({ kind: 'APPEARED', rowId: undefined, vmid, name, node });
+  result.changes.push({ kind: 'DISCOVERED', rowId: undefined, vmid, name, node });
 }
 
 function updateRow(row: TemplateRow, columns: Partial<ScannedColumns>, result: TemplateChanges): void {
@@ -186,7 +187,10 @@ function updateRow(row: TemplateRow, columns: Partial<ScannedColumns>, result: T
   if (changed) result.updates.push({ id: row.id, columns: changed });
 }
 
-/** Of a guest on a node that is off the cluster knows where it is, and its source tells whether it is up to date. */
+/**
+ * Updates a template that could not be read. The cluster still reports its node, and its source determines
+ * whether it is outdated.
+ */
 function updateUnobservedRow(
   row: TemplateRow,
   node: string,
@@ -217,11 +221,11 @@ function describeChanges(row: TemplateRow, columns: Partial<ScannedColumns>): Ro
   const { name, node, generation, state } = { ...row, ...columns };
   const base = { rowId: row.id, vmid: row.vmid, name, node };
   const changes: RowChange[] = [];
-  if (row.state === 'MISSING') changes.push({ ...base, kind: 'RETURNED' });
+  if (row.state === 'MISSING') changes.push({ ...base, kind: 'REAPPEARED' });
   if (row.node !== null && row.node !== node) changes.push({ ...base, kind: 'MOVED', fromNode: row.node });
   if (row.name !== name) changes.push({ ...base, kind: 'RENAMED', detail: `was ${row.name}` });
   if (row.generation !== null && row.generation !== generation) {
-    changes.push({ ...base, kind: 'REBUILT', detail: `generation ${row.generation} became ${generation}` });
+    changes.push({ ...base, kind: 'REBUILT', detail: `generation changed from ${row.generation} to ${generation}` });
   }
   if (state === 'OUTDATED' && row.state !== state) changes.push({ ...base, kind: 'OUTDATED' });
   if (state === 'ORPHANED' && row.state !== state) changes.push({ ...base, kind: 'ORPHANED' });
@@ -231,7 +235,7 @@ function describeChanges(row: TemplateRow, columns: Partial<ScannedColumns>): Ro
 interface MissingRowInput {
   observation: ClusterObservation;
   result: TemplateChanges;
-  /** Another row stands for the same template, which is there. */
+  /** The template still exists, but another row represents it. */
   isDuplicate?: true;
 }
 
@@ -239,13 +243,14 @@ function markRowMissing(row: TemplateRow, { observation, result, isDuplicate }: 
   if (row.state === 'MISSING') return;
   const missingSince = new Date(observation.at);
   const { clusterId } = observation;
-  // Worked on, restored or built anew: whatever comes back under its id, its copies may not have. That need not show.
+  // A template that reappears may have been edited, restored or rebuilt undetectably, so its copies must be
+  // refreshed.
   const reopenedAt = isDuplicate ? undefined : missingSince;
-  const detail = isDuplicate && 'double of another row';
+  const detail = isDuplicate && 'duplicate of another row';
   result.updates.push({
     id: row.id,
     columns: { state: 'MISSING', missingSince, clusterId, reopenedAt },
   });
   const { id, vmid, name, node } = row;
-  result.changes.push({ kind: 'VANISHED', rowId: id, vmid, name, node, detail });
+  result.changes.push({ kind: 'MISSING', rowId: id, vmid, name, node, detail });
 }

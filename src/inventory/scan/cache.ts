@@ -3,20 +3,20 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import type { TemplateDetails } from '../observation.ts';
 
-/** The part of a list row that tells that a configuration may have changed. */
+/** The resource list fields that indicate a configuration change. */
 export type ListedGuest = Pick<
   GuestResource,
   'kind' | 'vmid' | 'node' | 'name' | 'template' | 'tags' | 'lock' | 'cores' | 'memory' | 'diskSize'
 >;
 
-/** What one process remembers of a cluster between scans, so that only what is new or changed is read again. */
+/** Per-cluster state kept between scans, so that only new or changed guests are read. */
 export interface TemplateCache {
   guests: GuestCache;
-  /** Ids that were found free; they are not asked for again until a guest has them. */
+  /** VMIDs confirmed free. They are not probed again until a guest has used them. */
   free: Set<number>;
-  /** Ids that are in no list and yet were not free. */
+  /** VMIDs that are in use but not listed. */
   taken: Set<number>;
-  /** What nodes that are online said of their version, and when, epoch milliseconds. */
+  /** Versions of online nodes, with the read time in epoch milliseconds. */
   versions: Map<string, { version: string; readAt: number }>;
 }
 
@@ -24,33 +24,33 @@ export function createTemplateCache(): TemplateCache {
   return { guests: new GuestCache(), free: new Set(), taken: new Set(), versions: new Map() };
 }
 
-/** Changes when anything a list tells of a guest's configuration changes. The pool is no part of it. */
+/** Returns a key that changes with any listed configuration field. The pool is not included. */
 export function fingerprintRow(row: ListedGuest): string {
   const { kind, node, name, tags, lock, cores, memory, diskSize } = row;
   return JSON.stringify([kind, node, name, [...tags].sort(), lock, cores, memory, diskSize]);
 }
 
-/** What the last read of a guest's configuration said. */
+/** The result of the last read of a guest's configuration. */
 export interface CachedGuest {
-  /** Of the list row at the time of the read. */
+  /** Fingerprint of the resource list row at read time. */
   fingerprint: string;
   /** Epoch milliseconds. */
   readAt: number;
   name: string;
   tags: string[];
-  /** When it was made, epoch milliseconds; containers do not say. */
+  /** Creation time in epoch milliseconds. Not available for containers. */
   builtAt?: number;
-  /** Undefined: the guest is no template. */
+  /** Undefined if the guest is not a template. */
   details?: TemplateDetails;
 }
 
 /**
- * The guests of a cluster as they were read last, by vmid. It is looked at once a scan and takes more room than all else:
- * between scans it is packed, to a twentieth of that. Whoever looks meanwhile finds it unpacked.
+ * Guest configurations by VMID. This cache dominates memory use but is needed only once per scan, so it is
+ * compressed about 20:1 between scans and decompressed on access.
  */
 export class GuestCache {
   #guests: Map<number, CachedGuest> | undefined;
-  /** What `#guests` was when it was packed; undefined once it has changed. */
+  /** Compressed copy of `#guests`, cleared on modification. */
   #packed: Buffer | undefined;
 
   get(vmid: number): CachedGuest | undefined {
@@ -61,7 +61,6 @@ export class GuestCache {
     this.#openForWrite().set(vmid, guest);
   }
 
-  /** Forgets all guests but these. */
   retainOnly(vmids: ReadonlySet<number>): void {
     for (const vmid of this.#open().keys()) if (!vmids.has(vmid)) this.delete(vmid);
   }
@@ -70,7 +69,7 @@ export class GuestCache {
     if (this.#open().has(vmid)) this.#openForWrite().delete(vmid);
   }
 
-  /** Takes little room until the next look. */
+  /** Compresses the cache until the next access. */
   pack(): void {
     if (!this.#guests) return;
     this.#packed ??= deflateRawSync(serialize(this.#guests), { level: 1 });

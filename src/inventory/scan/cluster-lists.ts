@@ -6,26 +6,25 @@ import { getVersion } from '../../proxmox/endpoints/nodes.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { toScanFailure, type ScanFailure } from '../observation.ts';
 
-/** What the three list calls of a scan said. */
+/** Results of a scan's status, resource and version requests. */
 export interface ClusterLists {
-  /** Undefined when we may not ask, or were not answered. */
+  /** Undefined if the request was denied or failed. */
   status?: ClusterStatus;
-  /** Undefined: the cluster counts as unreachable, and `failure` says why. */
+  /** Undefined if the cluster is unreachable; see `failure`. */
   resources?: ClusterResources;
   version?: string;
-  /** End of the certificate that was shown, epoch milliseconds. */
+  /** Expiry of the server certificate, in epoch milliseconds. */
   certificateEnd?: number;
   failure?: ScanFailure;
-  /** What the account is not shown. */
   visibility?: Visibility;
 }
 
-/** Nobody answers one question, so nobody is asked the next. */
+/** Errors that make further requests pointless. */
 const connectionErrorCodes = ['UNREACHABLE', 'TLS_UNTRUSTED', 'TIMEOUT'] as const;
 
 /**
- * Asks a cluster for its status, before anything else: of several addresses this question leaves the one whose node has no
- * quorum, and so no true lists.
+ * Requests the cluster status. This must be the first request of a scan, because it triggers failover from a
+ * node without quorum, whose lists are stale.
  */
 export async function requestStatus(
   client: ProxmoxClient,
@@ -36,15 +35,18 @@ export async function requestStatus(
   return status;
 }
 
-/** Why nothing else is asked; undefined where the cluster answered, if only to refuse. */
+/**
+ * Returns the connection failure that ends the scan, or undefined if the cluster responded, even with an
+ * error.
+ */
 export function findConnectionFailure(status: PromiseSettledResult<ClusterStatus>): ScanFailure | undefined {
-  const isSilent = status.status === 'rejected' && isProxmoxError(status.reason, ...connectionErrorCodes);
-  return isSilent ? toScanFailure(status.reason) : undefined;
+  const isUnreachable = status.status === 'rejected' && isProxmoxError(status.reason, ...connectionErrorCodes);
+  return isUnreachable ? toScanFailure(status.reason) : undefined;
 }
 
 /**
- * Besides the status, the only two calls that a scan makes whatever the number of nodes and guests; another asks for our
- * rights where a list is empty.
+ * Fetches the resource list and version in two requests, regardless of cluster size. Also fetches permissions
+ * if a list is empty.
  */
 export async function listCluster(
   client: ProxmoxClient,
@@ -66,7 +68,7 @@ export async function listCluster(
   };
 }
 
-/** A right that looking at a cluster needs; `below`: on everything below the path as well. */
+/** A privilege required for scanning. If `below` is true, it must propagate to child paths. */
 interface AuditPrivilege {
   readonly path: string;
   readonly privilege: string;
@@ -77,17 +79,15 @@ const guestAudit: AuditPrivilege = { path: '/vms', privilege: 'VM.Audit', below:
 const storageAudit: AuditPrivilege = { path: '/storage', privilege: 'Datastore.Audit', below: true };
 const clusterAudit: AuditPrivilege = { path: '/', privilege: 'Sys.Audit', below: false };
 
-/** What an account cannot see, though its rights and not the cluster may be why. */
+/** Lists that may be empty only because the account lacks privileges. */
 export interface Visibility {
-  /** No guest at all is shown: nothing of this cluster is known. */
   guestsHidden?: ScanFailure;
-  /** Something else is hidden. */
   storagesHidden?: ScanFailure;
 }
 
 /**
- * Lists are cut to what an account may see, without a word. Where one that is never empty (or seldom) is, the account's
- * rights tell whether there is nothing, or nothing that it may see; they are asked for only then.
+ * Checks the account's permissions if the guest or storage list is empty. Proxmox filters lists silently, so
+ * an empty list does not prove that the cluster is empty.
  */
 async function readVisibility(
   client: ProxmoxClient,
@@ -101,27 +101,27 @@ async function readVisibility(
     return computeVisibility(resources, permissions, client.clusterId);
   } catch (error) {
     const { code, message } = toScanFailure(error, signal);
-    const why = `and what it may see could not be asked for: ${message}`;
+    const reason = `and its permissions could not be read: ${message}`;
     return guests.length === 0
-      ? { guestsHidden: { code, message: `${describeEmptyList('guests', client.clusterId)}, ${why}` } }
+      ? { guestsHidden: { code, message: `${describeEmptyList('guests', client.clusterId)}, ${reason}` } }
       : {};
   }
 }
 
-/** The rule of `readVisibility`: what is not shown is hidden unless the right to see it is held. */
+/** Reports an empty list as hidden unless the account has the privilege to audit it. */
 export function computeVisibility(
   { guests, storages }: Pick<ClusterResources, 'guests' | 'storages'>,
   permissions: Permissions,
   clusterId: string,
 ): Visibility {
-  const missing = [guestAudit, clusterAudit, storageAudit].filter((right) => !isGranted(right, permissions));
-  const advice = `hub doctor --cluster ${clusterId} names the commands that give what is missing`;
-  const tell = (what: string) =>
-    `${describeEmptyList(what, clusterId)}: ${missing.map(describePrivilege).join(', ')} missing. ${advice}`;
+  const missing = [guestAudit, clusterAudit, storageAudit].filter((privilege) => !isGranted(privilege, permissions));
+  const advice = `Run "hub doctor --cluster ${clusterId}" for the commands that grant these privileges`;
+  const formatMessage = (resource: string) =>
+    `${describeEmptyList(resource, clusterId)}: it lacks ${missing.map(describePrivilege).join(', ')}. ${advice}`;
   if (guests.length === 0 && missing.includes(guestAudit))
-    return { guestsHidden: { code: 'NO_GUESTS_VISIBLE', message: tell('guests') } };
+    return { guestsHidden: { code: 'NO_GUESTS_VISIBLE', message: formatMessage('guests') } };
   if (storages.length === 0 && missing.includes(storageAudit))
-    return { storagesHidden: { code: 'NO_STORAGES_VISIBLE', message: tell('storages') } };
+    return { storagesHidden: { code: 'NO_STORAGES_VISIBLE', message: formatMessage('storages') } };
   return {};
 }
 
@@ -130,8 +130,8 @@ function isGranted({ path, privilege, below }: AuditPrivilege, permissions: Perm
   return propagates !== undefined && (propagates || !below);
 }
 
-function describeEmptyList(what: string, clusterId: string): string {
-  return `The account sees no ${what} on cluster ${clusterId}`;
+function describeEmptyList(resource: string, clusterId: string): string {
+  return `The account sees no ${resource} on cluster ${clusterId}`;
 }
 
 function describePrivilege({ path, privilege, below }: AuditPrivilege): string {

@@ -16,17 +16,17 @@ export interface ConfirmOptions {
   client: ProxmoxClient;
   observation: ClusterObservation;
   cache: TemplateCache;
-  /** Nodes that something is to be made on. */
+  /** Target nodes of the plan. */
   nodes: readonly string[];
-  /** Templates that something is to be made from: their configuration is read again. */
+  /** VMIDs of the source templates, whose configurations are reread. */
   sources: readonly number[];
   signal?: AbortSignal;
 }
 
 /**
- * Looks again, at the nodes themselves, before a plan is acted on. `/cluster/resources` lags behind: a template made in
- * the last seconds is not one there yet, and with a lost database nothing else would tell that a replica exists.
- * The answer is the observation with these nodes' guests and templates as they are now; plan again with it.
+ * Refreshes an observation from the nodes themselves before a plan is executed. `/cluster/resources` lags by
+ * several seconds, so after a database loss a new replica could otherwise go unnoticed. The caller should
+ * plan again with the result.
  */
 export async function confirmObservation(options: ConfirmOptions): Promise<ClusterObservation> {
   const { observation, nodes } = options;
@@ -36,7 +36,7 @@ export async function confirmObservation(options: ConfirmOptions): Promise<Clust
   return rereadSources(withNodes, options);
 }
 
-/** What a node says of itself; a fault leaves what was known, and the node counts as not listed. */
+/** A node's current guests. If listing them fails, the previous data is kept and `failure` is set. */
 interface LiveNode {
   node: string;
   guests: ObservedGuest[];
@@ -52,21 +52,21 @@ async function confirmNode(node: string, options: ConfirmOptions): Promise<LiveN
       listOneKind(client, { kind: 'lxc', node, signal }),
     ]);
     const rows = lists.flat();
-    // What a node's own lists do not tell.
-    const known = new Map(observation.guests.map(({ vmid, pool, builtAt }) => [vmid, { pool, builtAt }]));
+    // Per-node lists omit the pool and creation time.
+    const previous = new Map(observation.guests.map(({ vmid, pool, builtAt }) => [vmid, { pool, builtAt }]));
     const templates = await Promise.all(
       rows.filter(({ template }) => template).map((row) => readTemplate(row, options)),
     );
-    const guests = rows.map((row) => ({ ...toGuest(row), ...known.get(row.vmid) }));
-    const withPools = templates.map((template) => ({ ...template, pool: known.get(template.vmid)?.pool }));
+    const guests = rows.map((row) => ({ ...toGuest(row), ...previous.get(row.vmid) }));
+    const withPools = templates.map((template) => ({ ...template, pool: previous.get(template.vmid)?.pool }));
     return { node, guests, templates: withPools, failure: templates.find(({ failure }) => failure)?.failure };
   } catch (error) {
     const failure = toScanFailure(error, signal);
-    const here = (one: { node: string }) => one.node === node;
+    const isOnNode = (guest: { node: string }) => guest.node === node;
     return {
       node,
-      guests: observation.guests.filter(here),
-      templates: observation.templates.filter(here),
+      guests: observation.guests.filter(isOnNode),
+      templates: observation.templates.filter(isOnNode),
       failure,
     };
   }
@@ -112,15 +112,15 @@ function toGuest({ vmid, kind, node, name, template, status, lock, tags }: LiveR
   return { vmid, kind, node, name, template, running: status === 'running', lock, tags };
 }
 
-/** What a node says of itself stands over what the lists said of it, and over its guests' former places. */
+/** Replaces a node's guests with live data and removes those guests from their previous nodes. */
 function replaceNode(observation: ClusterObservation, live: LiveNode): ClusterObservation {
   const vmids = new Set(live.guests.map(({ vmid }) => vmid));
-  const stays = (one: { node: string; vmid: number }) => one.node !== live.node && !vmids.has(one.vmid);
+  const isUnaffected = (guest: { node: string; vmid: number }) => guest.node !== live.node && !vmids.has(guest.vmid);
   return {
     ...observation,
     nodes: observation.nodes.map((node) => (node.name === live.node ? updateNode(node, live) : node)),
-    guests: byVmid([...observation.guests.filter(stays), ...live.guests]),
-    templates: byVmid([...observation.templates.filter(stays), ...live.templates]),
+    guests: byVmid([...observation.guests.filter(isUnaffected), ...live.guests]),
+    templates: byVmid([...observation.templates.filter(isUnaffected), ...live.templates]),
     gone: observation.gone.filter((vmid) => !live.templates.some((template) => template.vmid === vmid)),
     complete: observation.complete && live.failure === undefined,
   };
@@ -130,7 +130,7 @@ function updateNode(node: ObservedNode, { guests, failure }: LiveNode): Observed
   return { ...node, guests: guests.length, listed: failure === undefined, failure };
 }
 
-/** Sources elsewhere are read again as well: one may have been rebuilt without any list showing it. */
+/** Rereads sources on other nodes, because a rebuild may not be visible in any list. */
 async function rereadSources(
   observation: ClusterObservation,
   options: ConfirmOptions,

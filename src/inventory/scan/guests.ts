@@ -10,10 +10,10 @@ import { parseMarker } from '../lineage/marker.ts';
 import { toScanFailure, type ScanFailure, type TemplateDetails } from '../observation.ts';
 import { fingerprintRow, type CachedGuest, type ListedGuest, type TemplateCache } from './cache.ts';
 
-/** What is known of a guest that may be a template. */
+/** The result of reading a possible template's configuration. */
 export interface GuestReadResult {
   row: GuestResource;
-  /** The configuration as last read; undefined with a fault, or when its node is not online. */
+  /** Undefined if the read failed or the node is not online. */
   read?: CachedGuest;
   failure?: ScanFailure;
 }
@@ -21,26 +21,26 @@ export interface GuestReadResult {
 export interface GuestReadOptions {
   client: ProxmoxClient;
   cache: TemplateCache;
-  /** A configuration read longer ago is read again, milliseconds. */
+  /** Maximum age of a cached configuration. */
   maxAgeMs: number;
   signal?: AbortSignal;
 }
 
-/** So many configurations of a cluster are asked for at once. Whatever else is asked meanwhile does not wait behind all of them. */
+/** Limits concurrent reads per cluster so that other requests do not queue behind a whole scan. */
 const readConcurrency = 5;
 
-/** Knows each guest's configuration: from the cache where nothing speaks against it, from the cluster otherwise. */
+/** Returns each guest's configuration, from the cache if it is fresh and from Proxmox otherwise. */
 export async function readGuests(
   rows: readonly GuestResource[],
   options: GuestReadOptions,
 ): Promise<GuestReadResult[]> {
-  const known: GuestReadResult[] = [];
-  const left = rows.entries();
-  const readOn = async () => {
-    for (const [index, row] of left) known[index] = await readGuestCached(row, options);
+  const results: GuestReadResult[] = [];
+  const queue = rows.entries();
+  const worker = async () => {
+    for (const [index, row] of queue) results[index] = await readGuestCached(row, options);
   };
-  await Promise.all(Array.from({ length: readConcurrency }, readOn));
-  return known;
+  await Promise.all(Array.from({ length: readConcurrency }, worker));
+  return results;
 }
 
 async function readGuestCached(row: GuestResource, options: GuestReadOptions): Promise<GuestReadResult> {
@@ -58,8 +58,8 @@ async function readGuestCached(row: GuestResource, options: GuestReadOptions): P
 }
 
 /**
- * A rebuilt template can look the same in every list, so nothing is fresh for ever. A row that contradicts what was read
- * (the lists lag behind by about 10 s) or knows nothing yet is read again.
+ * Checks whether a cache entry is usable. Entries expire because a rebuild may not be visible in any list.
+ * They are also stale if the listed template flag, which lags by about 10 s, is missing or disagrees.
  */
 function isFresh(cached: CachedGuest, row: ListedGuest, notBefore: number): boolean {
   const agrees = row.template === (cached.details !== undefined);
@@ -68,7 +68,11 @@ function isFresh(cached: CachedGuest, row: ListedGuest, notBefore: number): bool
 
 const mebibyte = 2 ** 20;
 
-/** Reads one guest's configuration. Throws what the client throws. */
+/**
+ * Reads a guest's configuration, bypassing the cache.
+ *
+ * @throws {ProxmoxError} If the request fails.
+ */
 export async function readGuest(
   client: ProxmoxClient,
   row: ListedGuest,
@@ -86,7 +90,7 @@ export async function readGuest(
   };
 }
 
-/** What matters of a template's configuration. */
+/** Extracts the fields that the inventory tracks from a template's configuration. */
 export function toTemplateDetails(
   config: GuestConfig,
   { kind, vmid, readAt }: { kind: GuestKind; vmid: number; readAt: number },
@@ -116,9 +120,9 @@ function toBytes(mebibytes: number | undefined): number | undefined {
   return mebibytes === undefined ? undefined : mebibytes * mebibyte;
 }
 
-/** So many ids are asked for in one scan; the rest stay in doubt until the next. */
+/** VMIDs beyond this limit remain unconfirmed until the next scan. */
 const maxProbesPerScan = 50;
-/** So many ids that are not free show that the list is cut; asking for more would tell nothing new. */
+/** This many used VMIDs prove that the guest list is filtered, so probing stops. */
 const maxUsedVmids = 3;
 
 interface VmidProbeOptions {
@@ -128,20 +132,21 @@ interface VmidProbeOptions {
 }
 
 /**
- * Which of the ids that are in no list are really free. A list may be cut by permissions, but anybody may ask whether an
- * id is free: only that proves that a guest is gone. Ids that were taken the last time are asked for last.
+ * Returns the unlisted VMIDs that are confirmed free. Lists are filtered by permission, but any account can
+ * check whether a VMID is free, so only that check proves a guest is gone. VMIDs previously found in use are
+ * probed last.
  */
 export async function findFreeVmids(
   client: ProxmoxClient,
   { vmids, cache, signal }: VmidProbeOptions,
 ): Promise<number[]> {
   const free = vmids.filter((vmid) => cache.free.has(vmid) || !isValidVmid(vmid));
-  const open = vmids.filter((vmid) => !free.includes(vmid));
-  const asked = open
+  const unconfirmed = vmids.filter((vmid) => !free.includes(vmid));
+  const candidates = unconfirmed
     .sort((a, b) => Number(cache.taken.has(a)) - Number(cache.taken.has(b)))
     .slice(0, maxProbesPerScan);
   let taken = 0;
-  for (const vmid of asked) {
+  for (const vmid of candidates) {
     if (taken >= maxUsedVmids) break;
     const isFree = await isVmidFree(client, vmid, signal);
     if (isFree) free.push(vmid);
@@ -152,12 +157,12 @@ export async function findFreeVmids(
   return free;
 }
 
-/** Proxmox never gives any other id; the predecessor's rows may hold one all the same. */
+/** Checks Proxmox's VMID range. Legacy rows may contain values outside it. */
 function isValidVmid(vmid: number): boolean {
   return vmid >= 100 && vmid <= 999_999_999;
 }
 
-/** No answer is no proof. */
+/** Treats a failed request as "in use", because it does not prove that the VMID is free. */
 async function isVmidFree(client: ProxmoxClient, vmid: number, signal?: AbortSignal): Promise<boolean> {
   try {
     return (await getNextId(client, { vmid, signal })) === vmid;

@@ -6,7 +6,7 @@ import { getNodeVersion } from '../../proxmox/endpoints/nodes.ts';
 import type { ObservedNode, ObservedNodeState, ObservedStorage } from '../observation.ts';
 import type { TemplateCache } from './cache.ts';
 
-/** All nodes of the cluster, sorted by name. A node is listed when it is online; what is in doubt is found later. */
+/** Returns all nodes, sorted by name. Online nodes start as `listed`; read failures are applied later. */
 export function observeNodes(resources: ClusterResources, status: ClusterStatus | undefined): ObservedNode[] {
   const rows = new Map(resources.nodes.map((row) => [row.node, row]));
   const members = new Map(status?.members.map((member) => [member.name, member]));
@@ -26,7 +26,7 @@ export function observeNodes(resources: ClusterResources, status: ClusterStatus 
   });
 }
 
-/** Membership is live, statistics may be 10 s old: a node must be well by both to be online. */
+/** Requires both membership (live) and statistics (up to 10 s old) to report a node as online. */
 function decideState(row: NodeResource | undefined, member: ClusterMember | undefined): ObservedNodeState {
   if (member?.online === false || row?.status === 'offline') return 'OFFLINE';
   return row?.status === 'online' ? 'ONLINE' : 'UNKNOWN';
@@ -37,11 +37,11 @@ function describeState(name: string, state: ObservedNodeState): ObservedNode['fa
   if (state === 'OFFLINE') return { code: 'NODE_OFFLINE', message: `Node ${name} is offline` };
   return {
     code: 'NODE_UNKNOWN',
-    message: `Node ${name} is a member of the cluster but sends no statistics; look at its pvestatd service`,
+    message: `Node ${name} is a cluster member but reports no statistics. Check its pvestatd service`,
   };
 }
 
-/** All storages of all nodes, sorted. */
+/** Returns all storages, sorted by node and name. */
 export function observeStorages(resources: ClusterResources): ObservedStorage[] {
   return resources.storages
     .map(({ node, storage, type = 'unknown', shared, content, available, total, used }) => ({
@@ -57,9 +57,8 @@ export function observeStorages(resources: ClusterResources): ObservedStorage[] 
     .sort((a, b) => compareStrings(a.node, b.node) || compareStrings(a.name, b.name));
 }
 
-/** A node is asked again after so long, milliseconds: it can be upgraded without a restart. */
+/** Versions expire because a node can be upgraded without a restart. */
 const versionMaxAgeMs = 3_600_000;
-/** A scan waits no longer for a version than this, milliseconds. */
 const versionTimeoutMs = 5_000;
 
 interface VersionReadOptions {
@@ -69,14 +68,14 @@ interface VersionReadOptions {
 }
 
 /**
- * The nodes with their versions, which no list tells: a node is asked when it is new or came back, and each hour. One that
- * does not tell is asked again by the next scan.
+ * Adds each node's version, which the lists omit. A node is queried when it first appears, when it comes back
+ * online, and hourly. The next scan retries failed requests.
  */
 export function readNodeVersions(
   nodes: readonly ObservedNode[],
-  reading: VersionReadOptions,
+  readOptions: VersionReadOptions,
 ): Promise<ObservedNode[]> {
-  return Promise.all(nodes.map(async (node) => ({ ...node, version: await readNodeVersion(node, reading) })));
+  return Promise.all(nodes.map(async (node) => ({ ...node, version: await readNodeVersion(node, readOptions) })));
 }
 
 async function readNodeVersion(
@@ -84,8 +83,8 @@ async function readNodeVersion(
   { client, cache: { versions }, signal }: VersionReadOptions,
 ): Promise<string | undefined> {
   const now = client.clock.now();
-  const known = versions.get(name);
-  if (state === 'ONLINE' && known && now - known.readAt < versionMaxAgeMs) return known.version;
+  const cached = versions.get(name);
+  if (state === 'ONLINE' && cached && now - cached.readAt < versionMaxAgeMs) return cached.version;
   versions.delete(name);
   if (state !== 'ONLINE') return undefined;
   try {

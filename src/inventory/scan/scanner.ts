@@ -14,7 +14,7 @@ import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } 
 import { findFreeVmids, readGuests, type GuestReadOptions, type GuestReadResult } from './guests.ts';
 import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
 
-/** A template that the store knows and does not hold for missing. */
+/** A template in the database that is not marked MISSING. */
 export interface TrackedTemplate {
   vmid: number;
 }
@@ -23,12 +23,12 @@ export interface ObserveOptions {
   client: ProxmoxClient;
   clusterId: string;
   known: readonly TrackedTemplate[];
-  /** Kept for the life of the process, one a cluster. */
+  /** One cache per cluster, kept for the lifetime of the process. */
   cache: TemplateCache;
   clock: Clock;
-  /** A template's configuration is read again after so many milliseconds even if no list shows a change. Default 10 min. */
+  /** Maximum age of a cached template configuration. Default: 10 minutes. */
   maxAgeMs?: number;
-  /** Shared by all clusters that are scanned at the same time: who answers waits here until others are read. */
+  /** Limits concurrent scans across clusters. Acquired only after the cluster has responded. */
   limiter?: Pick<Limiter, 'run'>;
   signal?: AbortSignal;
 }
@@ -36,9 +36,9 @@ export interface ObserveOptions {
 const defaultMaxAgeMs = 10 * 60_000;
 
 /**
- * Scans one cluster: three list calls, one configuration for each template that is new or changed, one question for each
- * known template that is in no list any more, and at times one for the version of each node. A cluster that cannot be
- * reached is an observation too; the promise rejects only when it is aborted.
+ * Scans a cluster. Sends three cluster-wide requests, one per new or changed template, one per tracked
+ * template that is no longer listed, and occasionally one per node for its version. An unreachable cluster is
+ * reported in the result; the promise rejects only on abort.
  */
 export async function observeCluster(options: ObserveOptions): Promise<ClusterObservation> {
   const { client, clusterId, clock, limiter, signal } = options;
@@ -75,20 +75,20 @@ async function observeGuests(
 
   const nodes = await readNodeVersions(observeNodes(resources, lists.status), { client, cache, signal });
   const online = new Set(nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name));
-  const suspects = guests.filter(({ vmid, template }) => template !== false || known.has(vmid));
-  const reading = { client, cache, maxAgeMs, signal };
+  const candidates = guests.filter(({ vmid, template }) => template !== false || known.has(vmid));
+  const readOptions = { client, cache, maxAgeMs, signal };
   const read = await readGuests(
-    suspects.filter(({ node }) => online.has(node)),
-    reading,
+    candidates.filter(({ node }) => online.has(node)),
+    readOptions,
   );
-  const sources = await readSources({ guests: guests.filter(({ node }) => online.has(node)), read, reading });
+  const sources = await readSources({ guests: guests.filter(({ node }) => online.has(node)), read, readOptions });
 
   const listed = new Set(guests.map(({ vmid }) => vmid));
-  const wanted = new Set([...known, ...listMarkerSources(read)]);
-  const absent = [...wanted].filter((vmid) => !listed.has(vmid)).sort((a, b) => a - b);
+  const expected = new Set([...known, ...listMarkerSources(read)]);
+  const absent = [...expected].filter((vmid) => !listed.has(vmid)).sort((a, b) => a - b);
   const free = await findFreeVmids(client, { vmids: absent, cache, signal });
 
-  const unseen = suspects.filter(
+  const unseen = candidates.filter(
     ({ node, vmid, template }) => !online.has(node) && (template || known.has(vmid)),
   );
   const unconfirmed = absent.filter((vmid) => !free.includes(vmid));
@@ -108,29 +108,32 @@ async function observeGuests(
   });
 }
 
-/** Originals that markers name, but that no list calls a template: they were turned back, or their id was used again. */
-function readSources({ guests, read, reading }: SourceReadInput): Promise<GuestReadResult[]> {
+/**
+ * Reads marker sources that are not listed as templates, because they were converted back or their VMID was
+ * reused.
+ */
+function readSources({ guests, read, readOptions }: SourceReadInput): Promise<GuestReadResult[]> {
   const already = new Set(read.map(({ row }) => row.vmid));
   const named = new Set(listMarkerSources(read));
   return readGuests(
     guests.filter(({ vmid }) => named.has(vmid) && !already.has(vmid)),
-    reading,
+    readOptions,
   );
 }
 
 interface SourceReadInput {
   guests: readonly GuestResource[];
   read: readonly GuestReadResult[];
-  reading: GuestReadOptions;
+  readOptions: GuestReadOptions;
 }
 
-/** Sources of other clusters' copies are not here. */
+/** Lists the source VMIDs in markers, excluding sources in other clusters. */
 function listMarkerSources(read: readonly GuestReadResult[]): number[] {
   const markers = read.flatMap(({ read }) => read?.details?.marker ?? []);
   return markers.flatMap(({ source, passage }) => (passage === undefined ? source : []));
 }
 
-/** An id that is listed is not free, and a guest that is not listed is read afresh if it comes back. */
+/** Evicts unlisted guests and removes listed VMIDs from the free set. */
 function pruneCache(cache: TemplateCache, guests: readonly GuestResource[]): void {
   const listed = new Set(guests.map(({ vmid }) => vmid));
   cache.guests.retainOnly(listed);
@@ -138,8 +141,8 @@ function pruneCache(cache: TemplateCache, guests: readonly GuestResource[]): voi
 }
 
 function describeUnreachable({ clusterId, at, lists }: UnreachableInput): ClusterObservation {
-  const nothing = { nodes: [], storages: [], guests: [], templates: [], gone: [] };
-  return { clusterId, at, reachable: false, failure: lists.failure, complete: false, ...nothing };
+  const emptyLists = { nodes: [], storages: [], guests: [], templates: [], gone: [] };
+  return { clusterId, at, reachable: false, failure: lists.failure, complete: false, ...emptyLists };
 }
 
 interface UnreachableInput {
@@ -148,32 +151,32 @@ interface UnreachableInput {
   lists: ClusterLists;
 }
 
-/** Everything that a scan collected. */
+/** The raw data collected by a scan. */
 export interface ScanData {
   clusterId: string;
   at: number;
   lists: ClusterLists;
   resources: ClusterResources;
   nodes: readonly ObservedNode[];
-  /** Guests on nodes that are online and may be templates. */
+  /** Possible templates on online nodes. */
   guestReads: readonly GuestReadResult[];
-  /** Rows of templates on nodes that are not. */
+  /** Templates on nodes that are not online. */
   unseen: readonly GuestResource[];
-  /** Vmids that the store knows as templates. */
+  /** VMIDs of the tracked templates. */
   known: ReadonlySet<number>;
-  /** Vmids that are free for certain. */
+  /** VMIDs confirmed free. */
   free: readonly number[];
-  /** Vmids of known templates that are in no list, and not certainly gone. */
+  /** VMIDs of tracked templates that are neither listed nor confirmed gone. */
   unconfirmed: readonly number[];
   cache: TemplateCache;
 }
 
-/** Puts what a scan collected into its final form. */
+/** Builds an observation from raw scan data. */
 export function assembleObservation(collected: ScanData): ClusterObservation {
   const { clusterId, at, lists, resources, guestReads, unseen, cache, unconfirmed } = collected;
   const { guestsHidden, storagesHidden } = lists.visibility ?? {};
   const nodes = collected.nodes.map((node) => applyNodeFailures(node, collected));
-  const seen = guestReads.flatMap((one) => toObservedTemplate(one, collected.known));
+  const seen = guestReads.flatMap((result) => toObservedTemplate(result, collected.known));
   const templates = [...seen, ...unseen.map((row) => toOfflineTemplate(row, cache))].sort(
     (a, b) => a.vmid - b.vmid,
   );
@@ -199,19 +202,19 @@ export function assembleObservation(collected: ScanData): ClusterObservation {
   };
 }
 
-/** Guests that are no templates (any more) by the lists and by their configuration: one word alone is no proof. */
+/** Finds guests that are not templates. The resource list and the configuration must agree. */
 function findFormerTemplates(guestReads: readonly GuestReadResult[]): number[] {
   return guestReads
     .filter(({ row, read }) => row.template === false && read && !read.details)
     .map(({ row }) => row.vmid);
 }
 
-/** A node is not listed while we see nothing there, or a guest on it could be a template that nobody knows yet. */
+/** Clears `listed` if guests are hidden or an unreadable guest on the node could be an untracked template. */
 function applyNodeFailures(node: ObservedNode, { guestReads, known, lists }: ScanData): ObservedNode {
-  const doubt = guestReads.find(
+  const failedRead = guestReads.find(
     ({ row, failure }) => failure && row.node === node.name && !known.has(row.vmid),
   );
-  const failure = node.failure ?? lists.visibility?.guestsHidden ?? doubt?.failure;
+  const failure = node.failure ?? lists.visibility?.guestsHidden ?? failedRead?.failure;
   return failure ? { ...node, listed: false, failure } : node;
 }
 
@@ -239,7 +242,7 @@ function toOfflineTemplate(row: GuestResource, cache: TemplateCache): ObservedTe
   return { vmid, kind, node, name, tags, pool, lock, seen: false, details: cached?.details };
 }
 
-/** What was read stands over what the lists say: those lag behind. */
+/** Merges list rows with configurations. Configurations take precedence because the lists lag. */
 function toObservedGuests(
   rows: readonly GuestResource[],
   guestReads: readonly GuestReadResult[],
@@ -257,7 +260,7 @@ function toObservedGuests(
 function describeIncompleteList(unconfirmed: readonly number[]): ScanFailure | undefined {
   if (unconfirmed.length === 0) return undefined;
   return {
-    code: 'LIST_CUT',
-    message: `Known templates ${unconfirmed.join(', ')} are in no list, but their ids are not free: give the account VM.Audit on /vms`,
+    code: 'GUEST_LIST_INCOMPLETE',
+    message: `Tracked templates ${unconfirmed.join(', ')} are not listed, but their VMIDs are still in use. Grant the account VM.Audit on /vms`,
   };
 }

@@ -3,7 +3,7 @@ import type { ProxmoxClient } from '../client.ts';
 import type { CallOptions } from '../http/call.ts';
 import { flag, listOf, maybe, text } from '../lenient-schemas.ts';
 
-/** Path → privilege → whether it also holds below that path. A privilege that is not held is missing. */
+/** ACL path → privilege → whether it propagates to child paths. Only granted privileges are present. */
 export type Permissions = Readonly<Record<string, Readonly<Record<string, boolean>>>>;
 
 const permissionsResponse = z
@@ -12,8 +12,8 @@ const permissionsResponse = z
   .transform((paths) => paths ?? {});
 
 /**
- * Our own rights, or those of another `user`, which needs Sys.Audit on /access; name a `path` to be told about a certain
- * guest or storage.
+ * Fetches the permissions of the caller, or of another `user` (requires Sys.Audit on /access). Pass `path` to
+ * query a specific guest or storage.
  */
 export function getPermissions(
   client: ProxmoxClient,
@@ -37,7 +37,7 @@ const pool = z
   .object({ poolid: text, comment: maybe(text) })
   .transform(({ poolid, comment }): Pool => ({ id: poolid, comment }));
 
-/** The pools the caller may see. */
+/** Lists the pools visible to the caller. */
 export function listPools(client: ProxmoxClient, options?: CallOptions): Promise<Pool[]> {
   return client.call({ method: 'GET', path: '/pools', schema: listOf(pool), ...options });
 }

@@ -5,17 +5,17 @@ import type { CallOptions } from '../http/call.ts';
 import { flag, integer, listOf, maybe, maybeFlag, maybeNonEmpty, names, number } from '../lenient-schemas.ts';
 
 /**
- * A guest as the cluster's statistics know it. Node, lock, tags and pool are live; the rest is up to about 14 s old, and
- * missing for a guest that is new or whose node has been silent for 5 minutes.
+ * A guest in `/cluster/resources`. Node, lock, tags and pool are live. Other fields are up to about 14 s old,
+ * and absent if the guest is new or its node has not reported for 5 minutes.
  */
 export interface GuestResource {
   kind: GuestKind;
   vmid: number;
   node: string;
-  /** `running`, `stopped`, `unknown` (no statistics) or a state of QEMU. */
+  /** `running`, `stopped`, `unknown` (no statistics) or a QEMU state. */
   status: string;
   name?: string;
-  /** Undefined means not known, never "no template". */
+  /** Undefined means unknown, not false. */
   template?: boolean;
   tags: string[];
   lock?: string;
@@ -23,7 +23,7 @@ export interface GuestResource {
   cores?: number;
   /** Bytes. */
   memory?: number;
-  /** Bytes of the boot disk. */
+  /** Boot disk size, in bytes. */
   diskSize?: number;
   /** Seconds. */
   uptime?: number;
@@ -34,9 +34,9 @@ export interface NodeResource {
   /** `offline`: left the cluster's membership; `unknown`: a member whose statistics are missing. */
   status: string;
   cores?: number;
-  /** Share of all cores, 0 to 1. */
+  /** CPU utilization across all cores, from 0 to 1. */
   cpu?: number;
-  /** Bytes in use and in all. */
+  /** Used and total memory, in bytes. */
   memoryUsed?: number;
   memory?: number;
   /** Seconds. */
@@ -94,8 +94,8 @@ const resourcesResponse = listOf(row).transform((rows): ClusterResources => ({
 }));
 
 /**
- * Guests, nodes and storages of the cluster, cut to what the caller may see: without rights the lists are empty.
- * `type` cuts them further.
+ * Lists the cluster's guests, nodes and storages, optionally filtered by `type`. Proxmox silently omits
+ * resources that the caller may not audit.
  */
 export function listClusterResources(
   client: ProxmoxClient,

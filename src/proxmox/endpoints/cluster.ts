@@ -11,14 +11,14 @@ export interface ClusterMember {
   /** Missing until the node has announced it. */
   ip?: string;
   online: boolean;
-  /** The node that answers. */
+  /** True for the responding node. */
   local: boolean;
 }
 
 export interface ClusterStatus {
-  /** The cluster's own name; undefined on a stand-alone node. */
+  /** Undefined on a standalone node. */
   name?: string;
-  /** Whether the cluster may write. A stand-alone node always may. */
+  /** Whether the cluster has quorum and accepts writes. Always true on a standalone node. */
   quorate: boolean;
   members: ClusterMember[];
 }
@@ -34,12 +34,12 @@ const statusRow = z.object({
 });
 
 const statusResponse = z.array(statusRow).transform((rows): ClusterStatus => {
-  const cluster = rows.find((one) => one.type === 'cluster');
-  const members = rows.filter((one) => one.type === 'node').map(toMember);
+  const cluster = rows.find((row) => row.type === 'cluster');
+  const members = rows.filter((row) => row.type === 'node').map(toMember);
   return { name: cluster?.name, quorate: cluster?.quorate ?? true, members };
 });
 
-/** Quorum and members. Needs Sys.Audit on /. */
+/** Fetches quorum and membership. Requires Sys.Audit on /. */
 export function getClusterStatus(client: ProxmoxClient, options?: CallOptions): Promise<ClusterStatus> {
   return client.call({ method: 'GET', path: '/cluster/status', schema: statusResponse, ...options });
 }
@@ -49,8 +49,9 @@ function toMember({ name, nodeid, ip, online, local }: z.output<typeof statusRow
 }
 
 /**
- * The lowest free vmid, or `vmid` itself when it is free. Nothing is reserved by asking.
- * Fails with VMID_TAKEN when `vmid` is not free, NO_FREE_VMID when the range is full.
+ * Returns the lowest free VMID, or `vmid` if it is given and free. Does not reserve the VMID.
+ *
+ * @throws {ProxmoxError} `VMID_TAKEN` if `vmid` is in use, `NO_FREE_VMID` if the range is exhausted.
  */
 export function getNextId(
   client: ProxmoxClient,
@@ -65,7 +66,7 @@ export function getNextId(
   });
 }
 
-/** `lrm:pve1` says `pve1 (maintenance mode, Fri Nov 27 22:31:42 2026)`. */
+/** Example status of an `lrm` row: `pve1 (maintenance mode, Fri Nov 27 22:31:42 2026)`. */
 const haStatusResponse = listOf(
   z.object({ type: maybe(text), node: maybe(text), status: maybe(text) }),
 ).transform((rows) =>
@@ -74,7 +75,7 @@ const haStatusResponse = listOf(
   ),
 );
 
-/** Nodes that HA keeps in maintenance mode. Needs Sys.Audit on /. */
+/** Lists the nodes in HA maintenance mode. Requires Sys.Audit on /. */
 export function listNodesInMaintenance(client: ProxmoxClient, options?: CallOptions): Promise<string[]> {
   return client.call({
     method: 'GET',
@@ -84,7 +85,7 @@ export function listNodesInMaintenance(client: ProxmoxClient, options?: CallOpti
   });
 }
 
-/** What a name stands for on each node that has something under it. */
+/** A resource mapping and the nodes that provide it. */
 export interface Mapping {
   id: string;
   nodes: string[];
@@ -97,7 +98,10 @@ const mappingsResponse = listOf(
   })),
 );
 
-/** The mapped devices (or folders) that the caller may see or use. Versions before 8.0 have none (NOT_IMPLEMENTED). */
+/**
+ * Lists the device or directory mappings visible to the caller. Fails with `NOT_IMPLEMENTED` before Proxmox
+ * VE 8.0.
+ */
 export function listMappings(client: ProxmoxClient, type: string, options?: CallOptions): Promise<Mapping[]> {
   return client.call({
     method: 'GET',
@@ -107,7 +111,7 @@ export function listMappings(client: ProxmoxClient, type: string, options?: Call
   });
 }
 
-/** A job of Proxmox's own storage replication. */
+/** A Proxmox storage replication job. */
 export interface ReplicationJob {
   /** `<vmid>-<number>`. */
   id: string;
@@ -115,7 +119,10 @@ export interface ReplicationJob {
 
 const replicationJobsResponse = listOf(z.object({ id: text }));
 
-/** The cluster's replication jobs, of guests that the caller may audit. A guest with one cannot be deleted. */
+/**
+ * Lists the storage replication jobs of guests that the caller may audit. Such a job blocks deletion of its
+ * guest.
+ */
 export function listReplicationJobs(client: ProxmoxClient, options?: CallOptions): Promise<ReplicationJob[]> {
   return client.call({
     method: 'GET',

@@ -5,31 +5,31 @@ import { parseDisks, type Disk } from '../guests/disks.ts';
 import type { CallOptions, ParameterValue } from '../http/call.ts';
 import { flag, integer, maybe, maybeFlag, maybeNonEmpty, names, nothing, text } from '../lenient-schemas.ts';
 
-/** A guest's configuration: what the system reasons about by name, and everything as text in `options`. */
+/** A guest's configuration, with commonly used fields parsed and raw values in `options`. */
 export interface GuestConfig {
   /** A VM's name or a container's host name. */
   name?: string;
   description?: string;
   template: boolean;
   tags: string[];
-  /** SHA-1 of the file; give it back with a change to be sure that nobody else was faster. */
+  /** SHA-1 of the configuration file. Pass it with an update to detect concurrent changes. */
   digest: string;
   lock?: string;
-  /** Deleting is refused. Clones inherit it. */
+  /** Prevents deletion. Inherited by clones. */
   protection: boolean;
   ostype?: string;
   cores?: number;
   sockets?: number;
   /** MiB. */
   memory?: number;
-  /** Snapshot that the present state stands on. */
+  /** Parent snapshot of the current state. */
   parent?: string;
-  /** When the guest was made, seconds since the epoch (VM only). */
+  /** Creation time, in epoch seconds (VMs only). */
   createdAt?: number;
-  /** New in every clone (VM only). */
+  /** Regenerated for every clone (VMs only). */
   uuid?: string;
   disks: Disk[];
-  /** Every key as it is written; numbers as their digits. */
+  /** All scalar options, as strings. */
   options: Readonly<Record<string, string>>;
 }
 
@@ -61,7 +61,7 @@ const configResponse = z
     return z.NEVER;
   });
 
-/** The configuration with pending changes merged. Needs VM.Audit. */
+/** Fetches a guest's configuration, including pending changes. Requires VM.Audit. */
 export function getGuestConfig(
   client: ProxmoxClient,
   guest: GuestAddress,
@@ -70,17 +70,18 @@ export function getGuestConfig(
   return client.call({ method: 'GET', path: guestPath(guest, 'config'), schema: configResponse, ...options });
 }
 
-/** Changes of a configuration. */
 export interface GuestConfigChange {
-  /** Keys and their new values. */
   set?: Readonly<Record<string, ParameterValue>>;
-  /** Keys to take out. */
+  /** Option keys to delete. */
   remove?: readonly string[];
-  /** The digest that was read; another one in the file fails with DIGEST_MISMATCH. */
+  /** Expected digest. The update fails with `DIGEST_MISMATCH` if the configuration has changed. */
   digest?: string;
 }
 
-/** Changes a configuration at once. Waits up to 10 s for the guest's lock (LOCK_TIMEOUT). */
+/**
+ * Updates a configuration synchronously. Fails with `LOCK_TIMEOUT` if the guest's lock is not acquired within
+ * 10 s.
+ */
 export function updateGuestConfig(
   client: ProxmoxClient,
   guest: GuestAddress,
@@ -99,10 +100,10 @@ export function updateGuestConfig(
 
 export const features = ['clone', 'copy', 'snapshot'] as const;
 
-/** What the storages of a guest can do. */
+/** Whether a guest's storages support a feature. */
 export interface FeatureSupport {
   has: boolean;
-  /** Nodes on which all its storages are shared; empty for local disks and containers. */
+  /** Nodes that share all of the guest's storages; empty for local disks and containers. */
   nodes: string[];
 }
 
@@ -110,7 +111,9 @@ const featureResponse = z
   .object({ hasFeature: flag, nodes: maybe(z.array(text)) })
   .transform(({ hasFeature, nodes = [] }): FeatureSupport => ({ has: hasFeature, nodes }));
 
-/** Whether all disks of a guest have a feature; `clone` means linked clones. Needs VM.Audit. */
+/**
+ * Checks whether all of a guest's disks support a feature; `clone` means linked clones. Requires VM.Audit.
+ */
 export function getFeature(
   client: ProxmoxClient,
   guest: GuestAddress,
@@ -126,7 +129,7 @@ export function getFeature(
   });
 }
 
-/** Without what is empty or has parts, as the `lxc` lines of containers. */
+/** Converts options to strings, dropping null and nested values such as a container's `lxc` entries. */
 function toOptions(raw: Record<string, unknown>): Record<string, string> {
   const plain = Object.entries(raw).filter(([, value]) => typeof value !== 'object');
   return Object.fromEntries(plain.map(([key, value]) => [key, String(value)]));
@@ -138,7 +141,7 @@ function toConfig(found: z.output<typeof configFields>, options: Record<string, 
   return {
     ...rest,
     name: name ?? hostname,
-    // From 8.0 on `memory` may be a property string: `current=2048`.
+    // Since Proxmox VE 8.0, `memory` may be a property string: `current=2048`.
     memory: memory === undefined ? undefined : Number(getProperty(memory, 'current') ?? memory),
     createdAt: createdAt === undefined ? undefined : Number(createdAt),
     uuid: getProperty(smbios1, 'uuid'),

@@ -3,20 +3,20 @@ import { guestPath, type GuestAddress } from '../guests/address.ts';
 import type { Call, CallOptions, Parameters } from '../http/call.ts';
 import { upidSchema } from '../tasks/upid.ts';
 
-/** How a clone is to be made. Undefined parameters are not sent, so the server's defaults hold. */
+/** Undefined parameters are omitted, so Proxmox's defaults apply. */
 export interface CloneParameters {
   newid: number;
   /** A VM's name or a container's host name. */
   name?: string;
-  /** Replaces the source's; without it the source's is inherited, like its tags. */
+  /** Defaults to the source's description. Tags are always inherited. */
   description?: string;
-  /** A full copy. Without it templates are linked and others copied. */
+  /** By default, templates get a linked clone and other guests a full clone. */
   full?: boolean;
-  /** Other node; only when every storage of the source is shared (TARGET_NEEDS_SHARED otherwise). */
+  /** Target node. Fails with `TARGET_NEEDS_SHARED` unless all source storages are shared. */
   target?: string;
-  /** With full clones only. */
+  /** Full clones only. */
   storage?: string;
-  /** Of VMs only. */
+  /** VMs only. */
   format?: 'raw' | 'qcow2' | 'vmdk';
   pool?: string;
   snapname?: string;
@@ -26,17 +26,17 @@ export interface CloneParameters {
 
 export interface MigrateParameters {
   target: string;
-  /** Storage, or map `a:b,c:d`, for the local volumes on the other node. */
+  /** Target storage for local volumes, or a mapping such as `a:b,c:d`. */
   targetStorage?: string;
   /** KiB/s. */
   bwlimit?: number;
   online?: boolean;
   withLocalDisks?: boolean;
-  /** Containers that run are stopped and started again. */
+  /** Stops a running container and restarts it on the target. */
   restart?: boolean;
 }
 
-/** Starts a clone on the node that owns the source; returns the UPID (its id is the source's vmid). */
+/** Starts a clone on the source's node. Returns the UPID, whose ID field is the source VMID. */
 export function cloneGuest(
   client: ProxmoxClient,
   guest: GuestAddress,
@@ -47,7 +47,7 @@ export function cloneGuest(
   return client.call(start(guestPath(guest, 'clone'), parameters, { signal, timeoutMs }));
 }
 
-/** Starts a migration; returns the UPID. A stopped guest's local disks are copied along. */
+/** Starts a migration, which includes a stopped guest's local disks. Returns the UPID. */
 export function migrateGuest(
   client: ProxmoxClient,
   guest: GuestAddress,
@@ -63,8 +63,8 @@ export function migrateGuest(
 }
 
 /**
- * Starts the conversion to a template. Returns the UPID, or null for a container: its worker can only be found in the
- * node's tasks (`vztemplate`). `disk` repairs a conversion that stopped half way.
+ * Starts converting a guest to a template. Returns the UPID, or null for a container, whose `vztemplate` task
+ * must be looked up in the node's task list. Pass `disk` to finish an interrupted conversion.
  */
 export function convertToTemplate(
   client: ProxmoxClient,
@@ -81,7 +81,10 @@ export function convertToTemplate(
   });
 }
 
-/** Starts the deletion of a guest and its disks; returns the UPID. Never while the cluster has no quorum. */
+/**
+ * Starts deleting a guest and its disks, and returns the UPID. Must not be called while the cluster has no
+ * quorum.
+ */
 export function deleteGuest(
   client: ProxmoxClient,
   guest: GuestAddress,
@@ -98,9 +101,9 @@ export function deleteGuest(
 }
 
 export interface DeleteParameters {
-  /** Also from backup jobs, replication jobs and HA. */
+  /** Also removes the guest from backup jobs, replication jobs and HA. */
   purge?: boolean;
-  /** Searches every storage for volumes with this vmid; slow. */
+  /** Searches every storage for volumes with this VMID, which is slow. */
   destroyUnreferencedDisks?: boolean;
 }
 
@@ -113,7 +116,7 @@ export function startGuest(
   return client.call(start(guestPath(guest, 'status', 'start'), {}, options));
 }
 
-/** Stops a guest the hard way; returns the UPID. */
+/** Stops a guest without a graceful shutdown; returns the UPID. */
 export function stopGuest(
   client: ProxmoxClient,
   guest: GuestAddress,
@@ -122,7 +125,7 @@ export function stopGuest(
   return client.call(start(guestPath(guest, 'status', 'stop'), {}, options));
 }
 
-/** Makes a snapshot; returns the UPID. */
+/** Creates a snapshot; returns the UPID. */
 export function createSnapshot(
   client: ProxmoxClient,
   guest: GuestAddress,
@@ -135,31 +138,33 @@ function start(path: string, parameters: Parameters, options?: CallOptions): Cal
   return { method: 'POST', path, parameters, schema: upidSchema, ...options };
 }
 
-/** Where the source's node finds the other cluster, and how it gets in. */
+/** The address and credentials that the source node uses to reach the target cluster. */
 export interface RemoteEndpoint {
   host: string;
   port: number;
-  /** `user@realm!tokenid=secret`; passwords are not taken. */
+  /** `user@realm!tokenid=secret`. Passwords are not supported. */
   token: string;
-  /** SHA-256 of its certificate, with colons; without it the node must trust the authority that signed it. */
+  /**
+   * Colon-separated SHA-256 certificate fingerprint. If omitted, the source node must trust the issuing CA.
+   */
   fingerprint?: string;
 }
 
 export interface RemoteMigration {
   endpoint: RemoteEndpoint;
-  /** The guest's id there. */
+  /** VMID in the target cluster. */
   vmid: number;
-  /** Map `a:b,c:d` of storages; every one that a disk lies on must be named. */
+  /** Storage mapping such as `a:b,c:d`. Must cover the storage of every disk. */
   storage: string;
-  /** The same of bridges; VMs need one even where they have no card. */
+  /** Bridge mapping. Required for VMs, even those without a network device. */
   bridge?: string;
   /** KiB/s. */
   bwlimit?: number;
 }
 
 /**
- * Sends a stopped guest to another cluster, and removes it here once it is there. Returns the UPID here; the task there
- * is named in the first line of its log.
+ * Migrates a stopped guest to another cluster and then deletes the source guest. Returns the source task's
+ * UPID; the first line of its log names the target task.
  */
 export function migrateToCluster(
   client: ProxmoxClient,
@@ -175,7 +180,7 @@ export function migrateToCluster(
       'target-vmid': vmid,
       'target-storage': storage,
       'target-bridge': bridge,
-      // Kept, it would stay locked for ever.
+      // Otherwise the source guest would remain locked permanently.
       delete: true,
       bwlimit,
     },
@@ -190,7 +195,7 @@ function formatRemote({ host, port, token, fingerprint }: RemoteEndpoint): strin
   return [...parts, ...(fingerprint ? [`fingerprint=${fingerprint}`] : [])].join(',');
 }
 
-/** The task at the other end, where a log of the sending one names it. Pure. */
+/** Extracts the target task's UPID from the log of a remote migration. */
 export function findTunnelTask(log: readonly string[]): string | undefined {
   return log.flatMap((line) => /started tunnel worker '(UPID:[^']+)'/.exec(line)?.[1] ?? [])[0];
 }

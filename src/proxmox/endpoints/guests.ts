@@ -4,7 +4,7 @@ import { guestPath, type GuestAddress, type GuestKind } from '../guests/address.
 import { buildPath, type CallOptions } from '../http/call.ts';
 import { integer, listOf, maybe, maybeFlag, maybeNonEmpty, names, number } from '../lenient-schemas.ts';
 
-/** A guest as its node knows it at this moment. */
+/** Live guest data reported by its node. */
 export interface GuestRow {
   vmid: number;
   name?: string;
@@ -15,15 +15,13 @@ export interface GuestRow {
   cores?: number;
   /** Bytes. */
   memory?: number;
-  /** Bytes of the boot disk. */
+  /** Boot disk size, in bytes. */
   diskSize?: number;
   /** Seconds. */
   uptime?: number;
 }
 
-/** A guest's state at this moment. */
 export interface GuestStatus extends GuestRow {
-  /** The cluster's HA starts, stops and moves it. */
   haManaged: boolean;
 }
 
@@ -58,8 +56,8 @@ function toState({
 }
 
 /**
- * The guests of one node, read from their configuration files; those the caller may not audit are missing.
- * A guest that vanishes during the call breaks it, so that failure is tried again.
+ * Lists the guests on a node that the caller may audit, read live from their configuration files. Proxmox
+ * fails the request if a guest is deleted during the listing, so that error is retried.
  */
 export function listGuests(
   client: ProxmoxClient,
@@ -75,14 +73,14 @@ export function listGuests(
   });
 }
 
-/** One guest's state at this moment. */
+/** Fetches a guest's live status. */
 export async function getGuestStatus(
   client: ProxmoxClient,
   guest: GuestAddress,
   options?: CallOptions,
 ): Promise<GuestStatus> {
   const path = guestPath(guest, 'status', 'current');
-  // The container's answer has no vmid in old versions.
+  // Older Proxmox versions omit the VMID for containers.
   const found = await client.call({ method: 'GET', path, schema: managedState, ...options });
   return { vmid: guest.vmid, ...found };
 }

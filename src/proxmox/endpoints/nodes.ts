@@ -13,12 +13,12 @@ export interface Version {
 
 const versionResponse = z.object({ version: text, release: text, repoid: text });
 
-/** The version of the node that answers; nodes of one cluster may differ during an upgrade. */
+/** Fetches the responding node's version. Nodes may differ during an upgrade. */
 export function getVersion(client: ProxmoxClient, options?: CallOptions): Promise<Version> {
   return client.call({ method: 'GET', path: '/version', schema: versionResponse, ...options });
 }
 
-/** The version of one node. */
+/** Fetches a specific node's Proxmox VE version. */
 export function getNodeVersion(client: ProxmoxClient, node: string, options?: CallOptions): Promise<Version> {
   return client.call({
     method: 'GET',
@@ -31,8 +31,8 @@ export function getNodeVersion(client: ProxmoxClient, node: string, options?: Ca
 const bridgesResponse = listOf(z.object({ iface: text }).transform(({ iface }) => iface));
 
 /**
- * Bridges and networks of SDN that guests on a node can be plugged into, cut to those that the caller may use: without
- * SDN.Use or SDN.Audit the list is empty.
+ * Lists the bridges and SDN networks available to guests on a node. The list is empty without SDN.Use or
+ * SDN.Audit.
  */
 export function listBridges(client: ProxmoxClient, node: string, options?: CallOptions): Promise<string[]> {
   const path = buildPath('nodes', node, 'network');
@@ -50,8 +50,8 @@ const caFingerprintResponse = listOf(
 ).transform((rows) => rows.find(isClusterCa)?.fingerprint);
 
 /**
- * Fingerprint of the authority that a cluster made for itself when it began: all its nodes have it, and no other cluster.
- * Undefined where there is none, or somebody's own in its place, which may serve several clusters. Everybody may ask.
+ * Fetches the fingerprint of the CA that Proxmox generated for the cluster. Returns undefined if the CA is
+ * missing or was replaced by a custom CA, which several clusters may share. Requires no privileges.
  */
 export function getClusterCaFingerprint(
   client: ProxmoxClient,

@@ -3,18 +3,17 @@ import type { ProxmoxClient } from '../client.ts';
 import { buildPath, type CallOptions } from '../http/call.ts';
 import { integer, listOf, maybe, maybeFlag, names, number, text } from '../lenient-schemas.ts';
 
-/** A storage as the cluster defines it. */
+/** A storage's cluster-wide configuration. */
 export interface StorageDefinition {
   storage: string;
   type: string;
   content: string[];
   shared: boolean;
   disabled: boolean;
-  /** Nodes it is limited to; undefined means all. */
+  /** Nodes to which the storage is restricted; undefined means all nodes. */
   nodes?: string[];
 }
 
-/** A volume on a storage. */
 export interface StorageVolume {
   volume: string;
   content?: string;
@@ -22,7 +21,7 @@ export interface StorageVolume {
   /** Bytes. */
   size?: number;
   vmid?: number;
-  /** What a linked clone stands on, in the storage type's own spelling. */
+  /** Base volume of a linked clone. The format depends on the storage type. */
   parent?: string;
 }
 
@@ -52,7 +51,9 @@ const volume = z
   })
   .transform(({ volid, ...rest }): StorageVolume => ({ volume: volid, ...rest }));
 
-/** The volumes of a storage on one node. Images need Datastore.Audit and rights on their guests. */
+/**
+ * Lists a storage's volumes on one node. Disk images require Datastore.Audit and privileges on their guests.
+ */
 export function listStorageContent(
   client: ProxmoxClient,
   { node, storage }: { node: string; storage: string },
@@ -68,7 +69,7 @@ export function listStorageContent(
   });
 }
 
-/** The definitions of all storages the caller may see. */
+/** Lists the configuration of all storages visible to the caller. */
 export function listStorageDefinitions(
   client: ProxmoxClient,
   options?: CallOptions,

@@ -4,23 +4,22 @@ import { buildPath, type CallOptions } from '../http/call.ts';
 import { integer, listOf, maybe, maybeNonEmpty, nothing, text } from '../lenient-schemas.ts';
 import { parseUpid, upidSchema } from '../tasks/upid.ts';
 
-/** What a task is, and who began it. Times are seconds since the epoch. */
+/** Fields that identify a task. Times are in epoch seconds. */
 interface TaskOrigin {
   upid: string;
   node: string;
   type: string;
-  /** Mostly a vmid; of a clone the source's. */
+  /** Usually a VMID. For a clone, the source VMID. */
   id?: string;
-  /** User; what only the UPID tells of a token's task is the token's full id. */
+  /** The user who started the task, or the full token ID if the value comes from a token's UPID. */
   user: string;
   startTime: number;
 }
 
-/** A task in a list. */
 export interface TaskRow extends TaskOrigin {
   endTime?: number;
   running: boolean;
-  /** `OK`, `WARNINGS: n` or the error; undefined while it runs. */
+  /** `OK`, `WARNINGS: n` or an error message; undefined while the task is running. */
   exitStatus?: string;
 }
 
@@ -30,14 +29,13 @@ export interface TaskStatus extends TaskOrigin {
 }
 
 export interface TaskLog {
-  /** In order, from `start` on. */
   lines: string[];
 }
 
 export interface TaskFilter {
   /** `archive` is the server's default: finished tasks only. */
   source?: 'all' | 'active' | 'archive';
-  /** Compared with the task's id: of a clone that is the source. */
+  /** Matches the task's ID, which for a clone is the source VMID. */
   vmid?: number;
   /** For instance `qmclone`. */
   typefilter?: string;
@@ -46,7 +44,7 @@ export interface TaskFilter {
   limit?: number;
 }
 
-/** What both the lists and the status say; servers that only resemble Proxmox leave some of it out. */
+/** Fields shared by task lists and task status. Proxmox-compatible servers may omit some. */
 const common = {
   node: maybeNonEmpty,
   type: maybeNonEmpty,
@@ -55,16 +53,16 @@ const common = {
   starttime: maybe(integer),
 };
 
-/** What is told of a task, and from its UPID what is left out. */
+/** Fills in missing task fields from the UPID. */
 function describeTask(upid: string, { node, type, id, user, starttime }: TaskFields): TaskOrigin {
-  const said = parseUpid(upid);
+  const parsed = parseUpid(upid);
   return {
     upid,
-    node: node ?? said.node,
-    type: type ?? said.type,
-    id: (id ?? said.id) || undefined,
-    user: user ?? said.user,
-    startTime: starttime ?? said.startTime,
+    node: node ?? parsed.node,
+    type: type ?? parsed.type,
+    id: (id ?? parsed.id) || undefined,
+    user: user ?? parsed.user,
+    startTime: starttime ?? parsed.startTime,
   };
 }
 
@@ -72,24 +70,24 @@ type TaskFields = z.output<z.ZodObject<typeof common>>;
 
 const row = z
   .object({ upid: upidSchema, ...common, endtime: maybe(integer), status: maybe(text) })
-  .transform(({ upid, endtime, status, ...words }): TaskRow => {
-    // The node's list says RUNNING, the cluster's leaves the status out.
+  .transform(({ upid, endtime, status, ...fields }): TaskRow => {
+    // For a running task, the node's list reports RUNNING and the cluster's list omits the status.
     const running = endtime === undefined && (status === undefined || status === 'RUNNING');
     const exitStatus = running ? undefined : status;
-    return { ...describeTask(upid, words), endTime: endtime, running, exitStatus };
+    return { ...describeTask(upid, fields), endTime: endtime, running, exitStatus };
   });
 
 const status = z.object({ ...common, status: z.enum(['running', 'stopped']), exitstatus: maybe(text) });
 
 const line = z.object({ n: integer, t: maybe(text) });
 
-/** A log that cannot be opened is one line outside of any list. */
+/** If Proxmox cannot open the log, it returns a single line instead of an array. */
 const logResponse = z
   .union([z.array(line), line.transform((only) => [only])])
   .nullable()
   .transform((lines) => (lines ?? []).toSorted((a, b) => a.n - b.n).map(({ t }) => t ?? ''));
 
-/** The tasks of one node that the caller may see. */
+/** Lists the tasks on a node that are visible to the caller. */
 export function listNodeTasks(
   client: ProxmoxClient,
   node: string,
@@ -100,19 +98,19 @@ export function listNodeTasks(
   return client.call({ method: 'GET', path, parameters, schema: listOf(row), ...options });
 }
 
-/** One task's state. Fails with TASK_NOT_FOUND when its log is gone, or not there yet. */
+/** Fetches a task's status. Fails with `TASK_NOT_FOUND` if its log was deleted or does not exist yet. */
 export async function getTaskStatus(
   client: ProxmoxClient,
   upid: string,
   options?: CallOptions,
 ): Promise<TaskStatus> {
   const path = taskPath(upid, 'status');
-  const told = await client.call({ method: 'GET', path, schema: status, ...options });
-  const { status: state, exitstatus: exitStatus, ...words } = told;
-  return { ...describeTask(upid, words), running: state === 'running', exitStatus };
+  const response = await client.call({ method: 'GET', path, schema: status, ...options });
+  const { status: state, exitstatus: exitStatus, ...fields } = response;
+  return { ...describeTask(upid, fields), running: state === 'running', exitStatus };
 }
 
-/** Lines of a task's log from `start` (0 is the first); `limit` 0 is all, 50 unless told. */
+/** Fetches log lines from the zero-based offset `start`. `limit` defaults to 50; pass 0 for all lines. */
 export async function getTaskLog(
   client: ProxmoxClient,
   upid: string,
@@ -124,7 +122,9 @@ export async function getTaskLog(
   return { lines: lines.length === 1 && lines[0] === 'no content' ? [] : lines };
 }
 
-/** Stops a task; it gets 5 s to clean up. Its own user may, others need Sys.Modify on the node. */
+/**
+ * Stops a task, allowing it 5 s to clean up. Stopping another user's task requires Sys.Modify on the node.
+ */
 export function stopTask(client: ProxmoxClient, upid: string, options?: CallOptions): Promise<void> {
   return client.call({ method: 'DELETE', path: taskPath(upid), schema: nothing, ...options });
 }

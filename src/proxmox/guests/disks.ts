@@ -4,23 +4,22 @@ import { compareStrings } from '../../lib/compare.ts';
 export interface Disk {
   /** `scsi0`, `efidisk0`, `unused1`, `rootfs`, `mp0` … */
   drive: string;
-  /** The storage's name; undefined for an empty or host CD drive and for a path of the host. */
+  /** Storage ID; undefined for an empty CD drive, a host CD drive or a host path. */
   storage?: string;
-  /** The whole volume id, `local:100/base-100-disk-0.qcow2`; undefined without storage. */
+  /** Full volume ID, such as `local:100/base-100-disk-0.qcow2`; undefined if `storage` is. */
   volume?: string;
-  /** Bytes; undefined where the configuration does not say. */
+  /** Size in bytes, if the configuration specifies it. */
   size?: number;
-  /** A CD drive that is not cloud-init's: with an image, with the host's drive or empty. */
+  /** True for any CD drive except the cloud-init drive. */
   cdrom: boolean;
-  /** A CD drive that is the host's own: `cdrom`, or a path such as `/dev/sr0`. */
+  /** True for the host's physical CD drive: `cdrom`, or a path such as `/dev/sr0`. */
   hostDrive: boolean;
-  /** The small volume that hands cloud-init its data. */
   cloudinit: boolean;
   /** A volume that belongs to the guest but is not attached. */
   unused: boolean;
-  /** Whether the volume is a base that linked clones can stand on. */
+  /** True for a base volume, which can back linked clones. */
   base: boolean;
-  /** Options after the volume, size included, as they are written. */
+  /** Raw drive options, including the size. */
   options: Readonly<Record<string, string>>;
 }
 
@@ -28,12 +27,12 @@ const driveKey = /^(?:ide|sata|scsi|virtio|efidisk|tpmstate|unused|mp)\d+$|^root
 const cloudinitVolume = /(?:^|[:/])vm-\d+-cloudinit(?:\.\w+)?$/;
 const baseVolume = /(?:^|[:/])(?:base|basevol)-\d+-[^/]*$/;
 
-/** Whether a configuration key names a drive or mount point. */
+/** Checks whether a configuration key names a drive or mount point. */
 export function isDriveKey(key: string): boolean {
   return driveKey.test(key);
 }
 
-/** All drives of a configuration, sorted by their name as Proxmox does it (as text). */
+/** Parses all drives of a configuration, sorted lexicographically by key as in Proxmox. */
 export function parseDisks(config: Readonly<Record<string, string>>): Disk[] {
   return Object.entries(config)
     .filter(([key]) => isDriveKey(key))
@@ -41,13 +40,13 @@ export function parseDisks(config: Readonly<Record<string, string>>): Disk[] {
     .map(([drive, value]) => parseDisk(drive, value));
 }
 
-/** Whether a guest has a base of its own: a clone that broke off still names those of what it was cloned from. */
+/** Checks whether a guest owns a base volume. An interrupted clone still references its source's volumes. */
 export function hasOwnBase(disks: readonly Disk[], vmid: number): boolean {
   const own = new RegExp(`[:/](?:base|basevol)-${vmid}-[^/]*$`);
   return disks.some(({ volume = '' }) => own.test(volume));
 }
 
-/** One drive: `local:100/vm-100-disk-0.qcow2,size=10G,ssd=1`. */
+/** Parses a drive value such as `local:100/vm-100-disk-0.qcow2,size=10G,ssd=1`. */
 export function parseDisk(drive: string, value: string): Disk {
   const [source, options] = splitValue(value);
   const located = /^([A-Za-z][\w.-]*):(.+)$/.exec(source);
@@ -67,13 +66,16 @@ export function parseDisk(drive: string, value: string): Disk {
   };
 }
 
-/** `10G`, `528K`, `4M`, `1.5T` or plain bytes; undefined when it is none of them. */
+/** Converts a size such as `528K`, `1.5T` or `4096` to bytes. Returns undefined if it is invalid. */
 export function parseSize(size: string | undefined): number | undefined {
   if (size === undefined || !/^\d+(?:\.\d+)?[KMGT]?$/.test(size)) return undefined;
   return Math.round(Number.parseFloat(size) * 1024 ** ('KMGT'.indexOf(size.slice(-1)) + 1));
 }
 
-/** The volume comes first or as `file=` (VM) or `volume=` (container). */
+/**
+ * Separates the volume from the options. The volume has no key, or the key `file` (VM) or `volume`
+ * (container).
+ */
 function splitValue(value: string): [source: string, options: Record<string, string>] {
   const options: Record<string, string> = {};
   let source = '';

@@ -1,25 +1,25 @@
 import { compareStrings } from '../../lib/compare.ts';
 import type { GuestKind } from './address.ts';
 
-/** A device of the host that a guest's configuration names. */
+/** A host device passed through to a guest. */
 export interface HostDevice {
   /** `usb0`, `hostpci1`, `serial0`… */
   key: string;
-  /** Only root's own login may clone a guest that has it. */
+  /** True if cloning the guest requires a root@pam password login. */
   rootOnly: boolean;
-  /** Guests that have it stay on their node. */
+  /** True if the device prevents migration. */
   local: boolean;
-  /** `pci/gpu`: a name that each node has its own device for. A clone needs Mapping.Use on `/mapping/pci/gpu`. */
+  /** Resource mapping such as `pci/gpu`. Cloning requires Mapping.Use on `/mapping/pci/gpu`. */
   mapping?: string;
 }
 
-/** A network card's bridge, which may be a network of SDN. */
+/** A network device and its bridge or SDN network. */
 export interface NetworkCard {
   key: string;
   bridge: string;
 }
 
-/** A file in a storage that a start reads. */
+/** A file on a storage that the guest needs in order to start. */
 export interface RequiredFile {
   /** `hookscript` or `cicustom`. */
   key: string;
@@ -28,14 +28,14 @@ export interface RequiredFile {
   storage: string;
 }
 
-/** What a guest wants of the node that it runs on, beside its disks. */
+/** The node resources that a guest needs in addition to its disks. */
 export interface HostRequirements {
   devices: HostDevice[];
   cards: NetworkCard[];
   files: RequiredFile[];
 }
 
-/** Reads it from a configuration, sorted by key. */
+/** Extracts the host requirements from a guest configuration, sorted by option key. */
 export function parseHostRequirements(
   kind: GuestKind,
   options: Readonly<Record<string, string>>,
@@ -101,7 +101,10 @@ function toFile(key: string, volume: string): RequiredFile[] {
   return storage === undefined ? [] : [{ key, volume, storage }];
 }
 
-/** Properties as Proxmox writes them, `host=046d:c52b,usb3=1`; the first value may stand without its key. */
+/**
+ * Parses a Proxmox property string such as `host=046d:c52b,usb3=1`. A value without a key is assigned to
+ * `firstKey`.
+ */
 export function parseProperties(text: string, firstKey: string): ReadonlyMap<string, string> {
   const pairs = text
     .split(',')

@@ -3,37 +3,38 @@ import { HubError } from '../../lib/hub-error.ts';
 import type { ProxmoxErrorCode } from '../errors.ts';
 import type { HttpMethod } from './transport.ts';
 
-/** A parameter as Proxmox takes it: booleans become 1 or 0, lists are joined by commas, undefined is not sent. */
+/** A request parameter. Booleans are sent as 1 or 0, arrays are comma-separated, and undefined is omitted. */
 export type ParameterValue = string | number | boolean | readonly string[] | undefined;
 
 export type Parameters = Readonly<Record<string, ParameterValue>>;
 
-/** Options of every endpoint. */
+/** Options accepted by every endpoint function. */
 export interface CallOptions {
   signal?: AbortSignal;
-  /** Milliseconds to wait for the answer, in place of the client's own limit. */
+  /** Overrides the client's response timeout. */
   timeoutMs?: number;
 }
 
-/** One request to the API and the shape of its answer. */
+/** An API request and its response schema. */
 export interface Call<Result> extends CallOptions {
   method: HttpMethod;
-  /** Below `/api2/json`, with a slash first; parts made by `buildPath`. */
+  /** Relative to `/api2/json`, with a leading slash. Use `buildPath` for variable segments. */
   path: string;
   parameters?: Parameters;
-  /** Texts among the parameters that must not appear in errors. */
+  /** Parameter values to redact from errors. */
   secrets?: readonly string[];
-  /** Checks and cleans the `data` of the answer. */
+  /** Validates and normalizes the response's `data` field. */
   schema: ZodType<Result>;
-  /** Asked at the last moment before it is sent; what it throws holds the request back. */
+  /** Called immediately before sending. Throw to cancel the request. */
   beforeSending?: () => void;
-  /** Failures of this very call that are worth another try, besides those of the connection. */
+  /** Error codes to retry in addition to connection errors. */
   retryOn?: readonly ProxmoxErrorCode[];
 }
 
 /**
- * Joins path parts, each percent-encoded: `pathOf('nodes', 'pve1', 'qemu')` is `/nodes/pve1/qemu`.
- * Throws a HubError with code BAD_PATH for an empty part, `.` or `..`: they would name something else.
+ * Percent-encodes and joins path segments: `buildPath('nodes', 'pve1')` returns `/nodes/pve1`.
+ *
+ * @throws {HubError} `BAD_PATH` if a segment is empty, `.` or `..`, which would address a different resource.
  */
 export function buildPath(...parts: readonly (string | number)[]): string {
   return parts.map((part) => `/${encodePart(String(part))}`).join('');
@@ -41,13 +42,13 @@ export function buildPath(...parts: readonly (string | number)[]): string {
 
 function encodePart(part: string): string {
   if (/^\.{0,2}$/.test(part))
-    throw new HubError('BAD_PATH', `"${part}" cannot be part of a path of the Proxmox API.`);
+    throw new HubError('BAD_PATH', `"${part}" is not a valid segment of a Proxmox API path.`);
   return encodeURIComponent(part);
 }
 
 /**
- * Parameters as a form, in the order given. Booleans become 1 and 0: not every version takes `true`. Undefined and
- * null are left out.
+ * Form-encodes parameters in order, omitting undefined values. Booleans become 1 or 0, because some Proxmox
+ * versions reject `true`.
  */
 export function encodeForm(parameters: Parameters = {}): string {
   return Object.entries(parameters)

@@ -1,31 +1,31 @@
-/** How the server's certificate is judged before anything is sent to it. */
+/** How to verify the server certificate before sending any request. */
 export type TlsTrust =
-  /** The certificate must be signed by this authority (PEM text, or a file that holds it) and name the host. */
+  /** The certificate must match the host and be signed by this CA (PEM text or file). */
   | { mode: 'ca'; ca: string }
   | { mode: 'ca'; caFile: string }
-  /** The certificate's SHA-256 fingerprint must be this one, or one of these, in any notation. */
+  /** The certificate must match one of these SHA-256 fingerprints, in any notation. */
   | { mode: 'fingerprint'; sha256: string | readonly string[] }
-  /** The authorities that Node trusts. */
+  /** Uses the CAs that Node.js trusts. */
   | { mode: 'system' }
-  /** Nothing is checked. Everybody on the way can read the password. */
+  /** Disables verification, which allows credentials to be intercepted. */
   | { mode: 'insecure' };
 
-/** What identifies us: a token where there is one, otherwise user and password. */
+/** An API token, or a user and password. The token takes precedence. */
 export interface ProxmoxCredentials {
   /** `name@realm`, for instance `root@pam`. */
   user?: string;
   password?: string;
-  /** `user@realm!tokenid=secret`, the text that Proxmox shows once when a token is made. */
+  /** `user@realm!tokenid=secret`. */
   token?: string;
 }
 
-/** Where one cluster is and how we get in. Any node of the cluster will do as host. */
+/** A cluster's address and credentials. `host` can be any of its nodes. */
 export interface ProxmoxConnection extends ProxmoxCredentials {
   clusterId: string;
   host: string;
-  /** 8006 unless told otherwise. */
+  /** Default: 8006. */
   port?: number;
-  /** Further nodes of the cluster, asked in turn while the one before does not answer. */
+  /** Failover nodes, tried in order. */
   alternatives?: readonly { readonly host: string; readonly port: number }[];
   tls: TlsTrust;
 }

@@ -8,130 +8,130 @@ import {
   type TransportResponse,
 } from './transport.ts';
 
-/** What a node in place of the first one said of its quorum counts so long, milliseconds: it may lose the others at any time. */
+/** Lifetime of a fallback node's quorum check. It is short because the node can lose quorum at any time. */
 const quorumTtlMs = 10_000;
 
 /**
- * Carries requests to the first node of a list, which may change, that serves. One that has no quorum or does not answer is
- * left until its own status says that it has quorum. What a node without quorum knows of the cluster is old: before one is read
- * from, it is asked for its quorum. Another node is given only what did nothing or does no harm twice: a write that may have
- * arrived stays with the node it was sent to.
+ * Creates a transport that uses the first healthy node of a dynamic list. A node that is unreachable or lacks
+ * quorum is avoided until it reports quorum again. Quorum is checked before reads, because a node without it
+ * has stale data. A write that may have reached one node is never resent to another.
  */
-export function createFailover(listWays: () => readonly [FailoverNode, ...FailoverNode[]]): Transport {
+export function createFailover(listNodes: () => readonly [FailoverNode, ...FailoverNode[]]): Transport {
   return async (request) => {
-    const ways = listWays();
-    if (ways.length === 1) return ways[0].transport(request);
-    for (const way of ways) way.recheckIfUnhealthy(request);
-    const untried = new Set(ways.every(({ isUnreachable }) => isUnreachable) ? pickUnreachable(ways) : ways);
-    const heard = new Set<FailoverNode>();
+    const nodes = listNodes();
+    if (nodes.length === 1) return nodes[0].transport(request);
+    for (const node of nodes) node.recheckIfUnhealthy(request);
+    const untried = new Set(nodes.every(({ isUnreachable }) => isUnreachable) ? pickUnreachable(nodes) : nodes);
+    const checked = new Set<FailoverNode>();
     const failures: TransportError[] = [];
-    let refusal: TransportResponse | undefined;
-    for (let way = findBest(untried); way !== undefined; way = findBest(untried)) {
-      // A refusal is an answer: nobody waits for a silent node to get a better one.
-      if (refusal && way.isUnreachable) break;
-      if (isRead(request) && !heard.has(way) && !hasFreshQuorum(way, ways[0])) {
-        heard.add(way);
-        const failure = await way.checkQuorum(request);
+    let errorResponse: TransportResponse | undefined;
+    for (let node = findBest(untried); node !== undefined; node = findBest(untried)) {
+      // Return the error response instead of waiting for a node that is known to be unreachable.
+      if (errorResponse && node.isUnreachable) break;
+      if (isRead(request) && !checked.has(node) && !hasFreshQuorum(node, nodes[0])) {
+        checked.add(node);
+        const failure = await node.checkQuorum(request);
         if (failure) {
-          untried.delete(way);
+          untried.delete(node);
           failures.push(failure);
         }
-        // Another one may stand better now.
+        // The check may have changed the ranking.
         continue;
       }
-      untried.delete(way);
-      if (failures.length > 0 || refusal) request.beforeSending?.();
-      const answer = await way.send(request);
-      if (answer instanceof TransportError) {
-        if (answer.phase === 'exchange' && !isIdempotent(request)) throw answer;
-        failures.push(answer);
-      } else if (!shouldFailOver(request, answer)) return answer;
-      // Two that do not reach a node: it is away, whoever is asked.
-      else if (refusal && isProxyFailure(refusal) && isProxyFailure(answer)) return refusal;
-      else refusal ??= answer;
+      untried.delete(node);
+      if (failures.length > 0 || errorResponse) request.beforeSending?.();
+      const response = await node.send(request);
+      if (response instanceof TransportError) {
+        if (response.phase === 'exchange' && !isIdempotent(request)) throw response;
+        failures.push(response);
+      } else if (!shouldFailOver(request, response)) return response;
+      // If two nodes cannot reach the target node, assume that it is down.
+      else if (errorResponse && isProxyFailure(errorResponse) && isProxyFailure(response)) return errorResponse;
+      else errorResponse ??= response;
     }
-    if (refusal) return refusal;
+    if (errorResponse) return errorResponse;
     throw summarize(failures);
   };
 }
 
 /**
- * Whom to ask while none answers: the first, and the one that was asked longest ago, so that in the end each is heard that is
- * back. Each may take its time, and all of them together have only that of one request.
+ * Picks the nodes to try if all are unreachable: the first and the least recently checked. Trying all could
+ * exceed the request timeout, and the rotation eventually finds any recovered node.
  */
 function pickUnreachable([first, ...others]: readonly [
   FailoverNode,
   ...FailoverNode[],
 ]): readonly FailoverNode[] {
-  return [first, ...others.toSorted((one, other) => one.checkedAt - other.checkedAt).slice(0, 1)];
+  return [first, ...others.toSorted((a, b) => a.checkedAt - b.checkedAt).slice(0, 1)];
 }
 
-/** Whether it is known that a node has quorum. The first one is asked for it by each scan. */
-function hasFreshQuorum(way: FailoverNode, first: FailoverNode): boolean {
-  return way.wasQuorumCheckedWithin(way === first && way.rank === 0 ? Infinity : quorumTtlMs);
+/**
+ * Checks whether a node's quorum check is current. Every scan checks the first node, so its result does not
+ * expire while it is healthy.
+ */
+function hasFreshQuorum(node: FailoverNode, first: FailoverNode): boolean {
+  return node.wasQuorumCheckedWithin(node === first && node.rank === 0 ? Infinity : quorumTtlMs);
 }
 
-/** Whether an answer is only as true as what the node knows of the cluster. */
+/** Checks whether the response depends on the node having current cluster state. */
 function isRead({ method, path }: TransportRequest): boolean {
   return method === 'GET' && path !== statusPath;
 }
 
-/** Whether another node may do what this one could not. A write is not sent after one that it cannot reach. */
-function shouldFailOver(request: TransportRequest, answer: TransportResponse): boolean {
-  return lacksQuorum(request, answer) || (isProxyFailure(answer) && isIdempotent(request));
+/** Checks whether to try another node. Writes are not resent after a proxy failure. */
+function shouldFailOver(request: TransportRequest, response: TransportResponse): boolean {
+  return lacksQuorum(request, response) || (isProxyFailure(response) && isIdempotent(request));
 }
 
-/** The first of those that stand best. */
-function findBest(ways: ReadonlySet<FailoverNode>): FailoverNode | undefined {
-  return [...ways].toSorted((one, other) => one.rank - other.rank)[0];
+/** Returns the healthiest node, preferring earlier nodes on a tie. */
+function findBest(nodes: ReadonlySet<FailoverNode>): FailoverNode | undefined {
+  return [...nodes].toSorted((a, b) => a.rank - b.rank)[0];
 }
 
-/** All of them told; the first one's code stands for them. */
+/** Combines all error messages under the code of the first error. */
 function summarize(failures: readonly TransportError[]): TransportError {
   const message = failures.map((failure) => failure.message).join('; ');
   const { phase = 'connect', code = 'UNREACHABLE' } = failures[0] ?? {};
   return new TransportError({ phase, code, message });
 }
 
-/** A way to one node of a cluster. */
 export interface NodeTransport {
-  /** Where it leads, for messages: `pve1:8006`. */
+  /** Address for use in messages, such as `pve1:8006`. */
   readonly endpoint: string;
   readonly transport: Transport;
 }
 
-/** What is known of a node, the best first: it serves; it answers, but lacked quorum or was silent; it does not answer. */
+/** Ordered best first. A DEGRADED node responds but has not confirmed quorum since its last failure. */
 const healthStates = ['HEALTHY', 'DEGRADED', 'UNREACHABLE'] as const;
 type NodeHealth = (typeof healthStates)[number];
 
-/** A living node gives up by itself after 30 s: who waits longer for it waits for nothing. */
+/** A running node times out requests after 30 s, so waiting much longer is pointless. */
 const nodeTimeoutMs = 35_000;
-/** Between two questions whether a node is one of the many. */
+/** Minimum interval between background quorum checks of a node. */
 const recheckIntervalMs = 60_000;
-/** Where a node tells its quorum and the cluster's members. */
+/** The endpoint that reports quorum and membership. */
 export const statusPath = '/api2/json/cluster/status';
 
-/** A road, and how its node stands. */
+/** Sends requests to one node and tracks its health. */
 export class FailoverNode {
   readonly #connection: NodeTransport;
   readonly #clock: Clock;
   #health: NodeHealth = 'HEALTHY';
   #checkedAt = 0;
-  /** When its own status told whether it has quorum. */
   #quorumCheckedAt: number | undefined;
   #pendingCheck: Promise<TransportResponse | TransportError> | undefined;
 
-  constructor(road: NodeTransport, clock: Clock) {
-    this.#connection = road;
+  constructor(connection: NodeTransport, clock: Clock) {
+    this.#connection = connection;
     this.#clock = clock;
   }
 
-  /** 0 for the best. */
+  /** Lower is healthier. */
   get rank(): number {
     return healthStates.indexOf(this.#health);
   }
 
-  /** For who has no other: its answers are not judged. */
+  /** The raw transport without health tracking, used if there is only one node. */
   get transport(): Transport {
     return this.#connection.transport;
   }
@@ -140,7 +140,7 @@ export class FailoverNode {
     return this.#health === 'UNREACHABLE';
   }
 
-  /** When it was last seen how it stands, epoch milliseconds. */
+  /** Time of the last health check, in epoch milliseconds. */
   get checkedAt(): number {
     return this.#checkedAt;
   }
@@ -149,76 +149,81 @@ export class FailoverNode {
     return this.#quorumCheckedAt !== undefined && this.#clock.now() - this.#quorumCheckedAt <= ms;
   }
 
-  /** Has it tell whether it has quorum, once for all who want to know; gives why it does not answer. */
+  /**
+   * Checks quorum, sharing one request between concurrent callers. Returns the error if the node is
+   * unreachable.
+   */
   async checkQuorum({ headers, signal }: TransportRequest): Promise<TransportError | undefined> {
     this.#pendingCheck ??= this.send({ method: 'GET', path: statusPath, headers }).finally(() => {
       this.#pendingCheck = undefined;
     });
-    const answer = await abortable(this.#pendingCheck, signal);
-    return answer instanceof TransportError ? answer : undefined;
+    const response = await abortable(this.#pendingCheck, signal);
+    return response instanceof TransportError ? response : undefined;
   }
 
-  /** The answer, or why there is none. Only what does no harm twice is given up before its own time limit ends. */
+  /**
+   * Returns the response or the transport error. The per-node timeout applies only to idempotent requests.
+   */
   async send(request: TransportRequest): Promise<TransportResponse | TransportError> {
     const { endpoint, transport } = this.#connection;
     const [clock, { signal }] = [this.#clock, request];
     try {
-      const answer = isIdempotent(request)
+      const response = isIdempotent(request)
         ? await withTimeout({ clock, ms: nodeTimeoutMs, signal }, (limit) =>
             transport({ ...request, signal: limit }),
           )
         : await transport(request);
-      this.#updateHealth(request, answer);
-      return answer;
+      this.#updateHealth(request, response);
+      return response;
     } catch (error) {
-      // What is too large here is so everywhere.
-      if (!(error instanceof TransportError) || error.code === 'ANSWER_TOO_LARGE') throw error;
+      // Every other node would return the same oversized response.
+      if (!(error instanceof TransportError) || error.code === 'RESPONSE_TOO_LARGE') throw error;
       this.#setHealth('UNREACHABLE');
       const { phase, code, message } = error;
       return new TransportError({ phase, code, message: `${endpoint}: ${message}` });
     }
   }
 
-  /** Asks a node that was left whether it has quorum again; nobody waits for that. */
+  /** Starts a background quorum check if the node is unhealthy. */
   recheckIfUnhealthy(request: TransportRequest): void {
     if (this.#health !== 'HEALTHY') this.#recheck(request);
   }
 
-  /** With the credentials of a GET, and at most once a minute. */
+  /** Checks quorum at most once a minute, reusing the credentials of a GET request. */
   #recheck({ method, path, headers }: TransportRequest): void {
     if (method !== 'GET' || this.#clock.now() - this.#checkedAt < recheckIntervalMs) return;
     this.#checkedAt = this.#clock.now();
     this.checkQuorum({ method, path, headers }).catch(() => this.#setHealth('UNREACHABLE'));
   }
 
-  #updateHealth(request: TransportRequest, answer: TransportResponse): void {
-    // Who may not ask for the quorum (403) has to do with an answer.
-    const hasTold = request.path === statusPath && [200, 403].includes(answer.status);
-    if (hasTold) this.#quorumCheckedAt = this.#clock.now();
-    if (lacksQuorum(request, answer)) this.#setHealth('DEGRADED');
-    else if (hasTold) this.#setHealth('HEALTHY');
+  #updateHealth(request: TransportRequest, response: TransportResponse): void {
+    // If the account may not read the status (403), a response is the best available sign of health.
+    const isStatusResponse = request.path === statusPath && [200, 403].includes(response.status);
+    if (isStatusResponse) this.#quorumCheckedAt = this.#clock.now();
+    if (lacksQuorum(request, response)) this.#setHealth('DEGRADED');
+    else if (isStatusResponse) this.#setHealth('HEALTHY');
     else if (this.isUnreachable) this.#setHealth('DEGRADED');
-    else if (isProxyFailure(answer)) this.#recheck(request);
+    else if (isProxyFailure(response)) this.#recheck(request);
   }
 
-  #setHealth(standing: NodeHealth): void {
-    this.#health = standing;
+  #setHealth(health: NodeHealth): void {
+    this.#health = health;
     this.#checkedAt = this.#clock.now();
   }
 }
 
-/** Whether a request does no harm when two nodes execute it: it reads, or logs in. */
+/** Checks whether a request is safe to execute twice: a read or a login. */
 function isIdempotent({ method, path }: TransportRequest): boolean {
   return method === 'GET' || path === '/api2/json/access/ticket';
 }
 
-/** Whether a node says that it does not reach most of the others. It has executed nothing then. */
+/** Checks whether the node reported a loss of quorum, in which case it executed nothing. */
 function lacksQuorum({ path }: TransportRequest, { status, reason, body }: TransportResponse): boolean {
   if (status >= 500) return /no quorum/i.test(`${reason} ${body}`);
   return path === statusPath && /"quorate":\s*"?0/.test(body);
 }
 
-/** Whether a node does not reach the one that the request is for. Another node may. */
+/** Checks whether the node failed to forward the request to its target node. */
 function isProxyFailure({ status }: TransportResponse): boolean {
   return status === 595;
 }

@@ -15,52 +15,50 @@ interface HttpsOptions extends Pick<TrustedAgentOptions, 'connectMs' | 'maxSocke
 }
 
 /**
- * Carries requests to a cluster: to the first of the connection's nodes that serves, and where none of them does, to those that
- * the cluster has told of.
+ * Creates a cluster transport that fails over between the configured nodes and then to discovered members.
  */
 export function createHttpsTransport({ connection, clock, ...options }: HttpsOptions): HttpsTransport {
   const { alternatives = [], host, port = defaultPort, tls } = connection;
-  const open = (place: { host: string; port: number }, trust = tls): NodeConnection => ({
-    endpoint: formatEndpoint(place),
-    ...createHostTransport({ ...options, host: place.host, port: place.port, tls: trust }),
+  const open = (address: { host: string; port: number }, trust = tls): NodeConnection => ({
+    endpoint: formatEndpoint(address),
+    ...createHostTransport({ ...options, host: address.host, port: address.port, tls: trust }),
   });
   const members = new MemberDiscovery({ clock, tls, open: (ip, trust) => open({ host: ip, port }, trust) });
   const first = members.watch(open({ host, port }));
-  const others = alternatives.map((place) => members.watch(open(place)));
-  const firstWay = new FailoverNode(first, clock);
-  const otherWays = others.map((road) => new FailoverNode(road, clock));
-  const failover = createFailover(() => [firstWay, ...otherWays, ...members.nodes]);
+  const others = alternatives.map((address) => members.watch(open(address)));
+  const firstNode = new FailoverNode(first, clock);
+  const otherNodes = others.map((node) => new FailoverNode(node, clock));
+  const failover = createFailover(() => [firstNode, ...otherNodes, ...members.nodes]);
   return {
     transport: async (request) => {
-      const answer = await failover(request);
-      // Nobody waits for what it learns; where that fails, the next answer teaches the same.
-      if (request.path === statusPath) members.discover(request, answer, failover).catch(() => undefined);
-      return answer;
+      const response = await failover(request);
+      // Discovery runs in the background. If it fails, the next status response triggers it again.
+      if (request.path === statusPath) members.discover(request, response, failover).catch(() => undefined);
+      return response;
     },
     close: () => {
-      for (const road of [first, ...others, members]) road.close();
+      for (const node of [first, ...others, members]) node.close();
     },
   };
 }
 
 export interface HttpsTransport {
   transport: Transport;
-  /** Closes idle connections. */
   close: () => void;
 }
 
-/** Carries requests to one host by got over HTTPS, with kept connections and the trust that is given. */
+/** Creates a keep-alive HTTPS transport for one host. */
 function createHostTransport(options: TrustedAgentOptions): HttpsTransport {
   const agent = new TrustedAgent(options);
   const origin = `https://${formatEndpoint(options)}`;
   const client = got.extend({
     agent: { https: agent },
     headers: { 'user-agent': 'template-hub', accept: 'application/json', 'accept-encoding': 'gzip' },
-    // Repeats, redirects and the meaning of a status are the client's business.
+    // The Proxmox client handles retries, redirects and status codes.
     retry: { limit: 0 },
     throwHttpErrors: false,
     followRedirect: false,
-    // Both sizes of a body are limited, so it is decompressed here.
+    // `decodeBody` decompresses instead, so that both the compressed and the decompressed size are limited.
     decompress: false,
     responseType: 'buffer',
   });
@@ -73,13 +71,13 @@ function createHostTransport(options: TrustedAgentOptions): HttpsTransport {
       void exchange.on('downloadProgress', ({ transferred }) => {
         if (transferred > responseLimits.bytes) excess.abort();
       });
-      const answer = await exchange;
-      const text = await decodeBody(answer.body, answer.headers['content-encoding']);
+      const response = await exchange;
+      const text = await decodeBody(response.body, response.headers['content-encoding']);
       return {
-        status: answer.statusCode,
-        reason: answer.statusMessage ?? '',
+        status: response.statusCode,
+        reason: response.statusMessage ?? '',
         body: text,
-        address: answer.ip,
+        address: response.ip,
       };
     } catch (error) {
       signal?.throwIfAborted();
@@ -90,7 +88,7 @@ function createHostTransport(options: TrustedAgentOptions): HttpsTransport {
   return { transport, close: () => agent.destroy() };
 }
 
-/** Keeps only words: got's errors hold the whole request, credentials included. */
+/** Copies only the code and message, because got's errors contain the request and its credentials. */
 function toTransportError(error: unknown): TransportError {
   if (error instanceof TransportError) return error;
   if (!(error instanceof RequestError)) {

@@ -6,27 +6,26 @@ import { FailoverNode, type NodeTransport } from './failover.ts';
 import { parseEnvelope } from './response.ts';
 import type { Transport, TransportRequest, TransportResponse } from './transport.ts';
 
-/** A road that holds connections. */
 export interface NodeConnection extends NodeTransport {
   close: () => void;
 }
 
 export interface MemberDiscoveryOptions {
   readonly clock: Clock;
-  /** How the configured nodes are trusted. */
+  /** TLS settings of the configured nodes. */
   readonly tls: TlsTrust;
-  /** Opens a road to an address; nothing is sent yet. */
+  /** Creates a transport for an address without connecting to it. */
   readonly open: (ip: string, tls: TlsTrust) => NodeConnection;
 }
 
-/** A cluster gets a node, or a node a new certificate, seldom. */
+/** Membership and certificates rarely change. */
 const refreshIntervalMs = 3_600_000;
 
-/** Roads to the nodes that the cluster itself has told of, beside the configured ones. */
+/** Discovers additional failover nodes from the cluster's member list. */
 export class MemberDiscovery {
   readonly #options: MemberDiscoveryOptions;
-  #members = new Map<string, { readonly road: NodeConnection; readonly way: FailoverNode }>();
-  /** Where the configured roads lead. */
+  #members = new Map<string, { readonly connection: NodeConnection; readonly node: FailoverNode }>();
+  /** IP addresses already covered by configured endpoints. */
   readonly #reached = new Set<string | undefined>();
   #refreshedAt = 0;
 
@@ -34,43 +33,45 @@ export class MemberDiscovery {
     this.#options = options;
   }
 
-  /** The same road; a node that is reached over it needs no second one. */
-  watch(road: NodeConnection): NodeConnection {
+  /**
+   * Wraps a configured connection to record its IP address, so that discovery does not add the node again.
+   */
+  watch(connection: NodeConnection): NodeConnection {
     const transport: Transport = async (request) => {
-      const answer = await road.transport(request);
-      this.#reached.add(answer.address);
-      return answer;
+      const response = await connection.transport(request);
+      this.#reached.add(response.address);
+      return response;
     };
-    return { ...road, transport };
+    return { ...connection, transport };
   }
 
   get nodes(): readonly FailoverNode[] {
-    return [...this.#members.values()].map(({ way }) => way);
+    return [...this.#members.values()].map(({ node }) => node);
   }
 
   /**
-   * Learns from an answer of `/cluster/status`, once an hour. Where certificates are pinned, the cluster is asked by `ask` for
-   * those of its nodes: what it says came over a connection that was checked.
+   * Updates the members from a `/cluster/status` response, at most hourly. If certificates are pinned,
+   * fetches the members' fingerprints through `transport`, which is already verified.
    */
-  async discover({ headers }: TransportRequest, answer: TransportResponse, ask: Transport): Promise<void> {
+  async discover({ headers }: TransportRequest, response: TransportResponse, transport: Transport): Promise<void> {
     const { clock, tls } = this.#options;
     if (clock.now() - this.#refreshedAt < refreshIntervalMs) return;
-    const named = readMembers(answer);
-    if (named.length === 0) return;
-    const members = named.filter(({ ip }) => !this.#reached.has(ip));
+    const listed = readMembers(response);
+    if (listed.length === 0) return;
+    const members = listed.filter(({ ip }) => !this.#reached.has(ip));
     const fingerprints =
       tls.mode === 'fingerprint' && members.length > 0
-        ? readFingerprints(await ask({ method: 'GET', path: '/api2/json/nodes', headers }))
+        ? readFingerprints(await transport({ method: 'GET', path: '/api2/json/nodes', headers }))
         : undefined;
     this.#refreshedAt = clock.now();
     this.#replace(members, fingerprints);
   }
 
   close(): void {
-    for (const { road } of this.#members.values()) road.close();
+    for (const { connection } of this.#members.values()) connection.close();
   }
 
-  /** Who stays as it was keeps its connections. */
+  /** Replaces the member list, keeping the connections of unchanged members. */
   #replace(members: readonly Member[], fingerprints: ReadonlyMap<string, string> = new Map()): void {
     const before = this.#members;
     this.#members = new Map(
@@ -80,32 +81,32 @@ export class MemberDiscovery {
         return [key, before.get(key) ?? this.#open(ip, sha256)];
       }),
     );
-    for (const [key, { road }] of before) if (!this.#members.has(key)) road.close();
+    for (const [key, { connection }] of before) if (!this.#members.has(key)) connection.close();
   }
 
   #open(ip: string, sha256: string | undefined) {
     const { clock, tls, open } = this.#options;
-    const road = open(ip, sha256 === undefined ? tls : { mode: 'fingerprint', sha256 });
-    return { road, way: new FailoverNode(road, clock) };
+    const connection = open(ip, sha256 === undefined ? tls : { mode: 'fingerprint', sha256 });
+    return { connection, node: new FailoverNode(connection, clock) };
   }
 }
 
-/** A node of a cluster, as `/cluster/status` names it. */
+/** A node listed in `/cluster/status`. */
 export interface Member {
   readonly name: string;
-  /** Its address, as the nodes of the cluster know it. */
+  /** The node's address within the cluster network. */
   readonly ip: string;
 }
 
-/** A cluster of Proxmox has hardly more nodes. */
+/** Real Proxmox clusters rarely exceed this size. */
 const maxMembers = 64;
 
 const statusRow = z.object({ name: maybeNonEmpty, ip: maybeNonEmpty, local: maybeFlag });
 const nodeRow = z.object({ node: z.string(), ssl_fingerprint: maybeNonEmpty });
 
 /**
- * The nodes that an answer of `/cluster/status` names, if their addresses lead there from here as well: the node that answers
- * was reached at the one that it tells of itself. Behind a tunnel or a port forward they may be anybody's.
+ * Parses the members of a `/cluster/status` response, but only if the responding node was reached at its
+ * advertised address. Behind a tunnel or port forward, the addresses could belong to unrelated hosts.
  */
 function readMembers({ body, address }: TransportResponse): readonly Member[] {
   const rows = z.array(statusRow).safeParse(parseEnvelope(body)?.data).data ?? [];
@@ -115,7 +116,7 @@ function readMembers({ body, address }: TransportResponse): readonly Member[] {
     .slice(0, maxMembers);
 }
 
-/** SHA-256 fingerprints of the nodes' certificates by the nodes' names, from an answer of `/nodes`. */
+/** Extracts SHA-256 certificate fingerprints by node name from a `/nodes` response. */
 function readFingerprints({ body }: TransportResponse): ReadonlyMap<string, string> {
   const rows = z.array(nodeRow).safeParse(parseEnvelope(body)?.data).data ?? [];
   return new Map(

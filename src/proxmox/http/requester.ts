@@ -31,17 +31,19 @@ export interface RequesterOptions {
   clusterId: string;
   clock: Clock;
   logger?: ClientLogger;
-  /** Told of each request when it is over. */
+  /** Called after each request finishes. */
   observe?: (call: ObservedCall) => void;
-  /** Follows each request. */
   tracing?: Tracing;
   transport: Transport;
   timeouts: ClientTimeouts;
-  /** Entered in this order: the cluster's own, then the one that all clusters share. */
+  /** Acquired in order: the per-cluster limiter, then the global limiter. */
   limiters: readonly Limiter[];
 }
 
-/** Sends one call once and reads its answer. Throws ProxmoxError; an abort rejects with its reason. */
+/**
+ * Sends requests without retrying and validates the responses. Rejects with a `ProxmoxError` or the abort
+ * reason.
+ */
 export class Requester {
   readonly #options: RequesterOptions;
 
@@ -52,9 +54,9 @@ export class Requester {
   send<Result>(call: Call<Result>, authorization: Authorization): Promise<Result> {
     const { clusterId, tracing = noTracing } = this.#options;
     if (!tracing.isEnabled) return this.#observe(call, authorization);
-    return tracing.withSpan(describeCallSpan(clusterId, call.method, call.path), async (tell) => {
+    return tracing.withSpan(describeCallSpan(clusterId, call.method, call.path), async (report) => {
       const result = await this.#observe(call, authorization);
-      if (typeof result === 'string' && isUpid(result)) tell({ about: { upid: result } });
+      if (typeof result === 'string' && isUpid(result)) report({ about: { upid: result } });
       return result;
     });
   }
@@ -63,14 +65,14 @@ export class Requester {
     const { clusterId, clock, observe } = this.#options;
     const { method, path } = call;
     const started = clock.now();
-    const tell = (code: ObservedCall['code']) =>
+    const report = (code: ObservedCall['code']) =>
       observe?.({ clusterId, method, path, code, seconds: (clock.now() - started) / 1000 });
     try {
       const result = await this.#send(call, authorization);
-      tell('OK');
+      report('OK');
       return result;
     } catch (error) {
-      if (isProxmoxError(error)) tell(error.code);
+      if (isProxmoxError(error)) report(error.code);
       throw error;
     }
   }
@@ -116,7 +118,7 @@ export class Requester {
   #toError(call: Call<unknown>, { status, reason, body }: TransportResponse, secrets: readonly string[]) {
     const { message, parameterErrors } = parseErrorBody({ reason, body });
     const failure = classifyFailure({ method: call.method, status, message, parameterErrors });
-    const clean = Object.entries(parameterErrors).map(([key, why]) => [key, redact(why, secrets)]);
+    const clean = Object.entries(parameterErrors).map(([key, detail]) => [key, redact(detail, secrets)]);
     return this.#error(call, failure, {
       status,
       advice: failure.code === 'UNAUTHENTICATED' ? getCredentialsHint(this.#options.clusterId) : undefined,
@@ -126,24 +128,24 @@ export class Requester {
   }
 
   #read<Result>(call: Call<Result>, { status, body }: TransportResponse): Result {
-    const tooMuch = (serverMessage: string) =>
+    const tooLarge = (serverMessage: string) =>
       this.#error(call, classifyOversizedResponse(call.method), { status, serverMessage });
     const excess = checkValueLimit(body);
-    if (excess !== undefined) throw tooMuch(excess);
+    if (excess !== undefined) throw tooLarge(excess);
     const envelope = parseEnvelope(body);
     const malformed = (serverMessage: string) =>
       this.#error(call, classifyMalformedResponse(call.method), { status, serverMessage });
     if (envelope === undefined || status >= 300) {
-      throw malformed('the answer is not the JSON of Proxmox; is host and port that of a Proxmox VE node?');
+      throw malformed('the response is not Proxmox API JSON. Check that the host and port belong to a Proxmox VE node');
     }
     const rows = checkRowLimit(envelope.data);
-    if (rows !== undefined) throw tooMuch(rows);
+    if (rows !== undefined) throw tooLarge(rows);
     const parsed = call.schema.safeParse(envelope.data);
     if (parsed.success) return parsed.data;
     const issues = parsed.error.issues
       .slice(0, 3)
       .map(({ path, message }) => `${path.join('.') || 'data'}: ${message}`);
-    throw malformed(truncate(`the answer has an unexpected shape (${issues.join('; ')})`));
+    throw malformed(truncate(`the response has an unexpected format (${issues.join('; ')})`));
   }
 
   #error(
@@ -160,7 +162,10 @@ export class Requester {
   }
 }
 
-/** Parameters go into the query of GET and DELETE and into a form otherwise; a body's length is always said. */
+/**
+ * Puts parameters in the query string for GET and DELETE, and otherwise in a form body with an explicit
+ * length.
+ */
 function buildRequest(call: Call<unknown>, authorization: Authorization['headers']): TransportRequest {
   const { method, path, parameters } = call;
   const form = encodeForm(parameters);
@@ -185,32 +190,30 @@ function throughLimiters<Result>(
   return outer ? outer.run(() => throughLimiters(inner, task, signal), signal) : task();
 }
 
-/** What the client tells; a pino logger fits. */
+/** The subset of a pino logger that the client uses. */
 export interface ClientLogger {
   debug(fields: object, message: string): void;
   warn(fields: object, message: string): void;
 }
 
-/** How one request ended, for who counts them. */
+/** The outcome of a request, for metrics. */
 export interface ObservedCall {
   readonly clusterId: string;
   readonly method: string;
-  /** Without the query. */
+  /** Excludes the query string. */
   readonly path: string;
-  /** `OK`, or what it failed with. */
   readonly code: 'OK' | ProxmoxErrorCode;
   readonly seconds: number;
 }
 
-/** Time limits in milliseconds. */
 export interface ClientTimeouts {
-  /** From the first packet to a trusted TLS connection. Default 10 000. */
+  /** Timeout for connecting, including the TLS handshake. Default: 10 s. */
   connectMs: number;
-  /** From sending to the end of the answer. Default 60 000: the server itself gives up after 30 s a hop. */
+  /** Timeout for the complete response. Default: 60 s, because Proxmox allows 30 s per proxy hop. */
   responseMs: number;
 }
 
-/** What a request to Proxmox is called in a trace: its path with the kinds of things in place of their names. Pure. */
+/** Builds the tracing span for a request. The span name has placeholders instead of resource IDs. */
 export function describeCallSpan(clusterId: string, method: string, path: string): SpanOptions {
   const parts = path.split('/').map((part) => decodeURIComponent(part));
   const upid = parts.find(isUpid);
@@ -224,7 +227,7 @@ export function describeCallSpan(clusterId: string, method: string, path: string
   };
 }
 
-/** What stands behind a part of a path. */
+/** Maps a path segment to the placeholder for the segment that follows it. */
 const routePlaceholders: Readonly<Record<string, string>> = {
   nodes: '{node}',
   qemu: '{vmid}',

@@ -3,7 +3,6 @@ import { gunzip } from 'node:zlib';
 import { z } from 'zod';
 import { TransportError, type TransportResponse } from './transport.ts';
 
-/** The server's words about a failure. */
 export interface ErrorBody {
   message: string;
   parameterErrors: Readonly<Record<string, string>>;
@@ -15,35 +14,35 @@ const failure = z.looseObject({
   errors: z.record(z.string(), z.coerce.string()).nullish(),
 });
 
-/** The `data` of a good answer, wrapped so that null is told from nothing. Undefined when it is not Proxmox's JSON. */
+/** Parses Proxmox's `{ data }` envelope. Returns undefined if the body has a different format. */
 export function parseEnvelope(body: string): { data: unknown } | undefined {
   const parsed = envelope.safeParse(parseJson(body));
   return parsed.success ? { data: parsed.data.data } : undefined;
 }
 
 /**
- * The server's words, from wherever its version puts them: `message`, then `errors`, then a body of plain text, then the
- * reason phrase.
+ * Extracts the error message, whose location depends on the Proxmox version: the `message` field, a
+ * plain-text body, or the reason phrase. Appends any parameter errors.
  */
 export function parseErrorBody({ body, reason }: Pick<TransportResponse, 'body' | 'reason'>): ErrorBody {
   const beginning = body.slice(0, responseLimits.failureCharacters);
   const parsed = failure.safeParse(parseJson(beginning));
   const { message, errors } = parsed.success ? parsed.data : {};
   const parameterErrors = Object.fromEntries(
-    Object.entries(errors ?? {}).map(([parameter, why]) => [parameter, truncate(why.trim())]),
+    Object.entries(errors ?? {}).map(([parameter, detail]) => [parameter, truncate(detail.trim())]),
   );
   const general = message?.trim() || plainText(beginning) || reason.trim();
-  const words = [general, flatten(parameterErrors)].filter(Boolean).join(' ');
-  return { message: truncate(words), parameterErrors };
+  const combined = [general, flatten(parameterErrors)].filter(Boolean).join(' ');
+  return { message: truncate(combined), parameterErrors };
 }
 
 function flatten(errors: Readonly<Record<string, string>>): string {
   return Object.entries(errors)
-    .map(([parameter, why]) => `${parameter}: ${why.replace(/\s*\n\s*/g, '; ')}`)
+    .map(([parameter, detail]) => `${parameter}: ${detail.replace(/\s*\n\s*/g, '; ')}`)
     .join(', ');
 }
 
-/** Text that the HTTP layer sends in place of JSON; a page of some proxy on the way is none. */
+/** Returns a plain-text body, ignoring JSON and the HTML error pages of proxies. */
 function plainText(body: string): string {
   const text = body.trim();
   return text.startsWith('{') || text.startsWith('<') ? '' : text;
@@ -53,7 +52,7 @@ function parseJson(body: string): unknown {
   try {
     return JSON.parse(body);
   } catch (error) {
-    // The parser's text quotes the body, which may hold a ticket: what is not JSON is simply no answer.
+    // Discard the syntax error: it quotes the body, which may contain a ticket.
     if (error instanceof SyntaxError) return undefined;
     throw error;
   }
@@ -61,17 +60,21 @@ function parseJson(body: string): unknown {
 
 const unzip = promisify(gunzip);
 
-/** The text of a body. Throws a TransportError when it grows beyond all measure, or is not compressed as it says. */
+/**
+ * Decompresses a body and decodes it as UTF-8.
+ *
+ * @throws {TransportError} If the result is too large or the encoding is invalid.
+ */
 export async function decodeBody(body: Uint8Array, encoding: string | undefined): Promise<string> {
   if (body.byteLength === 0 || encoding === undefined || encoding === 'identity')
     return Buffer.from(body).toString('utf8');
   if (encoding !== 'gzip' && encoding !== 'x-gzip')
-    throw decodingError(`the answer is compressed by "${encoding}"`);
+    throw decodingError(`the response uses the unsupported encoding "${encoding}"`);
   try {
     return (await unzip(body, { maxOutputLength: responseLimits.bytes })).toString('utf8');
   } catch (error) {
     const isLarge = error instanceof Error && 'code' in error && error.code === 'ERR_BUFFER_TOO_LARGE';
-    throw isLarge ? responseTooLargeError() : decodingError('the answer cannot be decompressed');
+    throw isLarge ? responseTooLargeError() : decodingError('the response cannot be decompressed');
   }
 }
 
@@ -79,30 +82,32 @@ function decodingError(message: string): TransportError {
   return new TransportError({ phase: 'exchange', code: 'BROKEN', message: message.slice(0, 100) });
 }
 
-/** What an answer may hold at most. Real ones are far below; a hostile or broken server must not fill our memory. */
+/** Limits that stop a malicious or broken server from exhausting memory. Real responses are far smaller. */
 export const responseLimits = {
-  /** On the way, and again after decompression: a hundred thousand rows fit in. */
+  /** Applies before and after decompression. Enough for 100,000 rows. */
   bytes: 48 * 1024 ** 2,
   rows: 100_000,
-  /** Objects, lists and their members. */
+  /** Total number of JSON objects, arrays and members. */
   values: 4_000_000,
-  /** Of a failed answer; the rest is not looked at. */
+  /** Only this much of an error response is parsed. */
   failureCharacters: 65_536,
-  /** Of the server's words in an error. */
+  /** Maximum length of a server message in an error. */
   messageCharacters: 2000,
 } as const;
 
-/** The answer is larger than any of Proxmox is. */
 export function responseTooLargeError(): TransportError {
   const megabytes = responseLimits.bytes / 1024 ** 2;
   return new TransportError({
     phase: 'exchange',
-    code: 'ANSWER_TOO_LARGE',
-    message: `the answer is larger than ${megabytes} MiB and was not read to its end; is host and port that of a Proxmox VE node?`,
+    code: 'RESPONSE_TOO_LARGE',
+    message: `the response exceeds the limit of ${megabytes} MiB. Check that the host and port belong to a Proxmox VE node`,
   });
 }
 
-/** Why a good answer is too much to be read, by its text: JSON of few bytes may become very many values. Pure. */
+/**
+ * Returns an error message if a body has too many JSON values. Runs before parsing, because compact JSON can
+ * use far more memory once parsed.
+ */
 export function checkValueLimit(body: string): string | undefined {
   if (body.length < responseLimits.values) return undefined;
   let values = 0;
@@ -111,17 +116,17 @@ export function checkValueLimit(body: string): string | undefined {
     if (character === comma || character === brace || character === bracket) values += 1;
   }
   if (values <= responseLimits.values) return undefined;
-  return `the answer holds more than ${responseLimits.values.toLocaleString('en')} values and is not read`;
+  return `the response exceeds the limit of ${responseLimits.values.toLocaleString('en')} values`;
 }
 
-/** Why the data of an answer is too much. Pure. */
+/** Returns an error message if a response has too many rows. */
 export function checkRowLimit(data: unknown): string | undefined {
   if (!Array.isArray(data) || data.length <= responseLimits.rows) return undefined;
-  const [rows, most] = [data.length, responseLimits.rows].map((count) => count.toLocaleString('en'));
-  return `the list has ${rows} rows; Template Hub reads at most ${most}, and takes none of them`;
+  const [rows, limit] = [data.length, responseLimits.rows].map((count) => count.toLocaleString('en'));
+  return `the response has ${rows} rows, which exceeds the limit of ${limit}`;
 }
 
-/** At most so many characters, marked where something is left out. */
+/** Shortens an overlong string and appends an ellipsis. */
 export function truncate(text: string, characters: number = responseLimits.messageCharacters): string {
   return text.length <= characters ? text : `${text.slice(0, characters)}…`;
 }

@@ -5,15 +5,18 @@ export interface RetryOptions {
   clock: Clock;
   random: Random;
   signal?: AbortSignal;
-  /** Tries in all. */
+  /** Total attempts, including the first. */
   attempts: number;
-  /** Whether this failure is worth another try. */
+  /** Returns true if the error should be retried. */
   repeatable: (error: unknown) => boolean;
 }
 
 const requestBackoff: Backoff = { firstMs: 500, maxMs: 10_000, jitter: [0.5, 1.5] };
 
-/** Tries until it works, the failure is not repeatable or the attempts are used up; pauses grow and are jittered. */
+/**
+ * Retries with exponential backoff and jitter until the operation succeeds, fails permanently or runs out of
+ * attempts.
+ */
 export async function withRetries<Result>(
   options: RetryOptions,
   attempt: () => Promise<Result>,
@@ -28,7 +31,7 @@ export async function withRetries<Result>(
   }
 }
 
-/** Milliseconds to pause after the given number of tries: 0.5 s doubling up to 10 s, give or take a half. */
+/** Returns the retry delay in milliseconds: 0.5 s, doubling up to 10 s, with ±50% jitter. */
 export function computeRetryDelay(tried: number, random: Random): number {
   return computeBackoff(tried, requestBackoff, random);
 }

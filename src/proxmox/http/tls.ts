@@ -15,41 +15,41 @@ export interface TrustedAgentOptions {
   tls: TlsTrust;
   connectMs: number;
   maxSockets: number;
-  /** Told of each new connection when the certificate ends that the server showed. */
+  /** Called for each new connection with the certificate's expiry, in epoch milliseconds. */
   onCertificate?: (end: number | undefined) => void;
 }
 
 type ConnectionCallback = (error: Error | null, socket: Duplex) => void;
 
-/** Proxmox drops idle connections after 5 s without a word; ours are gone before. */
+/** Proxmox silently drops idle connections after 5 s, so the client closes them first. */
 const idleMs = 4_000;
 
 /**
- * Keeps connections to one server. A socket is handed out only after the server has shown a certificate that we trust,
- * so nothing, above all no credential, is ever sent to another one.
+ * A keep-alive agent that releases a socket only after verifying the server certificate, so credentials never
+ * reach an untrusted server.
  */
 export class TrustedAgent extends Agent {
   readonly #trust: TrustedAgentOptions;
   #authority: string | undefined;
 
   constructor(trust: TrustedAgentOptions) {
-    // Without cached TLS sessions every connection shows its certificate.
+    // Disable TLS session resumption so that every connection presents a certificate.
     const options: AgentOptions = { keepAlive: true, timeout: idleMs, maxCachedSessions: 0 };
     super({ ...options, maxSockets: trust.maxSockets });
     this.#trust = trust;
   }
 
-  override createConnection(_options: object, handOut?: ConnectionCallback): null {
-    void this.#connect(handOut);
+  override createConnection(_options: object, callback?: ConnectionCallback): null {
+    void this.#connect(callback);
     return null;
   }
 
-  async #connect(handOut: ConnectionCallback = ignore): Promise<void> {
+  async #connect(callback: ConnectionCallback = ignore): Promise<void> {
     try {
-      handOut(null, await this.#open());
+      callback(null, await this.#open());
     } catch (error) {
-      // Node looks at the error alone; the type wants a socket beside it.
-      handOut(error instanceof Error ? error : new Error(describeError(error)), new Socket());
+      // Node.js ignores the socket on error, but the callback type requires one.
+      callback(error instanceof Error ? error : new Error(describeError(error)), new Socket());
     }
   }
 
@@ -91,21 +91,21 @@ async function readCaFile(file: string): Promise<string> {
 
 function ignore(): void {}
 
-/** What a server shows of itself before anything is sent to it. */
 export interface ServerCertificate {
   /** SHA-256 fingerprint in hexadecimal with colons, as Proxmox shows it. */
   sha256: string;
   pem: string;
   subject: string;
   issuer: string;
-  /** As the certificate writes them, `Nov 23 00:00:00 2026 GMT`. */
+  /** In the format `Nov 23 00:00:00 2026 GMT`. */
   validFrom: string;
   validTo: string;
 }
 
 /**
- * Fetches a server's certificate to show or pin it. Only the TLS handshake takes place: nothing is sent, nothing is
- * trusted. Throws a TransportError when the server cannot be reached.
+ * Fetches a server's certificate, unverified, for display or pinning. Performs only the TLS handshake.
+ *
+ * @throws {TransportError} If the server is unreachable.
  */
 export async function fetchServerCertificate({
   host,
@@ -121,19 +121,19 @@ export async function fetchServerCertificate({
   signal?.throwIfAborted();
   const options = { host, port, servername: getServerName(host), rejectUnauthorized: false };
   const socket = connect(options);
-  const giveUp = () => socket.destroy(new Error('aborted'));
-  signal?.addEventListener('abort', giveUp);
+  const onAbort = () => socket.destroy(new Error('aborted'));
+  signal?.addEventListener('abort', onAbort);
   try {
     await waitForHandshake(socket, timeoutMs);
     return describeCertificate(new X509Certificate(socket.getPeerCertificate().raw));
   } finally {
-    signal?.removeEventListener('abort', giveUp);
+    signal?.removeEventListener('abort', onAbort);
     socket.destroy();
     signal?.throwIfAborted();
   }
 }
 
-/** Resolves when the handshake is over; rejects with a TransportError of the phase `connect`. */
+/** Waits for the TLS handshake. Rejects with a `TransportError` in the `connect` phase. */
 function waitForHandshake(socket: TLSSocket, timeoutMs: number): Promise<void> {
   return new Promise((resolve, reject) => {
     const fail = (code: string, message: string) => {
@@ -142,7 +142,7 @@ function waitForHandshake(socket: TLSSocket, timeoutMs: number): Promise<void> {
     };
     const onTimeout = () => fail('ETIMEDOUT', `no TLS connection within ${timeoutMs / 1000} s`);
     const onError = (error: NodeJS.ErrnoException) => fail(error.code ?? 'ECONNRESET', error.message);
-    const onClose = () => fail('ECONNRESET', 'the server closed the connection before TLS was ready');
+    const onClose = () => fail('ECONNRESET', 'the server closed the connection during the TLS handshake');
     socket.setTimeout(timeoutMs, onTimeout);
     socket.once('error', onError).once('close', onClose);
     socket.once('secureConnect', () => {
@@ -153,24 +153,27 @@ function waitForHandshake(socket: TLSSocket, timeoutMs: number): Promise<void> {
   });
 }
 
-/** Throws a TransportError with code FINGERPRINT_MISMATCH when the certificate is none of the pinned ones. */
+/**
+ * Throws a `TransportError` with code `FINGERPRINT_MISMATCH` unless the certificate matches a pinned
+ * fingerprint.
+ */
 export function checkFingerprint(certificate: PeerCertificate, pinned: string | readonly string[]): void {
-  const shown = parseFingerprint(certificate.fingerprint256);
-  const expected = [pinned].flat().map((one) => parseFingerprint(one) ?? one);
-  if (shown !== undefined && expected.includes(shown)) return;
+  const actual = parseFingerprint(certificate.fingerprint256);
+  const expected = [pinned].flat().map((pin) => parseFingerprint(pin) ?? pin);
+  if (actual !== undefined && expected.includes(actual)) return;
   throw new TransportError({
     phase: 'connect',
     code: 'FINGERPRINT_MISMATCH',
-    message: `the server shows a certificate with SHA-256 fingerprint ${shown}, pinned is ${expected.join(' or ')}`,
+    message: `the server certificate has SHA-256 fingerprint ${actual}, but the pinned fingerprint is ${expected.join(' or ')}`,
   });
 }
 
-/** The last moment of a certificate, epoch milliseconds; undefined where it names none. */
+/** Returns the expiry in epoch milliseconds, if the certificate has one. */
 function getCertificateExpiry({ valid_to }: Pick<PeerCertificate, 'valid_to'>): number | undefined {
   return Date.parse(valid_to) || undefined;
 }
 
-/** The name for SNI: an address is none. */
+/** Returns the SNI name, which must be empty for an IP address. */
 export function getServerName(host: string): string {
   return isIP(host) === 0 ? host : '';
 }

@@ -3,32 +3,31 @@ import { HubError } from '../../lib/hub-error.ts';
 
 export type HttpMethod = 'GET' | 'POST' | 'PUT' | 'DELETE';
 
-/** One HTTP request, ready to be sent: path with query, and a form as text where there is a body. */
+/** A fully encoded HTTP request. */
 export interface TransportRequest {
   method: HttpMethod;
-  /** From `/api2/json` on, percent-encoded, with the query. */
+  /** Percent-encoded path and query string, starting with `/api2/json`. */
   path: string;
   headers: Readonly<Record<string, string>>;
-  /** Only with POST and PUT. */
+  /** Form-encoded; POST and PUT only. */
   body?: string;
   signal?: AbortSignal;
-  /** Called before it is sent, to each node anew. What it throws keeps the request from being sent. */
+  /** Called before the request is sent to each node. Throw to cancel the request. */
   beforeSending?: () => void;
 }
 
-/** One HTTP answer of any status. */
 export interface TransportResponse {
   status: number;
   /** The reason phrase of the status line; Proxmox puts its message there. */
   reason: string;
   body: string;
-  /** The IP address that it came from, where there is one. */
+  /** The server's IP address, if known. */
   address?: string;
 }
 
 /**
- * Carries a request to the cluster. Every HTTP status is an answer; what prevents an answer is a TransportError.
- * Tests put a simulator in its place.
+ * Sends a request to a cluster. Resolves for any HTTP status, and rejects with a `TransportError` if there is
+ * no response.
  */
 export type Transport = (request: TransportRequest) => Promise<TransportResponse>;
 
@@ -36,8 +35,8 @@ export type Transport = (request: TransportRequest) => Promise<TransportResponse
 export type TransportPhase = 'connect' | 'exchange';
 
 /**
- * No answer came. `code` is the system's word (ECONNREFUSED, ECONNRESET, ERR_TLS_…, TIMEOUT). It carries no part of
- * the request, so no secret.
+ * A request that received no response. `code` is a system code such as ECONNREFUSED, or TIMEOUT. The error
+ * contains no request data and therefore no secrets.
  */
 export class TransportError extends HubError {
   readonly phase: TransportPhase;
@@ -49,26 +48,28 @@ export class TransportError extends HubError {
 }
 
 /**
- * Runs `task` for at most `ms` milliseconds of `clock`; then it is aborted and a TransportError with code TIMEOUT
- * is thrown. An abort of `signal` rejects with its reason, even when the task does not listen.
+ * Runs `task` and aborts it after `ms` milliseconds. If `signal` aborts, rejects with its reason even if the
+ * task ignores the signal.
+ *
+ * @throws {TransportError} `TIMEOUT` if the time limit is reached.
  */
 export async function withTimeout<Result>(
   { clock, ms, signal }: { clock: Clock; ms: number; signal?: AbortSignal },
   task: (signal: AbortSignal) => Promise<Result>,
 ): Promise<Result> {
   signal?.throwIfAborted();
-  const over = new AbortController();
-  const both = signal ? AbortSignal.any([signal, over.signal]) : over.signal;
+  const controller = new AbortController();
+  const both = signal ? AbortSignal.any([signal, controller.signal]) : controller.signal;
   const limit = clock.sleep(ms, both).then(() => {
     throw new TransportError({
       phase: 'exchange',
       code: 'TIMEOUT',
-      message: `no answer within ${ms / 1000} s`,
+      message: `no response within ${ms / 1000} s`,
     });
   });
   try {
     return await Promise.race([task(both), limit]);
   } finally {
-    over.abort();
+    controller.abort();
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Words of Proxmox that say that something failed, and leave it to other lines to say why: their own, and those of a
- * command that failed because the other end of its pipe did.
+ * Messages that report a failure without its cause, including those of commands that failed because of a
+ * broken pipe.
  */
 const vaguePatterns: readonly RegExp[] = [
   /^(?:(?:clone|copy|migration|rsync|restore) failed\.?)?$/i,
@@ -16,18 +16,18 @@ const vaguePatterns: readonly RegExp[] = [
   /broken pipe/i,
 ];
 
-/** What stands before the reason and adds nothing to it. */
+/** Generic prefixes that precede the actual reason. */
 const wrapperPrefix =
   /^(?:(?:clone|copy|migration|storage migration|rsync|restore) failed(?::| -) |storage migration for '[^']*' to storage '[^']*' failed - |problem found while scanning volumes - |disk-import: |error - )+/i;
 
-/** Words that a line has when it speaks of a failure. */
+/** Keywords that suggest a failure. */
 const failurePattern =
   /\b(?:errors?|fail(?:ed|ure|s)?|can't|cannot|could not|unable|denied|refused|no such|not (?:found|exist|available|supported|enough|allowed|defined|online|permitted|a valid)|does not|doesn't|already (?:exists|running)|invalid|unsupported|insufficient|timed? ?out|no space|out of space|missing|unreachable|no route|lost|unknown|mismatch|in use|locked|killed|interrupted|referenced by)\b/i;
 
-/** Lines that speak of what did no harm, whatever their words. */
+/** Warnings to ignore even if they contain a failure keyword. */
 const harmless = /^(?:perl: )?warn(?:ing)?\b|^use of uninitialized value|: warning: /i;
 
-/** How a line of a log weighs: Proxmox's own summary, what it calls an error, what sounds like one, and the rest. */
+/** Relevance of a log line, highest first: task summary, explicit error, failure keyword, anything else. */
 type Weight = 'SUMMARY' | 'ERROR' | 'HINT' | 'NONE';
 
 interface LogLine {
@@ -36,36 +36,36 @@ interface LogLine {
 }
 
 /**
- * The words of a failed task that tell why it failed, on one line, without dates and places in Proxmox's own code: its
- * exit status where that says it, else Proxmox's summary in the log, else the first thing called an error there, else
- * the last line before it that sounds like one. What was said while cleaning up is asked last. Pure.
+ * Extracts a one-line reason for a task failure, without timestamps or Perl source locations. Prefers a
+ * specific exit status, then the log's summary, then the first error line, then the last preceding line with
+ * a failure keyword. Lines logged during cleanup are considered last.
  */
 export function findFailureReason(exitStatus: string, log: readonly string[] = []): string {
   const end = normalizeLine(exitStatus);
   if (!isVague(end)) return end;
-  const statements = log.map(parseLogLine);
-  const summaries = statements.filter(({ weight }) => weight === 'SUMMARY');
-  const others = statements.filter(({ weight }) => weight !== 'SUMMARY');
-  const cleaning = others.findIndex(({ text }) => /^aborting phase \d/.test(text));
-  const story = cleaning === -1 ? others : others.slice(0, cleaning);
-  const told =
+  const lines = log.map(parseLogLine);
+  const summaries = lines.filter(({ weight }) => weight === 'SUMMARY');
+  const others = lines.filter(({ weight }) => weight !== 'SUMMARY');
+  const cleanupIndex = others.findIndex(({ text }) => /^aborting phase \d/.test(text));
+  const beforeCleanup = cleanupIndex === -1 ? others : others.slice(0, cleanupIndex);
+  const reason =
     summaries.find(isSpecific) ??
-    findError(story) ??
-    findHint(story) ??
+    findError(beforeCleanup) ??
+    findHint(beforeCleanup) ??
     findError(others) ??
     findHint(others);
-  return told?.text ?? pickLongest([...summaries, ...others.filter(isError)], end);
+  return reason?.text ?? pickLongest([...summaries, ...others.filter(isError)], end);
 }
 
-function findError(statements: readonly LogLine[]): LogLine | undefined {
-  return statements.find((one) => isError(one) && isSpecific(one));
+function findError(lines: readonly LogLine[]): LogLine | undefined {
+  return lines.find((line) => isError(line) && isSpecific(line));
 }
 
-/** A line that merely sounds like a failure, the nearest to what Proxmox itself calls an error. */
-function findHint(statements: readonly LogLine[]): LogLine | undefined {
-  const error = statements.findIndex(isError);
-  const before = error === -1 ? statements : statements.slice(0, error);
-  return before.findLast((one) => one.weight === 'HINT' && isSpecific(one));
+/** Finds the last line with a failure keyword before the first explicit error. */
+function findHint(lines: readonly LogLine[]): LogLine | undefined {
+  const error = lines.findIndex(isError);
+  const before = error === -1 ? lines : lines.slice(0, error);
+  return before.findLast((line) => line.weight === 'HINT' && isSpecific(line));
 }
 
 function isError({ weight }: LogLine): boolean {
@@ -76,19 +76,19 @@ function isSpecific({ text }: LogLine): boolean {
   return !isVague(text);
 }
 
-/** Nothing tells: the longest words. */
-function pickLongest(statements: readonly LogLine[], end: string): string {
-  return statements.reduce((best, { text }) => (text.length > best.length ? text : best), end);
+/** Picks the longest message as a fallback if none gives a reason. */
+function pickLongest(lines: readonly LogLine[], end: string): string {
+  return lines.reduce((best, { text }) => (text.length > best.length ? text : best), end);
 }
 
-/** Whether words say why something failed, and not merely that it did. */
-export function isSpecificReason(words: string): boolean {
-  return !isVague(normalizeLine(words));
+/** Checks whether a message gives the cause of a failure. */
+export function isSpecificReason(message: string): boolean {
+  return !isVague(normalizeLine(message));
 }
 
 function isVague(text: string): boolean {
   const reason = text.replace(wrapperPrefix, '');
-  return vaguePatterns.some((words) => words.test(reason));
+  return vaguePatterns.some((pattern) => pattern.test(reason));
 }
 
 function parseLogLine(line: string): LogLine {
@@ -101,11 +101,11 @@ function parseLogLine(line: string): LogLine {
   return { text, weight: isHint ? 'HINT' : 'NONE' };
 }
 
-/** The progress that `dd` and its kin write over and over into one line. */
+/** Progress output that `dd` and similar tools repeat on one line. */
 const progress = /\d+ bytes \([^)]*\) (?:copied|transferred), [\d.]+ s, [\d.]+ [kMGT]?B\/s/g;
 const date = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d /;
 const sourceLocation = / at \/usr\/\S+ line \d+(?:, <\w+> line \d+)?\.?/g;
-/** A tunnel's command holds a whole configuration. */
+/** Tunnel commands are stripped because they contain an entire guest configuration. */
 const tunnelled = /tunnel command '\{.*\}' failed - (?:failed to handle '[^']*' command - )?/;
 const maxCommandLength = 60;
 

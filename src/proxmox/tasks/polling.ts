@@ -8,28 +8,28 @@ import { createProgressReader, type TaskProgress } from './progress.ts';
 export type { TaskProgress } from './progress.ts';
 
 /**
- * How a task ended. `unknown`: its worker vanished, its log is gone or its node stayed silent; look at what it was to
- * make.
+ * The result of a task. The outcome is `unknown` if the worker or log disappeared or the node stayed
+ * unreachable; the caller must then inspect the cluster.
  */
 export interface TaskResult {
   upid: string;
   outcome: TaskOutcome;
-  /** `OK`, `WARNINGS: n`, the error's text, or why we do not know. */
+  /** `OK`, `WARNINGS: n`, an error message, or the reason why the outcome is unknown. */
   exitStatus: string;
   /** The last lines of the log, empty when it could not be read. */
   logTail: string[];
-  /** Of a task that did not succeed: the class of its failure, with the log taken into account. */
+  /** Classification of an unsuccessful task, based on its exit status and log. */
   failure?: FailureClass;
 }
 
 export interface WaitForTaskOptions {
   upid: string;
   signal?: AbortSignal;
-  /** Called when the log tells of progress that it did not tell before. */
+  /** Called when the log reports new progress. */
   onProgress?: (progress: TaskProgress) => void;
-  /** Called when the task's node stops answering, and says why; again after it was heard meanwhile. */
+  /** Called once per outage when the task's node stops responding. */
   onUnreachable?: (reason: string) => void;
-  /** How long the task's node may be silent before the outcome is `unknown`. Milliseconds, default 10 minutes. */
+  /** How long the node may be unreachable before the outcome becomes `unknown`. Default: 10 minutes. */
   unreachableTimeoutMs?: number;
 }
 
@@ -40,25 +40,26 @@ const tailLength = 40;
 const pageLength = 500;
 
 /**
- * Waits until a task has ended: polls fast at first, then every 5 s. A failed task is a result, not an error. Survives
- * restarts of the server and silence of the node; throws ProxmoxError for what waiting does not mend (FORBIDDEN,
- * UNAUTHENTICATED, MALFORMED_ANSWER …), and the signal's reason.
+ * Polls a task until it stops, backing off to every 5 s. Tolerates server restarts and temporary node outages.
+ * A failed task is returned as a result; an abort rejects with the signal's reason.
+ *
+ * @throws {ProxmoxError} On permanent errors such as `FORBIDDEN`, `UNAUTHENTICATED` or `MALFORMED_RESPONSE`.
  */
 export async function waitForTask(client: ProxmoxClient, options: WaitForTaskOptions): Promise<TaskResult> {
   const { upid, signal } = options;
   const log = new LogReader(client, options);
   const polls = new StatusPoller(client, options);
   for (let attempt = 1; ; attempt += 1) {
-    const seen = await polls.next();
-    if (typeof seen === 'string') return unknownResult(upid, seen, await log.readRest());
-    if (seen?.running === false)
-      return toResult(upid, seen.exitStatus ?? 'unexpected status', await log.readRest());
-    if (seen !== undefined) await log.follow();
+    const status = await polls.next();
+    if (typeof status === 'string') return unknownResult(upid, status, await log.readRest());
+    if (status?.running === false)
+      return toResult(upid, status.exitStatus ?? 'unexpected status', await log.readRest());
+    if (status !== undefined) await log.follow();
     await client.clock.sleep(computeBackoff(attempt, pollBackoff, client.random), signal);
   }
 }
 
-/** Asks for the status; says how long it has not been answered. */
+/** Polls a task's status and tracks how long its node has been unreachable. */
 class StatusPoller {
   readonly #client: ProxmoxClient;
   readonly #options: WaitForTaskOptions;
@@ -74,7 +75,10 @@ class StatusPoller {
     this.#lastResponseAt = this.#started;
   }
 
-  /** The status; undefined when it may come later; a sentence when it will not. */
+  /**
+   * Returns the status, undefined if it is temporarily unavailable, or a string with the reason for giving
+   * up.
+   */
   async next(): Promise<TaskStatus | string | undefined> {
     const { upid, signal } = this.#options;
     try {
@@ -85,10 +89,10 @@ class StatusPoller {
       return status;
     } catch (error) {
       if (isProxmoxError(error, 'TASK_NOT_FOUND')) return this.#missing();
-      // An answer that makes no sense is one all the same: waiting on would hide it.
-      const isSilence =
-        isProxmoxError(error) && error.retryable === 'safe' && error.code !== 'MALFORMED_ANSWER';
-      if (!isSilence) throw error;
+      // A malformed response is not an outage, and further polling would hide the error.
+      const isOutage =
+        isProxmoxError(error) && error.retryable === 'safe' && error.code !== 'MALFORMED_RESPONSE';
+      if (!isOutage) throw error;
       return this.#unreachable(error.serverMessage);
     }
   }
@@ -102,13 +106,13 @@ class StatusPoller {
     const { unreachableTimeoutMs = 10 * 60_000, onUnreachable } = this.#options;
     if (!this.#isUnreachable) onUnreachable?.(reason);
     this.#isUnreachable = true;
-    const silence = this.#client.clock.now() - this.#lastResponseAt;
-    if (silence < unreachableTimeoutMs) return undefined;
-    return `the task's node has been silent for ${Math.round(silence / 1000)} s: ${reason}`;
+    const outageMs = this.#client.clock.now() - this.#lastResponseAt;
+    if (outageMs < unreachableTimeoutMs) return undefined;
+    return `the task's node has been unreachable for ${Math.round(outageMs / 1000)} s: ${reason}`;
   }
 }
 
-/** Reads the log piece by piece, remembers its end and tells of progress. */
+/** Reads a task log incrementally, keeps its last lines and reports progress. */
 class LogReader {
   readonly #client: ProxmoxClient;
   readonly #options: WaitForTaskOptions;
@@ -122,7 +126,7 @@ class LogReader {
     this.#options = options;
   }
 
-  /** Reads on while the task runs, only if somebody wants to know. */
+  /** Reads new lines if there is a progress listener. */
   async follow(): Promise<void> {
     if (this.#options.onProgress) await this.#readPage();
   }
@@ -134,7 +138,7 @@ class LogReader {
     return this.#tail;
   }
 
-  /** How many lines were read. The log is a help, no need: a failure of the server ends the reading only. */
+  /** Reads one page and returns its line count. Ignores Proxmox errors because the log is optional. */
   async #readPage(): Promise<number> {
     const { upid, signal } = this.#options;
     try {
@@ -164,13 +168,13 @@ class LogReader {
 
 function toResult(upid: string, exitStatus: string, logTail: string[]): TaskResult {
   const outcome = getTaskOutcome(exitStatus);
-  const good = outcome === 'ok' || outcome === 'warnings';
+  const succeeded = outcome === 'ok' || outcome === 'warnings';
   return {
     upid,
     outcome,
     exitStatus,
     logTail,
-    failure: good ? undefined : classifyExitStatus(exitStatus, logTail),
+    failure: succeeded ? undefined : classifyExitStatus(exitStatus, logTail),
   };
 }
 

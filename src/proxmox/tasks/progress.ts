@@ -1,34 +1,36 @@
-/** What the log said about how far a copy is. */
+/** Copy progress parsed from a task log. */
 export interface TaskProgress {
-  /** Bytes done of the disk that is being copied. */
+  /** Bytes copied of the current disk. */
   transferred: number;
-  /** Bytes to be done of it; undefined where the log does not say. */
+  /** Size of the current disk in bytes, if logged. */
   total?: number;
-  /** 0 to 100, where the whole is known. */
+  /** From 0 to 100, if the total is known. */
   percent?: number;
 }
 
 /** Reads a task's log line by line; a line's meaning depends on those before it. */
 export interface ProgressReader {
-  /** The progress that this line tells, or undefined. */
+  /** Returns the progress reported by a line, if any. */
   read(line: string): TaskProgress | undefined;
 }
 
 const size = String.raw`(\d+(?:\.\d+)?) ?([BKMGTP])(?:i?B)?`;
 
-/** A clone: `transferred 1.2 GiB of 10.0 GiB (12.00%)`; mirror jobs put `drive-scsi0: ` before it. */
+/**
+ * Clone output: `transferred 1.2 GiB of 10.0 GiB (12.00%)`. Mirror jobs add a prefix such as `drive-scsi0: `.
+ */
 const transferredLine = new RegExp(String.raw`transferred ${size} of ${size} \((\d+(?:\.\d+)?)%\)`);
 
-/** A migration: dd says where it is, and at its end `… records out` and then the whole. The size may stand before. */
+/** Migration output: an optional size, dd's running byte count, `… records out`, and finally the total. */
 const copiedLine = /(\d+) bytes(?: \([^)]*\))? (?:copied|transferred)/;
 const recordsLine = /\d+\+\d+ records out$/;
 const formattingLine = /Formatting '.* size=(\d+)/;
 
-/** A migration of ZFS: first about how much it is, then a line each second. */
+/** ZFS migration output: a size estimate, then one line per second. */
 const estimateLine = new RegExp(String.raw`estimated size is ${size}`);
 const sentLine = new RegExp(String.raw`\d\d:\d\d:\d\d +${size} +\S+@\S+$`);
 
-/** A reader for one log, from its first line on. */
+/** Creates a reader for one task log. Lines must be passed in order, starting with the first. */
 export function createProgressReader(): ProgressReader {
   let announced: number | undefined;
   let atEnd = false;
@@ -44,7 +46,7 @@ export function createProgressReader(): ProgressReader {
     return done === undefined ? undefined : measure(bytes(done, unit), announced);
   }
 
-  /** At the end all is there, whatever was announced: formats add a little. */
+  /** Reports 100% at the end, because format overhead makes the byte count differ from the announced size. */
   function measure(copied: number, total: number | undefined): TaskProgress | undefined {
     if (total === undefined) return { transferred: copied };
     if (total === 0) return undefined;
@@ -54,7 +56,7 @@ export function createProgressReader(): ProgressReader {
 
   return {
     read: (line) => {
-      // What the other cluster says of the same bytes.
+      // Skip the target cluster's duplicate progress output.
       if (line.includes('disk-import: ')) return undefined;
       const progress = readTransferred(line) ?? readCopied(line) ?? readSent(line);
       const [, estimate, unit] = estimateLine.exec(line) ?? [];

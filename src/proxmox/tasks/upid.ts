@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { HubError } from '../../lib/hub-error.ts';
 
-/** What the unique id of a task says. */
+/** The fields of a Proxmox task ID (UPID). */
 export interface Upid {
   node: string;
   pid: number;
@@ -11,7 +11,7 @@ export interface Upid {
   startTime: number;
   /** For instance `qmclone`, `qmigrate`, `qmtemplate`, `qmdestroy`. */
   type: string;
-  /** Mostly a vmid; of a clone it is the source's. May be empty. */
+  /** Usually a VMID; for a clone, the source VMID. May be empty. */
   id: string;
   /** User or token id, for instance `root@pam!hub`. */
   user: string;
@@ -20,13 +20,13 @@ export interface Upid {
 const pattern =
   /^UPID:([a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?):([0-9A-Fa-f]{8}):([0-9A-Fa-f]{8,9}):([0-9A-Fa-f]{8}):([^:\s]+):([^:\s]*):([^:\s]+):$/;
 
-/** Takes a UPID apart. Throws a HubError with code BAD_UPID when the text is none. */
+/** Parses a UPID. Throws a `HubError` with code `BAD_UPID` if it is malformed. */
 export function parseUpid(upid: string): Upid {
   const [, node, pid, processStart, startTime, type, id, user] = pattern.exec(upid) ?? [];
   if (node === undefined) {
     throw new HubError(
       'BAD_UPID',
-      `"${upid}" is not a task id of Proxmox (UPID:node:pid:pstart:time:type:id:user:).`,
+      `"${upid}" is not a valid Proxmox task ID (UPID:node:pid:pstart:time:type:id:user:).`,
     );
   }
   return {
@@ -40,13 +40,12 @@ export function parseUpid(upid: string): Upid {
   };
 }
 
-/** Whether `text` has the form of a UPID. */
 export function isUpid(text: string): boolean {
   return pattern.test(text);
 }
 
-/** The answer of a call that starts a task. */
-export const upidSchema = z.string().regex(pattern, 'is not a task id (UPID:…)');
+/** Response schema for requests that start a task. */
+export const upidSchema = z.string().regex(pattern, 'is not a task ID (UPID:…)');
 
 function hex(digits: string | undefined): number {
   return Number.parseInt(String(digits), 16);

@@ -9,140 +9,140 @@ import { authorizeIdentity, isJwt, type Oidc, type OidcIdentity } from './oidc.t
 import { checkLocalRequest, isSameOriginRequest } from './origin.ts';
 import type { Session, SessionService } from './sessions.ts';
 
-/** Who sends a request, or the answer that refuses it; `name` where it is known who is refused. */
-export type AuthResult = { readonly caller: Caller } | { readonly refused: Reply; readonly name?: string };
+/** The authenticated caller, or the denial response. `name` identifies the denied user, if known. */
+export type AuthResult = { readonly caller: Caller } | { readonly denied: Reply; readonly name?: string };
 
-/** What is looked at of a request to find out who sends it. */
 export type AuthRequest = Pick<FastifyRequest, 'headers' | 'method' | 'url' | 'host' | 'protocol'>;
 
-/** Finds out who sends a request; waits only where the store or the issuer of single sign-on has to be asked. */
+/** Authenticates a request. Returns a promise only if it needs the database or the OIDC issuer. */
 export type Authenticator = (request: AuthRequest) => AuthResult | Promise<AuthResult>;
 
-/** What requests are judged by. */
 export interface AuthenticatorOptions {
-  /** The token of the environment: its owner is an administrator. */
+  /** Value of `API_TOKEN`, which grants the administrator role. */
   readonly apiToken: string | undefined;
-  /** Only this machine reaches the server: without any token it is open. */
+  /**
+   * Whether the server listens on loopback only, which allows unauthenticated access until a token exists.
+   */
   readonly isLocal: boolean;
   /** Whether `TRUST_PROXY` is set, which disables access without a token. */
   readonly isBehindProxy: boolean;
   readonly tokenCache: TokenCache;
   readonly clock: Clock;
   readonly sessions: SessionService;
-  /** Absent where there is no single sign-on. */
+  /** Undefined if single sign-on is not configured. */
   readonly oidc: Oidc | undefined;
 }
 
-/** A token's number, and the hash of the secret that was given for it. */
+/** A token ID and the hash of the secret that the client sent. */
 interface PresentedToken {
   readonly id: number;
   readonly hash: string;
 }
 
 /**
- * Makes the judge of all requests. A token is given as a bearer token, or (for browsers) as the password of basic
- * authentication; browsers that signed in have a cookie. As long as no token was ever made, there is none in the
- * environment and no single sign-on, the server is bound to loopback and answers whoever asks from this machine.
- * Proxied and cross-site requests are denied.
+ * Creates an authenticator that accepts a bearer token, a token as the Basic password, or a session cookie.
+ *
+ * A loopback server with no stored token, `API_TOKEN` or OIDC accepts local requests without credentials, but
+ * denies proxied and cross-site requests.
  */
 export function createAuthenticator(options: AuthenticatorOptions): Authenticator {
   const { apiToken, isLocal, tokenCache, clock, sessions, oidc } = options;
   const expected = apiToken === undefined ? undefined : hashSecret(apiToken);
-  const isClosed = expected !== undefined || oidc !== undefined;
-  const refuse = (message: string, request: AuthRequest): AuthResult => ({
-    refused: replyUnauthenticated(message, request, oidc?.config.client !== undefined),
+  const requiresAuth = expected !== undefined || oidc !== undefined;
+  const deny = (message: string, request: AuthRequest): AuthResult => ({
+    denied: replyUnauthenticated(message, request, oidc?.config.client !== undefined),
   });
-  const refuseStranger = (request: AuthRequest): AuthResult =>
-    refuse(
+  const denyUnknown = (request: AuthRequest): AuthResult =>
+    deny(
       request.headers.authorization === undefined ? tokenRequiredMessage : invalidTokenMessages.UNKNOWN,
       request,
     );
-  const judgeWith = (
+  const checkToken = (
     tokens: TokensById,
-    given: PresentedToken | undefined,
+    presented: PresentedToken | undefined,
     request: AuthRequest,
   ): AuthResult => {
-    if (isLocal && !isClosed && tokens.size === 0) {
-      const foreign = checkLocalRequest(request.headers, options.isBehindProxy);
-      return foreign === undefined ? { caller: localAdmin } : { refused: replyError(403, foreign) };
+    if (isLocal && !requiresAuth && tokens.size === 0) {
+      const denialReason = checkLocalRequest(request.headers, options.isBehindProxy);
+      return denialReason === undefined ? { caller: localAdmin } : { denied: replyError(403, denialReason) };
     }
-    if (!given) return refuseStranger(request);
-    const verdict = validateToken(tokens.get(given.id), given.hash, clock.now());
-    if ('refused' in verdict) return refuse(invalidTokenMessages[verdict.refused], request);
-    tokenCache.recordUse(given.id);
-    return verdict;
+    if (!presented) return denyUnknown(request);
+    const validation = validateToken(tokens.get(presented.id), presented.hash, clock.now());
+    if ('denied' in validation) return deny(invalidTokenMessages[validation.denied], request);
+    tokenCache.recordUse(presented.id);
+    return validation;
   };
-  const judgeGiven = (
-    given: PresentedToken | undefined,
+  const authenticateToken = (
+    presented: PresentedToken | undefined,
     request: AuthRequest,
   ): AuthResult | Promise<AuthResult> => {
     const tokens = tokenCache.getIfFresh();
-    if (tokens) return judgeWith(tokens, given, request);
-    return tokenCache.read().then((read) => judgeWith(read, given, request));
+    if (tokens) return checkToken(tokens, presented, request);
+    return tokenCache.read().then((result) => checkToken(result, presented, request));
   };
-  const judgeSession = ({ proof }: Session, request: AuthRequest): AuthResult | Promise<AuthResult> => {
-    if (!isSameOriginRequest(request)) return { refused: replyError(403, crossOriginMessage) };
+  const authenticateSession = ({ proof }: Session, request: AuthRequest): AuthResult | Promise<AuthResult> => {
+    if (!isSameOriginRequest(request)) return { denied: replyError(403, crossOriginMessage) };
     if (proof.by === 'issuer' && oidc?.config.issuer === proof.issuer)
       return authenticateIdentity(proof.identity, oidc);
-    if (proof.by === 'issuer') return judgeGiven(undefined, request);
-    if (proof.id !== null) return judgeGiven({ id: proof.id, hash: proof.hash }, request);
-    const isGood = expected !== undefined && isSameHash(proof.hash, expected);
-    return isGood ? { caller: bootstrapAdmin } : judgeGiven(undefined, request);
+    if (proof.by === 'issuer') return authenticateToken(undefined, request);
+    if (proof.id !== null) return authenticateToken({ id: proof.id, hash: proof.hash }, request);
+    const isValid = expected !== undefined && isSameHash(proof.hash, expected);
+    return isValid ? { caller: bootstrapAdmin } : authenticateToken(undefined, request);
   };
   return (request) => {
     const { authorization, cookie } = request.headers;
     if (authorization === undefined && cookie !== undefined)
       return sessions
         .read(request)
-        .then((session) => (session ? judgeSession(session, request) : judgeGiven(undefined, request)));
-    const given = parseAuthorizationHeader(authorization);
+        .then((session) => (session ? authenticateSession(session, request) : authenticateToken(undefined, request)));
+    const presented = parseAuthorizationHeader(authorization);
     if (expected !== undefined) {
-      if (given === undefined) return refuseStranger(request);
-      if (isSameHash(hashSecret(given), expected)) return { caller: bootstrapAdmin };
+      if (presented === undefined) return denyUnknown(request);
+      if (isSameHash(hashSecret(presented), expected)) return { caller: bootstrapAdmin };
     }
-    if (oidc && oidc.config.audience.length > 0 && given !== undefined && isJwt(given))
-      return authenticateJwt(given, oidc, (reason) => refuse(reason, request));
-    const parsed = given === undefined ? undefined : parseToken(given);
-    return judgeGiven(parsed && { id: parsed.id, hash: hashSecret(parsed.secret) }, request);
+    if (oidc && oidc.config.audience.length > 0 && presented !== undefined && isJwt(presented))
+      return authenticateJwt(presented, oidc, (reason) => deny(reason, request));
+    const parsed = presented === undefined ? undefined : parseToken(presented);
+    return authenticateToken(parsed && { id: parsed.id, hash: hashSecret(parsed.secret) }, request);
   };
 }
 
-const tokenRequiredMessage = 'this server asks for a token: send the header "Authorization: Bearer <token>"';
-const crossOriginMessage = 'who is signed in by a cookie is served on pages of this server only';
+const tokenRequiredMessage = 'Authentication required. Send the header "Authorization: Bearer <token>".';
+const crossOriginMessage = 'Session cookies are not accepted on cross-origin requests. Use an API token.';
 
 const invalidTokenMessages = {
   UNKNOWN:
-    'this server asks for a token, and what was sent is none of its tokens: send the header "Authorization: Bearer <token>"',
-  EXPIRED: 'the token has expired: ask an administrator to rotate it (hub token rotate)',
-  REVOKED: 'the token was revoked: ask an administrator for another (hub token create)',
+    'Invalid token. Send a valid API token in the header "Authorization: Bearer <token>".',
+  EXPIRED: 'The token has expired. Ask an administrator to rotate it (hub token rotate).',
+  REVOKED: 'The token was revoked. Ask an administrator for a new one (hub token create).',
 } as const;
 
 const issuerUnavailableMessage =
-  'the issuer of single sign-on does not answer: its tokens cannot be checked now';
+  'Cannot verify the token because the OIDC issuer is unavailable. Try again later.';
 
-/** Judges a bearer token of the issuer; `refuse` answers where it is none. While the issuer is away others are served. */
+/** Authenticates an OIDC access token. Responds with 503 if the issuer is unavailable. */
 async function authenticateJwt(
   jwt: string,
   oidc: Oidc,
-  refuse: (reason: string) => AuthResult,
+  deny: (reason: string) => AuthResult,
 ): Promise<AuthResult> {
   try {
-    const read = await oidc.verifyJwt(jwt);
-    return 'identity' in read ? authenticateIdentity(read.identity, oidc) : refuse(read.reason);
+    const result = await oidc.verifyJwt(jwt);
+    return 'identity' in result ? authenticateIdentity(result.identity, oidc) : deny(result.reason);
   } catch (error) {
     if (!(error instanceof IssuerError)) throw error;
-    return { refused: replyError(503, issuerUnavailableMessage, { 'retry-after': '5' }) };
+    return { denied: replyError(503, issuerUnavailableMessage, { 'retry-after': '5' }) };
   }
 }
 
-/** Judges somebody whom the issuer knows. */
+/** Maps a verified OIDC identity to a caller, or to a 403 response if it has no access. */
 function authenticateIdentity(identity: OidcIdentity, { config }: Oidc): AuthResult {
-  const standing = authorizeIdentity(identity, config);
-  if ('caller' in standing) return standing;
-  return { refused: replyError(403, standing.reason), name: identity.name };
+  const access = authorizeIdentity(identity, config);
+  if ('caller' in access) return access;
+  return { denied: replyError(403, access.reason), name: identity.name };
 }
 
-/** The token of an `Authorization` header: a bearer token, or (for browsers) the password of basic authentication. */
+/** Extracts the bearer token or Basic password from an `Authorization` header. */
 export function parseAuthorizationHeader(authorization: string | undefined): string | undefined {
   if (authorization === undefined) return undefined;
   const [, scheme, value] = /^(Bearer|Basic) +(\S+) *$/i.exec(authorization) ?? [];
@@ -153,8 +153,9 @@ export function parseAuthorizationHeader(authorization: string | undefined): str
 }
 
 /**
- * The answer to somebody who is not known. Browsers ask their user for a password only where nothing but that is wanted;
- * where people sign in at an issuer, a page that they open leads there and back.
+ * Builds the response to an unauthenticated request. Page requests are redirected to the OIDC login if it is
+ * configured, and otherwise get a Basic challenge. Other requests get a Bearer challenge, which does not open
+ * the browser's password prompt.
  */
 function replyUnauthenticated(
   message: string,
@@ -171,7 +172,7 @@ function replyUnauthenticated(
     };
   }
   const challenge = `${wantsPage ? 'Basic' : 'Bearer'} realm="Template Hub"`;
-  // Pages of ours learn from it whether people sign in at an issuer.
-  const where = canSignIn ? ', authorization_uri="/auth/login"' : '';
-  return replyError(401, message, { 'www-authenticate': `${challenge}${where}` });
+  // The dashboard uses this parameter to detect single sign-on.
+  const loginParameter = canSignIn ? ', authorization_uri="/auth/login"' : '';
+  return replyError(401, message, { 'www-authenticate': `${challenge}${loginParameter}` });
 }

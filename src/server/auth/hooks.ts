@@ -14,7 +14,6 @@ import { createAuthenticator, type Authenticator, type AuthResult } from './auth
 import { createOidc, type Oidc } from './oidc.ts';
 import { createSessionService, type SessionService } from './sessions.ts';
 
-/** What finds out who sends a request, and what writes down what they do. */
 export interface Authentication {
   readonly authenticate: Authenticator;
   readonly audit: AuditLog;
@@ -22,14 +21,14 @@ export interface Authentication {
   readonly oidc: Oidc | undefined;
 }
 
-/** What the entrance needs besides the server's options. */
 interface AuthenticationOptions {
   readonly revision: Store['revision'];
-  /** Requests that callers may still send. */
   readonly requests: RateLimiter;
 }
 
-/** Lets in by tokens of the store and the environment, sessions and single sign-on; the books are closed with the server. */
+/**
+ * Installs token, session and OIDC authentication. Pending audit and token writes are flushed on shutdown.
+ */
 export function installAuthentication(
   app: FastifyInstance,
   { settings, store, logger, clock }: HubServerOptions,
@@ -57,23 +56,20 @@ export function installAuthentication(
 
 declare module 'fastify' {
   interface FastifyRequest {
-    /** Who sent it. */
     caller: Caller;
-    /** What they may see, as a text: equal for all who are answered the same. */
+    /** Cache key shared by all callers with the same permissions. */
     scopeKey: string;
   }
 }
 
-/** What authentication is made of. */
 export interface HookOptions {
   readonly authenticate: Authenticator;
   readonly logger: Pick<Logger, 'error'>;
   readonly audit: AuditLog;
-  /** Requests that callers may still send. */
   readonly requests: RateLimiter;
 }
 
-/** Lets in or refuses each request, before anything else is done for it, and writes on it who sent it. */
+/** Adds hooks that authenticate and rate-limit each request, set `request.caller`, and audit denials. */
 function addAuthenticationHooks(
   app: FastifyInstance,
   { authenticate, logger, audit, requests }: HookOptions,
@@ -86,13 +82,13 @@ function addAuthenticationHooks(
     done();
   });
   app.addHook('onRequest', (request, reply, next) => {
-    const finish = (judged: AuthResult): void => {
-      const isKnown = 'caller' in judged;
-      if (isKnown) setCaller(request, judged.caller);
-      else if (judged.name !== undefined) request.caller = { ...anonymousCaller, name: judged.name };
-      const wait = requests.take(rateLimitKey(isKnown ? judged.caller : anonymousCaller, request.ip), 1);
+    const finish = (result: AuthResult): void => {
+      const isAuthenticated = 'caller' in result;
+      if (isAuthenticated) setCaller(request, result.caller);
+      else if (result.name !== undefined) request.caller = { ...anonymousCaller, name: result.name };
+      const wait = requests.take(rateLimitKey(isAuthenticated ? result.caller : anonymousCaller, request.ip), 1);
       if (wait !== undefined) return sendDenial(request, reply, tooManyRequests(wait));
-      if (!isKnown) return sendDenial(request, reply, judged.refused);
+      if (!isAuthenticated) return sendDenial(request, reply, result.denied);
       next();
     };
     if (request.url === livePath || request.url === readyPath) {
@@ -101,35 +97,37 @@ function addAuthenticationHooks(
       return next();
     }
     if (isPublicPath(request.url)) return finish({ caller: anonymousCaller });
-    const judged = authenticate(request);
-    if (!(judged instanceof Promise)) return finish(judged);
-    void judged.then(finish, (error: unknown) => {
-      logger.error({ requestId: request.id, err: error }, 'Tokens cannot be read from the store');
-      sendDenial(request, reply, replyError(503, 'the store does not answer: nobody can be let in'));
+    const result = authenticate(request);
+    if (!(result instanceof Promise)) return finish(result);
+    void result.then(finish, (error: unknown) => {
+      logger.error({ requestId: request.id, err: error }, 'Failed to read credentials from the database');
+      sendDenial(request, reply, replyError(503, 'Cannot authenticate because the database is unavailable. Try again later.'));
     });
   });
 }
 
-/** Statuses of refusals, as words for the books. */
+/** Audit codes by HTTP status. */
 const denialCodes: Readonly<Record<number, string>> = {
   401: 'UNAUTHENTICATED',
   403: 'FORBIDDEN',
   429: 'TOO_MANY_REQUESTS',
 };
 
-/** Characters of a path in the books. */
 const maxAuditPathLength = 200;
-/** Parts of a path as long as a token is may be one that slipped in there. */
+/** Long path segments are redacted because they may be misplaced tokens. */
 const tokenLikeSegment = /[^/]{32,}/g;
 
-/** What was one too many is not the point: whoever asks for another path each time is one row all the same. */
-function describeRequest({ caller, ip: origin, method, url }: FastifyRequest, code: string) {
-  if (code === 'TOO_MANY_REQUESTS') return { caller, origin, what: 'requests' };
+/**
+ * Describes a denied request for the audit log. Rate-limited requests omit the path so that they share one
+ * row.
+ */
+function describeRequest({ caller, ip: clientAddress, method, url }: FastifyRequest, code: string) {
+  if (code === 'TOO_MANY_REQUESTS') return { caller, clientAddress, action: 'requests' };
   const [path = ''] = url.split('?');
   return {
     caller,
-    origin,
-    what: `${method} ${path.replaceAll(tokenLikeSegment, '***').slice(0, maxAuditPathLength)}`,
+    clientAddress,
+    action: `${method} ${path.replaceAll(tokenLikeSegment, '***').slice(0, maxAuditPathLength)}`,
   };
 }
 
@@ -138,8 +136,8 @@ function setCaller(request: FastifyRequest, caller: Caller): void {
   request.scopeKey = accessScopeKey(caller);
 }
 
-function sendDenial(request: FastifyRequest, reply: FastifyReply, refused: Reply): void {
-  // What is left of a body is not read: the connection can not be used again, and the client is told so.
+function sendDenial(request: FastifyRequest, reply: FastifyReply, denied: Reply): void {
+  // The request body is left unread, so the connection cannot be reused.
   const headers: Record<string, string> = request.method === 'POST' ? { connection: 'close' } : {};
-  sendReply(reply, { ...refused, headers: { ...refused.headers, ...headers } });
+  sendReply(reply, { ...denied, headers: { ...denied.headers, ...headers } });
 }

@@ -11,66 +11,62 @@ import type { OidcConfig } from '../../config/oidc.ts';
 import { describeError, HubError } from '../../lib/hub-error.ts';
 import type { Logger } from '../../telemetry/logger.ts';
 
-/** What is known of an issuer. */
+/** The result of OIDC discovery. */
 export interface IssuerMetadata {
-  /** For openid-client. */
   readonly client: Configuration;
-  /** As it calls itself, and its tokens it. */
+  /** Issuer identifier, as it appears in the `iss` claim. */
   readonly name: string;
-  /** Finds the key that a token says it is signed with; new ones are fetched. @throws {IssuerError} */
+  /** Resolves a token's signing key, fetching new keys as needed. @throws {IssuerError} */
   readonly findKey: JWTVerifyGetKey;
 }
 
-/** Who is asked for descriptions and keys. */
 export interface Issuer {
-  /** Asked for once, when it is first needed, and again as long as it did not answer. @throws {IssuerError} */
+  /** Fetches the metadata on first use and caches it. Failures are not cached. @throws {IssuerError} */
   discover(): Promise<IssuerMetadata>;
 }
 
-/** The issuer does not answer, or not as it should. */
+/** The OIDC issuer is unreachable or returned an invalid response. */
 export class IssuerError extends HubError {
   constructor(cause: unknown) {
-    super('ISSUER_AWAY', `The issuer of single sign-on does not answer: ${describeIssuerError(cause)}`, {
+    super('ISSUER_UNAVAILABLE', `The OIDC issuer is unavailable: ${describeIssuerError(cause)}`, {
       cause,
     });
   }
 }
 
-/** Why an issuer did not do as it was asked, for logs: its answers may hold tokens, and are not repeated. */
+/** Describes an issuer failure for logs. Omits response bodies, which may contain tokens. */
 export function describeIssuerError(error: unknown): string {
   if (error instanceof ResponseBodyError) return error.error;
   if (error instanceof Error && error.cause instanceof Error) return describeIssuerError(error.cause);
-  return describeError(error) || 'no connection';
+  return describeError(error) || 'connection failed';
 }
 
-/** For one answer of the issuer, milliseconds. */
 const requestTimeoutMs = 5000;
 
-/** What an issuer is made of. */
 export interface IssuerOptions {
   readonly config: OidcConfig;
-  /** Told once when the issuer does not answer, and once when it does again. */
+  /** Logs each outage once, and again on recovery. */
   readonly logger: Pick<Logger, 'info' | 'warn'>;
 }
 
-/** Makes the way to an issuer. Nothing is asked before it is needed: the server starts without it. */
+/** Creates an OIDC issuer client. It connects lazily, so the server can start while the issuer is down. */
 export function createIssuer({ config, logger }: IssuerOptions): Issuer {
-  const trouble = createOutageLog(config.issuer, logger);
-  let known: Promise<IssuerMetadata> | undefined;
-  const learn = async (): Promise<IssuerMetadata> => {
+  const outages = createOutageLog(config.issuer, logger);
+  let cached: Promise<IssuerMetadata> | undefined;
+  const load = async (): Promise<IssuerMetadata> => {
     try {
-      const facts = await fetchMetadata(config, trouble);
-      trouble.recordSuccess();
-      return facts;
+      const metadata = await fetchMetadata(config, outages);
+      outages.recordSuccess();
+      return metadata;
     } catch (error) {
-      known = undefined;
-      throw trouble.recordFailure(error);
+      cached = undefined;
+      throw outages.recordFailure(error);
     }
   };
-  return { discover: () => (known ??= learn()) };
+  return { discover: () => (cached ??= load()) };
 }
 
-async function fetchMetadata(config: OidcConfig, trouble: OutageLog): Promise<IssuerMetadata> {
+async function fetchMetadata(config: OidcConfig, outages: OutageLog): Promise<IssuerMetadata> {
   const url = new URL(config.issuer);
   const { id = 'template-hub', secret } = config.client ?? {};
   const client = await discovery(url, id, {}, secret ? ClientSecretBasic(secret.reveal()) : None(), {
@@ -80,23 +76,26 @@ async function fetchMetadata(config: OidcConfig, trouble: OutageLog): Promise<Is
   const { issuer: name, jwks_uri: keys = '' } = client.serverMetadata();
   const keysUrl = new URL(keys);
   if (keysUrl.protocol !== url.protocol)
-    throw new TypeError(`its keys are not at an ${url.protocol} address`);
-  return { client, name, findKey: createKeyResolver(keysUrl, trouble) };
+    throw new TypeError(`jwks_uri must be an ${url.protocol} URL, like the issuer URL`);
+  return { client, name, findKey: createKeyResolver(keysUrl, outages) };
 }
 
-/** A key that the issuer does not have is the token's fault; anything else is the issuer's. */
-function createKeyResolver(url: URL, trouble: OutageLog): JWTVerifyGetKey {
+/**
+ * Creates a JWKS resolver. An unknown or ambiguous key means an invalid token; other errors count as issuer
+ * outages.
+ */
+function createKeyResolver(url: URL, outages: OutageLog): JWTVerifyGetKey {
   const keys = createRemoteJWKSet(url, { timeoutDuration: requestTimeoutMs });
   return async (header, token) => {
     try {
       const key = await keys(header, token);
-      // They were fetched a moment ago: while that fails, kept ones are no sign that it is over.
-      if (keys.coolingDown) trouble.recordSuccess();
+      // Only a recent successful fetch proves recovery. A cached key does not.
+      if (keys.coolingDown) outages.recordSuccess();
       return key;
     } catch (error) {
       if (error instanceof errors.JWKSNoMatchingKey || error instanceof errors.JWKSMultipleMatchingKeys)
         throw error;
-      throw trouble.recordFailure(error);
+      throw outages.recordFailure(error);
     }
   };
 }
@@ -107,17 +106,17 @@ interface OutageLog {
 }
 
 function createOutageLog(issuer: string, logger: IssuerOptions['logger']): OutageLog {
-  let isMet = false;
+  let isDown = false;
   return {
     recordFailure: (error) => {
       const reason = describeIssuerError(error);
-      if (!isMet) logger.warn({ issuer, reason }, 'The issuer of single sign-on does not answer');
-      isMet = true;
+      if (!isDown) logger.warn({ issuer, reason }, 'The OIDC issuer is unavailable');
+      isDown = true;
       return new IssuerError(error);
     },
     recordSuccess: () => {
-      if (isMet) logger.info({ issuer }, 'The issuer of single sign-on answers again');
-      isMet = false;
+      if (isDown) logger.info({ issuer }, 'The OIDC issuer is available again');
+      isDown = false;
     },
   };
 }

@@ -8,14 +8,13 @@ import type { Clock } from '../../lib/clock.ts';
 import { toPrintable } from '../../telemetry/printable.ts';
 import { createIssuer, type Issuer, type IssuerOptions } from './issuer.ts';
 
-/** Single sign-on as a server uses it. */
 export interface Oidc {
   readonly config: OidcConfig;
   readonly issuer: Issuer;
   readonly verifyJwt: JwtVerifier;
 }
 
-/** Makes it where it is configured. */
+/** Creates the OIDC services, or returns undefined if single sign-on is not configured. */
 export function createOidc(
   config: OidcConfig | undefined,
   { clock, logger }: Pick<JwtVerifierOptions, 'clock'> & Pick<IssuerOptions, 'logger'>,
@@ -25,36 +24,34 @@ export function createOidc(
   return { config, issuer, verifyJwt: createJwtVerifier({ config, issuer, clock }) };
 }
 
-/** Who a token is about, or what is wrong with it in words. */
+/** The verified identity, or a message explaining why the token is invalid. */
 export type JwtVerification = { readonly identity: OidcIdentity } | { readonly reason: string };
 
-/** Reads the bearer tokens of an issuer. @throws {IssuerError} when its keys are needed and cannot be had */
+/** Verifies an OIDC access token. @throws {IssuerError} if the signing keys cannot be fetched. */
 export type JwtVerifier = (jwt: string) => Promise<JwtVerification>;
 
-/** Signatures of a key pair: a secret that the issuer shares with somebody else signs nothing here. */
+/** Only asymmetric algorithms are accepted, because anyone holding a shared secret could forge tokens. */
 const algorithms = 'RS256 RS384 RS512 PS256 PS384 PS512 ES256 ES384 ES512 EdDSA Ed25519'.split(' ');
 
-/** Seconds that two clocks may differ. */
+/** Allowed clock skew, in seconds. */
 const clockTolerance = 5;
 
-/** Tokens that are remembered, and for how long, milliseconds: a key that the issuer took back is good as long. */
+/** A verified token stays accepted for `ttl` milliseconds, even if its signing key is withdrawn. */
 const jwtCacheOptions = { max: 1000, ttl: 60_000 };
 
-/** Whether a text could be a JSON web token. */
+/** Checks whether a string looks like a JWT, without verifying it. */
 export function isJwt(text: string): boolean {
   return text.startsWith('eyJ') && text.split('.').length === 3;
 }
 
-/** What reads them. */
 export interface JwtVerifierOptions {
   readonly config: OidcConfig;
   readonly issuer: Issuer;
   readonly clock: Clock;
 }
 
-/** Makes the reader. */
 function createJwtVerifier({ config, issuer, clock }: JwtVerifierOptions): JwtVerifier {
-  const known = new LRUCache<string, { identity: OidcIdentity; until: number }>(jwtCacheOptions);
+  const cache = new LRUCache<string, { identity: OidcIdentity; until: number }>(jwtCacheOptions);
   const verify = async (jwt: string): Promise<{ identity: OidcIdentity; until: number }> => {
     const { name, findKey } = await issuer.discover();
     const { payload } = await jwtVerify(jwt, findKey, {
@@ -72,12 +69,12 @@ function createJwtVerifier({ config, issuer, clock }: JwtVerifierOptions): JwtVe
   };
   return async (jwt) => {
     const key = hashSecret(jwt);
-    const seen = known.get(key);
-    if (seen && clock.now() < seen.until) return seen;
+    const cached = cache.get(key);
+    if (cached && clock.now() < cached.until) return cached;
     try {
-      const found = await verify(jwt);
-      known.set(key, found);
-      return found;
+      const verified = await verify(jwt);
+      cache.set(key, verified);
+      return verified;
     } catch (error) {
       if (!(error instanceof errors.JOSEError)) throw error;
       return { reason: describeJwtError(error) };
@@ -94,70 +91,72 @@ function hasOtherPurpose({ typ, token_use: use }: JWTPayload): boolean {
 }
 
 function describeJwtError(error: errors.JOSEError): string {
-  if (error instanceof errors.JWTExpired) return 'the token of the issuer has expired: ask it for another';
+  if (error instanceof errors.JWTExpired) return 'The access token has expired. Request a new one from the OIDC issuer.';
   if (error instanceof errors.JWTClaimValidationFailed) {
-    if (error.claim === 'aud') return 'the token was made for others: its audience is not this server';
-    if (error.claim === 'typ') return 'the JWT is an ID, refresh or logout token: send an access token';
-    if (error.claim === 'iss') return 'the token is of another issuer';
+    if (error.claim === 'aud') return 'The audience of the access token does not match this server.';
+    if (error.claim === 'typ') return 'The JWT is an ID, refresh or logout token. Send an access token.';
+    if (error.claim === 'iss') return 'The access token was not issued by the configured OIDC issuer.';
   }
-  return 'the token is none that the issuer signed';
+  return 'The access token is invalid or was not signed by the OIDC issuer.';
 }
 
-/** What counts here of what an issuer says about somebody. */
+/** The user identity derived from OIDC claims. */
 export const oidcIdentitySchema = z.strictObject({
-  /** For the audit: how people call them, and the subject, which no one else has. */
+  /** Display name and unique subject, for the audit log. */
   name: z.string(),
-  /** Values that give a role. */
+  /** Claim values that map to a role. */
   groups: z.array(z.string()),
-  /** Ids of clusters, or `*`. */
+  /** Cluster IDs, or `*` for all clusters. */
   clusters: z.array(z.string()),
 });
 export type OidcIdentity = z.output<typeof oidcIdentitySchema>;
 
-/** Claims of a token, by their names. */
 export type OidcClaims = Readonly<Record<string, unknown>>;
 
-/** Who somebody is here, or why they are nobody. */
+/** The authorized caller, or the reason for denying access. */
 export type IdentityAuthorization = { readonly caller: Caller } | { readonly reason: string };
 
-/** Characters of a name that people may have chosen themselves: the subject behind it must be seen. */
+/** User-chosen names are truncated so that the subject after them stays visible. */
 const maxNameLength = 100;
 
-/** Reads what counts here of an issuer's claims. */
+/** Extracts the user's name, groups and clusters from OIDC claims. */
 export function identityFromClaims(claims: OidcClaims, config: OidcConfig): OidcIdentity {
-  const known = new Set(Object.values(config.roles).flat());
+  const roleValues = new Set(Object.values(config.roles).flat());
   return {
     name: formatSubject(claims),
-    groups: readClaimValues(claims, config.roleClaim).filter((value) => known.has(value)),
+    groups: readClaimValues(claims, config.roleClaim).filter((value) => roleValues.has(value)),
     clusters: config.clustersClaim === undefined ? [] : readClaimValues(claims, config.clustersClaim),
   };
 }
 
-/** Decides by the configuration what an identity may: the highest of its roles, of the clusters that are named. */
+/** Grants an identity its highest matching role on the clusters listed in its claims. */
 export function authorizeIdentity(
   { name, groups, clusters }: OidcIdentity,
   { roles: valuesOf, roleClaim, clustersClaim }: OidcConfig,
 ): IdentityAuthorization {
-  const role = roles.findLast((one: Role) => valuesOf[one].some((value) => groups.includes(value)));
-  if (!role) return { reason: `you have no role here: the claim "${roleClaim}" names none that gives one` };
+  const role = roles.findLast((item: Role) => valuesOf[item].some((value) => groups.includes(value)));
+  if (!role) return { reason: `Access denied: no value of your "${roleClaim}" claim maps to a role. Contact an administrator.` };
   if (clustersClaim === undefined || clusters.includes('*'))
     return { caller: { name, role, clusters: null, tokenId: null } };
   if (clusters.length === 0)
-    return { reason: `there is no cluster for you: the claim "${clustersClaim}" names none` };
+    return { reason: `Access denied: your "${clustersClaim}" claim lists no clusters. Contact an administrator.` };
   return { caller: { name, role, clusters, tokenId: null } };
 }
 
 function formatSubject({ sub, preferred_username: username, email }: OidcClaims): string {
   const subject = String(sub);
-  const called = [username, email].filter((text) => typeof text === 'string').find((text) => text !== '');
-  if (called === undefined || called === subject) return toPrintable(subject);
-  return toPrintable(`${called.slice(0, maxNameLength)} (${subject})`);
+  const displayName = [username, email].filter((text) => typeof text === 'string').find((text) => text !== '');
+  if (displayName === undefined || displayName === subject) return toPrintable(subject);
+  return toPrintable(`${displayName.slice(0, maxNameLength)} (${subject})`);
 }
 
-/** A claim is one text or a list. Its name may have dots itself (`https://example.org/roles`), and goes before a path. */
+/**
+ * Reads a string or list claim. An exact name (`https://example.org/roles`) takes precedence over a dotted
+ * path.
+ */
 function readClaimValues(claims: OidcClaims, path: string): string[] {
   const value = claims[path] ?? path.split('.').reduce<unknown>(readKey, claims);
-  return (Array.isArray(value) ? value : [value]).filter((one) => typeof one === 'string');
+  return (Array.isArray(value) ? value : [value]).filter((item) => typeof item === 'string');
 }
 
 function readKey(value: unknown, key: string): unknown {

@@ -24,16 +24,16 @@ export function checkLocalRequest(headers: IncomingHttpHeaders, isBehindProxy: b
 const proxiedMessage =
   'Access through a proxy requires authentication, but this server has no token. Run "hub token create <name> --role admin" on the server, or set API_TOKEN.';
 const untrustedHostMessage =
-  'without a token this server answers to localhost and to addresses only, not to other names';
-const untrustedOriginMessage = 'without a token this server answers no pages of other sites';
+  'Authentication is not configured, so this host name is not allowed. Connect to localhost or an IP address, or create a token.';
+const untrustedOriginMessage = 'Authentication is not configured, so cross-site requests are not allowed. Create a token.';
 
-/** Names that no one else can point to this machine: localhost and literal addresses. */
+/** Checks for localhost or an IP literal, neither of which is vulnerable to DNS rebinding. */
 function isIpOrLocalhost(host: string): boolean {
   const name = withoutPort(host);
   return isLocalhostName(name) || /^(?:\d+\.){3}\d+$/.test(name) || /^\[[\da-f:.]+\]$/.test(name);
 }
 
-/** A page of this server, or of another one on this machine. */
+/** Checks whether the origin is this server or another loopback host. */
 function isTrustedOrigin(origin: string, host: string | undefined): boolean {
   const [, site] = /^https?:\/\/([^/]+)$/i.exec(origin) ?? [];
   if (site === undefined) return false;
@@ -55,8 +55,8 @@ function withoutPort(host: string): string {
 const safeMethods: ReadonlySet<string> = new Set(['GET', 'HEAD', 'OPTIONS']);
 
 /**
- * Whether a request that browsers send a cookie with comes from a page of this server. They name the origin of whatever
- * could change something; who comes by a link has none. A proxy that ends TLS may be one that nobody named.
+ * Checks a cookie-authenticated request for CSRF. Browsers send `Origin` with every unsafe method, but not
+ * when following a link. The HTTPS origin is always accepted, because an undeclared proxy may terminate TLS.
  */
 export function isSameOriginRequest(
   request: Pick<FastifyRequest, 'headers' | 'method' | 'host' | 'protocol'>,

@@ -8,9 +8,9 @@ import { SecretKeyError, type Vault } from '../../lib/vault.ts';
 import type { Store } from '../../store/store.ts';
 import { oidcIdentitySchema } from './oidc.ts';
 
-/** How somebody showed who they are. It is judged anew with each request. */
+/** The credential used to log in. It is validated again on every request. */
 const credentialSchema = z.discriminatedUnion('by', [
-  /** The number of a token (null: the one of the environment), and the hash of its secret. */
+  /** The token ID (null for `API_TOKEN`) and the hash of its secret. */
   z.strictObject({ by: z.literal('token'), id: z.number().nullable(), hash: z.string() }),
   z.strictObject({ by: z.literal('issuer'), issuer: z.string(), identity: oidcIdentitySchema }),
 ]);
@@ -18,13 +18,12 @@ export type SessionCredential = z.output<typeof credentialSchema>;
 
 const sessionSchema = z.strictObject({ id: z.string(), until: z.number(), proof: credentialSchema });
 
-/** Somebody who signed in with a browser, for a while. */
+/** A browser session. `until` is its expiry time in epoch milliseconds. */
 export type Session = z.output<typeof sessionSchema>;
 
-/** What is looked at of a request to find its session. */
 export type CookieRequest = Pick<FastifyRequest, 'headers' | 'protocol'>;
 
-/** A cookie to be set, for `reply.setCookie`. */
+/** Arguments for `reply.setCookie`. */
 export interface ResponseCookie {
   readonly name: string;
   readonly value: string;
@@ -43,14 +42,12 @@ export interface SessionService {
   revoke(session: Session): Promise<void>;
 }
 
-/** A session is over after so long, whatever it began with, milliseconds. */
 const sessionLifetimeMs = 12 * 3_600_000;
-/** Cookies that are not opened again at each request, and for how long, milliseconds. */
+/** Decrypted cookies are cached for `ttl` milliseconds. */
 const sessionCacheOptions = { max: 1000, ttl: 5000 };
 /** How long a revocation outlives its session, in milliseconds, in case another server's clock is behind. */
 const clockSkewMarginMs = 3_600_000;
 
-/** Creates the session service. */
 export function createSessionService({
   store,
   clock,
@@ -59,19 +56,19 @@ export function createSessionService({
   clock: Clock;
 }): SessionService {
   const { revokedSession } = store.prisma;
-  const sealed = createCookieCipher(store.vault.forPurpose('sessions'), sessionSchema);
-  const opened = new LRUCache<string, Session>(sessionCacheOptions);
-  const open = (text: string): Session | undefined => {
-    const known = opened.get(text);
-    if (known) return known;
-    const session = sealed.decrypt(text);
-    if (session) opened.set(text, session);
+  const cipher = createCookieCipher(store.vault.forPurpose('sessions'), sessionSchema);
+  const cache = new LRUCache<string, Session>(sessionCacheOptions);
+  const decrypt = (text: string): Session | undefined => {
+    const cached = cache.get(text);
+    if (cached) return cached;
+    const session = cipher.decrypt(text);
+    if (session) cache.set(text, session);
     return session;
   };
   return {
     read: async (request) => {
       const text = readCookie(request, 'session');
-      const session = text === undefined ? undefined : open(text);
+      const session = text === undefined ? undefined : decrypt(text);
       if (!session || clock.now() >= session.until) return undefined;
       // Not cached, so that a logout takes effect on every server immediately.
       return (await revokedSession.findUnique({ where: { id: session.id } })) ? undefined : session;
@@ -80,8 +77,8 @@ export function createSessionService({
       const session = { id: randomUUID(), until: clock.now() + sessionLifetimeMs, proof };
       return createCookie(request, {
         kind: 'session',
-        value: sealed.encrypt(session),
-        life: sessionLifetimeMs,
+        value: cipher.encrypt(session),
+        lifetimeMs: sessionLifetimeMs,
       });
     },
     revoke: async ({ id, until }) => {
@@ -94,45 +91,44 @@ export function createSessionService({
   };
 }
 
-/** What a cookie is for: a session, or a login that is under way. */
+/** A `login` cookie holds the state of an OIDC login in progress. */
 export type CookieKind = 'session' | 'login';
 
-/** Reads a cookie of this server. */
 export function readCookie(request: CookieRequest, kind: CookieKind): string | undefined {
   const { cookie } = request.headers;
   return cookie === undefined ? undefined : fastifyCookie.parse(cookie)[cookieName(request, kind)];
 }
 
-/** A cookie that no script reads and that other sites' requests do not carry; `life` in milliseconds. */
+/** Creates an HttpOnly, SameSite=Lax cookie. */
 export function createCookie(
   request: CookieRequest,
-  { kind, value, life }: { kind: CookieKind; value: string; life: number },
+  { kind, value, lifetimeMs }: { kind: CookieKind; value: string; lifetimeMs: number },
 ): ResponseCookie {
   const secure = request.protocol === 'https';
-  const options = { path: '/', httpOnly: true, sameSite: 'lax', secure, maxAge: life / 1000 } as const;
+  const options = { path: '/', httpOnly: true, sameSite: 'lax', secure, maxAge: lifetimeMs / 1000 } as const;
   return { name: cookieName(request, kind), value, options };
 }
 
-/** Behind TLS browsers take a cookie of this name from this very host only. */
+/** Adds the `__Host-` prefix over HTTPS, which prevents other hosts from setting the cookie. */
 function cookieName({ protocol }: CookieRequest, kind: CookieKind): string {
   return `${protocol === 'https' ? '__Host-' : ''}template-hub-${kind}`;
 }
 
-/** Values that browsers keep for this server, and can neither read nor change. */
+/** Encrypts cookie values so that clients can neither read nor modify them. */
 export interface CookieCipher<Value> {
   encrypt(value: Value): string;
-  /** Undefined of what was not sealed here, or with a key that is no longer the current one. */
+  /** Returns undefined unless the value was encrypted with the current key. */
   decrypt(text: string): Value | undefined;
 }
 
-/** Seals values with a vault that is there for nothing else. */
+/** Creates a cookie cipher. The vault must be dedicated to this kind of cookie. */
 export function createCookieCipher<Value>(vault: Vault, schema: z.ZodType<Value>): CookieCipher<Value> {
   return {
     encrypt: (value) => vault.encrypt(JSON.stringify(value)),
     decrypt: (text) => {
-      // A vault gives back as it is what never was sealed: anybody could write that.
-      const clear = vault.isCurrent(text) ? tryDecrypt(vault, text) : undefined;
-      return clear === undefined ? undefined : schema.safeParse(JSON.parse(clear)).data;
+      // The vault returns unencrypted input unchanged, which would let anyone forge a cookie.
+      const plaintext = vault.isCurrent(text) ? tryDecrypt(vault, text) : undefined;
+      return plaintext === undefined ? undefined : schema.safeParse(JSON.parse(plaintext)).data;
     },
   };
 }

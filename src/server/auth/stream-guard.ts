@@ -2,23 +2,21 @@ import { accessScopeKey } from '../../access/caller.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { AuthRequest, Authenticator } from './authenticator.ts';
 
-/** A stream that goes on as long as whoever asked for it may see the same. */
 interface GuardedStream {
   readonly request: AuthRequest;
   readonly scopeKey: string;
   readonly end: () => void;
 }
 
-/** Ends streams whose token or session is no longer good, or good for something else now. */
+/** Ends streams whose credentials have become invalid or whose permissions have changed. */
 export interface StreamGuard {
-  /** Calls `end` then. Returns what ends the watch. */
+  /** Starts monitoring a stream. Returns a function that stops monitoring it. */
   watch(stream: GuardedStream): () => void;
 }
 
-/** How often all streams are looked at, milliseconds. */
 const checkIntervalMs = 1000;
 
-/** Makes the watch over the streams of a server; while there are none it sleeps for good. */
+/** Creates a guard that polls only while streams are open. */
 export function createStreamGuard({
   clock,
   authenticate,
@@ -27,37 +25,39 @@ export function createStreamGuard({
   authenticate: Authenticator;
 }): StreamGuard {
   const watched = new Set<GuardedStream>();
-  let looking = false;
-  async function lookAt(stream: GuardedStream): Promise<void> {
+  let isPolling = false;
+  async function check(stream: GuardedStream): Promise<void> {
     if (await isStillAuthorized(stream, authenticate)) return;
     watched.delete(stream);
     stream.end();
   }
-  async function look(): Promise<void> {
-    looking = true;
+  async function poll(): Promise<void> {
+    isPolling = true;
     while (watched.size > 0) {
       await clock.sleep(checkIntervalMs);
-      for (const stream of watched) await lookAt(stream);
+      for (const stream of watched) await check(stream);
     }
-    looking = false;
+    isPolling = false;
   }
   return {
     watch: (stream) => {
       watched.add(stream);
-      if (!looking) void look();
+      if (!isPolling) void poll();
       return () => watched.delete(stream);
     },
   };
 }
 
-/** Where the tokens cannot be read nothing is known to be another: the next look tells. */
+/**
+ * Authenticates a stream again. If the database is unavailable, the stream stays open until the next check.
+ */
 async function isStillAuthorized(
   { request, scopeKey }: GuardedStream,
   authenticate: Authenticator,
 ): Promise<boolean> {
   try {
-    const judged = await authenticate(request);
-    return 'caller' in judged && accessScopeKey(judged.caller) === scopeKey;
+    const result = await authenticate(request);
+    return 'caller' in result && accessScopeKey(result.caller) === scopeKey;
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     return true;

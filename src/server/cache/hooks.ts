@@ -5,29 +5,30 @@ import { serializeReply, writeSerializedReply } from '../response/writer.ts';
 import { responseCacheKey, type CachedResponse, type ResponseCache } from './response-cache.ts';
 
 /**
- * Answers what is known before any route is asked: a GET when its head is there, a POST when its body is. What Fastify
- * and a route do for a request costs several times what a known answer does.
+ * Serves cached responses before the route handler runs, because the full Fastify lifecycle costs several
+ * times as much as a cache hit. GET requests are looked up after the headers arrive, POST requests after the
+ * body.
  */
 export function installCacheHooks(app: FastifyInstance, cache: ResponseCache, metrics: ServerMetrics): void {
   app.addHook('onRequest', (request, reply, next) => {
     const { method } = request.raw;
-    if (method === 'GET' || method === 'HEAD') answer(request, reply, next);
+    if (method === 'GET' || method === 'HEAD') serveFromCache(request, reply, next);
     else next();
   });
   app.addHook('preHandler', (request, reply, next) => {
-    if (request.raw.method === 'POST') answer(request, reply, next);
+    if (request.raw.method === 'POST') serveFromCache(request, reply, next);
     else next();
   });
-  function answer(request: FastifyRequest, reply: FastifyReply, next: (error?: Error) => void): void {
-    const known = cache.find(responseCacheKey(request));
-    metrics.countLookup(known ? 'hit' : 'miss');
-    if (known) sendCachedResponse(known, request, reply);
+  function serveFromCache(request: FastifyRequest, reply: FastifyReply, next: (error?: Error) => void): void {
+    const cached = cache.find(responseCacheKey(request));
+    metrics.countLookup(cached ? 'hit' : 'miss');
+    if (cached) sendCachedResponse(cached, request, reply);
     else next();
   }
 }
 
-function sendCachedResponse(known: CachedResponse, request: FastifyRequest, reply: FastifyReply): void {
-  const { head, serialized } = known.getVariant(request.headers['accept-encoding']);
+function sendCachedResponse(cached: CachedResponse, request: FastifyRequest, reply: FastifyReply): void {
+  const { head, serialized } = cached.getVariant(request.headers['accept-encoding']);
   const condition = applyIfNoneMatch(head, request.headers);
   reply.hijack();
   writeSerializedReply(reply.raw, condition === head ? serialized : serializeReply(condition));

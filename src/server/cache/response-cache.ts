@@ -12,20 +12,19 @@ import {
 import { computeEtag, type Reply } from '../response/reply.ts';
 import { serializeReply, type SerializedReply } from '../response/writer.ts';
 
-/** What a key is made of. */
 interface CacheKeyParts {
-  /** What its caller may see, as a text. */
+  /** Identifies the caller's permissions. */
   readonly scopeKey: string;
   readonly method: string;
   readonly url: string;
   readonly headers: { readonly accept?: string; readonly 'content-type'?: string };
-  /** A Buffer where there is a body. */
+  /** A Buffer if the request has a body. */
   readonly body?: unknown;
 }
 
 /**
- * What equal requests have in common: everything an answer can depend on besides the store. Of who asks that is what
- * they may see.
+ * Builds a cache key from the caller's permissions and every part of the request that can affect the
+ * response.
  */
 export function responseCacheKey({ scopeKey, method, url, headers, body }: CacheKeyParts): string {
   const accept = headers.accept ?? '';
@@ -33,70 +32,68 @@ export function responseCacheKey({ scopeKey, method, url, headers, body }: Cache
   return `${scopeKey}\n${method}\n${url}\n${accept}\n${headers['content-type']}\n${body.toString('latin1')}`;
 }
 
-/** Whole answers to reads, each valid as long as nothing was written to the tables that it was read from. */
+/** Caches complete responses. A write to any table that a response was read from invalidates it. */
 export interface ResponseCache {
-  /** The answer of an earlier, equal request; undefined when there is none that is still true. */
+  /** Returns the cached response, or undefined if it is missing or stale. */
   find(key: string): CachedResponse | undefined;
   /**
-   * Answers by `work` and keeps the answer when it may be kept. The store is asked for its revision before the work
-   * begins: what is written meanwhile makes the answer old at once.
+   * Runs `work` and caches its response if allowed. The revision is read first, so a concurrent write
+   * invalidates the entry.
    */
   compute(key: string, work: () => Promise<CacheableReply>): Promise<Reply>;
   compute<Other>(key: string, work: () => Promise<CacheableReply | Other>): Promise<Reply | Other>;
-  /** Forgets all answers. */
   clear(): void;
 }
 
-/** A reply that says whether it may be given to others who ask the same. */
+/** A response with cache metadata. */
 export interface CacheableReply extends Reply {
-  readonly keep: boolean;
-  /** The tables that it was read from, by Prisma's names. */
+  readonly cacheable: boolean;
+  /** Prisma models that the response was read from. */
   readonly models: readonly string[];
 }
 
-/** What a cache is made of. */
 export interface ResponseCacheOptions {
-  /** Asked for each request: what it costs is the owner's business. */
+  /** Read on every request, so it must be cheap. */
   readonly revision: { current(): TableVersions };
-  /** The names that the tables have in the database. */
   readonly tables: Tables;
-  /** Bytes of all kept answers and their keys together. 0 keeps nothing. */
+  /** Total size limit for responses and keys. 0 disables the cache. */
   readonly maxBytes: number;
 }
 
-/** What was the case when the work on an answer began. */
+/** The cache state before a response was computed. */
 interface CacheSnapshot {
   readonly versions: TableVersions;
-  /** How often all was forgotten: an answer may tell of what was to be forgotten meanwhile. */
+  /** Number of `clear` calls. A response computed across a clear may be stale. */
   readonly clears: number;
 }
 
 interface CacheEntry {
   readonly response: CachedResponse;
   readonly tables: readonly string[];
-  /** As of when it is known to be true. */
+  /** Table versions at which the entry was last validated. */
   versions: TableVersions;
 }
 
-/** How many requests are remembered, at least. */
 const recentKeyCapacity = 1000;
 
-/** What an entry takes besides its texts, bytes: headers, objects, its place in the map. */
+/** Estimated size of an entry's headers, objects and map slot. */
 const entryOverheadBytes = 1000;
 
-/** Makes a cache. */
 export function createResponseCache({ revision, tables, maxBytes }: ResponseCacheOptions): ResponseCache {
   const entries = createEntries(maxBytes);
-  /** Hashes of what was asked lately: an answer is kept when it is asked for again, so that what nobody repeats takes no room. */
+  /**
+   * Hashes of recent keys. A response is cached on its second request, so one-off requests use no cache
+   * space.
+   */
   const seen = new RecentKeys(recentKeyCapacity);
   let clears = 0;
-  function settle({ keep, models, ...reply }: CacheableReply, key: string, begun: CacheSnapshot): Reply {
-    if (!keep) return reply;
+  function storeReply({ cacheable, models, ...reply }: CacheableReply, key: string, snapshot: CacheSnapshot): Reply {
+    if (!cacheable) return reply;
     const tagged = withEtag(reply);
     const name = hash('sha1', key, 'base64');
-    const { versions } = begun;
+    const { versions } = snapshot;
     if (!seen.has(name)) seen.add(name);
-    else if (begun.clears === clears)
+    else if (snapshot.clears === clears)
       entries.set(key, {
         tables: resolveTableNames(tables, models),
         versions,
@@ -108,9 +105,9 @@ export function createResponseCache({ revision, tables, maxBytes }: ResponseCach
     key: string,
     work: () => Promise<CacheableReply | Other>,
   ): Promise<Reply | Other> {
-    const begun = { versions: revision.current(), clears };
-    const answered = await work();
-    return isCacheable(answered) ? settle(answered, key, begun) : answered;
+    const snapshot = { versions: revision.current(), clears };
+    const result = await work();
+    return isCacheable(result) ? storeReply(result, key, snapshot) : result;
   }
   return {
     find: (key) => {
@@ -132,7 +129,7 @@ export function createResponseCache({ revision, tables, maxBytes }: ResponseCach
   };
 }
 
-/** The kept answers; one that would take more than a quarter of the room is not kept. */
+/** Creates the LRU cache. A single entry may use at most a quarter of its capacity. */
 function createEntries(maxBytes: number): LRUCache<string, CacheEntry> {
   return new LRUCache({
     maxSize: Math.max(1, maxBytes),
@@ -141,50 +138,48 @@ function createEntries(maxBytes: number): LRUCache<string, CacheEntry> {
   });
 }
 
-/** Adds a strong ETag, so that whoever has the answer already is told so with 304. */
+/** Adds a strong ETag for conditional requests. */
 function withEtag(reply: Reply): Reply {
   const etag = computeEtag(reply.body);
   return { ...reply, headers: { 'cache-control': 'private, no-cache', etag, ...reply.headers } };
 }
 
-function isCacheable(answered: unknown): answered is CacheableReply {
-  return typeof answered === 'object' && answered !== null && 'keep' in answered;
+function isCacheable(result: unknown): result is CacheableReply {
+  return typeof result === 'object' && result !== null && 'cacheable' in result;
 }
 
-/** An answer that is kept, as it is sent to some clients. */
+/** A cached response in one content encoding. */
 export interface ResponseVariant {
-  /** The reply without its body. */
+  /** The status and headers, with an empty body. */
   readonly head: Reply;
   readonly serialized: SerializedReply;
 }
 
-/** An answer that is kept. */
 export interface CachedResponse {
-  /** As a client takes it, by its header Accept-Encoding. Each encoding is made once. */
+  /** Returns the variant for an `Accept-Encoding` header. Each encoding is computed once. */
   getVariant(accepted: string | string[] | undefined): ResponseVariant;
-  /** What it takes at most, bytes. */
+  /** Estimated size of all variants, in bytes. */
   readonly size: number;
 }
 
-/** Keeps a reply. */
 export function createCachedResponse(reply: Reply): CachedResponse {
   if (!isCompressible(reply)) {
-    const form = createVariant(reply);
-    return { getVariant: () => form, size: variantBytes(form) };
+    const variant = createVariant(reply);
+    return { getVariant: () => variant, size: variantBytes(variant) };
   }
   const plain = createVariant({ ...reply, headers: withEncodingHeaders(reply.headers, undefined) });
-  const forms = new Map<ContentEncoding | undefined, ResponseVariant>([[undefined, plain]]);
+  const variants = new Map<ContentEncoding | undefined, ResponseVariant>([[undefined, plain]]);
   return {
     getVariant: (accepted) => {
       const encoding = negotiateEncoding(accepted);
-      const response = forms.get(encoding);
+      const response = variants.get(encoding);
       if (response || !encoding) return response ?? plain;
       const body = compressBody(Buffer.from(plain.serialized.body ?? '', 'latin1'), encoding);
-      const made = createVariant({ ...reply, headers: withEncodingHeaders(reply.headers, encoding), body });
-      forms.set(encoding, made);
-      return made;
+      const compressed = createVariant({ ...reply, headers: withEncodingHeaders(reply.headers, encoding), body });
+      variants.set(encoding, compressed);
+      return compressed;
     },
-    // Both encodings together are seldom half as long as the answer.
+    // The two compressed variants together rarely exceed half of the uncompressed size.
     size: variantBytes(plain) * 1.5,
   };
 }
@@ -197,7 +192,7 @@ function variantBytes({ serialized }: ResponseVariant): number {
   return serialized.body?.length ?? 0;
 }
 
-/** Remembers what came lately, between `size` and twice as many of them, without a look at each that is forgotten. */
+/** A set of the last `size` to `2 * size` keys. Old keys are evicted in bulk. */
 export class RecentKeys {
   readonly #size: number;
   #recent = new Set<string>();

@@ -1,34 +1,35 @@
-/** Asks for a value once in a turn of Node's event loop. */
+/** Caches a value for one iteration of the event loop. */
 export interface TickCache<Value> {
   current(): Value;
-  /** A request was taken in. What was asked for before the first one of this turn is asked for anew. */
+  /** Signals a new request. The first request of each iteration discards the cached value. */
   onRequest(): void;
 }
 
 /**
- * Asks once for all requests that Node found waiting at the same moment: the revision of the store costs more than the
- * rest of a known answer. Those requests were sent before any write that is committed while they are being answered.
+ * Shares one read among the requests of an event loop iteration, because reading the database revision
+ * dominates the cost of a cache hit. This is safe because those requests were sent before any write that
+ * commits while they are handled.
  */
 export function createTickCache<Value>(read: () => Value): TickCache<Value> {
-  let known: Value | undefined;
-  let isTakingIn = false;
+  let cached: Value | undefined;
+  let hasSeenRequest = false;
   return {
     current: () => {
-      if (known === undefined) {
-        known = read();
+      if (cached === undefined) {
+        cached = read();
         setImmediate(() => {
-          known = undefined;
+          cached = undefined;
         });
       }
-      return known;
+      return cached;
     },
     onRequest: () => {
-      if (isTakingIn) return;
-      // What was asked for after the end of the last turn's requests may be older than these.
-      known = undefined;
-      isTakingIn = true;
+      if (hasSeenRequest) return;
+      // A value read after the previous batch of requests may predate this request.
+      cached = undefined;
+      hasSeenRequest = true;
       setImmediate(() => {
-        isTakingIn = false;
+        hasSeenRequest = false;
       });
     },
   };

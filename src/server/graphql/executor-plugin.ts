@@ -5,29 +5,26 @@ import { selectOperation, type PreparedOperation } from '../../graphql/execution
 import type { Executor } from '../../graphql/execution/executor.ts';
 import { rateLimitKey, type RateLimiter } from '../limits.ts';
 
-/** What the server hands yoga with a request, and what it learns of the answer. */
+/** Per-request state shared between the GraphQL route and Yoga. */
 export interface YogaContext {
   readonly hub: {
-    /** The resolvers' context. */
     readonly context: GraphqlContext;
-    /** Aborted when the server closes: subscriptions end as if nothing more happened. */
+    /** Aborted on shutdown, which completes subscriptions normally. */
     readonly closing: AbortSignal;
-    /** Made by a subscription: ends it in the same way. */
+    /** Set for subscriptions. Aborting it completes the subscription normally. */
     ended?: AbortController;
-    /** Set when the answer may be given to others who ask the same. */
-    keep: boolean;
-    /** What the operation was weighed with, once it was. */
+    cacheable: boolean;
+    /** Query cost, once it has been computed. */
     cost?: number;
-    /** The tables that the answer was read from, by Prisma's names. */
+    /** Prisma models that the response was read from. */
     models: readonly string[];
   };
 }
 
 const clientDisconnectedResult: ExecutionResult = {
-  errors: [new GraphQLError('The client has gone.', { extensions: { code: 'CLIENT_GONE' } })],
+  errors: [new GraphQLError('The client disconnected.', { extensions: { code: 'CLIENT_GONE' } })],
 };
 
-/** What yoga tells of an operation that is to be executed. */
 interface ExecutionArguments {
   readonly document: DocumentNode;
   readonly operationName?: string | null;
@@ -35,17 +32,16 @@ interface ExecutionArguments {
   readonly contextValue?: unknown;
 }
 
-/** A result, or one that is written already: yoga sends what `stringify` gives. */
+/** An execution result. If `stringify` is set, Yoga sends its output instead of serializing the result. */
 type SerializedResult = ExecutionResult & { readonly stringify?: () => string };
 
 /**
- * Lets yoga parse, validate and execute by the house's executor: its limits, its cache of prepared documents and its
- * masking hold for every way in. Marks results that the answer cache may keep: those of queries without errors that do
- * not depend on the time.
+ * Delegates parsing, validation and execution to the shared executor, so that its limits, document cache and
+ * error masking apply to every endpoint. Marks successful, time-independent queries as cacheable.
  */
 export function useExecutor(executor: Executor, mutations: RateLimiter): Plugin<YogaContext> {
   const prepared = new WeakMap<DocumentNode, ReadonlyMap<string, PreparedOperation>>();
-  const written = new WeakMap<ExecutionResult, string>();
+  const serialized = new WeakMap<ExecutionResult, string>();
   function pick({ document, operationName }: ExecutionArguments): PreparedOperation {
     return selectOperation(prepared.get(document) ?? new Map(), operationName ?? undefined);
   }
@@ -53,77 +49,80 @@ export function useExecutor(executor: Executor, mutations: RateLimiter): Plugin<
     onParse({ setParseFn }) {
       setParseFn((source: string | { body: string }) => {
         const text = typeof source === 'string' ? source : source.body;
-        const read = executor.read(text);
-        if ('errors' in read) throw new AggregateError(read.errors.map(withBadRequestStatus));
-        prepared.set(read.document, read.operations);
-        return read.document;
+        const parsed = executor.read(text);
+        if ('errors' in parsed) throw new AggregateError(parsed.errors.map(withBadRequestStatus));
+        prepared.set(parsed.document, parsed.operations);
+        return parsed.document;
       });
     },
     onValidate({ setResult }) {
-      // What was parsed here was validated at the same time.
+      // The executor already validated the document while parsing it.
       setResult([]);
     },
     onExecute({ args, setExecuteFn }) {
       const { context } = args.contextValue.hub;
-      setExecuteFn(async (given: ExecutionArguments): Promise<SerializedResult> => {
-        const operation = pick(given);
+      setExecuteFn(async (execution: ExecutionArguments): Promise<SerializedResult> => {
+        const operation = pick(execution);
         const wait =
           operation.changes > 0 &&
-          mutations.take(rateLimitKey(context.caller, context.origin), operation.changes);
+          mutations.take(rateLimitKey(context.caller, context.clientAddress), operation.changes);
         if (typeof wait === 'number') return { errors: [rateLimitError(wait)] };
-        const answer = await executor
-          .execute(operation, { variables: given.variableValues ?? {}, context, signal: context.signal })
+        const outcome = await executor
+          .execute(operation, { variables: execution.variableValues ?? {}, context, signal: context.signal })
           .catch((error: unknown) => {
-            // Nobody waits for the answer any more: that is no fault.
+            // A client disconnect is not a server error.
             if (context.signal?.aborted) return { result: clientDisconnectedResult, cost: undefined };
             throw error;
           });
-        const isWritten = 'json' in answer;
-        args.contextValue.hub.cost = answer.cost;
+        const isSerialized = 'json' in outcome;
+        args.contextValue.hub.cost = outcome.cost;
         args.contextValue.hub.models = operation.models;
-        args.contextValue.hub.keep =
+        args.contextValue.hub.cacheable =
           operation.kind === 'query' &&
-          (isWritten || answer.result.errors === undefined) &&
-          !context.response.isOwn;
-        return isWritten ? { stringify: () => answer.json } : answer.result;
+          (isSerialized || outcome.result.errors === undefined) &&
+          !context.response.uncacheable;
+        return isSerialized ? { stringify: () => outcome.json } : outcome.result;
       });
     },
     onSubscribe({ args, setSubscribeFn }) {
       const { context, closing } = args.contextValue.hub;
       const { signal } = context;
-      // What is watched ends by itself, so that the client hears `complete`; a client that has gone hears nothing.
+      // End the event source rather than the connection, so that the client receives `complete`.
       const ended = new AbortController();
       args.contextValue.hub.ended = ended;
       const ending = AbortSignal.any([...(signal ? [signal] : []), closing, ended.signal]);
-      setSubscribeFn(async (given: ExecutionArguments) => {
-        const started = await executor.subscribe(pick(given), {
-          variables: given.variableValues ?? {},
+      setSubscribeFn(async (execution: ExecutionArguments) => {
+        const started = await executor.subscribe(pick(execution), {
+          variables: execution.variableValues ?? {},
           context: { ...context, signal: ending },
           signal,
         });
-        return Symbol.asyncIterator in started ? serializeOnce(started, written) : started;
+        return Symbol.asyncIterator in started ? serializeOnce(started, serialized) : started;
       });
     },
   };
 }
 
-/** Streams that are given the same result are given the same text. */
+/** Serializes each result once for all subscribers that receive it. */
 async function* serializeOnce(
   results: AsyncIterable<ExecutionResult>,
-  written: WeakMap<ExecutionResult, string>,
+  serialized: WeakMap<ExecutionResult, string>,
 ): AsyncGenerator<SerializedResult, void, void> {
   for await (const result of results) {
     if (result.errors) {
       yield result;
       continue;
     }
-    const text = written.get(result) ?? JSON.stringify(result);
-    written.set(result, text);
+    const text = serialized.get(result) ?? JSON.stringify(result);
+    serialized.set(result, text);
     yield { stringify: () => text };
   }
 }
 
-/** 400 for clients that take the specification's media type; yoga takes `http` out of what it sends. */
+/**
+ * Sets status 400 for clients that accept `application/graphql-response+json`. Yoga strips the `http`
+ * extension.
+ */
 function withBadRequestStatus(error: GraphQLError): GraphQLError {
   return new GraphQLError(error.message, {
     nodes: error.nodes,
@@ -133,9 +132,9 @@ function withBadRequestStatus(error: GraphQLError): GraphQLError {
   });
 }
 
-/** 429 for every client: their media types differ in how other errors of GraphQL are told. */
+/** Creates an error that yields status 429 regardless of the accepted media type. */
 function rateLimitError(seconds: number): GraphQLError {
   const http = { status: 429, headers: { 'retry-after': String(seconds) } };
-  const message = `These are more mutations than one caller may ask for in a minute: ask again in ${seconds} s.`;
+  const message = `Mutation rate limit exceeded. Retry in ${seconds} s.`;
   return new GraphQLError(message, { extensions: { code: 'TOO_MANY_REQUESTS', http } });
 }

@@ -1,9 +1,9 @@
 import type { Store } from '../../store/store.ts';
 
-/** As the documents have it, while there is no template. */
+/** The values from the documentation, used if no template exists. */
 const defaultExample: GraphiqlExample = { vmid: 9000, node: 'pve1' };
 
-/** The oldest original that is there, and another node of its cluster where there is one. */
+/** Picks the oldest existing original and, if possible, a different node in its cluster. */
 export async function findGraphiqlExample({ prisma }: Store): Promise<GraphiqlExample> {
   const original = await prisma.template.findFirst({
     where: { isReplica: false, isClassTemplate: false, state: 'PRESENT', clusterId: { not: null } },
@@ -20,18 +20,18 @@ export async function findGraphiqlExample({ prisma }: Store): Promise<GraphiqlEx
   return { vmid, node: other?.name ?? node ?? defaultExample.node };
 }
 
-/** A template that is there, and a node that it could be cloned on. */
+/** The template and target node used in example queries. */
 export interface GraphiqlExample {
   readonly vmid: number;
   readonly node: string;
 }
 
-/** What GraphiQL opens with: the main queries, each with a word about it, on a template that is there. */
+/** Returns the example operations for GraphiQL's default tabs. */
 export function createGraphiqlTabs(example: GraphiqlExample): readonly string[] {
   return [templatesTab, distributionTab(example), overviewTab, replicateTab, runsTab, progressTab];
 }
 
-const templatesTab = `# Which templates are there? The newest look at every one of them.
+const templatesTab = `# List original templates and their replicas.
 query Templates {
   templates(
     where: { isReplica: { eq: false }, isClassTemplate: { eq: false } }
@@ -55,7 +55,7 @@ query Templates {
 `;
 
 function distributionTab({ vmid, node }: GraphiqlExample): string {
-  return `# Where is a template? The original and its replicas, node by node.
+  return `# Show which nodes have a template or one of its replicas.
 query Distribution {
   nodeDistribution(vmid: ${vmid}) {
     templateName
@@ -71,7 +71,7 @@ query Distribution {
 `;
 }
 
-const overviewTab = `# How many are there, and how are the clusters?
+const overviewTab = `# Show template counts and cluster status.
 query Overview {
   stats {
     totalTemplates
@@ -94,20 +94,20 @@ query Overview {
 }
 `;
 
-const replicateTab = `# What would a replication do? With dryRun: false it is done, in the background.
+const replicateTab = `# Preview replication. Set dryRun: false to run it in the background.
 mutation Replicate {
   replicate(input: { dryRun: true }) {
     runs { id status }
     plans {
       clusterId
-      lines { sourceName targetNode state way bytes reason }
+      lines { sourceName targetNode state method bytes reason }
     }
     userErrors { code field message }
   }
 }
 `;
 
-const runsTab = `# Which runs were there? Take an id to the next tab to watch one.
+const runsTab = `# List recent runs. Copy an ID to the next tab to follow its progress.
 query Runs {
   replicationRuns(first: 5) {
     nodes {
@@ -124,7 +124,7 @@ query Runs {
 }
 `;
 
-const progressTab = `# A run as it goes, over server-sent events.
+const progressTab = `# Follow the progress of a run over server-sent events.
 subscription Progress($id: ID! = "UmVwbGljYXRpb25SdW46MQ==") {
   replicationRun(id: $id) {
     status

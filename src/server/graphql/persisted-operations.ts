@@ -46,25 +46,28 @@ function readDocumentId(params: GraphQLParams, { method, url }: Request): string
   return method === 'GET' ? new URL(url).searchParams.get('documentId') : null;
 }
 
-/** Persisted operations that nobody could execute: the file is of another schema, or mistyped. */
 class PersistedOperationsError extends HubError {
-  constructor(faults: readonly string[]) {
+  constructor(issues: readonly string[]) {
     super(
       'PERSISTED_OPERATIONS_INVALID',
-      `PERSISTED_OPERATIONS does not fit the schema (schema.graphql):\n${faults.map((fault) => `  ${fault}`).join('\n')}`,
+      `PERSISTED_OPERATIONS contains operations that do not match the schema (schema.graphql):\n${issues.map((issue) => `  ${issue}`).join('\n')}`,
     );
   }
 }
 
-/** Checks every document against the schema. @throws PersistedOperationsError with all faults at once */
+/**
+ * Validates every persisted operation against the schema.
+ *
+ * @throws {PersistedOperationsError} `PERSISTED_OPERATIONS_INVALID`, listing all issues.
+ */
 export function validatePersistedOperations(
   schema: GraphQLSchema,
   persisted: PersistedOperations | undefined,
 ): void {
-  const faults = [...(persisted?.documents ?? [])].flatMap(([name, document]) =>
-    listValidationErrors(schema, document).map((fault) => `${name}: ${fault}`),
+  const issues = [...(persisted?.documents ?? [])].flatMap(([name, document]) =>
+    listValidationErrors(schema, document).map((issue) => `${name}: ${issue}`),
   );
-  if (faults.length > 0) throw new PersistedOperationsError(faults);
+  if (issues.length > 0) throw new PersistedOperationsError(issues);
 }
 
 function listValidationErrors(schema: GraphQLSchema, document: string): string[] {

@@ -3,8 +3,8 @@ import type { GraphQLParams, Plugin } from 'graphql-yoga';
 import { isStorable, unstorableMessage } from '../../lib/validation.ts';
 
 /**
- * Takes POSTs of JSON only. Forms and plain text can be sent by any web page without asking first, so they are refused:
- * this prevents cross-site request forgery.
+ * Rejects non-JSON POST requests to prevent CSRF: any web page can send forms or plain text without a
+ * preflight.
  */
 export function useJsonOnly(): Plugin {
   return {
@@ -14,7 +14,7 @@ export function useJsonOnly(): Plugin {
       if (!/^application\/(?:[\w.]+\+)?json\s*(?:;|$)/i.test(type)) {
         throw badRequestError(
           415,
-          'send the operation as JSON, with the header "Content-Type: application/json"',
+          'Unsupported content type. Send JSON with the header "Content-Type: application/json".',
         );
       }
       setRequestParser(async (sent) => parseParams(await sent.text()));
@@ -22,12 +22,12 @@ export function useJsonOnly(): Plugin {
   };
 }
 
-/** Yoga's own parser takes whatever has a `then` for a promise, and fails. */
+/** Parses a request body. Yoga's parser mistakes an object with a `then` key for a promise and fails. */
 function parseParams(text: string): GraphQLParams {
   const params = parseJson(text);
   if (typeof params !== 'object' || params === null)
-    throw badRequestError(400, 'the body has to be a JSON object');
-  if ('then' in params) throw badRequestError(400, 'there is no parameter "then"');
+    throw badRequestError(400, 'The request body must be a JSON object.');
+  if ('then' in params) throw badRequestError(400, 'Unknown request parameter "then".');
   return params;
 }
 
@@ -35,18 +35,15 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
-    if (error instanceof SyntaxError) throw badRequestError(400, 'the body is no JSON');
+    if (error instanceof SyntaxError) throw badRequestError(400, 'The request body is not valid JSON.');
     throw error;
   }
 }
 
-/** Deepest nesting of parameters; what reads them goes down level by level. */
+/** Parameters are processed recursively, so their depth must be bounded. */
 const maxNesting = 60;
 
-/**
- * Refuses broken JSON in a URL, and what neither the database nor the executor can take: NUL characters and variables
- * without end.
- */
+/** Rejects malformed JSON in URLs, NUL characters and excessively nested parameters. */
 export function useWellFormedParams(): Plugin {
   return {
     onRequestParse({ requestParser, setRequestParser }) {
@@ -58,21 +55,20 @@ export function useWellFormedParams(): Plugin {
   };
 }
 
-/** Yoga's own parser of URLs lets the errors of JSON.parse through. */
+/** Converts the `JSON.parse` errors that escape Yoga's URL parser to status 400. */
 async function rejectInvalidJson<Params>(parse: () => Params | Promise<Params>): Promise<Params> {
   try {
     return await parse();
   } catch (error) {
     if (error instanceof SyntaxError)
-      throw badRequestError(400, '"variables" and "extensions" of a URL have to be JSON');
+      throw badRequestError(400, 'The URL parameters "variables" and "extensions" must be valid JSON.');
     throw error;
   }
 }
 
-/** Looks through a parameter, level by level. */
 function validateValue(parameter: string, value: unknown, depth: number): void {
   if (depth > maxNesting)
-    throw badRequestError(400, `"${parameter}" may be nested ${maxNesting} levels deep`);
+    throw badRequestError(400, `"${parameter}" exceeds the maximum nesting depth of ${maxNesting}.`);
   if (typeof value === 'string') return validateString(value);
   if (typeof value !== 'object' || value === null) return;
   for (const [name, inner] of Object.entries(value)) {
@@ -85,7 +81,7 @@ function validateString(text: string): void {
   if (!isStorable(text)) throw badRequestError(400, unstorableMessage);
 }
 
-/** The error that refuses a request before it is executed, with its status. */
+/** Creates a `BAD_REQUEST` error with the given HTTP status. */
 export function badRequestError(status: number, message: string): GraphQLError {
   return new GraphQLError(message, { extensions: { code: 'BAD_REQUEST', http: { status } } });
 }

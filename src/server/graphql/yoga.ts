@@ -8,12 +8,10 @@ import { useExecutor, type YogaContext } from './executor-plugin.ts';
 import { createPersistedOperationPlugins } from './persisted-operations.ts';
 import { useJsonOnly, useWellFormedParams } from './request-validation.ts';
 
-/** What yoga is made of here. */
 export interface HubYogaOptions {
   readonly executor: Executor;
   readonly persistedOperations: PersistedOperations | undefined;
   readonly logger: Pick<Logger, 'error'>;
-  /** Mutations that callers may still ask for. */
   readonly mutations: RateLimiter;
 }
 
@@ -36,7 +34,7 @@ export function createHubYoga({ executor, persistedOperations, logger, mutations
     extraParamNames: ['documentId'],
     maskedErrors: { maskError: (error) => maskUnexpectedError(error, logger) },
     parserAndValidationCache: false,
-    // The listener has limited and read the body already; yoga's limit would send it through a stream once more.
+    // Fastify has already limited and buffered the body. Yoga's limit would stream it a second time.
     maxRequestBodySize: false,
     batching: false,
     multipart: false,
@@ -47,12 +45,12 @@ export function createHubYoga({ executor, persistedOperations, logger, mutations
   });
 }
 
-/** Errors of execution come masked from the executor; what is left is told by yoga itself, or is a fault. */
+/** Masks and logs errors other than `GraphQLError`. The executor has already masked execution errors. */
 function maskUnexpectedError(error: unknown, logger: Pick<Logger, 'error'>): Error {
   if (error instanceof GraphQLError) return withCode(error);
   logger.error({ err: error }, 'GraphQL request failed');
   const extensions = { code: 'INTERNAL_SERVER_ERROR' };
-  return new GraphQLError('This is a fault of the server. Its log tells more.', { extensions });
+  return new GraphQLError('Internal server error. See the server log for details.', { extensions });
 }
 
 function withCode(error: GraphQLError): GraphQLError {

@@ -3,41 +3,41 @@ import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom
 import manifest from '../../../package.json' with { type: 'json' };
 import { classifyRoute } from '../paths.ts';
 
-/** Counts what the server does, for Prometheus. */
+/** Prometheus metrics of the HTTP server. */
 export interface ServerMetrics {
-  /** Counts each request that the application answers. */
+  /** Adds a hook that records the duration of each request. */
   install(app: FastifyInstance): void;
-  /** Counts a look for a known answer. */
+  /** Counts a response cache lookup. */
   countLookup(outcome: 'hit' | 'miss'): void;
-  /** All that was counted, in Prometheus' text format. */
+  /** Renders all metrics in the Prometheus text format. */
   render(): Promise<{ readonly type: string; readonly text: string }>;
 }
 
-/** Upper bounds of the histogram's buckets, seconds: known answers are below the first. */
+/** Histogram bucket bounds, in seconds. Cache hits fall into the first bucket. */
 const buckets = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 60];
 
-/** Makes the counters of a server, in a registry that others write into as well; `refresh` is called before it is told. */
+/** Registers the server metrics in a shared registry. `refresh` runs before each scrape. */
 export function createServerMetrics(registry: Registry, refresh: () => Promise<void>): ServerMetrics {
-  const ofProcess = getProcessRegistry();
+  const processMetrics = getProcessRegistry();
   const build = new Gauge({
     name: 'template_hub_build_info',
-    help: 'Always 1; tells the version, and the Node it runs on.',
+    help: 'Always 1, labeled with the Template Hub and Node.js versions.',
     labelNames: ['version', 'node'],
     registers: [registry],
   });
   build.set({ version: manifest.version, node: process.version }, 1);
   const seconds = new Histogram({
     name: 'template_hub_request_duration_seconds',
-    help: 'Answered requests and the time they took, by class of route, route and status.',
+    help: 'HTTP request duration in seconds, by route class, route and status.',
     labelNames: ['class', 'route', 'status'],
     buckets,
     registers: [registry],
   });
-  // Counted by hand, and told when somebody asks: there is one for each request.
+  // Lookups are on the hot path, so they use plain numbers that are copied to the counter on each scrape.
   const outcomes = { hit: 0, miss: 0 };
   const lookups = new Counter({
-    name: 'template_hub_answer_lookups_total',
-    help: 'Looks for a known answer to a read, by outcome.',
+    name: 'template_hub_response_cache_lookups_total',
+    help: 'Response cache lookups, by hit or miss.',
     labelNames: ['outcome'],
     registers: [],
     collect() {
@@ -68,7 +68,7 @@ export function createServerMetrics(registry: Registry, refresh: () => Promise<v
     },
     render: async () => {
       await refresh();
-      return { type: registry.contentType, text: await Registry.merge([ofProcess, registry]).metrics() };
+      return { type: registry.contentType, text: await Registry.merge([processMetrics, registry]).metrics() };
     },
   };
 }
@@ -76,8 +76,8 @@ export function createServerMetrics(registry: Registry, refresh: () => Promise<v
 let processRegistry: Registry | undefined;
 
 /**
- * What the process takes: processor, memory, pauses. prom-client's watchers of these cannot be ended, so they are begun
- * once: all servers of a process tell the same, and one that was closed leaves nothing behind.
+ * Returns the registry of CPU, memory and GC metrics. prom-client's collectors cannot be stopped, so all
+ * servers in a process share one set to avoid leaks.
  */
 function getProcessRegistry(): Registry {
   if (processRegistry !== undefined) return processRegistry;

@@ -18,22 +18,25 @@ export interface StoreMetricsOptions {
   readonly registry: Registry;
 }
 
-/** Gauges of what the store holds. `refresh` reads them anew; while the store is away they are absent. */
+/**
+ * Registers gauges that `refresh` reads from the database. Their values are reset while the database is
+ * unavailable.
+ */
 export function createStoreMetrics({ store, clock, logger, registry }: StoreMetricsOptions) {
-  const make = (name: string, help: string, labelNames: readonly string[]) =>
+  const createGauge = (name: string, help: string, labelNames: readonly string[]) =>
     new Gauge({ name: `template_hub_${name}`, help, labelNames: [...labelNames], registers: [registry] });
-  const storeUp = make('store_up', '1 while the database answers.', []);
+  const storeUp = createGauge('database_up', 'Whether the database is reachable (1) or not (0).', []);
   const gauges = storeGauges.map(({ name, help, labels, read }) => ({
-    gauge: make(name, help, labels),
+    gauge: createGauge(name, help, labels),
     read,
   }));
   const countPlacements = createPlacementCounter({ store, clock });
 
   const fill = async () => {
     const now = clock.now();
-    const facts = { ...(await readStoreStatistics(store, now)), placements: await countPlacements() };
+    const statistics = { ...(await readStoreStatistics(store, now)), placements: await countPlacements() };
     for (const { gauge, read } of gauges)
-      for (const { labels, value } of read(facts, now)) gauge.set({ ...labels }, value);
+      for (const { labels, value } of read(statistics, now)) gauge.set({ ...labels }, value);
   };
 
   return {
@@ -45,28 +48,26 @@ export function createStoreMetrics({ store, clock, logger, registry }: StoreMetr
       } catch (error) {
         if (!(error instanceof Error)) throw error;
         storeUp.set(0);
-        logger.warn({ reason: error.message }, 'Metrics of the store cannot be read');
+        logger.warn({ reason: error.message }, 'Failed to read metrics from the database');
       }
     },
   };
 }
 
-/** Whether a cluster of this status answered its last scan. Pure. */
 export function isClusterReachable(status: ClusterStatus): boolean {
   return status === 'ONLINE' || status === 'DEGRADED';
 }
 
-/** One metric of what the store holds. */
 export interface StoreGauge {
-  /** Without the beginning that all have. */
+  /** Metric name without the `template_hub_` prefix. */
   readonly name: string;
   readonly help: string;
   readonly labels: readonly string[];
-  /** `now` in epoch milliseconds. */
-  read(facts: StoreStatistics, now: number): readonly MetricSample[];
+  /** Computes the samples at `now` (epoch milliseconds). */
+  read(statistics: StoreStatistics, now: number): readonly MetricSample[];
 }
 
-/** What is told of each cluster; nothing where its value is not known. */
+/** Produces one sample per cluster, omitting unknown values. */
 function perCluster(
   read: (cluster: ClusterScanState, now: number) => number | undefined,
 ): StoreGauge['read'] {
@@ -77,36 +78,37 @@ function perCluster(
     });
 }
 
-/** A scan that is under way, or failed, has begun after the last good one ended. */
+/**
+ * Returns the duration of the last successful scan, or undefined if a later scan is running or has failed.
+ */
 function scanDurationSeconds({ lastScanAt, lastScanStartedAt }: ClusterScanState): number | undefined {
   if (lastScanAt === null) return undefined;
   const seconds = (lastScanAt.getTime() - (lastScanStartedAt ?? lastScanAt).getTime()) / 1000;
   return seconds < 0 ? undefined : seconds;
 }
 
-/** The metrics of the store. */
 const storeGauges: readonly StoreGauge[] = [
   {
     name: 'cluster_up',
-    help: '1 when the cluster answered its last scan.',
+    help: 'Whether the last scan reached the cluster (1) or not (0).',
     labels: ['cluster'],
     read: perCluster(({ status }) => Number(isClusterReachable(status))),
   },
   {
     name: 'cluster_status',
-    help: '1 for what came of the last scan of the cluster.',
+    help: 'Always 1, labeled with the cluster status after the last scan.',
     labels: ['cluster', 'status'],
     read: ({ clusters }) => clusters.map(({ id, status }) => ({ labels: { cluster: id, status }, value: 1 })),
   },
   {
     name: 'cluster_paused',
-    help: '1 while replication is held.',
+    help: 'Whether replication is paused (1) or not (0).',
     labels: ['cluster'],
     read: perCluster(({ paused }) => Number(paused)),
   },
   {
     name: 'scan_age_seconds',
-    help: 'Time since the last scan that reached the cluster.',
+    help: 'Seconds since the last successful scan.',
     labels: ['cluster'],
     read: perCluster(({ lastScanAt }, now) =>
       lastScanAt === null ? undefined : (now - lastScanAt.getTime()) / 1000,
@@ -114,7 +116,7 @@ const storeGauges: readonly StoreGauge[] = [
   },
   {
     name: 'scan_duration_seconds',
-    help: 'What the last scan that reached the cluster took.',
+    help: 'Duration of the last successful scan in seconds.',
     labels: ['cluster'],
     read: perCluster(scanDurationSeconds),
   },
@@ -126,25 +128,25 @@ const storeGauges: readonly StoreGauge[] = [
   },
   {
     name: 'placements',
-    help: 'Originals on nodes of their cluster, by what is the case there.',
+    help: 'Template placements by state.',
     labels: ['cluster', 'state'],
     read: ({ placements }) => placements,
   },
   {
     name: 'replica_lag_seconds',
-    help: 'Time that the longest outdated replica has been behind its original.',
+    help: 'Longest time in seconds that any currently outdated replica has been outdated.',
     labels: ['cluster'],
     read: ({ lags }) => lags,
   },
   {
     name: 'runs',
-    help: 'Runs by kind and by outcome, or status before there is one.',
+    help: 'Runs by kind and state (the outcome if finished, otherwise the status).',
     labels: ['cluster', 'kind', 'state'],
     read: ({ runs }) => runs,
   },
   {
     name: 'steps',
-    help: 'Steps of runs by phase.',
+    help: 'Run steps by phase.',
     labels: ['cluster', 'phase'],
     read: ({ steps }) => steps,
   },
@@ -156,13 +158,13 @@ const storeGauges: readonly StoreGauge[] = [
   },
   {
     name: 'leases',
-    help: 'Leases that are held, by any server on this database.',
+    help: 'Active leases across all servers that share the database.',
     labels: [],
     read: ({ leases }) => [{ labels: {}, value: leases }],
   },
   {
     name: 'webhook_deliveries',
-    help: 'Deliveries that wait, and that were given up.',
+    help: 'Pending and failed webhook deliveries.',
     labels: ['state'],
     read: ({ webhooks }) => webhooks,
   },

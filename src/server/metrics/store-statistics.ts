@@ -6,28 +6,25 @@ import { isUnchanged, type TableVersions } from '../../store/revision.ts';
 import { resolveTableNames } from '../../store/sql/tables.ts';
 import type { Store } from '../../store/store.ts';
 
-/** One figure: how many there are of these labels. */
 export interface MetricSample {
   readonly labels: Readonly<Record<string, string>>;
   readonly value: number;
 }
 
-/** What the store tells of the hub as a whole, for metrics. */
 export interface StoreStatistics {
   readonly clusters: readonly ClusterScanState[];
   readonly templates: readonly MetricSample[];
   readonly placements: readonly MetricSample[];
   readonly runs: readonly MetricSample[];
   readonly steps: readonly MetricSample[];
-  /** Bytes. */
+  /** Bytes copied per cluster. */
   readonly copied: readonly MetricSample[];
   readonly leases: number;
   readonly webhooks: readonly MetricSample[];
-  /** Seconds since the replica of each cluster was outdated that is so for longest; 0 where none is. */
+  /** Maximum replica lag per cluster, in seconds. 0 if no replica is outdated. */
   readonly lags: readonly MetricSample[];
 }
 
-/** A configured cluster. */
 export interface ClusterScanState {
   readonly id: string;
   readonly lastScanStartedAt: Date | null;
@@ -38,7 +35,7 @@ export interface ClusterScanState {
   readonly paused: boolean;
 }
 
-/** Reads the figures that are counted by the database. `now` in epoch milliseconds. */
+/** Reads aggregate statistics from the database as of `now` (epoch milliseconds). */
 export async function readStoreStatistics(
   { prisma }: Store,
   now: number,
@@ -82,16 +79,15 @@ export async function readStoreStatistics(
     })),
     leases,
     webhooks: [
-      { labels: { state: 'waiting' }, value: waiting },
-      { labels: { state: 'given_up' }, value: failed },
+      { labels: { state: 'pending' }, value: waiting },
+      { labels: { state: 'failed' }, value: failed },
     ],
   };
 }
 
-/** A replica of an older generation of its source. */
 export interface OutdatedReplica {
   readonly clusterId: string | null;
-  /** When a scan saw that it is; of rows without history when they were written last. */
+  /** When a scan found the replica outdated. Falls back to the last update if it has no history. */
   readonly since: Date;
 }
 
@@ -110,13 +106,13 @@ async function readOutdatedReplicas(prisma: Store['prisma']): Promise<OutdatedRe
   }));
 }
 
-/** How long the replica has been outdated that is so for longest, seconds; 0 where none is. Pure. */
+/** Returns the longest lag among a cluster's outdated replicas, or 0 if it has none. */
 function replicaLagSeconds(outdated: readonly OutdatedReplica[], cluster: string, now: number): number {
-  const since = outdated.filter(({ clusterId }) => clusterId === cluster).map((one) => one.since.getTime());
+  const since = outdated.filter(({ clusterId }) => clusterId === cluster).map((replica) => replica.since.getTime());
   return since.length === 0 ? 0 : Math.max(0, (now - Math.min(...since)) / 1000);
 }
 
-/** The configured clusters and how their last scans ended. */
+/** Reads the latest scan state of each configured cluster. */
 export function readClusterScanStates(prisma: Store['prisma']): Promise<ClusterScanState[]> {
   return prisma.cluster.findMany({
     where: { configured: true },
@@ -133,28 +129,28 @@ export function readClusterScanStates(prisma: Store['prisma']): Promise<ClusterS
   });
 }
 
-/** What is counted is kept at least so long, milliseconds: on a large cluster counting takes a while. */
+/** Counting placements is slow on large clusters, so counts are cached for at least this long. */
 const minPlacementCacheMs = 60_000;
 
 interface CachedPlacementCounts {
   /** Epoch milliseconds. */
   readonly at: number;
   readonly versions: TableVersions;
-  readonly figures: readonly MetricSample[];
+  readonly samples: readonly MetricSample[];
 }
 
 /** Counts placements by cluster and status, as `placementCounts` does. */
 export function createPlacementCounter({ store, clock }: { store: Store; clock: Pick<Clock, 'now'> }) {
   const tables = resolveTableNames(store.tables, placementCounts.cacheModels ?? []);
-  let kept: CachedPlacementCounts | undefined;
+  let cached: CachedPlacementCounts | undefined;
   const isFresh = ({ at, versions }: CachedPlacementCounts) =>
     Math.abs(clock.now() - at) < minPlacementCacheMs ||
     isUnchanged(tables, versions, store.revision.current());
   return async (): Promise<readonly MetricSample[]> => {
-    if (kept && isFresh(kept)) return kept.figures;
+    if (cached && isFresh(cached)) return cached.samples;
     const [at, versions] = [clock.now(), store.revision.current()];
-    kept = { at, versions, figures: await countPlacements(store) };
-    return kept.figures;
+    cached = { at, versions, samples: await countPlacements(store) };
+    return cached.samples;
   };
 }
 

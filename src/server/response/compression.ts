@@ -2,14 +2,14 @@ import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import Negotiator from 'negotiator';
 import type { Reply } from './reply.ts';
 
-/** Ways to send an answer in fewer bytes, the better one first. */
+/** Supported encodings, in order of preference. */
 const encodings = ['br', 'gzip'] as const;
 export type ContentEncoding = (typeof encodings)[number];
 
-/** Shorter answers go into one packet as they are, characters. */
+/** Shorter bodies fit into one packet without compression. */
 const minCompressibleLength = 1400;
 
-/** The fastest that make a page of templates ten times smaller: 0.3 to 0.6 ms for 165 kB. */
+/** The fastest settings that shrink a page of templates tenfold: 0.3 to 0.6 ms for 165 kB. */
 const compressors: Readonly<Record<ContentEncoding, (body: Buffer) => Buffer>> = {
   br: (body) =>
     brotliCompressSync(body, {
@@ -18,7 +18,7 @@ const compressors: Readonly<Record<ContentEncoding, (body: Buffer) => Buffer>> =
   gzip: (body) => gzipSync(body, { level: 1 }),
 };
 
-/** Whether an answer is compressed for those who take that. */
+/** Checks whether a response is uncompressed JSON that is large enough to compress. */
 export function isCompressible({ headers, body }: Reply): boolean {
   return (
     body.length >= minCompressibleLength &&
@@ -32,7 +32,7 @@ interface EncodingNegotiator {
   encoding(available: string[], options: { preferred: string[] }): string | undefined;
 }
 
-/** The best encoding that a client takes, by its header Accept-Encoding; undefined for none. */
+/** Selects the best encoding allowed by an `Accept-Encoding` header, or undefined for no compression. */
 export function negotiateEncoding(accepted: string | string[] | undefined): ContentEncoding | undefined {
   if (accepted === undefined) return undefined;
   const negotiator: EncodingNegotiator = new Negotiator({ headers: { 'accept-encoding': String(accepted) } });
@@ -42,8 +42,8 @@ export function negotiateEncoding(accepted: string | string[] | undefined): Cont
 }
 
 /**
- * The headers of a compressible answer in an encoding. Its ETag becomes a weak one: the bytes are others, what they say is
- * the same.
+ * Adds `Vary` and `Content-Encoding`. Compression changes the bytes but not the content, so the ETag becomes
+ * weak.
  */
 export function withEncodingHeaders(
   headers: Reply['headers'],
@@ -55,7 +55,6 @@ export function withEncodingHeaders(
   return { ...varied, 'content-encoding': encoding, ...(etag !== undefined && { etag: `W/${etag}` }) };
 }
 
-/** Compresses a body. */
 export function compressBody(body: Buffer | string, encoding: ContentEncoding): Buffer {
   return compressors[encoding](Buffer.from(body));
 }

@@ -1,27 +1,26 @@
 import { hash } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 
-/** What a route answers. */
+/** A buffered HTTP response. */
 export interface Reply {
   readonly status: number;
-  /** Lower-case names. */
+  /** Header names must be lowercase. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Buffer | string;
 }
 
-/** Content type of plain JSON answers. */
 export const jsonContentType = 'application/json; charset=utf-8';
 
 /** Header that forbids caching a response. */
 export const noStore = { 'cache-control': 'no-store' };
 
-/** Headers of every answer: nothing of this server is to be taken for another type, or read into another site's page. */
+/** Sent with every response to prevent MIME sniffing and cross-origin embedding. */
 export const securityHeaders: Readonly<Record<string, string>> = {
   'x-content-type-options': 'nosniff',
   'cross-origin-resource-policy': 'same-origin',
 };
 
-/** A JSON answer. It ends with a newline, as the predecessor's did. */
+/** Creates a JSON response. It ends with a newline for compatibility with the legacy application. */
 export function replyJson(
   status: number,
   value: unknown,
@@ -30,7 +29,7 @@ export function replyJson(
   return replyJsonText(status, JSON.stringify(value), headers);
 }
 
-/** The same of what is JSON already. */
+/** Creates a response from serialized JSON. */
 export function replyJsonText(
   status: number,
   json: string,
@@ -39,7 +38,7 @@ export function replyJsonText(
   return { status, headers: { 'content-type': jsonContentType, ...headers }, body: `${json}\n` };
 }
 
-/** A line of plain text. */
+/** Creates a plain-text response with a trailing newline. */
 export function replyText(
   status: number,
   text: string,
@@ -48,7 +47,7 @@ export function replyText(
   return { status, headers: { 'content-type': 'text/plain; charset=utf-8', ...headers }, body: `${text}\n` };
 }
 
-/** An error outside GraphQL: `{"error": "…"}`. */
+/** Creates a non-GraphQL error response: `{"error": "…"}`. */
 export function replyError(
   status: number,
   message: string,
@@ -57,18 +56,18 @@ export function replyError(
   return replyJson(status, { error: message }, headers);
 }
 
-/** A strong ETag of a body: equal bodies have equal ones. */
+/** Computes a strong ETag from the body. */
 export function computeEtag(body: Buffer | string): string {
   return `"${hash('sha256', body, 'base64url').slice(0, 27)}"`;
 }
 
-/** 304 when the client says that it has the answer already. */
+/** Converts a response to 304 if its ETag matches `If-None-Match`. */
 export function applyIfNoneMatch(reply: Reply, headers: IncomingHttpHeaders): Reply {
-  const wanted = headers['if-none-match'];
+  const condition = headers['if-none-match'];
   const { etag } = reply.headers;
-  if (wanted === undefined || etag === undefined || reply.status !== 200) return reply;
-  const tags = wanted.split(',').map((one) => one.trim().replace(/^W\//, ''));
-  if (wanted.trim() !== '*' && !tags.includes(etag.replace(/^W\//, ''))) return reply;
-  const { 'content-type': _type, 'content-encoding': _encoding, ...kept } = reply.headers;
-  return { status: 304, headers: kept, body: '' };
+  if (condition === undefined || etag === undefined || reply.status !== 200) return reply;
+  const tags = condition.split(',').map((tag) => tag.trim().replace(/^W\//, ''));
+  if (condition.trim() !== '*' && !tags.includes(etag.replace(/^W\//, ''))) return reply;
+  const { 'content-type': _type, 'content-encoding': _encoding, ...remaining } = reply.headers;
+  return { status: 304, headers: remaining, body: '' };
 }

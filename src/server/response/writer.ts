@@ -6,30 +6,30 @@ import type { Clock } from '../../lib/clock.ts';
 import { negotiateEncoding, compressBody, isCompressible, withEncodingHeaders } from './compression.ts';
 import { applyIfNoneMatch, securityHeaders, type Reply } from './reply.ts';
 
-/** Sends a reply in fewer bytes where the client takes them, or 304 where it has the reply already. */
-export function sendReply(reply: FastifyReply, given: Reply): FastifyReply {
-  const asked = reply.request.headers;
-  const canShrink = isCompressible(given);
-  const encoding = canShrink ? negotiateEncoding(asked['accept-encoding']) : undefined;
-  const labelled = canShrink ? { ...given, headers: withEncodingHeaders(given.headers, encoding) } : given;
-  const { status, headers, body } = applyIfNoneMatch(labelled, asked);
+/** Sends a response, honoring `Accept-Encoding` and `If-None-Match`. */
+export function sendReply(reply: FastifyReply, response: Reply): FastifyReply {
+  const requestHeaders = reply.request.headers;
+  const canCompress = isCompressible(response);
+  const encoding = canCompress ? negotiateEncoding(requestHeaders['accept-encoding']) : undefined;
+  const labelled = canCompress ? { ...response, headers: withEncodingHeaders(response.headers, encoding) } : response;
+  const { status, headers, body } = applyIfNoneMatch(labelled, requestHeaders);
   void reply.code(status).headers({ ...securityHeaders, 'x-request-id': reply.request.id, ...headers });
   if (status === 304 || status === 204) return reply.send();
   return reply.send(encoding ? compressBody(body, encoding) : body);
 }
 
-/** A reply as node:http takes it. What is written again and again is made ready once. */
+/** A response prepared for `node:http`, so that it can be written repeatedly at low cost. */
 export interface SerializedReply {
   readonly status: number;
-  /** Names and values in turn. */
+  /** Alternating names and values. */
   readonly headers: readonly string[];
-  /** The body's bytes, one character each; absent where the status forbids a body. */
+  /** The body bytes as a latin1 string. Undefined if the status forbids a body. */
   readonly body: string | undefined;
 }
 
 /**
- * Makes a reply ready to be written. Its body is a text of its bytes: Node writes headers and such a text at once, but
- * headers and a Buffer one after the other.
+ * Prepares a response for writing. Node sends the headers and a string body in one write, but needs two for a
+ * Buffer.
  */
 export function serializeReply({ status, headers, body }: Reply): SerializedReply {
   const list = Object.entries({ ...securityHeaders, ...headers }).flat();
@@ -39,7 +39,7 @@ export function serializeReply({ status, headers, body }: Reply): SerializedRepl
   return { status, headers: list, body: bytes.toString('latin1') };
 }
 
-/** Writes a reply; for HEAD without its body. */
+/** Writes a response, omitting the body for HEAD requests. */
 export function writeSerializedReply(
   response: ServerResponse,
   { status, headers, body }: SerializedReply,
@@ -49,20 +49,16 @@ export function writeSerializedReply(
   else response.end(body, 'latin1');
 }
 
-/** How long a client may take to read what was sent, milliseconds; a slower one is dropped. */
+/** Clients that do not read a chunk within this time are disconnected. */
 const drainTimeoutMs = 10_000;
 
-/** An answer that is sent piece by piece. */
 export interface StreamedReply {
-  /** Lower-case names. */
+  /** Header names must be lowercase. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: AsyncIterable<Uint8Array | string>;
 }
 
-/**
- * Writes an answer piece by piece. The next piece is only asked for when the client has read the last one; for HEAD none
- * is.
- */
+/** Streams a response with backpressure. For HEAD requests, the body is not consumed. */
 export async function streamBody(
   reply: FastifyReply,
   { headers, body }: StreamedReply,
@@ -77,8 +73,8 @@ export async function streamBody(
   }
   response.flushHeaders();
   try {
-    for await (const piece of body) {
-      await writeChunk(response, piece, clock);
+    for await (const chunk of body) {
+      await writeChunk(response, chunk, clock);
       if (response.destroyed) return;
     }
     response.end();
@@ -87,8 +83,8 @@ export async function streamBody(
   }
 }
 
-async function writeChunk(response: ServerResponse, piece: Uint8Array | string, clock: Clock): Promise<void> {
-  if (response.destroyed || response.write(piece)) return;
+async function writeChunk(response: ServerResponse, chunk: Uint8Array | string, clock: Clock): Promise<void> {
+  if (response.destroyed || response.write(chunk)) return;
   const read = new AbortController();
   await Promise.race([
     once(response, 'drain', { signal: read.signal }),
@@ -96,7 +92,7 @@ async function writeChunk(response: ServerResponse, piece: Uint8Array | string, 
     sleepUnlessAborted(clock, drainTimeoutMs, read.signal),
   ]);
   read.abort();
-  // A process that was busy for so long hears only now that its client has read.
+  // If the event loop was blocked until the timeout, a drain event may still be pending.
   if (response.writableNeedDrain) await nextTurn();
   if (response.writableNeedDrain) response.destroy();
 }
@@ -109,11 +105,11 @@ async function sleepUnlessAborted(clock: Clock, milliseconds: number, signal: Ab
   }
 }
 
-/** Makes the signal that is aborted when the client of a reply goes before the answer is complete. */
+/** Returns a signal that aborts if the client disconnects before the response is complete. */
 export function createDisconnectSignal({ raw }: FastifyReply): AbortSignal {
-  const gone = new AbortController();
+  const disconnected = new AbortController();
   raw.once('close', () => {
-    if (!raw.writableFinished) gone.abort();
+    if (!raw.writableFinished) disconnected.abort();
   });
-  return gone.signal;
+  return disconnected.signal;
 }

@@ -24,7 +24,6 @@ import { sendReply } from '../response/writer.ts';
 import { rejectOtherMethods } from './methods.ts';
 import { callbackRoute, loginRoute, pendingLoginSchema, replyRedirect } from './oidc-login.ts';
 
-/** What the routes of signing in are made of. */
 export interface AuthRouteOptions {
   readonly sessions: SessionService;
   readonly oidc: Oidc | undefined;
@@ -36,7 +35,7 @@ export interface AuthRouteOptions {
   readonly logger: Pick<Logger, 'warn'>;
 }
 
-/** /auth: sessions of browsers. Logins at an issuer are there where one is configured for them. */
+/** Registers the /auth session routes, plus the OIDC login routes if a client is configured. */
 export async function authRoutes(app: FastifyInstance, options: AuthRouteOptions): Promise<void> {
   const { oidc, vault } = options;
   await app.register(cookie);
@@ -49,7 +48,7 @@ export async function authRoutes(app: FastifyInstance, options: AuthRouteOptions
   await app.register(callbackRoute, { ...options, oidc, logins });
 }
 
-/** /auth/session: GET tells who asks; POST with a token in `Authorization` gives a browser a cookie for it. */
+/** Registers /auth/session. GET returns the caller; POST exchanges an API token for a session cookie. */
 async function sessionRoute(
   app: FastifyInstance,
   { sessions, audit, mutations }: AuthRouteOptions,
@@ -62,7 +61,7 @@ async function sessionRoute(
     if (wait !== undefined) return sendReply(reply, tooManyRequests(wait));
     const { name, value, options } = sessions.create(request, proof);
     await audit.record(
-      { caller: request.caller, origin: request.ip, what: 'login', input: {} },
+      { caller: request.caller, clientAddress: request.ip, action: 'login', input: {} },
       async () => void reply.setCookie(name, value, options),
       () => ({ outcome: 'DONE' }),
     );
@@ -72,33 +71,35 @@ async function sessionRoute(
   rejectOtherMethods(app, { url: '/auth/session', methods, allowed: 'GET, HEAD, POST, OPTIONS' });
 }
 
-const tokenRequiredMessage = 'send a token of this server: the header "Authorization: Bearer <token>"';
+const tokenRequiredMessage = 'An API token is required to create a session. Send the header "Authorization: Bearer <token>".';
 
 function replyCaller({ name, role, clusters }: Caller): Reply {
   return replyJson(200, { name, role, clusterIds: clusters }, noStore);
 }
 
-/** The token that let them in, which the session ends with; undefined where it was something else. */
+/**
+ * Returns the API token credential to bind the session to, or undefined if the caller did not use a token.
+ */
 function readTokenCredential({ headers, caller }: FastifyRequest): SessionCredential | undefined {
-  const given = parseAuthorizationHeader(headers.authorization);
-  if (given === undefined) return undefined;
-  if (caller === bootstrapAdmin) return { by: 'token', id: null, hash: hashSecret(given) };
-  const token = parseToken(given);
+  const presented = parseAuthorizationHeader(headers.authorization);
+  if (presented === undefined) return undefined;
+  if (caller === bootstrapAdmin) return { by: 'token', id: null, hash: hashSecret(presented) };
+  const token = parseToken(presented);
   return token && token.id === caller.tokenId
     ? { by: 'token', id: token.id, hash: hashSecret(token.secret) }
     : undefined;
 }
 
 /**
- * POST /auth/logout: ends the session, here and at the issuer, which asks its user. Forms are led there; scripts, which can
- * not follow, are told where to go on.
+ * Registers POST /auth/logout, which revokes the session and redirects to the issuer's logout page, if any.
+ * JSON clients cannot follow that redirect, so they receive the URL in the body.
  */
 async function logoutRoute(app: FastifyInstance, { sessions, oidc }: AuthRouteOptions): Promise<void> {
   app.post('/auth/logout', async (request, reply) => {
     if (!isSameOriginRequest(request)) return sendReply(reply, replyError(403, crossOriginLogoutMessage));
     const session = await sessions.read(request);
     if (session) await sessions.revoke(session);
-    const { name, value, options } = createCookie(request, { kind: 'session', value: '', life: 0 });
+    const { name, value, options } = createCookie(request, { kind: 'session', value: '', lifetimeMs: 0 });
     void reply.setCookie(name, value, options);
     const next = await getLogoutRedirect(session, oidc);
     const wantsJson = request.headers.accept === 'application/json';
@@ -108,9 +109,12 @@ async function logoutRoute(app: FastifyInstance, { sessions, oidc }: AuthRouteOp
   rejectOtherMethods(app, { url: '/auth/logout', methods, allowed: 'POST, OPTIONS' });
 }
 
-const crossOriginLogoutMessage = 'pages of this server sign out, and no others';
+const crossOriginLogoutMessage = 'Cross-origin logout requests are not allowed.';
 
-/** Where the issuer ends its own session; without that the next login would ask nobody. */
+/**
+ * Returns the issuer's logout URL, or `/`. If the issuer's session stayed open, the next login would skip the
+ * prompt.
+ */
 async function getLogoutRedirect(session: Session | undefined, oidc: Oidc | undefined): Promise<string> {
   if (session?.proof.by !== 'issuer' || !oidc) return '/';
   try {

@@ -6,7 +6,7 @@ import type { FastifyInstance } from 'fastify';
 import { assetsPath, dashboardPages } from '../paths.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
-/** What a browser may do for the dashboard: use this server's files, ask this server, and nothing else. */
+/** Restricts the dashboard to same-origin assets and requests. */
 const contentSecurityPolicy = {
   defaultSrc: ["'none'"],
   scriptSrc: ["'self'"],
@@ -21,10 +21,10 @@ const contentSecurityPolicy = {
   trustedTypes: ['default'],
 };
 
-/** Where the built dashboard is: beside the built server, or in a checkout. */
+/** Dashboard locations relative to the built server and to a source checkout. */
 const buildFolders = ['dashboard', join('dist', 'dashboard')];
 
-/** The folder of the built dashboard; undefined where nobody has built it. */
+/** Returns the dashboard's build directory, or undefined if it has not been built. */
 export function findDashboard(): string | undefined {
   const root = join(import.meta.dirname, '..', '..', '..');
   return buildFolders
@@ -32,7 +32,7 @@ export function findDashboard(): string | undefined {
     .find((folder) => existsSync(join(folder, 'index.html')));
 }
 
-/** / and the dashboard's pages: one file for all, asked for anew each time, and what it loads, kept by browsers for good. */
+/** Serves the dashboard. Browsers revalidate `index.html` on every load and cache assets as immutable. */
 export async function dashboardRoute(app: FastifyInstance, { folder }: { folder: string }): Promise<void> {
   await app.register(helmet, {
     contentSecurityPolicy: { useDefaults: false, directives: contentSecurityPolicy },

@@ -14,7 +14,7 @@ import {
 import { computeEtag, type Reply } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
-/** /graphiql: one page that holds all it needs. Nothing is loaded from elsewhere, and nobody may frame it. */
+/** Serves /graphiql as a self-contained page that cannot be framed. */
 export async function graphiqlRoute(
   app: FastifyInstance,
   { storeFor }: { storeFor: (caller: Caller) => Store },
@@ -24,30 +24,26 @@ export async function graphiqlRoute(
     frameguard: { action: 'deny' },
     strictTransportSecurity: false,
   });
-  const answerPage = createGraphiqlPage();
+  const getPage = createGraphiqlPage();
   addReadOnlyRoute(app, '/graphiql', async ({ caller, headers }) =>
-    answerPage(await findGraphiqlExample(storeFor(caller)), headers['accept-encoding']),
+    getPage(await findGraphiqlExample(storeFor(caller)), headers['accept-encoding']),
   );
 }
 
 const compress = promisify(gzip);
 
-/** Pages that are kept, each of 9 MB: callers who see other clusters have other examples. */
+/** Each page takes 9 MB. Pages differ because the examples depend on the caller's clusters. */
 const maxCachedPages = 3;
 
-/** GraphiQL's page as it is sent. */
 interface Page {
   readonly plain: Buffer;
   readonly compressed: Buffer;
   readonly etag: string;
-  /** Content-Security-Policy. */
+  /** Value of the Content-Security-Policy header. */
   readonly policy: string;
 }
 
-/**
- * Makes the function that answers GraphiQL's page. It holds everything it needs: nothing is loaded from elsewhere. Its
- * queries are about the example that is given.
- */
+/** Returns a function that renders and caches the GraphiQL page for an example template. */
 function createGraphiqlPage(): (
   example: GraphiqlExample,
   acceptEncoding: string | undefined,
@@ -75,7 +71,7 @@ function createGraphiqlPage(): (
 }
 
 async function renderPage(example: GraphiqlExample): Promise<Page> {
-  // 9 MB of page: only loaded where somebody wants to see it.
+  // The module is 9 MB, so it is loaded on demand.
   const { renderGraphiQL } = await import('@graphql-yoga/render-graphiql');
   const html = renderGraphiQL({
     title: 'Template Hub',
@@ -90,8 +86,8 @@ async function renderPage(example: GraphiqlExample): Promise<Page> {
 }
 
 /**
- * What a browser may do for the page: execute the scripts that stand in it and no others, ask this server, and draw what
- * the page holds itself. Its editor styles what it shows, and works in workers of its own.
+ * Builds a policy that allows only the page's own scripts, embedded assets and same-origin requests. The
+ * editor also needs inline styles and workers.
  */
 function buildContentSecurityPolicy(html: string): string {
   const scripts = Array.from(html.matchAll(/<script>([^]*?)<\/script>/g), ([, script = '']) => script);

@@ -10,69 +10,67 @@ import { replyError, type Reply } from '../response/reply.ts';
 import { createDisconnectSignal, sendReply, streamBody, type StreamedReply } from '../response/writer.ts';
 import { rejectOtherMethods } from './methods.ts';
 
-/** What the GraphQL route is made of. */
 export interface GraphqlRouteOptions {
   readonly yoga: HubYoga;
   readonly cache: ResponseCache;
   readonly clock: Clock;
-  /** Aborted when the server closes: streams end. */
+  /** Aborted on shutdown to end all streams. */
   readonly closing: AbortSignal;
   createContext(request: FastifyRequest, signal: AbortSignal): GraphqlContext;
-  /** Ends streams whose caller may no longer see them. */
   readonly streamGuard: StreamGuard;
   readonly streamLimiter: StreamLimiter;
-  /** Whether browsers are sent to GraphiQL. */
+  /** Whether to redirect browsers to GraphiQL. */
   readonly graphiql: boolean;
 }
 
-/** A stream of server-sent events instead of a whole answer. */
+/** A response of server-sent events. */
 interface EventStream extends StreamedReply {
-  /** Ends what is watched, so that the client hears `complete`. */
+  /** Ends the subscription, so that the client receives `complete`. */
   end(): void;
 }
 
-/** /graphql: what yoga answers, kept where it may be. */
+/** Registers /graphql, which delegates to Yoga and caches eligible responses. */
 export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOptions): Promise<void> {
-  const answer = async (request: FastifyRequest, reply: FastifyReply) => {
+  const handler = async (request: FastifyRequest, reply: FastifyReply) => {
     if (options.graphiql && isBrowserNavigation(request)) return sendReply(reply, graphiqlRedirect);
     const signal = createDisconnectSignal(reply);
-    const given = await options.cache.compute<EventStream>(responseCacheKey(request), () =>
+    const response = await options.cache.compute<EventStream>(responseCacheKey(request), () =>
       fetchFromYoga(request, signal, options),
     );
-    if (!('end' in given)) return sendReply(reply, given);
-    const leave = options.streamLimiter.take(request.caller, request.ip);
-    if (!leave || request.method === 'HEAD') await discardStream(given);
-    if (!leave) return sendReply(reply, tooManyStreams);
-    const release = options.streamGuard.watch({ request, scopeKey: request.scopeKey, end: given.end });
+    if (!('end' in response)) return sendReply(reply, response);
+    const releaseSlot = options.streamLimiter.take(request.caller, request.ip);
+    if (!releaseSlot || request.method === 'HEAD') await discardStream(response);
+    if (!releaseSlot) return sendReply(reply, tooManyStreams);
+    const stopGuard = options.streamGuard.watch({ request, scopeKey: request.scopeKey, end: response.end });
     try {
-      await streamBody(reply, given, options.clock);
+      await streamBody(reply, response, options.clock);
     } finally {
-      release();
-      leave();
+      stopGuard();
+      releaseSlot();
     }
     return reply;
   };
-  app.get('/graphql', answer);
-  app.post('/graphql', answer);
+  app.get('/graphql', handler);
+  app.post('/graphql', handler);
   const methods = ['PUT', 'PATCH', 'DELETE'];
   rejectOtherMethods(app, { url: '/graphql', methods, allowed: 'GET, HEAD, POST, OPTIONS' });
 }
 
 const graphiqlRedirect: Reply = { status: 302, headers: { location: '/graphiql', vary: 'Accept' }, body: '' };
 
-/** Ends a stream that nobody is sent. It has to begin before yoga can end it. */
+/** Disposes of a stream that will not be sent. Yoga cleans up only streams that have started. */
 async function discardStream({ body, end }: EventStream): Promise<void> {
   end();
-  const pieces = body[Symbol.asyncIterator]();
-  await pieces.next();
-  await pieces.return?.();
+  const chunks = body[Symbol.asyncIterator]();
+  await chunks.next();
+  await chunks.return?.();
 }
 
-const tooManyStreams = replyError(429, 'too many streams are open: end one, or ask again later', {
+const tooManyStreams = replyError(429, 'Too many open streams. Close a stream or retry later.', {
   'retry-after': '5',
 });
 
-/** Browsers name text/html when somebody types an address; clients of GraphQL do not. */
+/** Detects browser navigation by `Accept: text/html`, which GraphQL clients do not send. */
 function isBrowserNavigation({ method, headers, url }: FastifyRequest): boolean {
   return method !== 'POST' && url === '/graphql' && (headers.accept ?? '').includes('text/html');
 }
@@ -83,23 +81,23 @@ async function fetchFromYoga(
   { yoga, createContext, closing }: GraphqlRouteOptions,
 ): Promise<CacheableReply | EventStream> {
   const context = createContext(request, signal);
-  const asked: YogaContext = { hub: { context, closing, keep: false, models: [] } };
-  const response = await yoga.fetch(`http://localhost${request.url}`, toRequestInit(request), asked);
+  const yogaContext: YogaContext = { hub: { context, closing, cacheable: false, models: [] } };
+  const response = await yoga.fetch(`http://localhost${request.url}`, toRequestInit(request), yogaContext);
   const headers: Record<string, string> = {};
   response.headers.forEach((value, key) => {
     const name = key.toLowerCase();
     // These headers are set when the response is sent, possibly compressed or from the cache.
     if (name !== 'content-length' && name !== 'connection') headers[name] = value;
   });
-  const { keep, models, ended, cost } = asked.hub;
+  const { cacheable, models, ended, cost } = yogaContext.hub;
   if (/^(text\/event-stream|multipart\/mixed)/.test(headers['content-type'] ?? '') && response.body)
     return {
       headers: { 'x-accel-buffering': 'no', ...headers },
       body: response.body,
       end: () => ended?.abort(),
     };
-  const told = cost === undefined ? headers : { ...headers, 'x-query-cost': String(cost) };
-  return { status: response.status, headers: told, body: await response.text(), keep, models };
+  const responseHeaders = cost === undefined ? headers : { ...headers, 'x-query-cost': String(cost) };
+  return { status: response.status, headers: responseHeaders, body: await response.text(), cacheable, models };
 }
 
 /** Passes on only the parts of a request that Yoga needs. */

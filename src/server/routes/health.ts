@@ -9,19 +9,19 @@ import { livePath, readyPath } from '../paths.ts';
 import { noStore, replyJson, type Reply } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
-/** /health and what it is made of: the process runs, the store answers, and how the clusters are. */
+/** Registers the /health routes, which report process, database and cluster status. */
 export async function healthRoutes(app: FastifyInstance, options: HealthOptions): Promise<void> {
   addReadOnlyRoute(app, '/health', (request) => replyDetails(request.caller, options));
   addReadOnlyRoute(app, '/health/ready', (request) => replyDetails(request.caller, options));
   addReadOnlyRoute(app, '/health/live', () => replyJson(200, { status: 'ok' }, noStore));
 }
 
-/** Clusters that do not answer are told: the hub is `degraded` then, and serves. */
+/** Reports overall health and the status of each cluster that the caller may access. */
 async function replyDetails(caller: Caller, options: HealthOptions): Promise<Reply> {
   const mode = options.services.replicator ? 'online' : 'offline';
   const { status, clusters, reason } = await checkHealth(options);
   if (status === 'unavailable') return replyHealth(status, { mode, reason });
-  const told = clusters
+  const visible = clusters
     .filter(({ id }) => canAccessCluster(caller, id))
     .map(({ id, status: state, statusSince, lastScanAt, lastErrorCode }) => ({
       id,
@@ -30,32 +30,34 @@ async function replyDetails(caller: Caller, options: HealthOptions): Promise<Rep
       lastScanAt,
       lastErrorCode,
     }));
-  return replyHealth(status, { mode, reason, clusters: told });
+  return replyHealth(status, { mode, reason, clusters: visible });
 }
 
 export interface HealthOptions {
   readonly store: Store;
   readonly services: Services;
   readonly clock: Clock;
-  /** Between two scans of a cluster, milliseconds; 0 = none. */
+  /** Scan interval in milliseconds, or 0 if periodic scans are disabled. */
   readonly scanInterval: number;
-  /** How the database differs from what this version works with. */
+  /** Compares the applied migrations with those of this version. */
   checkMigrations(): Promise<MigrationMismatch | undefined>;
 }
 
-/** How the hub is, and the clusters it was judged by. */
 export interface HealthReport {
   readonly status: ClusterHealth | 'unavailable';
   readonly clusters: readonly ClusterScanState[];
-  /** What is wrong with the store; the clusters tell the rest. */
+  /** Describes the database problem, if any. */
   readonly reason?: string;
 }
 
-const unwritableMessage = 'the database cannot be written: the log of this server tells why, and what to do';
+const unwritableMessage = 'The database is not writable. See the server log for details.';
 const standbyUnavailableMessage =
-  'queries are not read from the standby of DATABASE_READ_URL: the log of this server tells why, and what to do';
+  'The standby at DATABASE_READ_URL is not serving queries. See the server log for details.';
 
-/** /livez: the process runs. /readyz: the store answers and its migrations are applied; `degraded` when a cluster was not scanned as it should be. */
+/**
+ * Registers /livez and /readyz. Readiness requires a reachable, migrated database; failed or overdue scans
+ * only degrade it.
+ */
 export async function probeRoutes(app: FastifyInstance, options: HealthOptions): Promise<void> {
   addReadOnlyRoute(app, livePath, () => replyJson(200, { status: 'ok' }, noStore));
   // The route has no authentication or rate limit, so concurrent requests share one database check.
@@ -69,20 +71,20 @@ export async function probeRoutes(app: FastifyInstance, options: HealthOptions):
   });
 }
 
-/** `unavailable` when the store does not answer. Who never contacts Proxmox misses no scan. */
+/** Checks the database and the clusters. Cluster status is ignored in offline mode. */
 async function checkHealth(options: HealthOptions): Promise<HealthReport> {
   const { store, services, clock, scanInterval } = options;
   try {
-    const fault = await options.checkMigrations();
-    if (fault?.kind === 'wrong') return { status: 'unavailable', clusters: [], reason: fault.reason };
+    const mismatch = await options.checkMigrations();
+    if (mismatch?.kind === 'wrong') return { status: 'unavailable', clusters: [], reason: mismatch.reason };
     const clusters = await readClusterScanStates(store.prisma);
-    const reason = fault?.reason ?? (await findDatabaseProblem(store));
-    const judged = services.replicator ? clusters : [];
-    const status = computeClusterHealth(judged, { now: clock.now(), scanInterval });
+    const reason = mismatch?.reason ?? (await findDatabaseProblem(store));
+    const monitored = services.replicator ? clusters : [];
+    const status = computeClusterHealth(monitored, { now: clock.now(), scanInterval });
     return { status: reason === undefined ? status : 'degraded', clusters, reason };
   } catch (error) {
     if (!(error instanceof Error)) throw error;
-    return { status: 'unavailable', clusters: [], reason: 'the store does not answer' };
+    return { status: 'unavailable', clusters: [], reason: 'The database is unavailable.' };
   }
 }
 
@@ -91,23 +93,22 @@ async function findDatabaseProblem(store: Store): Promise<string | undefined> {
   return store.queries?.isHealthy() === false ? standbyUnavailableMessage : undefined;
 }
 
-/** 503 when requests cannot be served. */
 function replyHealth(status: HealthReport['status'], details: object): Reply {
   return replyJson(status === 'unavailable' ? 503 : 200, { status, ...details }, noStore);
 }
 
-/** `degraded`: requests are served, but of some cluster the answers may be old. */
+/** `degraded` means that requests are served, but some cluster data may be stale. */
 export type ClusterHealth = 'ok' | 'degraded';
 
-/** So many scans may be left out before a cluster's rows are called old. */
+/** Cluster data is considered stale after this many scan intervals. */
 const maxMissedScans = 3;
 
-/** Judges by what came of the last scans and how long ago they were. Pure. */
+/** Computes health from the result and age of each cluster's last scan. Times are in milliseconds. */
 export function computeClusterHealth(
   clusters: readonly ClusterScanState[],
   { now, scanInterval }: { now: number; scanInterval: number },
 ): ClusterHealth {
-  const isOld = ({ lastScanAt }: ClusterScanState) =>
+  const isStale = ({ lastScanAt }: ClusterScanState) =>
     scanInterval > 0 && lastScanAt !== null && now - lastScanAt.getTime() > maxMissedScans * scanInterval;
-  return clusters.every((cluster) => cluster.status === 'ONLINE' && !isOld(cluster)) ? 'ok' : 'degraded';
+  return clusters.every((cluster) => cluster.status === 'ONLINE' && !isStale(cluster)) ? 'ok' : 'degraded';
 }

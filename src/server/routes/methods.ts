@@ -5,23 +5,23 @@ import { sendReply } from '../response/writer.ts';
 const writeMethods = ['POST', 'PUT', 'PATCH', 'DELETE'];
 const readMethods = 'GET, HEAD, OPTIONS';
 
-/** A route that is only read: GET and HEAD are answered, OPTIONS and other methods are told what is allowed. */
+/** Registers a route for GET, HEAD and OPTIONS. Write methods get status 405. */
 export function addReadOnlyRoute(
   app: FastifyInstance,
   url: string,
-  answer: (
+  handler: (
     request: FastifyRequest,
     reply: FastifyReply,
   ) => Reply | FastifyReply | Promise<Reply | FastifyReply>,
 ): void {
   app.get(url, async (request, reply) => {
-    const given = await answer(request, reply);
-    return 'body' in given ? sendReply(reply, given) : given;
+    const response = await handler(request, reply);
+    return 'body' in response ? sendReply(reply, response) : response;
   });
   rejectOtherMethods(app, { url, methods: writeMethods, allowed: readMethods });
 }
 
-/** Tells OPTIONS what is allowed, and refuses `methods`, before a body is read. */
+/** Handles OPTIONS, and rejects `methods` with status 405 before the body is read. */
 export function rejectOtherMethods(
   app: FastifyInstance,
   { url, methods, allowed }: { url: string; methods: string[]; allowed: string },
@@ -29,8 +29,8 @@ export function rejectOtherMethods(
   app.options(url, (_request, reply) =>
     sendReply(reply, { status: 204, headers: { allow: allowed }, body: '' }),
   );
-  const refuse = (request: FastifyRequest, reply: FastifyReply) => {
-    sendReply(reply, replyError(405, `${request.method} is not served here`, { allow: allowed }));
+  const reject = (request: FastifyRequest, reply: FastifyReply) => {
+    sendReply(reply, replyError(405, `Method ${request.method} is not allowed on this route.`, { allow: allowed }));
   };
-  app.route({ method: methods, url, onRequest: refuse, handler: refuse });
+  app.route({ method: methods, url, onRequest: reject, handler: reject });
 }

@@ -3,14 +3,14 @@ import type { ServerMetrics } from '../metrics/server-metrics.ts';
 import { replyError } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
-/** /metrics, for Prometheus. */
+/** Registers the Prometheus endpoint, /metrics. */
 export async function metricsRoute(
   app: FastifyInstance,
   { metrics }: { metrics: ServerMetrics },
 ): Promise<void> {
   addReadOnlyRoute(app, '/metrics', async ({ caller }) => {
     if (caller.clusters !== null)
-      return replyError(403, 'metrics are of all clusters, and your token is not');
+      return replyError(403, 'Metrics require a token with access to all clusters.');
     const { type, text } = await metrics.render();
     return { status: 200, headers: { 'content-type': type, 'cache-control': 'no-store' }, body: text };
   });

@@ -23,31 +23,30 @@ import { splitUrl } from '../paths.ts';
 import { noStore, replyError, type Reply } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
-/** What a browser keeps while its user is at the issuer, so that only it can come back with the answer. */
+/** Login state, stored in a cookie so that only the browser that started a login can complete it. */
 export const pendingLoginSchema = z.strictObject({
   state: z.string(),
   nonce: z.string(),
-  /** Of PKCE: who has the code alone gets nothing for it. */
+  /** PKCE code verifier, which makes a stolen authorization code useless. */
   verifier: z.string(),
-  /** Where to go on this server in the end. */
+  /** Local path to redirect to after login. */
   to: z.string(),
-  /** Epoch milliseconds. */
+  /** Expiry time in epoch milliseconds. */
   until: z.number(),
 });
 export type PendingLogin = z.output<typeof pendingLoginSchema>;
 
-/** How long somebody may take to sign in, milliseconds. */
 const loginTimeoutMs = 10 * 60_000;
 
 export interface LoginOptions {
   readonly oidc: Oidc;
   readonly logins: CookieCipher<PendingLogin>;
-  /** What is asked of the issuer. */
+  /** Space-separated OAuth scopes to request. */
   readonly scope: string;
   readonly clock: Clock;
 }
 
-/** /auth/login?to=/graphiql: sends a browser to the issuer, and with the answer back to `to`. */
+/** Registers /auth/login, which redirects to the issuer. The `to` parameter is the path to return to. */
 export async function loginRoute(app: FastifyInstance, options: LoginOptions): Promise<void> {
   const { oidc, logins, scope, clock } = options;
   addReadOnlyRoute(app, '/auth/login', async (request, reply) => {
@@ -69,7 +68,7 @@ export async function loginRoute(app: FastifyInstance, options: LoginOptions): P
         code_challenge_method: 'S256',
       });
       const value = logins.encrypt(pending);
-      const cookie = createCookie(request, { kind: 'login', value, life: loginTimeoutMs });
+      const cookie = createCookie(request, { kind: 'login', value, lifetimeMs: loginTimeoutMs });
       void reply.setCookie(cookie.name, cookie.value, cookie.options);
       return replyRedirect(302, url.href);
     } catch (error) {
@@ -79,15 +78,14 @@ export async function loginRoute(app: FastifyInstance, options: LoginOptions): P
   });
 }
 
-/** Sends a browser elsewhere, this time. */
+/** Creates a non-cacheable redirect. */
 export function replyRedirect(status: 302 | 303, location: string): Reply {
   return { status, headers: { location, 'cache-control': 'no-store' }, body: '' };
 }
 
-/** Nobody can sign in at the moment. */
 const issuerUnavailableReply: Reply = replyError(
   503,
-  'the issuer of single sign-on does not answer: try again in a while, or use a token',
+  'The OIDC issuer is unavailable. Try again later or use an API token.',
   { 'cache-control': 'no-store', 'retry-after': '5' },
 );
 
@@ -102,34 +100,34 @@ export interface CallbackOptions {
   readonly logger: Pick<Logger, 'warn'>;
 }
 
-/** Browsers keep no larger cookie, characters. */
+/** Browsers discard larger cookies. */
 const maxCookieLength = 4000;
 
-/** /auth/callback: where the issuer sends browsers back to. Who has a role here has a session from then on. */
+/** Registers /auth/callback, which completes an OIDC login and creates a session if the user has a role. */
 export async function callbackRoute(app: FastifyInstance, options: CallbackOptions): Promise<void> {
   const { oidc, sessions, audit, mutations } = options;
   addReadOnlyRoute(app, '/auth/callback', async (request, reply) => {
     const pending = readPendingLogin(request, options);
     if (!pending) return invalidLoginReply;
-    const used = createCookie(request, { kind: 'login', value: '', life: 0 });
+    const used = createCookie(request, { kind: 'login', value: '', lifetimeMs: 0 });
     void reply.setCookie(used.name, used.value, used.options);
-    const claims = await exchangeCode(request, pending, options);
-    if ('body' in claims) return claims;
-    const identity = identityFromClaims(claims.said, oidc.config);
-    const standing = authorizeIdentity(identity, oidc.config);
-    if ('reason' in standing) {
+    const result = await exchangeCode(request, pending, options);
+    if ('body' in result) return result;
+    const identity = identityFromClaims(result.claims, oidc.config);
+    const access = authorizeIdentity(identity, oidc.config);
+    if ('reason' in access) {
       request.caller = { ...anonymousCaller, name: identity.name };
-      return replyError(403, standing.reason, noStore);
+      return replyError(403, access.reason, noStore);
     }
     // Names the user in the audit log if the login is denied below.
-    request.caller = standing.caller;
-    const wait = mutations.take(rateLimitKey(standing.caller, request.ip), 1);
+    request.caller = access.caller;
+    const wait = mutations.take(rateLimitKey(access.caller, request.ip), 1);
     if (wait !== undefined) return tooManyRequests(wait);
     const cookie = sessions.create(request, { by: 'issuer', issuer: oidc.config.issuer, identity });
     if (cookie.value.length > maxCookieLength) return replyError(403, tooManyClustersMessage, noStore);
-    const asked = { caller: standing.caller, origin: request.ip, what: 'login', input: {} };
+    const event = { caller: access.caller, clientAddress: request.ip, action: 'login', input: {} };
     await audit.record(
-      asked,
+      event,
       async () => void reply.setCookie(cookie.name, cookie.value, cookie.options),
       () => ({ outcome: 'DONE' }),
     );
@@ -137,14 +135,16 @@ export async function callbackRoute(app: FastifyInstance, options: CallbackOptio
   });
 }
 
-const tooManyClustersMessage = 'your account names too many clusters for a browser: use a token';
+const tooManyClustersMessage = 'Your account lists too many clusters to fit in a session cookie. Use an API token.';
 const invalidLoginReply = replyError(
   400,
-  'this login was not begun in this browser, or took too long: open /auth/login',
+  'The login has expired or was started in another browser. Open /auth/login to try again.',
   noStore,
 );
 
-/** The login that this browser began, and no other: a link must not sign people in as somebody else. */
+/**
+ * Returns this browser's pending login if it is unexpired and its `state` matches, which prevents login CSRF.
+ */
 function readPendingLogin(
   request: FastifyRequest,
   { logins, clock }: Pick<CallbackOptions, 'logins' | 'clock'>,
@@ -159,12 +159,15 @@ function requestUrl({ protocol, host, url }: FastifyRequest): URL {
   return new URL(`${protocol}://${host}${url}`);
 }
 
-/** What the issuer says of who signed in: in the ID token, and where it is asked for more. */
+/**
+ * Exchanges the authorization code for the ID token and UserInfo claims. Returns an error response on
+ * failure.
+ */
 async function exchangeCode(
   request: FastifyRequest,
   { state, nonce, verifier }: PendingLogin,
   { oidc, logger }: Pick<CallbackOptions, 'oidc' | 'logger'>,
-): Promise<{ said: OidcClaims } | Reply> {
+): Promise<{ claims: OidcClaims } | Reply> {
   try {
     const { client } = await oidc.issuer.discover();
     const tokens = await authorizationCodeGrant(client, requestUrl(request), {
@@ -174,38 +177,37 @@ async function exchangeCode(
       idTokenExpected: true,
     });
     const claims = tokens.claims();
-    if (!claims) throw new TypeError('it gave no ID token');
-    if (client.serverMetadata().userinfo_endpoint === undefined) return { said: claims };
-    return { said: { ...claims, ...(await fetchUserInfo(client, tokens.access_token, claims.sub)) } };
+    if (!claims) throw new TypeError('The issuer returned no ID token');
+    if (client.serverMetadata().userinfo_endpoint === undefined) return { claims };
+    return { claims: { ...claims, ...(await fetchUserInfo(client, tokens.access_token, claims.sub)) } };
   } catch (error) {
     if (error instanceof AuthorizationResponseError)
-      return replyError(403, 'the issuer of single sign-on did not let you in', noStore);
+      return replyError(403, 'The OIDC issuer denied the login.', noStore);
     if (error instanceof ResponseBodyError && error.error === 'invalid_grant') return invalidLoginReply;
-    // A missing answer was told already.
+    // Issuer outages are already logged.
     if (!(error instanceof IssuerError))
       logger.warn(
         { requestId: request.id, reason: describeIssuerError(error) },
-        'The issuer does not finish a login',
+        'OIDC login failed',
       );
     return issuerUnavailableReply;
   }
 }
 
-/** Where a browser goes when it is signed in, unless told. */
 const defaultReturnPath = '/';
-/** Characters: the path waits in a cookie. */
+/** The path must fit into the login cookie. */
 const maxReturnPathLength = 2000;
 
 /**
- * The place on this server that a login came from. Anything that leads elsewhere, or to a login again, is the start page:
- * a link to a login must not send people to another site.
+ * Validates the path to return to after login. External URLs and /auth paths become `/`, which prevents open
+ * redirects and login loops.
  */
-export function sanitizeReturnPath(wanted: unknown): string {
-  const here = 'http://here.invalid';
-  const url = typeof wanted === 'string' ? URL.parse(wanted, here) : null;
+export function sanitizeReturnPath(requested: unknown): string {
+  const base = 'http://here.invalid';
+  const url = typeof requested === 'string' ? URL.parse(requested, base) : null;
   // A blob: URL has the origin of the URL it wraps, and that whole URL as its path.
-  if (url?.origin !== here || url.protocol !== 'http:') return defaultReturnPath;
+  if (url?.origin !== base || url.protocol !== 'http:') return defaultReturnPath;
   const path = `${url.pathname}${url.search}`;
-  // `/.//elsewhere` has this origin, and its path alone is another's address.
+  // `/.//example.org` has this origin, but its normalized path is a protocol-relative URL.
   return path.length > maxReturnPathLength || /^\/(?:[/\\]|auth\/)/.test(path) ? defaultReturnPath : path;
 }

@@ -17,7 +17,6 @@ import {
 import { createDisconnectSignal, sendReply, streamBody } from '../response/writer.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
-/** What the REST routes are made of. */
 export interface RestRouteOptions {
   readonly executor: Executor;
   readonly cache: ResponseCache;
@@ -25,21 +24,21 @@ export interface RestRouteOptions {
   createContext(request: FastifyRequest, signal: AbortSignal): GraphqlContext;
 }
 
-/** An answer that is sent in pieces, and not kept. */
+/** A streamed response, which is never cached. */
 interface ChunkedResponse {
-  readonly pieces: AsyncIterable<string>;
+  readonly chunks: AsyncIterable<string>;
 }
 
-/** The routes below /api. Answers without a fault are kept until something is written. */
+/** Registers the /api routes. Successful responses are cached until their tables change. */
 export async function restRoutes(app: FastifyInstance, options: RestRouteOptions): Promise<void> {
   const { list, nodes, stats, byName, channel } = createRestRoutes(options.executor);
   const serve = (url: string, route: RestRoute) =>
     addReadOnlyRoute(app, url, async (request, reply) => {
-      const given = await options.cache.compute<ChunkedResponse>(responseCacheKey(request), () =>
+      const response = await options.cache.compute<ChunkedResponse>(responseCacheKey(request), () =>
         executeRoute(route, { request, reply, options }),
       );
-      if (!('pieces' in given)) return sendReply(reply, given);
-      const body = endWithNewline(given.pieces);
+      if (!('chunks' in response)) return sendReply(reply, response);
+      const body = endWithNewline(response.chunks);
       await streamBody(reply, { headers: { 'content-type': jsonContentType }, body }, options.clock);
       return reply;
     });
@@ -57,20 +56,20 @@ async function executeRoute(
   const signal = createDisconnectSignal(reply);
   const context = options.createContext(request, signal);
   const { accept } = request.headers;
-  const answer = await route.handle({ ...splitUrl(request.url), accept, context, signal });
-  const { status, json, headers, text } = answer;
-  if (typeof json !== 'string') return { pieces: json };
-  const given = text === undefined ? replyJsonText(status, json, headers) : replyText(status, text, headers);
-  return { ...given, keep: status === 200 && !context.response.isOwn, models: route.models };
+  const result = await route.handle({ ...splitUrl(request.url), accept, context, signal });
+  const { status, json, headers, text } = result;
+  if (typeof json !== 'string') return { chunks: json };
+  const response = text === undefined ? replyJsonText(status, json, headers) : replyText(status, text, headers);
+  return { ...response, cacheable: status === 200 && !context.response.uncacheable, models: route.models };
 }
 
-/** As the predecessor's answers did. */
-async function* endWithNewline(pieces: AsyncIterable<string>): AsyncGenerator<string> {
-  yield* pieces;
+/** Appends a newline for compatibility with the legacy application. */
+async function* endWithNewline(chunks: AsyncIterable<string>): AsyncGenerator<string> {
+  yield* chunks;
   yield '\n';
 }
 
-/** /openapi.json. The document is always the same, so it is written once. */
+/** Registers /openapi.json. The document is generated on the first request and reused. */
 export async function openapiRoute(app: FastifyInstance): Promise<void> {
   let reply: Reply | undefined;
   addReadOnlyRoute(app, '/openapi.json', () => (reply ??= createOpenapiReply()));

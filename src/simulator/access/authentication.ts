@@ -4,7 +4,7 @@ import { HttpError } from '../errors.ts';
 import type { SimulatorRequest } from '../http/message.ts';
 import type { Identity } from './permissions.ts';
 
-/** Who a request comes from, by ticket or token; a refusal is a 401 with an empty body. */
+/** Authenticates a request by ticket or API token. Throws a 401 with an empty body on failure. */
 export function authenticate(cluster: Cluster, request: SimulatorRequest): Identity {
   const header = request.headers?.['authorization'];
   const ticket = findTicket(request.headers?.['cookie']) ?? /^PVEAuthCookie=(.+)$/.exec(header ?? '')?.[1];
@@ -63,7 +63,7 @@ function authenticationError({ behaviour }: Cluster, reason: string): HttpError 
   return new HttpError(401, behaviour.specificAuthErrors ? reason : 'Authentication failed!');
 }
 
-/** Values may come URL-encoded or raw. A lone % stays as it is. */
+/** Decodes a value that may be URL-encoded or raw. A lone % is preserved. */
 function decodeOnce(text: string): string {
   return /%[0-9A-Fa-f]{2}/.test(text)
     ? text.replace(/%([0-9A-Fa-f]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))

@@ -7,79 +7,78 @@ import { type ApiError, serverError, permissionError } from '../errors.ts';
 import { isRootUser } from '../guests/privileges.ts';
 import type { Identity } from './permissions.ts';
 
-/** Who asks for what, for a permission check. */
 export interface PermissionRequest {
   readonly cluster: Cluster;
   readonly identity: Identity;
-  /** Everything sent, path parameters among it, not yet checked. */
+  /** All request parameters, including path parameters, before validation. */
   readonly sent: RawParameters;
 }
 
-/** Makes the checks that the endpoint's schema writes down. */
-export function checkPermissions(endpoint: Endpoint, question: PermissionRequest): void {
+/** Runs the permission checks declared in the endpoint schema and throws if access is denied. */
+export function checkPermissions(endpoint: Endpoint, request: PermissionRequest): void {
   const { permissions, path } = endpoint;
-  if (question.identity.token !== undefined && !endpoint.allowToken) {
+  if (request.identity.token !== undefined && !endpoint.allowToken) {
     throw permissionError(`URI '${path}' not available with API token, need proper ticket.\n`);
   }
   if (!permissions) {
-    if (question.identity.user !== 'root@pam') throw permissionError(`user != root@pam`);
+    if (request.identity.user !== 'root@pam') throw permissionError(`user != root@pam`);
     return;
   }
-  if (isRootUser(question.identity)) return;
+  if (isRootUser(request.identity)) return;
   if (permissions.user !== undefined && !permissions.check) return;
-  const refusal = permissions.check ? evaluate(permissions.check, question) : undefined;
-  if (refusal) throw refusal;
+  const denial = permissions.check ? evaluate(permissions.check, request) : undefined;
+  if (denial) throw denial;
 }
 
-/** Undefined when the check passes, else its refusal. */
-function evaluate(check: Check, question: PermissionRequest): ApiError | undefined {
+/** Returns the error if the check fails, otherwise undefined. */
+function evaluate(check: Check, request: PermissionRequest): ApiError | undefined {
   const [kind, ...rest] = check;
   switch (kind) {
     case 'and':
-      return firstDenial(rest, question);
+      return firstDenial(rest, request);
     case 'or':
-      return rest.some((part) => Array.isArray(part) && !evaluate(part, question))
+      return rest.some((part) => Array.isArray(part) && !evaluate(part, request))
         ? undefined
         : permissionError();
     case 'perm':
-      return checkPerm(rest, question);
+      return checkPerm(rest, request);
     case 'perm-modify':
-      return checkModify(rest, question);
+      return checkModify(rest, request);
     case 'userid-param':
-      return checkUserParameter(rest, question);
+      return checkUserParameter(rest, request);
     case 'userid-group':
-      return checkGroups(rest, question);
+      return checkGroups(rest, request);
     default:
       return permissionError();
   }
 }
 
-function firstDenial(parts: Check, question: PermissionRequest): ApiError | undefined {
+function firstDenial(parts: Check, request: PermissionRequest): ApiError | undefined {
   for (const part of parts) {
-    const refusal = Array.isArray(part) ? evaluate(part, question) : undefined;
-    if (refusal) return refusal;
+    const denial = Array.isArray(part) ? evaluate(part, request) : undefined;
+    if (denial) return denial;
   }
   return undefined;
 }
 
-/** `["perm", "/vms/{vmid}", ["VM.Audit"], "any", 1, "require_param", "pool"]`. */
+/** Evaluates a check such as `["perm", "/vms/{vmid}", ["VM.Audit"], "any", 1, "require_param", "pool"]`. */
 function checkPerm(
   [template, privileges, ...options]: Check,
-  question: PermissionRequest,
+  request: PermissionRequest,
 ): ApiError | undefined {
   const needed = options.indexOf('require_param');
-  if (needed >= 0 && !question.sent.has(String(options[needed + 1]))) return permissionError();
-  const path = fillPath(String(template), question);
-  const wanted = listStrings(privileges);
+  if (needed >= 0 && !request.sent.has(String(options[needed + 1]))) return permissionError();
+  const path = fillPath(String(template), request);
+  const required = listStrings(privileges);
   if (options.includes('any')) {
-    return hasAny(question, path, wanted) ? undefined : permissionError(`${path}, ${wanted.join('|')}`);
+    return hasAny(request, path, required) ? undefined : permissionError(`${path}, ${required.join('|')}`);
   }
-  const lacking = wanted.find((privilege) => !hasAny(question, path, [privilege]));
-  return lacking === undefined ? undefined : permissionError(`${path}, ${lacking}`);
+  const missing = required.find((privilege) => !hasAny(request, path, [privilege]));
+  return missing === undefined ? undefined : permissionError(`${path}, ${missing}`);
 }
 
-function checkModify([template]: Check, question: PermissionRequest): ApiError | undefined {
-  const filled = fillPath(String(template), question);
+function checkModify([template]: Check, request: PermissionRequest): ApiError | undefined {
+  const filled = fillPath(String(template), request);
   const path = normalisePath(filled) ?? filled;
   const byKind: readonly (readonly [RegExp, string])[] = [
     [/^\/storage\//, 'Datastore.Allocate'],
@@ -87,30 +86,33 @@ function checkModify([template]: Check, question: PermissionRequest): ApiError |
     [/^\/pool\//, 'Pool.Allocate'],
   ];
   const special = byKind.find(([pattern]) => pattern.test(path))?.[1];
-  const wanted = ['Permissions.Modify', ...(special === undefined ? [] : [special])];
-  return hasAny(question, path, wanted) ? undefined : permissionError(`${path}, ${wanted.join('|')}`);
+  const required = ['Permissions.Modify', ...(special === undefined ? [] : [special])];
+  return hasAny(request, path, required) ? undefined : permissionError(`${path}, ${required.join('|')}`);
 }
 
-function checkUserParameter([what]: Check, question: PermissionRequest): ApiError | undefined {
-  const user = String(question.sent.get('userid') ?? '');
-  // A token is not the user that it belongs to.
-  const { identity } = question;
-  if (what === 'self')
+function checkUserParameter([requirement]: Check, request: PermissionRequest): ApiError | undefined {
+  const user = String(request.sent.get('userid') ?? '');
+  // A token does not count as its owner for the "self" check.
+  const { identity } = request;
+  if (requirement === 'self')
     return user === identity.user && identity.token === undefined ? undefined : permissionError();
   const path = `/access/realm/${getRealm(user)}`;
-  return hasAny(question, path, [String(what)]) ? undefined : permissionError(`${path}, ${String(what)}`);
+  return hasAny(request, path, [String(requirement)]) ? undefined : permissionError(`${path}, ${String(requirement)}`);
 }
 
-/** Rights on users: one that is to be changed must be there; who has no rights on all groups must name some. */
-function checkGroups([privileges, ...options]: Check, question: PermissionRequest): ApiError | undefined {
-  const { cluster, sent } = question;
+/**
+ * Checks user management privileges. The target user must exist unless it is being created, and a caller
+ * without privileges on all groups must specify groups.
+ */
+function checkGroups([privileges, ...options]: Check, request: PermissionRequest): ApiError | undefined {
+  const { cluster, sent } = request;
   const user = String(sent.get('userid') ?? '');
   if (!options.includes('create') && !cluster.access.users.has(user))
     return serverError(checkFormat('pve-userid', user) ?? `no such user ('${user}')`);
-  const wanted = listStrings(privileges);
-  if (hasAny(question, '/access/groups', wanted)) return undefined;
+  const required = listStrings(privileges);
+  if (hasAny(request, '/access/groups', required)) return undefined;
   const names = options.includes('groups_param');
-  return permissionError(names && !sent.has('groups') ? `/access/groups, ${wanted.join('|')}` : undefined);
+  return permissionError(names && !sent.has('groups') ? `/access/groups, ${required.join('|')}` : undefined);
 }
 
 function hasAny(
@@ -129,7 +131,7 @@ function listStrings(value: Check[number] | undefined): string[] {
   return Array.isArray(value) ? value.map(String) : [];
 }
 
-/** A path of permissions with single slashes, one of them at its start; undefined when it cannot be one. */
+/** Normalises an ACL path to a leading slash and single separators. Returns undefined if it is invalid. */
 export function normalisePath(path: string): string | undefined {
   const parts = path.split('/').filter((part) => part !== '');
   return parts.every((part) => /^[A-Za-z0-9._-]+$/.test(part)) ? `/${parts.join('/')}` : undefined;

@@ -1,21 +1,21 @@
 import type { WorldAcl } from '../world/schema.ts';
 import type { AccessRegistry } from './registry.ts';
 
-/** Who asks: a user, perhaps by a token. */
+/** The authenticated user, and the token ID if an API token was used. */
 export interface Identity {
   readonly user: string;
   readonly token?: string;
 }
 
-/** Privilege to whether it propagates. */
+/** Maps each privilege to its propagate flag. */
 export type Privileges = ReadonlyMap<string, boolean>;
 
-/** Whether the pool of a guest or a storage gives rights too: from an ACL path to the pool's name. */
+/** Returns the pool that contains the guest or storage at an ACL path. Members inherit pool privileges. */
 export type FindPool = (path: string) => string | undefined;
 
 const noPrivileges: Privileges = new Map();
 
-/** Answers what an identity may do where; results are kept until users, roles or ACLs change. */
+/** Computes effective privileges. Results are cached until users, roles or ACLs change. */
 export class Permissions {
   readonly #access: AccessRegistry;
   readonly #findPool: FindPool;
@@ -27,7 +27,6 @@ export class Permissions {
     this.#findPool = findPool;
   }
 
-  /** All privileges on a path. */
   find(identity: Identity, path: string): Privileges {
     if (this.#cached !== this.#access.revision) {
       this.#cache.clear();
@@ -46,12 +45,12 @@ export class Permissions {
 
   #compute(identity: Identity, path: string, pool: string | undefined): Privileges {
     if (identity.token === undefined) return this.#computeOne(identity.user, 'user', { path, pool });
-    const ofUser = this.#computeOne(identity.user, 'user', { path, pool });
+    const userPrivileges = this.#computeOne(identity.user, 'user', { path, pool });
     const token = this.#access.findToken(identity.user, identity.token);
     if (!token) return noPrivileges;
-    if (!token.privsep) return ofUser;
-    const ofToken = this.#computeOne(`${identity.user}!${identity.token}`, 'token', { path, pool });
-    return new Map([...ofToken].filter(([privilege]) => ofUser.has(privilege)));
+    if (!token.privsep) return userPrivileges;
+    const tokenPrivileges = this.#computeOne(`${identity.user}!${identity.token}`, 'token', { path, pool });
+    return new Map([...tokenPrivileges].filter(([privilege]) => userPrivileges.has(privilege)));
   }
 
   #computeOne(
@@ -70,7 +69,7 @@ export class Permissions {
     return privileges;
   }
 
-  /** Walks down the path: on each level the entries of the identity replace what was inherited. */
+  /** Resolves roles from the root down. Matching entries at each level replace the inherited roles. */
   #findRoles(id: string, type: 'user' | 'token', path: string): Map<string, boolean> {
     const parts = path.split('/').filter((part) => part !== '');
     const groups = type === 'user' ? (this.#access.users.get(id)?.groups ?? []) : [];
@@ -81,8 +80,8 @@ export class Permissions {
         (entry) => entry.path === level && (entry.propagate || depth === parts.length),
       );
       const own = entries.filter((entry) => entry.type === type && entry.id === id);
-      const ofGroups = entries.filter((entry) => entry.type === 'group' && groups.includes(entry.id));
-      const chosen = own.length > 0 ? own : ofGroups;
+      const groupEntries = entries.filter((entry) => entry.type === 'group' && groups.includes(entry.id));
+      const chosen = own.length > 0 ? own : groupEntries;
       if (chosen.length > 0) roles = collectRoles(chosen);
     }
     return roles;

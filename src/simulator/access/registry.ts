@@ -5,7 +5,7 @@ export interface Token extends WorldToken {
   readonly secret: string;
 }
 
-/** Users, tokens, roles, groups and ACL entries of a cluster. Everything may be read; changes count up `revision`. */
+/** The users, tokens, roles, groups and ACL entries of a cluster. Every change increments `revision`. */
 export class AccessRegistry {
   readonly users = new Map<string, WorldUser>();
   readonly groups = new Map<string, { readonly id: string; readonly comment?: string | undefined }>();
@@ -33,7 +33,7 @@ export class AccessRegistry {
     this.users.set(user.id, user);
   }
 
-  /** Removes a user with the tokens and ACL entries. */
+  /** Removes a user together with their tokens and ACL entries. */
   removeUser(id: string): void {
     this.#revision += 1;
     this.users.delete(id);
@@ -65,7 +65,7 @@ export class AccessRegistry {
     this.#acl = this.#acl.filter((entry) => entry.type !== 'token' || entry.id !== `${user}!${id}`);
   }
 
-  /** Privileges of a role, or undefined when there is none of this name. */
+  /** Returns the privileges of a role, or undefined if the role does not exist. */
   findRole(id: string): readonly string[] | undefined {
     return this.#builtIn.get(id) ?? this.#roles.get(id);
   }
@@ -81,7 +81,7 @@ export class AccessRegistry {
     }));
   }
 
-  /** Roles that do not come with the version. */
+  /** Lists the roles that are not built in. */
   listOwnRoles(): WorldRole[] {
     return [...this.#roles].map(([id, privileges]) => ({ id, privileges: [...privileges] }));
   }
@@ -113,7 +113,7 @@ export class AccessRegistry {
     );
   }
 
-  /** Takes all entries off a path, as the removal of a guest does. */
+  /** Removes all ACL entries on a path, as Proxmox does when a guest is destroyed. */
   clearPath(path: string): void {
     this.#revision += 1;
     this.#acl = this.#acl.filter((entry) => entry.path !== path);
@@ -123,7 +123,7 @@ export class AccessRegistry {
 type Level = 'root' | 'admin' | 'user' | 'audit';
 type Group = Readonly<Partial<Record<Level, readonly string[]>>>;
 
-/** Privileges by area and level, as the built-in roles are made of them. */
+/** Groups privileges by area and level. The built-in roles are derived from these groups. */
 function listGroups(behaviour: Behaviour): Readonly<Record<string, Group>> {
   const { major } = behaviour;
   return {
@@ -165,7 +165,7 @@ function listGroups(behaviour: Behaviour): Readonly<Record<string, Group>> {
   };
 }
 
-/** Every privilege the version knows. */
+/** Lists all privileges that exist in the Proxmox version. */
 export function listPrivileges(behaviour: Behaviour): string[] {
   return [
     ...pick(behaviour, () => true, ['root', 'admin', 'user', 'audit']),
@@ -173,7 +173,6 @@ export function listPrivileges(behaviour: Behaviour): string[] {
   ].toSorted();
 }
 
-/** The roles that come with the version, by name. */
 function listBuiltInRoles(behaviour: Behaviour): Map<string, readonly string[]> {
   const area = (name: string, levels: readonly Level[]): string[] =>
     pick(behaviour, (group) => group === name, levels).toSorted();
@@ -204,8 +203,8 @@ function listBuiltInRoles(behaviour: Behaviour): Map<string, readonly string[]> 
   return roles;
 }
 
-function pick(behaviour: Behaviour, wanted: (group: string) => boolean, levels: readonly Level[]): string[] {
+function pick(behaviour: Behaviour, includesGroup: (group: string) => boolean, levels: readonly Level[]): string[] {
   return Object.entries(listGroups(behaviour))
-    .filter(([name]) => wanted(name))
+    .filter(([name]) => includesGroup(name))
     .flatMap(([, group]) => levels.flatMap((level) => group[level] ?? []));
 }

@@ -3,7 +3,7 @@ import { createHmac, timingSafeEqual } from 'node:crypto';
 const lifetimeSeconds = 7200;
 const graceSeconds = 300;
 
-/** Gives and checks tickets and CSRF tokens of a cluster; every node accepts them. */
+/** Issues and validates tickets and CSRF tokens, which are valid on every node of the cluster. */
 export class TicketIssuer {
   readonly #secret: string;
   #generation = 0;
@@ -12,13 +12,13 @@ export class TicketIssuer {
     this.#secret = secret;
   }
 
-  /** `PVE:<user>:<hex time>::<signature>`; `now` in epoch seconds. */
+  /** Returns `PVE:<user>:<hex time>::<signature>`. `now` is in epoch seconds. */
   issueTicket(user: string, now: number): string {
     const data = `PVE:${user}:${formatTime(now)}`;
     return `${data}::${this.#sign(data, 'ticket', 256)}`;
   }
 
-  /** The user a ticket was given to, or undefined when it is forged or too old. */
+  /** Returns the ticket's user, or undefined if the ticket is forged or expired. */
   checkTicket(ticket: string, now: number): string | undefined {
     const match = /^(PVE:([^:]+@[^:]+):([0-9A-F]{8}))::(.+)$/.exec(ticket);
     if (!match) return undefined;
@@ -40,7 +40,7 @@ export class TicketIssuer {
     return isSame(signature, expected) && isFresh(Number.parseInt(time, 16), now);
   }
 
-  /** Makes everything issued so far invalid. */
+  /** Invalidates all tickets and CSRF tokens issued so far. */
   expireAll(): void {
     this.#generation += 1;
   }

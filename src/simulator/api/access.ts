@@ -6,11 +6,11 @@ import type { ApiCall, Handlers } from './call.ts';
 import { roleHandlers } from './roles.ts';
 import { listRealms, tokenHandlers, userHandlers } from './users.ts';
 
-/** `POST /access/ticket`: by password, or by a ticket that is still good. */
+/** Handles `POST /access/ticket`. A valid ticket is accepted in place of the password. */
 function login({ cluster, parameters }: ApiCall): object {
   const name = parameters.require('username');
   const realm = parameters.text('realm');
-  // A realm is put behind whatever the name is: it may have an @ of its own.
+  // The realm is always appended, because a user name may itself contain an @.
   const user = realm === undefined ? name : `${name}@${realm}`;
   if (!isAccepted(cluster, user, parameters.require('password')))
     throw new ApiError(401, 'authentication failure');
@@ -18,7 +18,7 @@ function login({ cluster, parameters }: ApiCall): object {
   const identity = { user };
   const path = parameters.text('path');
   if (path !== undefined)
-    return verifyPrivileges(cluster, identity, { path, wanted: parameters.list('privs') });
+    return verifyPrivileges(cluster, identity, { path, requested: parameters.list('privs') });
   return {
     ...describeCaller(cluster, identity),
     ticket: cluster.tickets.issueTicket(user, now),
@@ -27,22 +27,22 @@ function login({ cluster, parameters }: ApiCall): object {
 }
 
 function describeCaller(cluster: Cluster, identity: Identity): object {
-  const mayAudit = cluster.permissions.has(identity, '/', 'Sys.Audit');
+  const canAudit = cluster.permissions.has(identity, '/', 'Sys.Audit');
   return {
     username: identity.user,
     cap: describeCapabilities(cluster, identity),
-    ...(cluster.name !== null && mayAudit ? { clustername: cluster.name } : {}),
+    ...(cluster.name !== null && canAudit ? { clustername: cluster.name } : {}),
   };
 }
 
-/** With a path and privileges the call only says whether the user holds them; there is no ticket. */
+/** Handles a login with `path` and `privs`, which verifies the privileges without issuing a ticket. */
 function verifyPrivileges(
   cluster: Cluster,
   identity: Identity,
-  { path, wanted }: { readonly path: string; readonly wanted: readonly string[] },
+  { path, requested }: { readonly path: string; readonly requested: readonly string[] },
 ): object {
-  const isHeld = wanted.every((privilege) => cluster.permissions.has(identity, path, privilege));
-  if (!isHeld || wanted.length === 0) throw new ApiError(401, 'authentication failure');
+  const isHeld = requested.every((privilege) => cluster.permissions.has(identity, path, privilege));
+  if (!isHeld || requested.length === 0) throw new ApiError(401, 'authentication failure');
   return describeCaller(cluster, identity);
 }
 
@@ -64,29 +64,29 @@ const areas: readonly (readonly [area: string, path: string, pattern: RegExp, si
   ['mapping', '/mapping', /^(?:Mapping\.|Permissions\.Modify$)/, 8],
 ];
 
-/** The map of privilege groups that the web interface asks for at login. */
+/** Builds the capability map that the Proxmox web interface reads at login. */
 function describeCapabilities(cluster: Cluster, identity: Identity): object {
-  const known = areas.filter(([, , , since]) => cluster.behaviour.major >= since);
+  const supported = areas.filter(([, , , since]) => cluster.behaviour.major >= since);
   return Object.fromEntries(
-    known.map(([area, path, pattern]) => {
+    supported.map(([area, path, pattern]) => {
       const held = [...cluster.permissions.find(identity, path).keys()].filter((name) => pattern.test(name));
       return [area, Object.fromEntries(held.map((name) => [name, 1]))];
     }),
   );
 }
 
-/** `GET /access/permissions`: what the caller (or, for administrators, somebody else) may do where. */
+/** Handles `GET /access/permissions`. Administrators may query other users. */
 function listOwnPermissions({ cluster, identity, parameters }: ApiCall): object {
-  const asked = parameters.text('userid');
-  const parsed = parseTokenId(asked ?? '');
-  const [user, token] = [parsed?.user ?? asked, parsed?.id];
+  const userId = parameters.text('userid');
+  const parsed = parseTokenId(userId ?? '');
+  const [user, token] = [parsed?.user ?? userId, parsed?.id];
   const isOther = user !== undefined && (user !== identity.user || token !== identity.token);
   const isOwnToken = user === identity.user && identity.token === undefined;
   if (isOther && !isOwnToken && !cluster.permissions.has(identity, '/access', 'Sys.Audit'))
     throw permissionError('/access, Sys.Audit');
-  const who: Identity = isOther ? { user, ...(token === undefined ? {} : { token }) } : identity;
-  const wanted = parameters.text('path');
-  if (wanted !== undefined) return { [wanted]: describePrivileges(cluster, who, wanted) };
+  const subject: Identity = isOther ? { user, ...(token === undefined ? {} : { token }) } : identity;
+  const requested = parameters.text('path');
+  if (requested !== undefined) return { [requested]: describePrivileges(cluster, subject, requested) };
   const paths = new Set([
     '/',
     '/access',
@@ -97,17 +97,17 @@ function listOwnPermissions({ cluster, identity, parameters }: ApiCall): object 
     '/storage',
     '/vms',
     ...cluster.access.acl.flatMap((entry) => listPrefixes(entry.path)),
-    // What is in a pool, but not the pool itself.
+    // Proxmox lists pool members, but not the pool itself.
     ...[...cluster.pools.values()].flatMap((pool) => [
       ...[...pool.guests].map((vmid) => `/vms/${vmid}`),
       ...[...pool.storages].map((storage) => `/storage/${storage}`),
     ]),
   ]);
-  const held = [...paths].map((path) => [path, describePrivileges(cluster, who, path)] as const);
+  const held = [...paths].map((path) => [path, describePrivileges(cluster, subject, path)] as const);
   return Object.fromEntries(held.filter(([, privileges]) => Object.keys(privileges).length > 0));
 }
 
-/** A path with all that is above it but the root: entries stand in a tree, whose branches are paths too. */
+/** Lists a path and its ancestors except the root. Proxmox reports every level of the ACL tree. */
 function listPrefixes(path: string): string[] {
   const parts = path.split('/').slice(1);
   return parts.map((_, index) => `/${parts.slice(0, index + 1).join('/')}`);
@@ -115,15 +115,14 @@ function listPrefixes(path: string): string[] {
 
 function describePrivileges(
   cluster: ApiCall['cluster'],
-  who: Identity,
+  subject: Identity,
   path: string,
 ): Record<string, number> {
   return Object.fromEntries(
-    [...cluster.permissions.find(who, path)].map(([name, propagate]) => [name, propagate ? 1 : 0]),
+    [...cluster.permissions.find(subject, path)].map(([name, propagate]) => [name, propagate ? 1 : 0]),
   );
 }
 
-/** Login, users, tokens, roles and ACLs. */
 export const accessHandlers: Handlers = {
   'GET /access': () => ['users', 'groups', 'domains', 'acl', 'roles', 'ticket'].map((subdir) => ({ subdir })),
   'GET /access/domains': listDomains,

@@ -5,22 +5,22 @@ import { startTask } from '../engine/start-task.ts';
 import { createSilentWorker, type Worker } from '../engine/tasks.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 
-/** A call that has passed all checks. */
+/** An authenticated, authorized and validated API call. */
 export interface ApiCall {
   readonly cluster: Cluster;
   readonly identity: Identity;
-  /** The node that carries it out. */
+  /** The node that executes the call. */
   readonly node: string;
-  /** The node that was contacted. */
+  /** The node that received the request. */
   readonly contacted: string;
   readonly parameters: Parameters;
 }
 
 export type Handler = (call: ApiCall) => unknown;
-/** Handlers by endpoint id: `GET /version`. */
+/** Handlers keyed by endpoint ID, such as `GET /version`. */
 export type Handlers = Readonly<Record<string, Handler>>;
 
-/** Forks a worker for the call and answers with its UPID. */
+/** Starts a worker task for the call and returns its UPID. */
 export async function forkWorker(
   { cluster, identity, node }: ApiCall,
   { type, id }: { readonly type: string; readonly id: string | number },
@@ -36,16 +36,16 @@ export async function forkWorker(
   return task.upid;
 }
 
-/** A call's own context for work that needs no task. */
+/** Creates the context for work that runs within the request, without a task. */
 export function createRequestContext({ cluster, node }: ApiCall): StorageCall {
   return { cluster, node, worker: createSilentWorker(cluster.clock) };
 }
 
-/** A parameter as it came: form text, JSON value, or several values of one name. */
+/** An unvalidated parameter: a form string, a JSON value or a repeated parameter. */
 export type RawValue = string | number | boolean | readonly string[];
 export type RawParameters = ReadonlyMap<string, RawValue>;
 
-/** Checked parameters of a call. */
+/** The validated parameters of a call. */
 export class Parameters {
   readonly #values: ReadonlyMap<string, string>;
 
@@ -57,7 +57,7 @@ export class Parameters {
     return this.#values.get(name);
   }
 
-  /** A parameter that the schema demands. */
+  /** Returns a parameter that the schema marks as required. */
   require(name: string): string {
     return this.#values.get(name) ?? '';
   }
@@ -76,7 +76,7 @@ export class Parameters {
     return text === undefined ? undefined : text === '1';
   }
 
-  /** Items of a list; empty when it was not given. */
+  /** Splits a list parameter. Returns an empty array if it is absent. */
   list(name: string): string[] {
     return splitList(this.#values.get(name) ?? '');
   }
@@ -85,7 +85,6 @@ export class Parameters {
     return this.#values.has(name);
   }
 
-  /** Everything that was given, in order. */
   entries(): [string, string][] {
     return [...this.#values];
   }

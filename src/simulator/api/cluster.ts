@@ -6,7 +6,6 @@ import { haHandlers } from './ha.ts';
 import { listNodeRows, listResources } from './resources.ts';
 import { describeTask } from './tasks.ts';
 
-/** Version, status, resources, next id and tasks of the cluster. */
 export const clusterHandlers: Handlers = {
   'GET /': () => ['version', 'cluster', 'nodes', 'storage', 'access', 'pools'].map((subdir) => ({ subdir })),
   'GET /cluster': () =>
@@ -65,10 +64,10 @@ function getStatus({ cluster, contacted }: ApiCall): object[] {
 }
 
 function getNextId({ cluster, parameters }: ApiCall): string {
-  const wanted = parameters.integer('vmid');
-  if (wanted !== undefined) {
-    if (cluster.guests.get(wanted)) throw parameterError({ vmid: `VM ${wanted} already exists` });
-    return String(wanted);
+  const requested = parameters.integer('vmid');
+  if (requested !== undefined) {
+    if (cluster.guests.get(requested)) throw parameterError({ vmid: `VM ${requested} already exists` });
+    return String(requested);
   }
   const range = cluster.options.get('next-id') ?? '';
   const lower = Number(/lower=(\d+)/.exec(range)?.[1] ?? 100);
@@ -77,16 +76,17 @@ function getNextId({ cluster, parameters }: ApiCall): string {
   throw serverError(`unable to get any free VMID in range [${lower}, ${upper}]`);
 }
 
-/** Running tasks, and of each node's finished ones the latest. */
+/** Lists the running and most recently finished tasks of each node. */
 function listClusterTasks({ cluster, identity, contacted }: ApiCall): ApiResult {
-  const seesAll = cluster.permissions.has(identity, '/', 'Sys.Audit');
+  const canViewAll = cluster.permissions.has(identity, '/', 'Sys.Audit');
   const rows = [...cluster.nodes.keys()]
     .filter((node) => cluster.canReach(contacted, node))
     .flatMap((node) => [...cluster.tasks.running(node), ...cluster.tasks.finished(node)].slice(0, 25))
-    // The owner is compared with the token's id too: a token without the right sees nothing, not even its own tasks.
+    // Proxmox compares the task owner with the full token ID, so a token without Sys.Audit cannot even see
+    // its own tasks.
     .filter(
       (task) =>
-        seesAll || (identity.token === undefined && getAccountUser(task.parts.user) === identity.user),
+        canViewAll || (identity.token === undefined && getAccountUser(task.parts.user) === identity.user),
     )
     .map((task) => {
       const { pstart: _pstart, ...row } = describeTask(task);
@@ -104,7 +104,7 @@ function listClusterTasks({ cluster, identity, contacted }: ApiCall): ApiResult 
 
 const privileges = ['Mapping.Modify', 'Mapping.Use', 'Mapping.Audit'];
 
-/** Devices of the hosts that have a name for the whole cluster. */
+/** Handlers for resource mappings, which give host devices a cluster-wide name. */
 export const mappingHandlers: Handlers = {
   'GET /cluster/mapping/pci': listMappings('pci'),
   'GET /cluster/mapping/usb': listMappings('usb'),
@@ -117,12 +117,12 @@ function listMappings(type: 'pci' | 'usb' | 'dir'): Handler {
     return cluster.world.mappings
       .filter((mapping) => mapping.type === type)
       .filter(({ id }) =>
-        privileges.some((one) => cluster.permissions.has(identity, `/mapping/${type}/${id}`, one)),
+        privileges.some((item) => cluster.permissions.has(identity, `/mapping/${type}/${id}`, item)),
       )
       .map(({ id, nodes }) => ({
         id,
         type,
-        map: nodes.map((one) => `node=${one}`),
+        map: nodes.map((item) => `node=${item}`),
         ...(node === undefined
           ? {}
           : {

@@ -2,7 +2,7 @@ import { isIPv4, isIPv6 } from 'node:net';
 import { isProxmoxUser, parseTokenId } from '../../lib/account.ts';
 import { splitList } from '../engine/property-string.ts';
 
-/** Checks of named formats: undefined when the value is fine, else the complaint as Proxmox words it. */
+/** Returns the Proxmox error message for an invalid value, or undefined for a valid one. */
 
 type FormatCheck = (value: string) => string | undefined;
 
@@ -11,18 +11,18 @@ const dnsName = new RegExp(`^(?:${label}\\.)*${label}$`);
 const storageId = /^[a-z][a-z0-9\-_.]*[a-z0-9]$/i;
 const volumeId = /^[a-z][a-z0-9\-_.]*[a-z0-9]:.+$/i;
 
-function matching(pattern: Pick<RegExp, 'test'>, complain: (value: string) => string): FormatCheck {
-  return (value) => (pattern.test(value) ? undefined : complain(value));
+function matching(pattern: Pick<RegExp, 'test'>, formatError: (value: string) => string): FormatCheck {
+  return (value) => (pattern.test(value) ? undefined : formatError(value));
 }
 
-/** A complaint that does not depend on the value. */
-function like(test: (value: string) => boolean, what: string): FormatCheck {
-  return matching({ test }, () => `value does not look like a valid ${what}\n`);
+/** Creates a check whose error message does not include the value. */
+function like(test: (value: string) => boolean, kind: string): FormatCheck {
+  return matching({ test }, () => `value does not look like a valid ${kind}\n`);
 }
 
-/** Checks for names of one kind: `role name 'a b' contains invalid characters`. */
-function naming(what: string): FormatCheck {
-  return matching(/^[A-Za-z0-9.\-_]+$/, (value) => `${what} name '${value}' contains invalid characters\n`);
+/** Creates a check that fails with a message such as `role name 'a b' contains invalid characters`. */
+function naming(kind: string): FormatCheck {
+  return matching(/^[A-Za-z0-9.\-_]+$/, (value) => `${kind} name '${value}' contains invalid characters\n`);
 }
 
 const checks: Readonly<Record<string, FormatCheck>> = {
@@ -104,18 +104,18 @@ const checks: Readonly<Record<string, FormatCheck>> = {
   ),
 };
 
-/** Checks a value against a format of the schema; unknown formats accept everything. */
+/** Validates a value against a named schema format. Unknown formats accept any value. */
 export function checkFormat(format: string, value: string): string | undefined {
   const direct = checks[format];
   if (direct) return direct(value);
-  const ofItems = format.endsWith('-list') ? checks[format.slice(0, -'-list'.length)] : undefined;
-  return ofItems && findListError(value, ofItems);
+  const itemCheck = format.endsWith('-list') ? checks[format.slice(0, -'-list'.length)] : undefined;
+  return itemCheck && findListError(value, itemCheck);
 }
 
 function findListError(list: string, check: FormatCheck): string | undefined {
   return splitList(list)
     .map((item) => check(item))
-    .find((complaint) => complaint !== undefined);
+    .find((issue) => issue !== undefined);
 }
 
 function checkPoolName(value: string): string | undefined {
@@ -134,15 +134,15 @@ function checkVolumeId(value: string): string | undefined {
   return volumeId.test(value) ? undefined : `unable to parse volume ID '${value}'\n`;
 }
 
-/** `a:b`, one storage for all, or `1` for the same ones. */
+/** Accepts `source:target`, a single target storage, or `1` for the identity mapping. */
 function checkStoragePair(value: string): string | undefined {
   const parts = /^[^:]+:[^:]+$/.test(value) ? value.split(':') : [value];
-  const wrong = value === '1' ? undefined : parts.find((part) => !storageId.test(part));
-  if (wrong === undefined) return undefined;
-  return `entry '${value}' contains invalid ID - storage ID '${wrong}' contains illegal characters\n\n\n`;
+  const invalid = value === '1' ? undefined : parts.find((part) => !storageId.test(part));
+  if (invalid === undefined) return undefined;
+  return `entry '${value}' contains invalid ID - storage ID '${invalid}' contains illegal characters\n\n\n`;
 }
 
-/** An address with the length of its network, which has at least 8 bits. */
+/** Checks for CIDR notation with a prefix length of at least 8 bits. */
 function isNetwork(text: string, version: 4 | 6): boolean {
   const [, address = '', bits = ''] = /^([^/]+)\/(\d+)$/.exec(text) ?? [];
   const isAddress = version === 4 ? isIPv4(address) : isIPv6(address);

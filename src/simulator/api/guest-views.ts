@@ -9,7 +9,7 @@ import type { ApiCall } from './call.ts';
 import type { Endpoint } from './schema.ts';
 import { findRule } from './validation.ts';
 
-/** Guests of the node that the caller may see. */
+/** Lists the guests on the node that are visible to the caller. */
 export function listGuests({ cluster, identity, node }: ApiCall, type: Guest['type']): Guest[] {
   return cluster.guests
     .list()
@@ -17,15 +17,15 @@ export function listGuests({ cluster, identity, node }: ApiCall, type: Guest['ty
     .filter((guest) => cluster.permissions.has(identity, `/vms/${guest.vmid}`, 'VM.Audit'));
 }
 
-/** A guest's row in its node's list: read live from its configuration. */
+/** Builds a row of the node's guest list from the current guest configuration. */
 export function describeLiveGuest(cluster: Cluster, guest: Guest): Record<string, unknown> {
-  const { maxcpu, diskread, diskwrite, ...figures } = measureGuest(cluster, guest, cluster.clock.now());
+  const { maxcpu, diskread, diskwrite, ...metrics } = measureGuest(cluster, guest, cluster.clock.now());
   const lock = guest.config.get('lock');
   const tags = guest.config.get('tags');
   const row = {
     vmid: guest.vmid,
     name: describeGuestName(guest.type, guest.vmid, guest.config),
-    ...figures,
+    ...metrics,
     cpus: maxcpu,
     ...(guest.running ? { pid: guest.pid } : {}),
     ...(isTemplate(guest) ? { template: 1 } : {}),
@@ -36,11 +36,11 @@ export function describeLiveGuest(cluster: Cluster, guest: Guest): Record<string
   return {
     ...row,
     ...describeExtras(guest),
-    ...(cluster.behaviour.hasMemhost ? describeHostShare(guest, figures.mem) : {}),
+    ...(cluster.behaviour.hasMemhost ? describeHostShare(guest, metrics.mem) : {}),
   };
 }
 
-/** What a VM's row has only where the configuration says something of it. */
+/** Returns the fields that appear only if the corresponding VM option is set. */
 function describeExtras({ config }: Guest): object {
   const balloon = Number(config.get('balloon') ?? 0);
   const hasSerial = [...config.keys()].some((key) => /^serial\d+$/.test(key));
@@ -52,7 +52,7 @@ function describeExtras({ config }: Guest): object {
   };
 }
 
-/** What only the status of one VM tells: its screen, and whether it has an agent. */
+/** Returns the display and guest agent fields, which appear only in the status of a single VM. */
 function describeConsole({ config }: Guest, { major }: Cluster['behaviour']): object {
   const vga = config.get('vga');
   const { type, clipboard } = Object.fromEntries(parseProperties(vga ?? '', 'type'));
@@ -64,9 +64,9 @@ function describeConsole({ config }: Guest, { major }: Cluster['behaviour']): ob
   };
 }
 
-/** From 9.0 on: what the guest costs its host. */
+/** Returns the host memory and pressure fields added in Proxmox VE 9.0. */
 function describeHostShare(guest: Guest, memhost: number): object {
-  const pressures = ['cpu', 'io', 'memory'].flatMap((what) => [`pressure${what}some`, `pressure${what}full`]);
+  const pressures = ['cpu', 'io', 'memory'].flatMap((resource) => [`pressure${resource}some`, `pressure${resource}full`]);
   return { memhost, ...Object.fromEntries(guest.running ? pressures.map((name) => [name, 0]) : []) };
 }
 
@@ -80,11 +80,10 @@ function describeHa(guest: Guest): object {
   return isHaManaged(guest) ? { managed: 1, state: describeServiceState(guest) } : { managed: 0 };
 }
 
-/** `GET …/status/current`. */
+/** Builds the response of `GET …/status/current`. */
 export function describeCurrent(cluster: Cluster, guest: Guest): Record<string, unknown> {
   const row = describeLiveGuest(cluster, guest);
   const ha = { ha: describeHa(guest) };
-  // Templates show their flag only in the list.
   if (guest.type === 'lxc') return { ...row, ...ha };
   const nics = Object.fromEntries(
     [...guest.config.keys()]
@@ -100,19 +99,19 @@ export function describeCurrent(cluster: Cluster, guest: Guest): Record<string, 
   };
 }
 
-/** A config as the API shows it: integers and booleans as numbers, all else as text. */
+/** Serializes a configuration as the API does: integers and booleans as numbers, the rest as strings. */
 export function serializeConfig(
   cluster: Cluster,
   config: ReadonlyMap<string, string>,
   options: Endpoint['parameters'],
 ): Record<string, unknown> {
-  const shown = [...config].map(
+  const entries = [...config].map(
     ([key, value]) => [key, serializeValue(cluster, { key, value, options })] as const,
   );
-  return Object.fromEntries(shown);
+  return Object.fromEntries(entries);
 }
 
-/** `GET …/config`. */
+/** Handles `GET …/config`. */
 export function getGuestConfig(
   { cluster, parameters }: ApiCall,
   guest: Guest,

@@ -12,7 +12,6 @@ import { serverError } from '../errors.ts';
 import { haStateSchema } from '../world/schema.ts';
 import type { ApiCall, Handlers } from './call.ts';
 
-/** What the manager of high availability says about nodes and guests. */
 const haStatusHandlers: Handlers = {
   'GET /cluster/ha/status': () => ['current', 'manager_status'].map((name) => ({ name })),
   'GET /cluster/ha/status/current': listStatus,
@@ -40,7 +39,7 @@ function findMaster(cluster: Cluster): string | undefined {
   return [...cluster.nodes.keys()].find((node) => cluster.isUp(node) && cluster.isQuorate(node));
 }
 
-/** From 9.2 on the watchdogs are told of. */
+/** Returns the watchdog status row added in Proxmox VE 9.2. */
 function describeFencing(
   { behaviour }: Cluster,
   { node, isArmed }: { readonly node: string; readonly isArmed: boolean },
@@ -54,7 +53,7 @@ function describeFencing(
 function describeLrmRow(cluster: Cluster, node: string): object {
   const state = describeNodeState(cluster, node);
   const isBusy = listServices(cluster).some((guest) => guest.node === node && guest.running);
-  const words = {
+  const labels = {
     online: isBusy ? 'active' : 'idle',
     maintenance: 'maintenance mode',
     unknown: 'old timestamp - dead?',
@@ -63,7 +62,7 @@ function describeLrmRow(cluster: Cluster, node: string): object {
     ? `, watchdog ${state === 'maintenance' || isBusy ? 'active' : 'standby'}`
     : '';
   const timestamp = cluster.nowSeconds();
-  const status = `${node} (${words[state]}${watchdog}, ${describeTime(timestamp)})`;
+  const status = `${node} (${labels[state]}${watchdog}, ${describeTime(timestamp)})`;
   return { id: `lrm:${node}`, type: 'lrm', node, status, timestamp };
 }
 
@@ -111,19 +110,18 @@ function getManagerStatus({ cluster, contacted }: ApiCall): object {
 }
 
 function describeLrm(cluster: Cluster, node: string): object {
-  const isOut = describeNodeState(cluster, node) === 'maintenance';
-  const state = isOut ? 'maintenance' : 'wait_for_agent_lock';
-  return { mode: isOut ? 'maintenance' : 'active', state, results: {}, timestamp: cluster.nowSeconds() };
+  const inMaintenance = describeNodeState(cluster, node) === 'maintenance';
+  const state = inMaintenance ? 'maintenance' : 'wait_for_agent_lock';
+  return { mode: inMaintenance ? 'maintenance' : 'active', state, results: {}, timestamp: cluster.nowSeconds() };
 }
 
-/** `Thu Nov 26 21:14:01 2026`, as Perl writes a time. */
+/** Formats a time as Perl does: `Thu Nov 26 21:14:01 2026`. */
 function describeTime(seconds: number): string {
   const text = new Date(seconds * 1000).toUTCString();
   const [, day, date, month, year, time] = /^(\w+), (\d+) (\w+) (\d+) (\S+)/.exec(text) ?? [];
   return `${day} ${month} ${String(Number(date)).padStart(2)} ${time} ${year}`;
 }
 
-/** Resources of high availability. */
 export const haHandlers: Handlers = {
   'GET /cluster/ha/resources': ({ cluster, parameters }) =>
     listServices(cluster)
@@ -140,7 +138,7 @@ export const haHandlers: Handlers = {
   ...haStatusHandlers,
 };
 
-/** A resource by its id, or by the number of its guest. */
+/** Resolves the `sid` parameter, which is an HA resource ID or a VMID. */
 function readService({ cluster, parameters }: ApiCall): {
   readonly sid: string;
   readonly guest: Guest | undefined;

@@ -20,7 +20,7 @@ import { powerHandlers } from './power.ts';
 import type { Endpoint } from './schema.ts';
 import { snapshotHandlers } from './snapshots.ts';
 
-/** Containers of a node. `options` are the keys of a container's configuration. */
+/** Creates the container handlers. `options` is the schema of the container configuration. */
 export function createLxcHandlers(options: Endpoint['parameters']): Handlers {
   const base = '/nodes/{node}/lxc/{vmid}';
   return {
@@ -87,7 +87,10 @@ async function clone(call: ApiCall): Promise<string> {
   );
 }
 
-/** Answers null although a worker runs: its end shows only in the tasks and in the configuration. */
+/**
+ * Converts a container to a template. Proxmox starts a worker but returns null instead of its UPID, so
+ * completion is visible only in the task list and the configuration.
+ */
 async function convert(call: ApiCall): Promise<null> {
   const { cluster } = call;
   const guest = findContainer(call);
@@ -106,8 +109,8 @@ async function convert(call: ApiCall): Promise<null> {
 async function convertVolumes(call: StorageCall, guest: Guest): Promise<void> {
   const { cluster, node } = call;
   const drives = listDrives(guest.config);
-  const unfit = drives.find((drive) => !supportsFeature(cluster, drive, { feature: 'template' }));
-  if (unfit) throw serverError(`Template feature is not available for '${unfit.volume}'`);
+  const unsupported = drives.find((drive) => !supportsFeature(cluster, drive, { feature: 'template' }));
+  if (unsupported) throw serverError(`Template feature is not available for '${unsupported.volume}'`);
   for (const drive of drives) {
     const id = parseVolumeId(drive.volume);
     const volume = id && cluster.volumes.find(id.storage, id.name, node);
@@ -139,16 +142,16 @@ async function migrate(call: ApiCall): Promise<string> {
   return forkMigration(call, { guest, target, map });
 }
 
-/** Other than for a VM, a lock in the configuration is looked at in the request. */
+/** Destroys a container. Unlike for VMs, the configuration lock is checked before the task starts. */
 async function destroy(call: ApiCall): Promise<string> {
   const guest = findContainer(call);
-  const what = {
+  const options = {
     purge: call.parameters.flag('purge') ?? false,
     unreferenced: call.parameters.flag('destroy-unreferenced-disks') ?? false,
   };
-  checkDestruction(guest, what);
+  checkDestruction(guest, options);
   if (guest.running && !call.parameters.flag('force')) {
     throw serverError(`unable to destroy CT ${guest.vmid} - container is running`);
   }
-  return forkWorker(call, { type: 'vzdestroy', id: guest.vmid }, (work) => destroyGuest(work, guest, what));
+  return forkWorker(call, { type: 'vzdestroy', id: guest.vmid }, (work) => destroyGuest(work, guest, options));
 }

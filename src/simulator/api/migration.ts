@@ -13,7 +13,7 @@ import { isUsable } from '../storage/access.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { type ApiCall, forkWorker } from './call.ts';
 
-/** `POST …/qemu/{vmid}/migrate`. */
+/** Handles `POST …/qemu/{vmid}/migrate`. */
 export async function migrateVm(call: ApiCall): Promise<string> {
   const { cluster, identity, node, parameters } = call;
   const target = parameters.require('target');
@@ -33,7 +33,7 @@ export async function migrateVm(call: ApiCall): Promise<string> {
   return forkMigration(call, { guest, target, map, force: parameters.flag('force'), withLocalDisks });
 }
 
-/** A task that moves the guest; where high availability looks after it, one that only asks for that. */
+/** Starts a migration task. For an HA-managed guest, the task only submits a request to the HA manager. */
 export function forkMigration(call: ApiCall, migration: Migration): Promise<string> {
   const { guest, target } = migration;
   const type = guest.type === 'qemu' ? 'qmigrate' : 'vzmigrate';
@@ -46,7 +46,7 @@ export function forkMigration(call: ApiCall, migration: Migration): Promise<stri
   });
 }
 
-/** The storage map of a migration, with the rights that mapping needs. */
+/** Parses the storage mapping of a migration and checks the privileges it requires. */
 export function readStorageMap({ cluster, identity, parameters }: ApiCall, guest: Guest): StorageMap {
   const text = parameters.text('targetstorage') ?? parameters.text('target-storage');
   const map = parseStorageMap(text);
@@ -61,12 +61,12 @@ export function readStorageMap({ cluster, identity, parameters }: ApiCall, guest
   return map;
 }
 
-/** `GET …/qemu/{vmid}/migrate`: what stands in the way, by definitions only. */
+/** Handles `GET …/qemu/{vmid}/migrate`. Blockers are derived from configuration, not from live state. */
 export function precheckMigration({ cluster, node, parameters }: ApiCall): object {
   cluster.requireQuorum(node);
   const guest = requireGuest(cluster, 'qemu', { node, vmid: parameters.requireInteger('vmid') });
   requireUnlocked(guest);
-  // Whatever target is asked for, all are told.
+  // Proxmox reports all nodes, regardless of the requested target.
   const others = [...cluster.nodes.keys()].filter((name) => name !== node);
   const checked = new Map(others.map((name) => [name, describeBlockers(cluster, guest, name)]));
   const { local, mapped } = listLocalResources(guest.config, guest.running);
@@ -89,14 +89,14 @@ function describeMapped(mapped: LocalResources['mapped']): object {
 }
 
 function describeNodes(checked: ReadonlyMap<string, object>): object {
-  const isFine = (obstacles: object): boolean => Object.keys(obstacles).length === 0;
+  const isAllowed = (blockers: object): boolean => Object.keys(blockers).length === 0;
   return {
-    allowed_nodes: [...checked].filter(([, obstacles]) => isFine(obstacles)).map(([name]) => name),
+    allowed_nodes: [...checked].filter(([, blockers]) => isAllowed(blockers)).map(([name]) => name),
     not_allowed_nodes: Object.fromEntries(checked),
   };
 }
 
-/** What a node lacks, by definitions only; empty when nothing is in the way. */
+/** Returns the storages and mapped devices that the guest needs but the node is not configured for. */
 function describeBlockers(cluster: Cluster, guest: Guest, node: string): object {
   const storages = listUnavailable(cluster, guest, node);
   const devices = listMissingMappings(cluster, guest.config, node);

@@ -2,7 +2,6 @@ import type { Node } from '../engine/cluster.ts';
 import { findZone, listVnets, listZones } from '../engine/networks.ts';
 import type { ApiCall, Handlers } from './call.ts';
 
-/** Bridges of nodes, zones and virtual networks. */
 export const networkHandlers: Handlers = {
   'GET /nodes/{node}/network': listInterfaces,
   'GET /nodes/{node}/sdn/zones': (call) =>
@@ -14,10 +13,10 @@ export const networkHandlers: Handlers = {
       .map(({ id, zone }) => ({ vnet: id, zone, type: 'vnet' })),
 };
 
-/** Zones that virtual networks stand in; the one of plain bridges is none of them. */
+/** Lists the SDN zones visible to the caller, excluding the implicit zone of local bridges. */
 function listVisibleZones({ cluster, identity }: ApiCall): string[] {
   const isVisible = (zone: string): boolean =>
-    ['SDN.Audit', 'SDN.Allocate'].some((one) => cluster.permissions.has(identity, `/sdn/zones/${zone}`, one));
+    ['SDN.Audit', 'SDN.Allocate'].some((privilege) => cluster.permissions.has(identity, `/sdn/zones/${zone}`, privilege));
   return listZones(cluster).slice(1).filter(isVisible);
 }
 
@@ -29,19 +28,19 @@ function isVisible({ cluster, identity }: ApiCall, bridge: string): boolean {
 function listInterfaces(call: ApiCall): object[] {
   const { cluster, node: name, parameters } = call;
   const node = cluster.requireNode(name);
-  const wanted = parameters.text('type');
-  const isAll = wanted === undefined || wanted === 'include_sdn';
-  const wantsBridges = isAll || ['bridge', 'any_bridge', 'any_local_bridge'].includes(wanted);
+  const requested = parameters.text('type');
+  const isAll = requested === undefined || requested === 'include_sdn';
+  const wantsBridges = isAll || ['bridge', 'any_bridge', 'any_local_bridge'].includes(requested);
   const bridges = node.bridges.flatMap((bridge, index) =>
     wantsBridges && isVisible(call, bridge) ? [describeBridge(node, bridge, index)] : [],
   );
-  const cards = isAll || wanted === 'eth' ? node.bridges.map((_, index) => describeCard(index)) : [];
-  const withVnets = wanted === 'any_bridge' || wanted === 'include_sdn' || wanted === 'vnet';
+  const cards = isAll || requested === 'eth' ? node.bridges.map((_, index) => describeCard(index)) : [];
+  const withVnets = requested === 'any_bridge' || requested === 'include_sdn' || requested === 'vnet';
   const vnets = listVnets(cluster, name).filter(({ id }) => withVnets && isVisible(call, id));
   return [...cards, ...bridges, ...vnets.map(({ id }) => ({ iface: id, type: 'vnet', active: '1' }))];
 }
 
-/** The node's own address stands on its first bridge. */
+/** Builds a bridge row. The first bridge carries the node's IP address. */
 function describeBridge(node: Node, bridge: string, index: number): object {
   const [first = '10'] = node.ip.split('.');
   const address = { address: node.ip, netmask: '24', cidr: `${node.ip}/24`, gateway: `${first}.0.0.1` };

@@ -1,7 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import type { ApiCall, Handlers } from './call.ts';
 
-/** A node's own figures. */
 export const nodeHandlers: Handlers = {
   'GET /nodes/{node}': () =>
     ['qemu', 'lxc', 'storage', 'tasks', 'status', 'version', 'certificates'].map((name) => ({ name })),
@@ -13,7 +12,7 @@ export const nodeHandlers: Handlers = {
   },
 };
 
-/** The cluster's authority and the node's own certificate, once they have any. */
+/** Lists the cluster CA and node certificates. Returns nothing until they have been generated. */
 function listCertificates({ cluster, node }: ApiCall): object[] {
   if (cluster.authority === undefined) return [];
   const { fingerprint256, subject, issuer, validFromDate, validToDate } = new X509Certificate(
@@ -31,7 +30,7 @@ function listCertificates({ cluster, node }: ApiCall): object[] {
   return [authority, { filename: 'pve-ssl.pem', fingerprint: cluster.fingerprints.get(node) }];
 }
 
-/** As OpenSSL writes names in one line: `/CN=pve1/O=…`. */
+/** Formats a distinguished name in the OpenSSL one-line form: `/CN=pve1/O=…`. */
 function toOneLine(name: string): string {
   return `/${name.split('\n').join('/')}`;
 }

@@ -3,7 +3,7 @@ import { ApiError, serverError } from '../errors.ts';
 import type { ApiCall, Handler, Handlers } from './call.ts';
 import { describeMember, describeStorage } from './resources.ts';
 
-/** Pools, in the old form with the name in the path and in the new one with it as a parameter. */
+/** Pool handlers. The old endpoints take the pool ID in the path, the new ones as a parameter. */
 export const poolHandlers: Handlers = {
   'GET /pools': listPools,
   'POST /pools': createPool,
@@ -21,7 +21,7 @@ function asChange(change: (call: ApiCall) => void): Handler {
   };
 }
 
-/** Without a name all that the caller may see; a pool that is named is shown to everybody. */
+/** Lists the pools visible to the caller. A pool requested by ID is returned to any caller. */
 function listPools(call: ApiCall): object[] {
   const { cluster, identity, parameters } = call;
   if (parameters.has('poolid')) return [describePool(call, requirePool(call))];
@@ -33,12 +33,12 @@ function listPools(call: ApiCall): object[] {
 
 function describePool(call: ApiCall, pool: Pool): object {
   const { id, comment } = pool;
-  // The name is part of the answer from 8.1 on.
+  // The response includes the pool ID since Proxmox VE 8.1.
   const name = call.cluster.behaviour.nestedPools ? { poolid: id } : {};
   return { ...(comment === undefined ? {} : { comment }), ...name, members: listMembers(call, pool) };
 }
 
-/** Guests by their numbers as text, then storages, each on one node: the asked one if it may be there. */
+/** Lists guests, then storages. Each storage is reported for one node, preferably the contacted node. */
 function listMembers(call: ApiCall, pool: Pool): object[] {
   const { cluster, contacted, parameters } = call;
   const type = parameters.text('type');
@@ -50,13 +50,13 @@ function listMembers(call: ApiCall, pool: Pool): object[] {
   const storages = [...pool.storages].toSorted().flatMap((id) => cluster.storages.get(id) ?? []);
   const rows = storages.map((storage) => {
     const { nodes } = storage;
-    const isHere = nodes === undefined || nodes.includes(contacted);
-    return describeStorage(call, storage, isHere ? contacted : (nodes.toSorted()[0] ?? contacted));
+    const isLocal = nodes === undefined || nodes.includes(contacted);
+    return describeStorage(call, storage, isLocal ? contacted : (nodes.toSorted()[0] ?? contacted));
   });
   return [...guests, ...rows];
 }
 
-/** By their numbers as text. */
+/** Lists the pool's VMIDs in lexicographic order. */
 function listPoolGuests({ guests }: Pool): number[] {
   return [...guests].toSorted((left, right) => (String(left) < String(right) ? -1 : 1));
 }
@@ -97,8 +97,8 @@ function updatePool(call: ApiCall): void {
   for (const storage of parameters.list('storage')) {
     const isMember = pool.storages.has(storage);
     if (isMember !== isRemoval) {
-      const what = isMember ? 'is already a pool member' : 'is not a pool member';
-      throw serverError(`update pools failed: Storage '${storage}' ${what}`);
+      const reason = isMember ? 'is already a pool member' : 'is not a pool member';
+      throw serverError(`update pools failed: Storage '${storage}' ${reason}`);
     }
     if (isRemoval) pool.storages.delete(storage);
     else pool.storages.add(storage);
@@ -110,7 +110,7 @@ function deletePool(call: ApiCall): void {
   requireWritable(call);
   const { cluster } = call;
   const child = [...cluster.pools.keys()].find((id) => id.startsWith(`${pool.id}/`));
-  // Guests that are no more do not count.
+  // Ignore guests that no longer exist.
   const guest = listPoolGuests(pool).find((vmid) => cluster.guests.get(vmid));
   const [storage] = pool.storages;
   if (child !== undefined)
@@ -123,11 +123,11 @@ function deletePool(call: ApiCall): void {
   cluster.pools.delete(pool.id);
 }
 
-/** The pool that is meant; `what` failed begins the refusal when there is none of that name. */
-function requirePool({ cluster, parameters }: ApiCall, what = ''): Pool {
+/** Returns the requested pool. If it does not exist, throws an error that starts with `prefix`. */
+function requirePool({ cluster, parameters }: ApiCall, prefix = ''): Pool {
   const id = parameters.require('poolid');
   const pool = cluster.pools.get(id);
-  if (!pool) throw serverError(`${what}pool '${id}' does not exist`);
+  if (!pool) throw serverError(`${prefix}pool '${id}' does not exist`);
   return pool;
 }
 

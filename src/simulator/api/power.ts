@@ -10,35 +10,35 @@ import { type ApiCall, forkWorker, type Handler, type Handlers } from './call.ts
 
 type PowerOperation = (call: StorageCall, guest: Guest, api: ApiCall) => Promise<void>;
 
-/** Seconds a shutdown waits when nothing is said. */
+/** Default shutdown timeout in seconds. */
 const defaultTimeout = 180;
 
-/** Start, stop and shutdown of VMs or containers. */
+/** Creates the start, stop and shutdown handlers for a guest type. */
 export function powerHandlers(type: Guest['type']): Handlers {
   const base = `POST /nodes/{node}/${type}/{vmid}/status`;
   const prefix = type === 'qemu' ? 'qm' : 'vz';
-  const make = (name: string, work: PowerOperation): Handler => {
-    // To stop a VM is to ask first whether it runs.
-    const isStopOfVm = type === 'qemu' && name !== 'start';
+  const createHandler = (name: string, work: PowerOperation): Handler => {
+    // Before stopping a VM, Proxmox checks whether it is running, which has its own not-found error.
+    const isVmStop = type === 'qemu' && name !== 'start';
     return (call: ApiCall) => {
       const { cluster, identity, node, parameters } = call;
       if (parameters.flag('skiplock')) requireRootForOption(identity, 'skiplock');
       const vmid = parameters.requireInteger('vmid');
-      const place = { node, vmid };
+      const location = { node, vmid };
       if (type === 'lxc') checkContainerState(cluster, { vmid, starts: name === 'start' });
       if (name === 'start') cluster.requireQuorum(node);
       const guest = cluster.guests.find(vmid, type, node);
       const kind = `${prefix}${name}`;
       const run = (inner: StorageCall): Promise<void> =>
-        work(inner, isStopOfVm ? requireVm(cluster, place) : requireGuest(cluster, type, place), call);
+        work(inner, isVmStop ? requireVm(cluster, location) : requireGuest(cluster, type, location), call);
       if (guest && isHaManaged(guest)) return requestHaAction(call, guest, { type: kind, run });
       return forkWorker(call, { type: kind, id: vmid }, run);
     };
   };
   return {
-    [`${base}/start`]: make('start', startGuest),
-    [`${base}/stop`]: make('stop', stopGuest),
-    [`${base}/shutdown`]: make('shutdown', (call, guest, { parameters }) =>
+    [`${base}/start`]: createHandler('start', startGuest),
+    [`${base}/stop`]: createHandler('stop', stopGuest),
+    [`${base}/shutdown`]: createHandler('shutdown', (call, guest, { parameters }) =>
       shutDownGuest(call, guest, {
         timeout: parameters.integer('timeout') ?? defaultTimeout,
         force: parameters.flag('forceStop') ?? false,
@@ -47,7 +47,7 @@ export function powerHandlers(type: Guest['type']): Handlers {
   };
 }
 
-/** Whether a container runs is asked in the request already; of a VM it is asked in the task. */
+/** Checks a container's power state before the task starts. For VMs, the task performs this check. */
 function checkContainerState(
   { guests }: ApiCall['cluster'],
   { vmid, starts }: { readonly vmid: number; readonly starts: boolean },
@@ -57,12 +57,12 @@ function checkContainerState(
   if (!starts && !isRunning) throw serverError(`CT ${vmid} not running`);
 }
 
-/** Where high availability looks after a guest, the task only says what is wanted. */
-function requestHaAction(call: ApiCall, guest: Guest, act: HaAction): Promise<string> {
-  const isStart = act.type.endsWith('start');
+/** Starts a task that only submits the requested power state to the HA manager. */
+function requestHaAction(call: ApiCall, guest: Guest, action: HaAction): Promise<string> {
+  const isStart = action.type.endsWith('start');
   return forkWorker(call, { type: isStart ? 'hastart' : 'hastop', id: guest.vmid }, async ({ worker }) => {
     const kind = guest.type === 'qemu' ? 'VM' : 'CT';
     worker.log(`Requesting HA ${isStart ? 'start' : 'stop'} for ${kind} ${guest.vmid}`);
-    requestState(call.cluster, guest, { state: isStart ? 'started' : 'stopped', act });
+    requestState(call.cluster, guest, { state: isStart ? 'started' : 'stopped', action });
   });
 }

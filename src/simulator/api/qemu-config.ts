@@ -14,7 +14,7 @@ import { findRule } from './validation.ts';
 
 type Options = Endpoint['parameters'];
 
-/** Options that are no parameters of the call, but may be deleted. */
+/** Options that can be deleted even if they are not parameters of the endpoint. */
 const rootOnly: ReadonlySet<string> = new Set([
   'lock',
   'parent',
@@ -24,7 +24,7 @@ const rootOnly: ReadonlySet<string> = new Set([
   'runningcpu',
 ]);
 
-/** `PUT …/config`: at once, within the request. */
+/** Handles `PUT …/config`, which applies the change synchronously. */
 export async function updateNow(call: ApiCall, options: Options): Promise<null> {
   const { guest, change } = prepare(call, options);
   const work = createRequestContext(call);
@@ -35,7 +35,7 @@ export async function updateNow(call: ApiCall, options: Options): Promise<null> 
   return null;
 }
 
-/** `POST …/config`: by a worker, for which the request may wait a while (`background_delay`, seconds). */
+/** Handles `POST …/config`, which starts a worker and waits up to `background_delay` seconds for it. */
 export async function updateAsync(call: ApiCall, options: Options): Promise<string | null> {
   const { guest, change } = prepare(call, options);
   const upid = await forkUpdate(call, guest, change);
@@ -50,15 +50,15 @@ export async function updateAsync(call: ApiCall, options: Options): Promise<stri
   return null;
 }
 
-/** Forks the worker; before 9.2 the lock is taken in the request already. */
+/** Starts the update worker. Before Proxmox VE 9.2, the request acquires the lock first. */
 async function forkUpdate(call: ApiCall, guest: Guest, change: ConfigChange): Promise<string> {
-  const place = { type: 'qmconfig', id: guest.vmid };
+  const task = { type: 'qmconfig', id: guest.vmid };
   const apply = async (inner: StorageCall): Promise<void> => {
     for (const line of describeChange(guest, change)) inner.worker.log(line);
     await applyChange(inner, guest, change);
   };
   if (call.cluster.behaviour.configLockInTask) {
-    return forkWorker(call, place, (inner) =>
+    return forkWorker(call, task, (inner) =>
       withLock(inner, guest, async () => {
         checkUnchanged(guest, change);
         await apply(inner);
@@ -70,7 +70,7 @@ async function forkUpdate(call: ApiCall, guest: Guest, change: ConfigChange): Pr
   const locked = withLock(createRequestContext(call), guest, async () => {
     checkUnchanged(guest, change);
     const done = Promise.withResolvers<void>();
-    const upid = await forkWorker(call, place, (inner) => apply(inner).finally(() => done.resolve()));
+    const upid = await forkWorker(call, task, (inner) => apply(inner).finally(() => done.resolve()));
     forked.resolve(upid);
     await done.promise;
   });
@@ -96,7 +96,7 @@ function prepare(call: ApiCall, options: Options): { readonly guest: Guest; read
   return { guest, change };
 }
 
-/** An option that is deleted must be one, and not be set at the same time. */
+/** Rejects deleting or reverting an option that is unknown or is set in the same request. */
 function checkRemoval({ set, remove, revert }: ConfigChange, options: Options): void {
   for (const key of revert) {
     if (!findRule(options, key)) throw parameterError({ revert: `unknown option '${key}'` });

@@ -34,7 +34,7 @@ const control = new Set([
   'skiplock',
 ]);
 
-/** `POST /nodes/{node}/qemu`: a new VM with its disks. */
+/** Handles `POST /nodes/{node}/qemu`, which creates a VM and its disks. */
 export async function createVm(call: ApiCall): Promise<string> {
   const { cluster, identity, parameters } = call;
   const vmid = parameters.requireInteger('vmid');
@@ -57,18 +57,18 @@ export async function createVm(call: ApiCall): Promise<string> {
   );
 }
 
-/** A pool that the caller may use stands in for the guest that is not there yet. */
+/** Checks the privileges for each option. Privileges on the target pool apply to the new VM. */
 function checkOptionPrivileges(
   { cluster, identity, parameters }: ApiCall,
   options: ReadonlyMap<string, string>,
 ): void {
   if (isRootUser(identity)) return;
   const pool = parameters.text('pool');
-  const asking = { cluster, identity, vmid: parameters.requireInteger('vmid'), pool };
-  checkVmOptions(asking, [...options.keys()]);
+  const access = { cluster, identity, vmid: parameters.requireInteger('vmid'), pool };
+  checkVmOptions(access, [...options.keys()]);
   for (const [key, value] of options) {
-    if (/^serial\d+$/.test(key)) checkSerialPrivileges(asking, { key, values: [value], verb: 'set' });
-    checkDevicePrivileges(asking, key, value);
+    if (/^serial\d+$/.test(key)) checkSerialPrivileges(access, { key, values: [value], verb: 'set' });
+    checkDevicePrivileges(access, key, value);
   }
 }
 

@@ -25,7 +25,7 @@ import { createVm } from './qemu-create.ts';
 import type { Endpoint } from './schema.ts';
 import { snapshotHandlers } from './snapshots.ts';
 
-/** Virtual machines of a node. `options` are the keys of a VM's configuration. */
+/** Creates the VM handlers. `options` is the schema of the VM configuration. */
 export function createQemuHandlers(options: Endpoint['parameters']): Handlers {
   const base = '/nodes/{node}/qemu/{vmid}';
   return {
@@ -53,7 +53,7 @@ export function createQemuHandlers(options: Endpoint['parameters']): Handlers {
   };
 }
 
-/** With `full` the guests' own monitors are asked too. */
+/** Lists the node's VMs. With `full`, each row includes the QEMU monitor status. */
 function listVms(call: ApiCall): object[] {
   const isFull = call.parameters.flag('full') ?? false;
   return listGuests(call, 'qemu').map((guest) => ({
@@ -66,7 +66,7 @@ function findVm({ cluster, node, parameters }: ApiCall): Guest {
   return requireGuest(cluster, 'qemu', { node, vmid: parameters.requireInteger('vmid') });
 }
 
-/** Every option with its value, and what waits until the VM has stopped. */
+/** Lists each option with its current value and any change that is pending until the VM stops. */
 function listPending(call: ApiCall, options: Endpoint['parameters']): object[] {
   const guest = findVm(call);
   const now: Record<string, unknown> = {
@@ -123,15 +123,15 @@ async function clone(call: ApiCall): Promise<string> {
 async function resize(call: ApiCall): Promise<string | null> {
   const { cluster, parameters } = call;
   const guest = findVm(call);
-  const wanted = {
+  const request = {
     disk: parameters.require('disk'),
     size: parameters.require('size'),
     digest: parameters.text('digest'),
   };
   if (cluster.behaviour.major >= 8) {
-    return forkWorker(call, { type: 'resize', id: guest.vmid }, (work) => resizeDisk(work, guest, wanted));
+    return forkWorker(call, { type: 'resize', id: guest.vmid }, (work) => resizeDisk(work, guest, request));
   }
-  await resizeDisk(createRequestContext(call), guest, wanted);
+  await resizeDisk(createRequestContext(call), guest, request);
   return null;
 }
 
@@ -146,11 +146,11 @@ async function destroyVm(call: ApiCall): Promise<string> {
   const { parameters } = call;
   if (parameters.flag('skiplock')) requireRootForOption(call.identity, 'skiplock');
   const guest = findVm(call);
-  const what = {
+  const options = {
     purge: parameters.flag('purge') ?? false,
     unreferenced: parameters.flag('destroy-unreferenced-disks') ?? false,
     skipLock: parameters.flag('skiplock') ?? false,
   };
-  checkDestruction(guest, what);
-  return forkWorker(call, { type: 'qmdestroy', id: guest.vmid }, (work) => destroyGuest(work, guest, what));
+  checkDestruction(guest, options);
+  return forkWorker(call, { type: 'qmdestroy', id: guest.vmid }, (work) => destroyGuest(work, guest, options));
 }

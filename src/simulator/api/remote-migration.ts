@@ -16,13 +16,13 @@ const statusSchema = z.array(
   z.looseObject({ type: z.string(), name: z.string(), local: z.number().optional() }),
 );
 
-/** What moves guests between the clusters of a world. */
+/** Creates the handlers for cross-cluster migration. */
 export function createRemoteHandlers(network: Network): Handlers {
-  const ofType = (type: GuestType): Handlers => ({
+  const handlersFor = (type: GuestType): Handlers => ({
     [`POST /nodes/{node}/${type}/{vmid}/remote_migrate`]: (call) => migrate(call, network, type),
     [`POST /nodes/{node}/${type}/{vmid}/mtunnel`]: (call) => openTunnel(call, network, type),
   });
-  return { ...ofType('qemu'), ...ofType('lxc') };
+  return { ...handlersFor('qemu'), ...handlersFor('lxc') };
 }
 
 async function migrate(call: ApiCall, network: Network, type: GuestType): Promise<string> {
@@ -31,8 +31,8 @@ async function migrate(call: ApiCall, network: Network, type: GuestType): Promis
   const guest = requireGuest(cluster, type, { node, vmid: parameters.requireInteger('vmid') });
   requireUnlocked(guest);
   const kind = type === 'qemu' ? 'VM' : 'CT';
-  const mayRun = parameters.flag('online') || (type === 'lxc' && parameters.flag('restart'));
-  if (type === 'lxc' && guest.running && !mayRun)
+  const allowsRunning = parameters.flag('online') || (type === 'lxc' && parameters.flag('restart'));
+  if (type === 'lxc' && guest.running && !allowsRunning)
     throw serverError(`can't migrate running container without --online or --restart`);
   if (guest.ha !== undefined)
     throw parameterError({ vmid: `cannot remote-migrate ${kind} that is configured for HA` });
@@ -41,14 +41,14 @@ async function migrate(call: ApiCall, network: Network, type: GuestType): Promis
     cluster,
     parseRemoteEndpoint(parameters.require('target-endpoint')),
   );
-  // Without a fingerprint the target is asked for its certificate first.
+  // Without a fingerprint, Proxmox first fetches the target's certificate.
   if (client.endpoint.fingerprint === undefined) await client.connect();
-  if (type === 'qemu' && guest.running && !mayRun)
+  if (type === 'qemu' && guest.running && !allowsRunning)
     throw serverError(`can't migrate running VM without --online`);
   const storages = parseIdMap(parameters.require('target-storage'), 'target-storage');
   const bridges = parseIdMap(parameters.require('target-bridge'), 'target-bridge');
   if (storages.isIdentity) throw serverError('remote migration requires explicit storage mapping!');
-  if (guest.running) throw new ApiError(501, 'a running guest that goes to another cluster is not simulated');
+  if (guest.running) throw new ApiError(501, 'Remote migration of a running guest is not simulated. Stop the guest first.');
   const limit = parameters.integer('bwlimit');
   const migration = {
     guest,
@@ -64,7 +64,7 @@ async function migrate(call: ApiCall, network: Network, type: GuestType): Promis
   return forkWorker(call, task, (work) => migrateRemotely(work, migration));
 }
 
-/** The name of the node that answers at the endpoint. */
+/** Returns the name of the node behind the remote endpoint. */
 async function findTarget(client: RemoteClient): Promise<string> {
   const rows = statusSchema.parse(await client.call('GET', '/cluster/status'));
   const local = rows.find((row) => row.type === 'node' && row.local === 1);
@@ -72,7 +72,7 @@ async function findTarget(client: RemoteClient): Promise<string> {
   return local.name;
 }
 
-/** `POST …/mtunnel`: takes the number for a guest of another cluster, and waits for it in a worker. */
+/** Handles `POST …/mtunnel`: reserves the VMID and starts a worker that receives the incoming guest. */
 async function openTunnel(call: ApiCall, network: Network, type: GuestType): Promise<object> {
   const { cluster, identity, node, parameters } = call;
   if (!['localhost', node].includes(parameters.require('node')))
@@ -95,7 +95,7 @@ async function openTunnel(call: ApiCall, network: Network, type: GuestType): Pro
   return { upid, socket, ticket: `PVETUNNEL:${cluster.randomHex(40)}` };
 }
 
-/** An empty configuration that is locked: nothing tells yet what it will become. */
+/** Reserves a VMID with an empty, locked configuration that does not yet identify the incoming guest. */
 function reserve(
   { cluster, node }: ApiCall,
   { vmid, type }: { readonly vmid: number; readonly type: GuestType },

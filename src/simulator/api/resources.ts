@@ -15,10 +15,10 @@ export interface NodeRow {
   readonly node: string;
   readonly status: 'online' | 'offline' | 'unknown';
   readonly level?: string;
-  readonly [figure: string]: unknown;
+  readonly [metric: string]: unknown;
 }
 
-/** `GET /cluster/resources`: everything the caller may see, as of the last broadcast. */
+/** Handles `GET /cluster/resources`. The data is as of the last status broadcast. */
 export function listResources(call: ApiCall): ApiResult {
   const type = call.parameters.text('type');
   const wants = (kind: string): boolean => type === undefined || type === kind;
@@ -42,22 +42,22 @@ function listNodeResources(call: ApiCall): object[] {
 }
 
 /**
- * Rows of the nodes, figures only for who may see them. What a node has is known as long as its statistics are believed,
- * what it uses only while it is there.
+ * Lists node rows. Metrics require Sys.Audit. Capacity is reported until the node's statistics expire, and
+ * usage only while the node is reachable.
  */
 export function listNodeRows({ cluster, identity, contacted }: ApiCall): NodeRow[] {
   return [...cluster.nodes.values()].map((node) => {
-    const isKnown = hasStatistics(cluster, { node: node.name, viewer: contacted });
+    const hasMetrics = hasStatistics(cluster, { node: node.name, viewer: contacted });
     const isUp = cluster.canReach(contacted, node.name);
-    const status = !isUp ? 'offline' : isKnown ? 'online' : 'unknown';
+    const status = !isUp ? 'offline' : hasMetrics ? 'online' : 'unknown';
     const row = { id: `node/${node.name}`, type: 'node', node: node.name, status } as const;
-    if (!isKnown) return row;
-    const mayAudit = cluster.permissions.has(identity, `/nodes/${node.name}`, 'Sys.Audit');
+    if (!hasMetrics) return row;
+    const canAudit = cluster.permissions.has(identity, `/nodes/${node.name}`, 'Sys.Audit');
     return {
       ...row,
       level: '',
-      ...(mayAudit ? describeCapacity(node) : {}),
-      ...(mayAudit && isUp ? describeUse(cluster, node) : {}),
+      ...(canAudit ? describeCapacity(node) : {}),
+      ...(canAudit && isUp ? describeUse(cluster, node) : {}),
     };
   });
 }
@@ -82,7 +82,7 @@ function listPoolRows({ cluster, identity, contacted }: ApiCall): object[] {
     });
 }
 
-/** What the running guests of a pool use together; nothing when none runs. */
+/** Sums the resource usage of running guests. Returns no fields if none is running. */
 function sumUse(guests: readonly GuestStatistics[]): object {
   const running = guests.filter(({ uptime }) => uptime > 0);
   if (running.length === 0) return {};
@@ -104,7 +104,7 @@ function listStorageRows(call: ApiCall): object[] {
     cluster.permissions.has(identity, `/storage/${storage.id}`, 'Datastore.Audit'),
   );
   return visible.flatMap((storage) => {
-    // Every node sees the same of a shared storage: it is measured once.
+    // A shared storage has the same usage on every node, so measure it once.
     const shared = storage.shared ? measureSpace(cluster, storage, '') : undefined;
     return [...cluster.nodes.keys()]
       .filter((node) => isUsable(storage, node))
@@ -112,14 +112,14 @@ function listStorageRows(call: ApiCall): object[] {
   });
 }
 
-/** A storage's row on a node, as of the last broadcast. */
+/** Builds the row of a storage on one node, as of the last status broadcast. */
 export function describeStorage(
   { cluster, contacted }: ApiCall,
   storage: Storage,
   node: string,
   space: Space = measureSpace(cluster, storage, node),
 ): object {
-  const isKnown =
+  const hasMetrics =
     hasStatistics(cluster, { node, viewer: contacted }) && !isOffline(cluster, storage.id, node);
   return {
     id: `storage/${node}/${storage.id}`,
@@ -127,17 +127,17 @@ export function describeStorage(
     storage: storage.id,
     node,
     plugintype: storage.type,
-    status: isKnown ? 'available' : 'unknown',
+    status: hasMetrics ? 'available' : 'unknown',
     shared: storage.shared ? 1 : 0,
     content: storage.content.join(','),
-    ...(isKnown ? { maxdisk: space.total, disk: space.used } : {}),
+    ...(hasMetrics ? { maxdisk: space.total, disk: space.used } : {}),
   };
 }
 
 function isOffline(cluster: Cluster, storage: string, node: string): boolean {
   const fault = cluster.faults.find(
     'storage-offline',
-    (one) => one.storage === storage && (one.node === undefined || one.node === node),
+    (candidate) => candidate.storage === storage && (candidate.node === undefined || candidate.node === node),
   );
   return fault !== undefined;
 }
@@ -149,7 +149,7 @@ function listSdnRows({ cluster, identity, contacted }: ApiCall): object[] {
   return zones.flatMap((zone) =>
     [...cluster.nodes.keys()].map((node) => {
       const status = cluster.canReach(contacted, node) ? 'ok' : 'unknown';
-      // From 9.0 on a zone is a network resource.
+      // Since Proxmox VE 9.0, zones are listed as network resources.
       if (cluster.behaviour.networkResources) {
         const id = `network/${node}/zone/${zone}`;
         return { id, type: 'network', network: zone, 'network-type': 'zone', node, status };
@@ -159,7 +159,7 @@ function listSdnRows({ cluster, identity, contacted }: ApiCall): object[] {
   );
 }
 
-/** The guests' rows as JSON with commas between them; kept for the caller until something changes. */
+/** Returns the guest rows as comma-separated JSON, cached per caller until the state changes. */
 function joinGuestRows(call: ApiCall): string {
   const { cluster, identity } = call;
   const texts = getRowCache(cluster);
@@ -171,12 +171,12 @@ function joinGuestRows(call: ApiCall): string {
   return found;
 }
 
-/** From where the cluster is looked at: it matters only while the network is in parts. */
+/** Returns the cache key part for the contacted node, which matters only during a network partition. */
 function getPartitionKey({ cluster, contacted }: ApiCall): string {
   return cluster.faults.find('partition') ? contacted : '';
 }
 
-/** JSON texts of the guests' rows, by VMID as text. */
+/** Serializes the guest rows, sorted lexicographically by VMID. */
 function serializeGuestRows(call: ApiCall, texts: Map<string, string>): string[] {
   const { cluster, identity } = call;
   return cluster.guests
@@ -187,7 +187,7 @@ function serializeGuestRows(call: ApiCall, texts: Map<string, string>): string[]
     .map(({ guest }) => describeGuest(call, guest, texts));
 }
 
-/** Rows are written once a broadcast or change, and kept as text. */
+/** Returns the cache of serialized rows, which is reset after each broadcast or change. */
 function getRowCache({ clock, guests, statistics }: Cluster): Map<string, string> {
   const stamp = `${guests.revision} ${statistics.generation} ${Math.floor(clock.now() / 10_000)}`;
   if (statistics.rows.stamp !== stamp) statistics.rows = { stamp, texts: new Map() };
@@ -197,15 +197,15 @@ function getRowCache({ clock, guests, statistics }: Cluster): Map<string, string
 function describeGuest(call: ApiCall, guest: Guest, texts: Map<string, string>): string {
   const { cluster, identity } = call;
   const pool = cluster.findPool(`/vms/${guest.vmid}`);
-  const shown =
+  const visiblePool =
     pool !== undefined && cluster.permissions.has(identity, `/pool/${pool}`, 'Pool.Audit') ? pool : '';
-  const key = `${guest.vmid} ${getPartitionKey(call)} ${shown}`;
-  const found = texts.get(key) ?? JSON.stringify(composeGuestRow(call, guest, shown));
+  const key = `${guest.vmid} ${getPartitionKey(call)} ${visiblePool}`;
+  const found = texts.get(key) ?? JSON.stringify(composeGuestRow(call, guest, visiblePool));
   texts.set(key, found);
   return found;
 }
 
-/** Live are the guest's place, lock, tags and pool; all else is as old as the last broadcast. */
+/** Builds a guest row. Node, lock, tags and pool are current; the rest is as of the last broadcast. */
 function composeGuestRow(call: ApiCall, guest: Guest, pool: string): object {
   const lock = guest.config.get('lock');
   const tags = guest.config.get('tags');
@@ -218,11 +218,11 @@ function composeGuestRow(call: ApiCall, guest: Guest, pool: string): object {
   };
 }
 
-/** A guest as a member of a pool: without lock, tags and pool. */
+/** Builds a pool member row, which omits lock, tags and pool. */
 export function describeMember({ cluster, contacted }: ApiCall, { vmid, type, node }: Guest): object {
-  const place = { id: `${type}/${vmid}`, type, vmid, node };
+  const location = { id: `${type}/${vmid}`, type, vmid, node };
   const statistics = findStatistics(cluster, { vmid, viewer: contacted });
-  if (!statistics) return { ...place, status: 'unknown' };
-  const { at: _at, ...figures } = statistics;
-  return { ...place, ...figures };
+  if (!statistics) return { ...location, status: 'unknown' };
+  const { at: _at, ...metrics } = statistics;
+  return { ...location, ...metrics };
 }

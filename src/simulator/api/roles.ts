@@ -5,7 +5,6 @@ import { serverError, parameterError } from '../errors.ts';
 import type { WorldAcl } from '../world/schema.ts';
 import type { ApiCall, Handlers } from './call.ts';
 
-/** Roles and ACL entries. */
 export const roleHandlers: Handlers = {
   'GET /access/roles': listRoles,
   'GET /access/roles/{roleid}': getRole,
@@ -47,10 +46,10 @@ function createRole(call: ApiCall): null {
 function updateRole(call: ApiCall): null {
   const { cluster, parameters } = call;
   const id = parameters.require('roleid');
-  const wanted = readPrivileges(call);
+  const requested = readPrivileges(call);
   const before = requireOwnRole(call, 'update');
-  const kept = parameters.flag('append') ? before : [];
-  cluster.access.setRole({ id, privileges: [...new Set([...kept, ...wanted])] });
+  const retained = parameters.flag('append') ? before : [];
+  cluster.access.setRole({ id, privileges: [...new Set([...retained, ...requested])] });
   return null;
 }
 
@@ -60,27 +59,27 @@ function deleteRole(call: ApiCall): null {
   return null;
 }
 
-function requireOwnRole({ cluster, parameters }: ApiCall, what: 'update' | 'delete'): readonly string[] {
+function requireOwnRole({ cluster, parameters }: ApiCall, action: 'update' | 'delete'): readonly string[] {
   const id = parameters.require('roleid');
   const privileges = cluster.access.findRole(id);
-  if (!privileges) throw serverError(`${what} role failed: role '${id}' does not exist`);
+  if (!privileges) throw serverError(`${action} role failed: role '${id}' does not exist`);
   if (cluster.access.isBuiltIn(id))
-    throw serverError(`auto-generated role '${id}' cannot be ${what === 'update' ? 'modified' : 'deleted'}`);
+    throw serverError(`auto-generated role '${id}' cannot be ${action === 'update' ? 'modified' : 'deleted'}`);
   return privileges;
 }
 
 function readPrivileges({ cluster, parameters }: ApiCall): string[] {
-  const known = new Set(listPrivileges(cluster.behaviour));
-  const wanted = parameters.list('privs');
-  const wrong = wanted.find((name) => !known.has(name));
-  if (wrong !== undefined) throw parameterError({ privs: `invalid format - invalid privilege '${wrong}'\n` });
-  return wanted;
+  const supported = new Set(listPrivileges(cluster.behaviour));
+  const requested = parameters.list('privs');
+  const invalid = requested.find((name) => !supported.has(name));
+  if (invalid !== undefined) throw parameterError({ privs: `invalid format - invalid privilege '${invalid}'\n` });
+  return requested;
 }
 
 function listAcl({ cluster, identity }: ApiCall): object[] {
-  const seesAll = cluster.permissions.has(identity, '/access', 'Sys.Audit');
+  const canViewAll = cluster.permissions.has(identity, '/access', 'Sys.Audit');
   return cluster.access.acl
-    .filter((entry) => seesAll || cluster.permissions.has(identity, entry.path, 'Permissions.Modify'))
+    .filter((entry) => canViewAll || cluster.permissions.has(identity, entry.path, 'Permissions.Modify'))
     .map((entry) => ({
       path: entry.path,
       type: entry.type,
@@ -141,7 +140,7 @@ const aclPathPattern = new RegExp(
     `|vms(?:/[1-9][0-9]{2,})?$|mapping(?:/${name}){0,2}$)`,
 );
 
-/** Entries may be taken from any path, but be given only on known ones. */
+/** Validates an ACL path. Entries can be removed from any path but added only to known paths. */
 function readPath(path: string, isRemoval: boolean): string {
   const clean = normalisePath(path);
   if (clean === undefined || !(isRemoval || aclPathPattern.test(clean)))

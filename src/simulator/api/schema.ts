@@ -43,11 +43,11 @@ const endpointSchema = z.object({
   parameters: z.record(z.string(), parameterSchema),
 });
 
-/** A permission check as the schema writes it: nested lists. */
+/** A permission check in the nested-list notation of the Proxmox API schema. */
 export type Check = (string | number | Check)[];
 export type Property = z.output<typeof propertySchema>;
 export type Parameter = z.output<typeof parameterSchema>;
-/** One method on one path, as one version has it. */
+/** The definition of one method and path in one Proxmox version. */
 export type Endpoint = z.output<typeof endpointSchema>;
 
 const file = new URL('../data/api-subset.json', import.meta.url);
@@ -58,7 +58,7 @@ const allEndpoints: readonly Endpoint[] = [
   ...z.array(endpointSchema).parse(supplement(schemaEndpoints)),
 ];
 
-/** The endpoints of a version: the given schema and the supplement. */
+/** Returns the endpoints of a version from the bundled schema and the supplement. */
 function loadEndpoints(version: SchemaVersion): Endpoint[] {
   return allEndpoints
     .filter((endpoint) => endpoint.availability.includes(version))
@@ -81,13 +81,13 @@ function forVersion(parameter: Parameter, version: SchemaVersion): Parameter {
   const merged = older ? parameterSchema.parse({ ...parameter, ...older }) : parameter;
   const { propertyString } = merged;
   if (!propertyString) return merged;
-  const known = Object.entries(propertyString).filter(
+  const supported = Object.entries(propertyString).filter(
     ([, property]) => property.versions?.includes(version) ?? true,
   );
-  return { ...merged, propertyString: Object.fromEntries(known) };
+  return { ...merged, propertyString: Object.fromEntries(supported) };
 }
 
-/** An endpoint with the values of its path's parameters. */
+/** A matched endpoint and the values of its path parameters. */
 export interface Route {
   readonly endpoint: Endpoint;
   readonly path: ReadonlyMap<string, string>;
@@ -104,7 +104,7 @@ export class Router {
     for (const endpoint of loadEndpoints(version)) {
       const parts = endpoint.path.split('/').filter((part) => part !== '');
       const list = this.#byMethod.get(endpoint.method) ?? [];
-      // Fixed segments win over parameters.
+      // Literal segments take precedence over parameters.
       list.push({ endpoint, parts });
       list.sort((left, right) => countParameters(left.parts) - countParameters(right.parts));
       this.#byMethod.set(endpoint.method, list);

@@ -4,7 +4,6 @@ import { requireGuest } from '../guests/guest-lock.ts';
 import { takeSnapshot } from '../guests/snapshot.ts';
 import { type ApiCall, forkWorker, type Handlers } from './call.ts';
 
-/** Making and listing snapshots of VMs or containers. */
 export function snapshotHandlers(type: Guest['type']): Handlers {
   const path = `/nodes/{node}/${type}/{vmid}/snapshot`;
   const find = ({ cluster, node, parameters }: ApiCall): Guest =>
@@ -18,7 +17,7 @@ export function snapshotHandlers(type: Guest['type']): Handlers {
 function listSnapshots(guest: Guest): object[] {
   const parentOf = (config: Readonly<Record<string, string>>): object =>
     config['parent'] === undefined ? {} : { parent: config['parent'] };
-  const made = [...guest.snapshots.values()].map(({ name, time, config }) => ({
+  const created = [...guest.snapshots.values()].map(({ name, time, config }) => ({
     name,
     snaptime: time,
     description: config['description'] ?? '',
@@ -32,7 +31,7 @@ function listSnapshots(guest: Guest): object[] {
     ...(guest.type === 'qemu' ? { running: guest.running ? 1 : 0 } : {}),
     ...parentOf(Object.fromEntries(guest.config)),
   };
-  return [...made, current];
+  return [...created, current];
 }
 
 function createSnapshot(call: ApiCall, guest: Guest): Promise<string> {

@@ -10,7 +10,6 @@ import { type ApiCall, forkWorker, type Handlers } from './call.ts';
 
 const base = '/nodes/{node}/storage';
 
-/** Storage definitions, and storages of a node with their contents. */
 export const storageHandlers: Handlers = {
   'GET /storage': listDefinitions,
   'GET /storage/{storage}': ({ cluster, parameters }) =>
@@ -21,7 +20,7 @@ export const storageHandlers: Handlers = {
   [`DELETE ${base}/{storage}/content/{volume}`]: deleteVolume,
 };
 
-/** One that is switched off, or is for other nodes, has a status too. */
+/** Returns the storage status, even if the storage is disabled or restricted to other nodes. */
 function getState(call: ApiCall): object {
   const storage = call.cluster.storages.get(call.parameters.require('storage'));
   if (!storage) throw parameterError({ storage: 'No such storage.' });
@@ -69,19 +68,19 @@ function hasAny(
 function listNodeStorages(call: ApiCall): object[] {
   const { cluster, node, parameters } = call;
   const contents = parameters.list('content');
-  const wanted = parameters.text('storage');
+  const requested = parameters.text('storage');
   const target = parameters.text('target');
-  const isElsewhere = target !== undefined && target !== node && target !== 'localhost';
-  const known = [...cluster.storages.values()].filter(
+  const isRemote = target !== undefined && target !== node && target !== 'localhost';
+  const supported = [...cluster.storages.values()].filter(
     (storage) => contents.length === 0 || (isUsable(storage, node) && hasContent(storage, contents)),
   );
-  if (wanted !== undefined && !known.some(({ id }) => id === wanted))
+  if (requested !== undefined && !supported.some(({ id }) => id === requested))
     throw parameterError({ storage: 'No such storage.' });
-  return known
-    .filter((storage) => wanted === undefined || storage.id === wanted)
+  return supported
+    .filter((storage) => requested === undefined || storage.id === requested)
     .filter(({ id }) => hasAny(call, id, ['Datastore.Audit', 'Datastore.AllocateSpace']))
     .filter((storage) => !parameters.flag('enabled') || !storage.disabled)
-    .filter((storage) => !isElsewhere || (storage.shared && isFor(storage, [node, target])))
+    .filter((storage) => !isRemote || (storage.shared && isFor(storage, [node, target])))
     .map((storage) => ({ ...describeState(call, storage), ...describeFormats(call, storage) }));
 }
 
@@ -89,9 +88,9 @@ function hasContent(storage: Storage, contents: readonly string[]): boolean {
   return contents.some((content) => storage.content.includes(content));
 }
 
-/** Whether the storage's definition names all these nodes, or none at all. */
-function isFor({ nodes }: Storage, wanted: readonly string[]): boolean {
-  return nodes === undefined || wanted.every((node) => nodes.includes(node));
+/** Checks that the storage's node restriction, if any, includes all of the nodes. */
+function isFor({ nodes }: Storage, requested: readonly string[]): boolean {
+  return nodes === undefined || requested.every((node) => nodes.includes(node));
 }
 
 function describeState({ cluster, node }: ApiCall, storage: Storage): Record<string, unknown> {
@@ -116,8 +115,8 @@ function describeState({ cluster, node }: ApiCall, storage: Storage): Record<str
 function describeFormats({ cluster, parameters }: ApiCall, storage: Storage): object {
   if (!parameters.flag('format')) return {};
   const { formats } = findKind(storage.type);
-  const known = Object.fromEntries(formats.map((format) => [format, 1]));
-  const format = [known, formats[0]];
+  const supported = Object.fromEntries(formats.map((format) => [format, 1]));
+  const format = [supported, formats[0]];
   if (cluster.behaviour.major < 9) return { format };
   return { format, formats: { default: formats[0], supported: formats.toSorted() } };
 }
@@ -137,8 +136,8 @@ function listContent(call: ApiCall): object[] {
 
 function isVisible({ cluster, identity }: ApiCall, storage: Storage, volume: Volume): boolean {
   if (hasAny({ cluster, identity }, storage.id, ['Datastore.Allocate'])) return true;
-  const isOfGuest = volume.content === 'images' || volume.content === 'rootdir';
-  if (!isOfGuest)
+  const isGuestVolume = volume.content === 'images' || volume.content === 'rootdir';
+  if (!isGuestVolume)
     return hasAny({ cluster, identity }, storage.id, ['Datastore.AllocateSpace', 'Datastore.Audit']);
   if (!hasAny({ cluster, identity }, storage.id, ['Datastore.Audit'])) return false;
   return cluster.permissions.has(identity, `/vms/${volume.vmid ?? 0}`, 'VM.Config.Disk');
@@ -148,7 +147,7 @@ function describeContent(storage: Storage, volume: Volume): object {
   const { layout, links } = findKind(storage.type);
   const isFile = layout === 'file';
   const parent = isFile && volume.parent !== undefined ? `../${volume.parent}` : `${volume.parent}@__base__`;
-  const shown = volume.parent === undefined ? (isFile ? { parent: null } : {}) : { parent };
+  const parentField = volume.parent === undefined ? (isFile ? { parent: null } : {}) : { parent };
   return {
     volid: describeVolume(volume),
     format: volume.format,
@@ -156,7 +155,7 @@ function describeContent(storage: Storage, volume: Volume): object {
     content: volume.content,
     ...(volume.vmid === undefined ? {} : { vmid: volume.vmid }),
     ...(isFile ? { used: volume.data } : {}),
-    ...(links === 'plain' || links === 'none' ? {} : shown),
+    ...(links === 'plain' || links === 'none' ? {} : parentField),
     ctime: volume.createdAt,
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Endpoints that the given schema leaves out and a client or the recordings need, in the same form: creating a VM,
- * users, tokens, roles, ACLs, and the indexes. Creating a VM takes the options of its configuration.
+ * Defines endpoints that are missing from the bundled schema but needed by clients or recordings, such as VM
+ * creation, users, tokens, roles, ACLs and directory indexes.
  */
 
 import { z } from 'zod';
@@ -19,19 +19,19 @@ const tokenid = { in: 'path', type: 'string', pattern: '(?:[A-Za-z][A-Za-z0-9.\\
 const expire = { in: 'body', type: 'integer', optional: true, minimum: 0 } as const;
 const node = { in: 'path', type: 'string', format: 'pve-node' } as const;
 
-/** The additional endpoints; `given` are those of the schema. */
-export function supplement(given: readonly SchemaEndpoint[]): readonly unknown[] {
+/** Returns the additional endpoints, some of which reuse parameters from the bundled schema. */
+export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown[] {
   return [
     ...listUsers(),
     ...listTokens(),
     ...listRoles(),
     ...listIndexes(),
-    createVm(given),
-    resizeDisk(given),
+    createVm(bundled),
+    resizeDisk(bundled),
     ...listLxcPower(),
     ...listSnapshots(),
     ...listClusterEndpoints(),
-    ...listRemoteEndpoints(given),
+    ...listRemoteEndpoints(bundled),
   ];
 }
 
@@ -47,8 +47,8 @@ function listUsers(): object[] {
     enable: flag,
     expire,
   };
-  const may = { check: ['userid-group', ['User.Modify']] };
-  const mayUpdate = { check: ['userid-group', ['User.Modify'], 'groups_param', 'update'] };
+  const permission = { check: ['userid-group', ['User.Modify']] };
+  const updatePermission = { check: ['userid-group', ['User.Modify'], 'groups_param', 'update'] };
   return [
     define(
       'GET /access/users',
@@ -67,46 +67,46 @@ function listUsers(): object[] {
       { userid: { ...userid, in: 'body' }, password: { ...text, minLength: 5, maxLength: 64 }, ...details },
     ),
     define('GET /access/users/{userid}', { check: ['userid-group', ['User.Modify', 'Sys.Audit']] }, path),
-    define('PUT /access/users/{userid}', mayUpdate, {
+    define('PUT /access/users/{userid}', updatePermission, {
       ...path,
       append: { ...flag, requires: 'groups' },
       ...details,
     }),
-    define('DELETE /access/users/{userid}', may, path),
+    define('DELETE /access/users/{userid}', permission, path),
   ];
 }
 
 function listTokens(): object[] {
   const path = { userid: { ...userid, in: 'path' } };
-  const one = { ...path, tokenid };
+  const tokenPath = { ...path, tokenid };
   const details = { comment: text, expire, privsep: flag };
-  const may = { check: ['or', ['userid-param', 'self'], ['userid-group', ['User.Modify']]] };
+  const permission = { check: ['or', ['userid-param', 'self'], ['userid-group', ['User.Modify']]] };
   const base = '/access/users/{userid}/token';
   return [
-    define(`GET ${base}`, may, path),
-    define(`POST ${base}/{tokenid}`, may, { ...one, ...details }),
-    define(`PUT ${base}/{tokenid}`, may, { ...one, ...details }),
-    define(`DELETE ${base}/{tokenid}`, may, one),
+    define(`GET ${base}`, permission, path),
+    define(`POST ${base}/{tokenid}`, permission, { ...tokenPath, ...details }),
+    define(`PUT ${base}/{tokenid}`, permission, { ...tokenPath, ...details }),
+    define(`DELETE ${base}/{tokenid}`, permission, tokenPath),
   ];
 }
 
 function listRoles(): object[] {
   const path = { roleid: { in: 'path', type: 'string', format: 'pve-roleid' } };
-  const may = { check: ['perm', '/access', ['Sys.Modify']] };
+  const permission = { check: ['perm', '/access', ['Sys.Modify']] };
   const list = (format: string): object => ({ ...text, format });
   return [
     define('GET /access/roles', { user: 'all' }),
     define('GET /access/roles/{roleid}', { user: 'all' }, path),
-    define('POST /access/roles', may, {
+    define('POST /access/roles', permission, {
       roleid: { ...requiredText, format: 'pve-roleid' },
       privs: list('pve-priv-list'),
     }),
-    define('PUT /access/roles/{roleid}', may, {
+    define('PUT /access/roles/{roleid}', permission, {
       ...path,
       privs: list('pve-priv-list'),
       append: { ...flag, requires: 'privs' },
     }),
-    define('DELETE /access/roles/{roleid}', may, path),
+    define('DELETE /access/roles/{roleid}', permission, path),
     define('GET /access/acl', { user: 'all' }),
     define(
       'PUT /access/acl',
@@ -160,8 +160,8 @@ function listIndexes(): object[] {
   ];
 }
 
-function createVm(given: readonly SchemaEndpoint[]): object {
-  const config = given.find((endpoint) => endpoint.id === 'POST /nodes/{node}/qemu/{vmid}/config');
+function createVm(bundled: readonly SchemaEndpoint[]): object {
+  const config = bundled.find((endpoint) => endpoint.id === 'POST /nodes/{node}/qemu/{vmid}/config');
   const { delete: _delete, revert: _revert, digest: _digest, ...options } = config?.parameters ?? {};
   return define(
     'POST /nodes/{node}/qemu',
@@ -181,8 +181,8 @@ function createVm(given: readonly SchemaEndpoint[]): object {
   );
 }
 
-function resizeDisk(given: readonly SchemaEndpoint[]): object {
-  const template = given.find((endpoint) => endpoint.id === 'POST /nodes/{node}/qemu/{vmid}/template');
+function resizeDisk(bundled: readonly SchemaEndpoint[]): object {
+  const template = bundled.find((endpoint) => endpoint.id === 'POST /nodes/{node}/qemu/{vmid}/template');
   const disk = z.looseObject({}).catch({}).parse(template?.parameters['disk']);
   return define(
     'PUT /nodes/{node}/qemu/{vmid}/resize',
@@ -200,20 +200,20 @@ function resizeDisk(given: readonly SchemaEndpoint[]): object {
 }
 
 function listLxcPower(): object[] {
-  const may = { check: ['perm', '/vms/{vmid}', ['VM.PowerMgmt']] };
+  const permission = { check: ['perm', '/vms/{vmid}', ['VM.PowerMgmt']] };
   const proxied = { proxiedToNodeParam: true };
   const parameters = { node, vmid: vmid('path') };
   return [
     define(
       'POST /nodes/{node}/lxc/{vmid}/status/start',
-      may,
+      permission,
       { ...parameters, skiplock: flag, debug: flag },
       proxied,
     ),
-    define('POST /nodes/{node}/lxc/{vmid}/status/stop', may, { ...parameters, skiplock: flag }, proxied),
+    define('POST /nodes/{node}/lxc/{vmid}/status/stop', permission, { ...parameters, skiplock: flag }, proxied),
     define(
       'POST /nodes/{node}/lxc/{vmid}/status/shutdown',
-      may,
+      permission,
       {
         ...parameters,
         timeout: { in: 'body', type: 'integer', optional: true, minimum: 0 },
@@ -226,16 +226,16 @@ function listLxcPower(): object[] {
 
 function listSnapshots(): object[] {
   const parameters = { node, vmid: vmid('path') };
-  const made = {
+  const createParameters = {
     ...parameters,
     snapname: { ...requiredText, format: 'pve-configid', maxLength: 40 },
     description: text,
   };
-  const may = { check: ['perm', '/vms/{vmid}', ['VM.Snapshot']] };
+  const permission = { check: ['perm', '/vms/{vmid}', ['VM.Snapshot']] };
   const proxied = { proxiedToNodeParam: true };
   return [
-    define('POST /nodes/{node}/qemu/{vmid}/snapshot', may, { ...made, vmstate: flag }, proxied),
-    define('POST /nodes/{node}/lxc/{vmid}/snapshot', may, made, proxied),
+    define('POST /nodes/{node}/qemu/{vmid}/snapshot', permission, { ...createParameters, vmstate: flag }, proxied),
+    define('POST /nodes/{node}/lxc/{vmid}/snapshot', permission, createParameters, proxied),
     define(
       'GET /nodes/{node}/lxc/{vmid}/snapshot',
       { check: ['perm', '/vms/{vmid}', ['VM.Audit']] },
@@ -245,9 +245,9 @@ function listSnapshots(): object[] {
   ];
 }
 
-function vmid(place: 'path' | 'body'): object {
+function vmid(location: 'path' | 'body'): object {
   return {
-    in: place,
+    in: location,
     type: 'integer',
     minimum: 100,
     maximum: 999_999_999,
@@ -260,15 +260,15 @@ const number = { in: 'body', type: 'integer', optional: true, minimum: 0 } as co
 const proxied = { proxiedToNodeParam: true };
 const all = { user: 'all' };
 
-/** Endpoints about high availability, networks, mapped devices and certificates. */
+/** Defines the HA, network, resource mapping and certificate endpoints. */
 function listClusterEndpoints(): object[] {
   const certificates = define('GET /nodes/{node}/certificates/info', all, { node }, proxied);
   return [...listHa(), ...listNetworks(), certificates];
 }
 
 function listHa(): object[] {
-  const may = { check: ['perm', '/', ['Sys.Console']] };
-  const maySee = { check: ['perm', '/', ['Sys.Audit']] };
+  const permission = { check: ['perm', '/', ['Sys.Console']] };
+  const auditPermission = { check: ['perm', '/', ['Sys.Audit']] };
   const sid = { type: 'string' } as const;
   const details = {
     state: { ...text, enum: haStateSchema.options },
@@ -278,10 +278,10 @@ function listHa(): object[] {
     max_relocate: number,
   };
   return [
-    define('POST /cluster/ha/resources', may, { sid: { ...sid, in: 'body' }, type: text, ...details }),
-    define('PUT /cluster/ha/resources/{sid}', may, { sid: { ...sid, in: 'path' }, digest: text, ...details }),
+    define('POST /cluster/ha/resources', permission, { sid: { ...sid, in: 'body' }, type: text, ...details }),
+    define('PUT /cluster/ha/resources/{sid}', permission, { sid: { ...sid, in: 'path' }, digest: text, ...details }),
     define('GET /cluster/ha/status', all),
-    define('GET /cluster/ha/status/manager_status', maySee),
+    define('GET /cluster/ha/status/manager_status', auditPermission),
   ];
 }
 
@@ -302,11 +302,11 @@ const incoming = {
   check: ['and', ['perm', '/vms/{vmid}', ['VM.Allocate']], ['perm', '/', ['Sys.Incoming']]],
 };
 
-/** Endpoints that take guests to another cluster; `given` are those of the schema. */
-function listRemoteEndpoints(given: readonly SchemaEndpoint[]): object[] {
-  const ofVm =
-    given.find(({ id }) => id === 'POST /nodes/{node}/qemu/{vmid}/remote_migrate')?.parameters ?? {};
-  const { node, vmid } = ofVm;
+/** Defines the cross-cluster migration endpoints. */
+function listRemoteEndpoints(bundled: readonly SchemaEndpoint[]): object[] {
+  const vmParameters =
+    bundled.find(({ id }) => id === 'POST /nodes/{node}/qemu/{vmid}/remote_migrate')?.parameters ?? {};
+  const { node, vmid } = vmParameters;
   const tunnel = {
     node,
     vmid,
@@ -321,7 +321,7 @@ function listRemoteEndpoints(given: readonly SchemaEndpoint[]): object[] {
     define(
       'POST /nodes/{node}/lxc/{vmid}/remote_migrate',
       { check: ['perm', '/vms/{vmid}', ['VM.Migrate']] },
-      { ...ofVm, ...restart },
+      { ...vmParameters, ...restart },
       { proxiedToNodeParam: true },
     ),
     define('POST /nodes/{node}/qemu/{vmid}/mtunnel', incoming, tunnel),
@@ -331,9 +331,9 @@ function listRemoteEndpoints(given: readonly SchemaEndpoint[]): object[] {
 
 const versions = ['7.4', '8.4', '9.1', '9.2'];
 
-/** An endpoint in the form of the schema; what changes something runs as root unless the flags say otherwise. */
+/** Defines an endpoint in the schema format. By default, every method except GET runs as root. */
 function define(id: string, permissions: object, parameters: object = {}, flags: object = {}): object {
   const [method, path] = id.split(' ');
-  const usual = { runsAsRoot: method !== 'GET', proxiedToNodeParam: false, allowToken: true };
-  return { id, method, path, availability: versions, permissions, parameters, ...usual, ...flags };
+  const defaults = { runsAsRoot: method !== 'GET', proxiedToNodeParam: false, allowToken: true };
+  return { id, method, path, availability: versions, permissions, parameters, ...defaults, ...flags };
 }

@@ -4,7 +4,7 @@ import { serverError, parameterError, permissionError } from '../errors.ts';
 import { ApiResult, Download } from '../http/envelope.ts';
 import type { ApiCall, Handlers } from './call.ts';
 
-/** What lists and the status show of every task. */
+/** The fields shared by task lists and the task status. */
 export interface TaskRow {
   readonly upid: string;
   readonly node: string;
@@ -17,7 +17,7 @@ export interface TaskRow {
   readonly tokenid?: string;
 }
 
-/** The row of a task: a token's task names user and token apart. */
+/** Builds a task row. If a token started the task, the user and token ID are separate fields. */
 export function describeTask(task: Task): TaskRow {
   const { node, pid, pstart, startTime, type, id, user } = task.parts;
   const token = parseTokenId(user);
@@ -36,7 +36,6 @@ export function describeTask(task: Task): TaskRow {
 
 const killGrace = 1000;
 
-/** Tasks of a node: list, status, log, stop. */
 export const taskHandlers: Handlers = {
   'GET /nodes/{node}/tasks': listTasks,
   'GET /nodes/{node}/tasks/{upid}': () => [{ name: 'log' }, { name: 'status' }],
@@ -52,13 +51,13 @@ function listTasks(call: ApiCall): ApiResult {
   const limit = parameters.integer('limit') ?? 50;
   const running = source === 'archive' ? [] : cluster.tasks.running(node);
   const finished = source === 'active' ? [] : cluster.tasks.finished(node);
-  const fits = createFilter(call);
-  const chosen = [...running, ...finished].filter(fits);
+  const matches = createFilter(call);
+  const chosen = [...running, ...finished].filter(matches);
   const rows = chosen.slice(start, start + limit).map(describeListed);
   return new ApiResult(rows, chosen.length > 0 ? { total: chosen.length } : {});
 }
 
-/** A running task is shown as it was noted down: a token's id is not taken apart. */
+/** Builds a task list row. For a running task, Proxmox leaves the full token ID in the `user` field. */
 function describeListed(task: Task): object {
   const row = describeTask(task);
   if (task.endedAt !== undefined)
@@ -67,19 +66,19 @@ function describeListed(task: Task): object {
       endtime: Math.floor(task.endedAt / 1000),
       status: task.exitStatus ?? 'unexpected status',
     };
-  const { tokenid: _token, ...noted } = row;
-  return { ...noted, user: task.parts.user, saved: '0', status: 'RUNNING' };
+  const { tokenid: _token, ...fields } = row;
+  return { ...fields, user: task.parts.user, saved: '0', status: 'RUNNING' };
 }
 
 function createFilter({ cluster, identity, node, parameters }: ApiCall): (task: Task) => boolean {
-  const seesAll = cluster.permissions.has(identity, `/nodes/${node}`, 'Sys.Audit');
+  const canViewAll = cluster.permissions.has(identity, `/nodes/${node}`, 'Sys.Audit');
   const vmid = parameters.text('vmid');
   const type = parameters.text('typefilter');
   const user = parameters.text('userfilter')?.toLowerCase();
   const [since, until] = [parameters.integer('since'), parameters.integer('until')];
   const states = parameters.list('statusfilter').map((state) => state.toLowerCase());
   return (task) =>
-    (seesAll ||
+    (canViewAll ||
       (task.endedAt === undefined ? isCaller(task.parts, identity) : isOwn(task.parts, identity))) &&
     (vmid === undefined || task.parts.id === vmid) &&
     (type === undefined || task.parts.type === type) &&
@@ -97,7 +96,7 @@ function classify({ exitStatus }: Task): string {
   return /^WARNINGS: \d+$/.test(exitStatus) ? 'warning' : 'error';
 }
 
-/** A token sees the tasks of this token, a user those of its tokens too. */
+/** Checks task ownership. A token owns only its tasks; a user also owns the tasks of their tokens. */
 function isOwn(parts: UpidParts, identity: ApiCall['identity']): boolean {
   return isCaller(parts, identity) || getAccountUser(parts.user) === formatCaller(identity);
 }
@@ -110,7 +109,7 @@ function formatCaller({ user, token }: ApiCall['identity']): string {
   return token === undefined ? user : formatTokenId({ user, id: token });
 }
 
-/** The UPID's parts, refused when it is none; and the task, when this node has it. */
+/** Parses the `upid` parameter and looks up the task on this node. Throws if the UPID is malformed. */
 function findTask({ cluster, parameters, node }: ApiCall): {
   readonly parts: UpidParts;
   readonly task: Task | undefined;
@@ -122,7 +121,7 @@ function findTask({ cluster, parameters, node }: ApiCall): {
   return { parts, task: task?.parts.node === node ? task : undefined };
 }
 
-/** The same for what needs the task itself: whether it ever was is told to everybody. */
+/** Returns the task or throws. Proxmox reports an unknown task before it checks privileges. */
 function requireTask(call: ApiCall): { readonly parts: UpidParts; readonly task: Task } {
   const { parts, task } = findTask(call);
   if (!task) throw parameterError({ upid: 'no such task' });
@@ -166,13 +165,12 @@ function pageLog(
   return new ApiResult(lines, { total: log.length });
 }
 
-/** The log of a task that never was: one line, and before 9.0 not even a list of one. */
+/** Returns the one-line log of an unknown task. Before Proxmox VE 9.0, the line is not in an array. */
 function describeNoLog({ cluster }: ApiCall): ApiResult {
   const line = { n: 1, t: 'unable to open file - No such file or directory' };
   return new ApiResult(cluster.behaviour.listsNoLog ? [line] : line, { total: 1 });
 }
 
-/** The whole log as a file. */
 function downloadLog(parts: UpidParts, task: Task | undefined): Download {
   if (!task) {
     const folder = parts.startTime.toString(16).toUpperCase().slice(-1);

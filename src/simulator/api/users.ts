@@ -4,12 +4,11 @@ import { parameterError, serverError } from '../errors.ts';
 import type { WorldUser } from '../world/schema.ts';
 import type { ApiCall, Handlers } from './call.ts';
 
-/** The realms that come along, and those that users of the world are in: single sign-on of another provider. */
+/** Lists the built-in realms and the realms of all users. Additional realms are treated as OpenID. */
 export function listRealms({ users }: AccessRegistry): string[] {
   return [...new Set(['pam', 'pve', ...[...users.keys()].map(getRealm)])];
 }
 
-/** Users of the cluster. */
 export const userHandlers: Handlers = {
   'GET /access/users': listUsers,
   'POST /access/users': createUser,
@@ -20,12 +19,12 @@ export const userHandlers: Handlers = {
 
 function listUsers(call: ApiCall): object[] {
   const { cluster, identity, parameters } = call;
-  const seesAll = ['User.Modify', 'Sys.Audit'].some((privilege) =>
+  const canViewAll = ['User.Modify', 'Sys.Audit'].some((privilege) =>
     cluster.permissions.has(identity, '/access/groups', privilege),
   );
   const enabled = parameters.flag('enabled');
   return [...cluster.access.users.values()]
-    .filter((user) => seesAll || (user.id === identity.user && identity.token === undefined))
+    .filter((user) => canViewAll || (user.id === identity.user && identity.token === undefined))
     .filter((user) => enabled === undefined || user.enabled === enabled)
     .map((user) => ({
       ...describeUser(user),
@@ -37,7 +36,10 @@ function describeUser(user: WorldUser): Record<string, unknown> {
   return { userid: user.id, ...describePerson(user), 'realm-type': describeRealmType(getRealm(user.id)) };
 }
 
-/** What is known of a user: in the file the address stands before the comment, so that it is not left out there. */
+/**
+ * Returns the user's profile fields. `email` precedes `comment` in user.cfg, so it is present, possibly
+ * empty, whenever there is a comment.
+ */
 function describePerson({ enabled, expire, firstname, lastname, email, comment }: WorldUser): object {
   return {
     enable: enabled ? 1 : 0,
@@ -90,7 +92,7 @@ function updateUser(call: ApiCall): null {
   return null;
 }
 
-/** Root itself may remove users that are not there; root comes back at once, without its tokens. */
+/** Deletes a user. Root may delete unknown users. Root itself is recreated without its tokens. */
 function deleteUser({ cluster, parameters }: ApiCall): null {
   const id = parameters.require('userid');
   const user = cluster.access.users.get(id);
@@ -99,9 +101,9 @@ function deleteUser({ cluster, parameters }: ApiCall): null {
   return null;
 }
 
-function readUser({ cluster, parameters }: ApiCall, user: WorldUser, what: 'create' | 'update'): WorldUser {
+function readUser({ cluster, parameters }: ApiCall, user: WorldUser, action: 'create' | 'update'): WorldUser {
   const missing = parameters.list('groups').find((group) => !cluster.access.groups.has(group));
-  if (missing !== undefined) throw serverError(`${what} user failed: no such group '${missing}'`);
+  if (missing !== undefined) throw serverError(`${action} user failed: no such group '${missing}'`);
   return {
     id: user.id,
     password: parameters.text('password') ?? user.password,
@@ -129,7 +131,7 @@ function requireRealm({ cluster }: ApiCall, id: string): void {
 
 const tokensPath = '/access/users/{userid}/token';
 
-/** API tokens of users. The secret is shown once, at creation. */
+/** API token handlers. The secret is returned only on creation. */
 export const tokenHandlers: Handlers = {
   [`GET ${tokensPath}`]: ({ cluster, parameters }) =>
     cluster.access
@@ -166,11 +168,11 @@ function createToken({ cluster, parameters }: ApiCall): object {
   if (cluster.access.findToken(user, id)) throw parameterError({ tokenid: 'Token already exists.' });
   const secret = cluster.randomUuid();
   cluster.access.setToken(readToken(parameters, { user, id, secret, privsep: true, expire: 0 }));
-  // The numbers come back as they were sent: as text.
+  // Proxmox echoes numeric parameters as strings.
   const sent = ['comment', 'expire', 'privsep'].filter((name) => parameters.has(name));
   const info = Object.fromEntries(sent.map((name) => [name, parameters.text(name)]));
-  const shown = { ...info, ...(parameters.has('privsep') ? {} : { privsep: 1 }) };
-  return { 'full-tokenid': `${user}!${id}`, info: shown, value: secret };
+  const tokenInfo = { ...info, ...(parameters.has('privsep') ? {} : { privsep: 1 }) };
+  return { 'full-tokenid': `${user}!${id}`, info: tokenInfo, value: secret };
 }
 
 function updateToken(call: ApiCall): object {

@@ -4,7 +4,7 @@ import { Parameters, type RawParameters, type RawValue } from './call.ts';
 import { checkFormat } from './formats.ts';
 import type { Endpoint, Parameter, Property } from './schema.ts';
 
-/** How many of a numbered option there are: `scsi[n]` is scsi0 to scsi30. */
+/** The number of slots of each indexed option. For example, `scsi[n]` covers scsi0 to scsi30. */
 const indexedOptionCounts: Readonly<Record<string, number>> = {
   ide: 4,
   sata: 6,
@@ -23,7 +23,7 @@ const indexedOptionCounts: Readonly<Record<string, number>> = {
   virtiofs: 10,
 };
 
-/** Checks what was sent against the endpoint's schema: parameters to work with, or the refusal with every complaint. */
+/** Validates parameters against the endpoint schema. Throws a 400 that lists every invalid parameter. */
 export function checkParameters(
   endpoint: Endpoint,
   sent: RawParameters,
@@ -33,8 +33,8 @@ export function checkParameters(
   const values = new Map<string, string>();
   for (const [name, value] of sent) {
     const rule = findRule(endpoint.parameters, name);
-    const complaint = rule ? checkValue(rule, { name, value, clarified }) : unknownProperty;
-    if (complaint !== undefined) errors[name] = complaint;
+    const issue = rule ? checkValue(rule, { name, value, clarified }) : unknownProperty;
+    if (issue !== undefined) errors[name] = issue;
     else values.set(name, formatValue(value));
   }
   for (const [name, parameter] of Object.entries(endpoint.parameters)) {
@@ -48,7 +48,7 @@ export function checkParameters(
   return new Parameters(values);
 }
 
-/** The rule of a parameter by its name, numbered ones included. */
+/** Looks up the schema of a parameter, including indexed options such as `scsi0`. */
 export function findRule(parameters: Endpoint['parameters'], name: string): Parameter | undefined {
   if (Object.hasOwn(parameters, name) && !name.endsWith('[n]')) return parameters[name];
   const match = /^([a-z]+)(\d+)$/.exec(name);
@@ -63,28 +63,27 @@ const unknownProperty =
   'property is not defined in schema and the schema does not allow additional properties';
 const missingProperty = 'property is missing and it is not optional';
 
-/** The complaint when a property is there without the one it needs, as the version words it. */
+/** Returns the version-specific message for a property whose required companion is missing. */
 function describeRequirement(name: string, clarified: boolean): string {
   return clarified
     ? `missing property required by '${name}'`
     : `missing property - '${name}' requires this property`;
 }
 
-/** What a value is checked for beside its rule. */
 export interface ValueContext {
-  /** Its name in complaints: `net0`, within an option `net0.tag`. */
+  /** The name used in error messages, such as `net0` or `net0.tag`. */
   readonly name: string;
   readonly value: RawValue;
-  /** Wording since 9.0. */
+  /** Whether to use the error wording of Proxmox VE 9.0 and later. */
   readonly clarified: boolean;
 }
 
-/** The first complaint about a value, or undefined. */
-function checkValue(rule: Rule, checked: ValueContext): string | undefined {
-  const text = formatValue(checked.value);
+/** Returns the first validation error, or undefined if the value is valid. */
+function checkValue(rule: Rule, context: ValueContext): string | undefined {
+  const text = formatValue(context.value);
   return (
-    checkType(rule, checked.value) ??
-    checkShape(rule, checked, text) ??
+    checkType(rule, context.value) ??
+    checkShape(rule, context, text) ??
     checkLength(rule, text) ??
     checkRange(rule, text) ??
     checkEnum(rule, text)
@@ -104,22 +103,22 @@ const typePatterns: Readonly<Record<string, RegExp>> = {
 };
 
 function checkType({ type, format }: Rule, value: RawValue): string | undefined {
-  const wanted = type ?? 'string';
-  const fail = (got: string): string => `type check ('${wanted}') failed - got ${got}`;
+  const expected = type ?? 'string';
+  const fail = (got: string): string => `type check ('${expected}') failed - got ${got}`;
   if (Array.isArray(value)) return format?.endsWith('-list') ? undefined : fail('ARRAY');
-  if (typeof value === 'boolean') return wanted === 'boolean' ? undefined : fail('JSON::PP::Boolean');
+  if (typeof value === 'boolean') return expected === 'boolean' ? undefined : fail('JSON::PP::Boolean');
   const text = formatValue(value);
-  return (typePatterns[wanted]?.test(text) ?? true) ? undefined : fail(`'${text}'`);
+  return (typePatterns[expected]?.test(text) ?? true) ? undefined : fail(`'${text}'`);
 }
 
-function checkShape(rule: Rule, checked: ValueContext, text: string): string | undefined {
+function checkShape(rule: Rule, context: ValueContext, text: string): string | undefined {
   const properties = rule.propertyString ?? propertyFormats[rule.format ?? ''];
-  const complaint = properties
-    ? checkPropertyString(properties, { ...checked, value: text })
+  const issue = properties
+    ? checkPropertyString(properties, { ...context, value: text })
     : rule.format
       ? checkFormat(rule.format, text)
       : undefined;
-  if (complaint !== undefined) return `invalid format - ${complaint}`;
+  if (issue !== undefined) return `invalid format - ${issue}`;
   if (!rule.pattern) return undefined;
   const pattern = new RegExp(`^(?:${rule.pattern.replaceAll('(?^:', '(?:')})$`);
   return pattern.test(text) ? undefined : 'value does not match the regex pattern';
@@ -146,29 +145,32 @@ function checkEnum(rule: Rule, text: string): string | undefined {
   return `value '${text}' does not have a value in the enumeration '${rule.enum.join(', ')}'`;
 }
 
-/** `local:1,format=qcow2`: a text that cannot be taken apart has one complaint, its parts have one each. */
-function checkPropertyString(properties: Properties, checked: ValueContext): string | undefined {
-  const parts = readParts(properties, formatValue(checked.value));
+/**
+ * Validates a property string such as `local:1,format=qcow2`. Reports either one syntax error or one error
+ * per invalid property.
+ */
+function checkPropertyString(properties: Properties, context: ValueContext): string | undefined {
+  const parts = readParts(properties, formatValue(context.value));
   if (typeof parts === 'string') return `${parts}\n`;
-  const complaints = Object.entries(properties).flatMap(([key, rule]) => {
-    const name = `${checked.name}.${key}`;
+  const issues = Object.entries(properties).flatMap(([key, rule]) => {
+    const name = `${context.name}.${key}`;
     const value = parts.get(key);
     if (value === undefined) return rule.optional || rule.alias ? [] : [[name, missingProperty] as const];
-    const complaint = checkValue(rule, { ...checked, name, value });
+    const issue = checkValue(rule, { ...context, name, value });
     const { requires } = rule;
-    const lacks = requires && !parts.has(requires);
+    const isMissing = requires && !parts.has(requires);
     return [
-      ...(complaint === undefined ? [] : [[name, complaint] as const]),
-      ...(lacks
-        ? [[`${checked.name}.${requires}`, describeRequirement(name, checked.clarified)] as const]
+      ...(issue === undefined ? [] : [[name, issue] as const]),
+      ...(isMissing
+        ? [[`${context.name}.${requires}`, describeRequirement(name, context.clarified)] as const]
         : []),
     ];
   });
-  if (complaints.length === 0) return undefined;
-  return `format error\n${complaints.map(([name, complaint]) => `${name}: ${complaint}\n`).join('')}`;
+  if (issues.length === 0) return undefined;
+  return `format error\n${issues.map(([name, issue]) => `${name}: ${issue}\n`).join('')}`;
 }
 
-/** The parts of an option by their keys, or why it has none. */
+/** Parses a property string into a map, or returns an error message. */
 function readParts(properties: Properties, text: string): ReadonlyMap<string, string> | string {
   const parts = new Map<string, string>();
   const defaultKey = Object.keys(properties).find((key) => properties[key]?.defaultKey);
@@ -183,7 +185,7 @@ function readParts(properties: Properties, text: string): ReadonlyMap<string, st
     }
     if (parts.has(key)) return `duplicate key in comma-separated list property: ${key}`;
     const alias = properties[key]?.alias;
-    // A network card's address stands behind its model: both are told at once.
+    // `virtio=<MAC>` sets both the NIC model and the MAC address.
     if (alias === 'macaddr') {
       if (parts.has('model')) return `key alias 'model' is already defined`;
       parts.set('model', key);
@@ -195,7 +197,7 @@ function readParts(properties: Properties, text: string): ReadonlyMap<string, st
   return parts;
 }
 
-/** Inside an option booleans may be words. */
+/** Normalises the boolean spellings that property strings allow. */
 function readBoolean(text: string): string {
   if (/^(?:1|on|yes|true)$/i.test(text)) return '1';
   return /^(?:0|off|no|false)$/i.test(text) ? '0' : text;
@@ -204,7 +206,7 @@ function readBoolean(text: string): string {
 const text = { type: 'string', optional: true } as const;
 const encoded = { ...text, pattern: '[A-Za-z0-9+\\/]+={0,2}' } as const;
 
-/** Named formats of options made of properties, whose parts the schema leaves out. */
+/** Property string formats that the bundled schema names but does not define. */
 const propertyFormats: Readonly<Record<string, Readonly<Record<string, Property>>>> = {
   'pve-qm-ipconfig': {
     ip: { ...text, format: 'pve-ipv4-config' },

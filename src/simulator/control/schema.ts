@@ -1,6 +1,6 @@
 /**
- * What a test, a replay or an operator can do to a running simulator from outside the API. One step is one object;
- * over HTTPS it is `POST /simulator/control` with the same object as JSON.
+ * Control steps change a running simulator without going through the Proxmox API. Over HTTPS, send a step as
+ * JSON to `POST /simulator/control`.
  */
 import { z } from 'zod';
 import { faultSchema } from '../faults.ts';
@@ -18,20 +18,20 @@ import {
   volumeSchema,
 } from '../world/schema.ts';
 
-/** Which cluster of the world; default: the first. */
+/** The cluster ID. Defaults to the first cluster. */
 const cluster = z.string().optional();
 const vmid = z.int();
 
 export const controlStepSchema = z.discriminatedUnion('do', [
-  /** Lets `ms` pass: moves a driven clock, waits on a real one. */
+  /** Advances a manual clock by `ms`, or sleeps on a real clock. */
   z.object({ do: z.literal('pause'), ms: z.number().nonnegative() }),
-  /** Lets time pass until the task has ended. */
+  /** Waits until the task finishes. */
   z.object({ do: z.literal('wait-task'), cluster, upid: z.string() }),
-  /** Lets time pass until no task of any cluster runs. */
+  /** Waits for the running tasks of all clusters. */
   z.object({ do: z.literal('wait-all-tasks') }),
-  /** Statistics are broadcast now (otherwise every 10 s). */
+  /** Broadcasts statistics immediately instead of at the next 10 s interval. */
   z.object({ do: z.literal('broadcast'), cluster }),
-  /** So many bytes are written into a guest's disk; sets the data that copies move. */
+  /** Sets the amount of data on a guest's disk, which determines how much a copy transfers. */
   z.object({
     do: z.literal('write-data'),
     cluster,
@@ -39,20 +39,20 @@ export const controlStepSchema = z.discriminatedUnion('do', [
     disk: z.string().default('scsi0'),
     bytes: bytesSchema,
   }),
-  /** Sets keys of a guest's config (null removes), starts or stops it, without any check. */
+  /** Changes a guest's configuration (null removes a key) or power state, without validation. */
   z.object({
     do: z.literal('set-guest'),
     cluster,
     vmid,
     config: z.record(z.string(), z.string().nullable()).default({}),
     running: z.boolean().optional(),
-    /** For how many seconds it has been running. */
+    /** Seconds. */
     uptime: z.int().optional(),
     node: z.string().optional(),
-    /** Puts it under high availability in this state; null takes it out. */
+    /** The requested HA state. Null removes the guest from HA. */
     ha: haStateSchema.nullable().optional(),
   }),
-  /** Puts a node into maintenance or back, or gives it other bridges. */
+  /** Sets a node's maintenance mode or bridges. */
   z.object({
     do: z.literal('set-node'),
     cluster,
@@ -61,7 +61,10 @@ export const controlStepSchema = z.discriminatedUnion('do', [
     bridges: z.array(z.string()).optional(),
   }),
   z.object({ do: z.literal('add-guest'), cluster, guest: guestSchema }),
-  /** The guest, its volumes (unless kept), its ACLs and pool membership vanish; a task is booked with `task`. */
+  /**
+   * Removes a guest with its ACL entries, pool membership and, by default, volumes. `task` also records a
+   * destroy task.
+   */
   z.object({
     do: z.literal('remove-guest'),
     cluster,
@@ -69,7 +72,7 @@ export const controlStepSchema = z.discriminatedUnion('do', [
     keepVolumes: z.boolean().default(false),
     task: z.boolean().default(false),
   }),
-  /** Takes a snapshot without any check; nothing when there is one of the name already. */
+  /** Takes a snapshot without validation. Does nothing if the name is already in use. */
   z.object({ do: z.literal('snapshot-guest'), cluster, vmid, name: z.string() }),
   z.object({
     do: z.literal('resize-disk'),
@@ -86,13 +89,13 @@ export const controlStepSchema = z.discriminatedUnion('do', [
     name: z.string(),
     node: z.string().optional(),
   }),
-  /** Books a finished task. */
+  /** Records a finished task. */
   z.object({ do: z.literal('add-task'), cluster, task: taskSchema }),
-  /** SIGKILL to a running task's worker: `unexpected status`, its locks in configs and its volumes stay. */
+  /** Kills a worker with SIGKILL. The task ends with `unexpected status`, leaving its locks and volumes. */
   z.object({ do: z.literal('kill-worker'), cluster, upid: z.string() }),
-  /** Turns a fault on; the report's `fault` names it. */
+  /** Enables a fault and returns its ID as `fault`. */
   z.object({ do: z.literal('fault-on'), cluster, fault: faultSchema, id: z.string().optional() }),
-  /** Turns off the fault of this id, or all of a kind, or (without both) all. */
+  /** Disables faults by ID or kind, or all faults if neither is specified. */
   z.object({ do: z.literal('fault-off'), cluster, id: z.string().optional(), kind: z.string().optional() }),
   z.object({ do: z.literal('set-user'), cluster, user: userSchema }),
   z.object({ do: z.literal('remove-user'), cluster, id: z.string() }),
@@ -104,18 +107,17 @@ export const controlStepSchema = z.discriminatedUnion('do', [
   z.object({ do: z.literal('set-pool'), cluster, pool: poolSchema }),
   /** Adds or replaces a storage definition. */
   z.object({ do: z.literal('set-storage'), cluster, storage: storageSchema }),
-  /** Datacenter options; null removes. */
+  /** Sets datacenter options. Null removes an option. */
   z.object({ do: z.literal('set-options'), cluster, options: z.record(z.string(), z.string().nullable()) }),
-  /** Every ticket given so far becomes invalid. */
+  /** Invalidates all tickets issued so far. */
   z.object({ do: z.literal('expire-tickets'), cluster }),
 ]);
 
-/** A checked step. */
 export type ControlStep = z.output<typeof controlStepSchema>;
-/** A step as written: defaults left out. */
+/** A control step before defaults are applied. */
 export type ControlStepInput = z.input<typeof controlStepSchema>;
 
-/** What a step gives back: the names of what it made, where it made something. */
+/** The fault ID, UPID or token secret that a step created, if any. */
 export interface ControlReport {
   readonly fault?: string;
   readonly upid?: string;

@@ -15,13 +15,16 @@ import { addGuest, addTask, completeToken, expandCluster } from '../world/builde
 import { formatSize } from '../world/schema.ts';
 import type { ControlReport, ControlStep } from './schema.ts';
 
-/** What a step works on. */
 export interface ControlContext {
   readonly clusters: readonly Cluster[];
   readonly clock: Clock;
 }
 
-/** Carries out one checked step. Raises ControlError when it does not fit the present world. */
+/**
+ * Executes a validated control step.
+ *
+ * @ src/simulator/throws {ControlError} If the step refers to an object that does not exist..ts
+ */
 export async function runStep(context: ControlContext, step: ControlStep): Promise<ControlReport> {
   switch (step.do) {
     case 'pause':
@@ -77,12 +80,12 @@ async function runClusterStep(
 
 function setNode(cluster: Cluster, step: Extract<ControlStep, { do: 'set-node' }>): void {
   const node = cluster.nodes.get(step.node);
-  if (!node) throw new ControlError(`cluster '${cluster.id}' has no node '${step.node}'`);
+  if (!node) throw new ControlError(`Cluster '${cluster.id}' has no node '${step.node}'.`);
   node.maintenance = step.maintenance ?? node.maintenance;
   node.bridges = step.bridges ?? node.bridges;
 }
 
-/** Moves a driven clock until the promise is settled; waits for it otherwise. */
+/** Waits for the promise, advancing the clock if it is manual. */
 async function advanceUntilSettled(clock: Clock, promise: Promise<void>): Promise<void> {
   await (clock instanceof ManualClock ? drive(clock, promise) : promise);
 }
@@ -90,19 +93,19 @@ async function advanceUntilSettled(clock: Clock, promise: Promise<void>): Promis
 function findCluster({ clusters }: ControlContext, id: string | undefined): Cluster {
   const found = id === undefined ? clusters[0] : clusters.find((cluster) => cluster.id === id);
   if (found) return found;
-  const known = clusters.map((cluster) => cluster.id);
-  throw new ControlError(describeUnknownCluster(id ?? '', known));
+  const clusterIds = clusters.map((cluster) => cluster.id);
+  throw new ControlError(describeUnknownCluster(id ?? '', clusterIds));
 }
 
 function findTask(cluster: Cluster, upid: string) {
   const task = cluster.tasks.find(upid);
-  if (!task) throw new ControlError(`cluster '${cluster.id}' has no task ${upid}`);
+  if (!task) throw new ControlError(`Cluster '${cluster.id}' has no task ${upid}.`);
   return task;
 }
 
 type StepByAction<D extends ControlStep['do']> = Extract<ControlStep, { do: D }>;
 
-/** Steps about guests, disks and volumes; undefined when it is none of them. */
+/** Executes a guest, disk or volume step. Returns undefined for other steps. */
 function runGuestStep(cluster: Cluster, step: ControlStep): ControlReport | undefined {
   switch (step.do) {
     case 'write-data':
@@ -128,7 +131,7 @@ function runGuestStep(cluster: Cluster, step: ControlStep): ControlReport | unde
       return {};
     case 'remove-volume': {
       const volume = cluster.volumes.find(step.storage, step.name, step.node);
-      if (!volume) throw new ControlError(`there is no volume '${step.storage}:${step.name}'`);
+      if (!volume) throw new ControlError(`Volume '${step.storage}:${step.name}' does not exist.`);
       cluster.volumes.remove(volume);
       return {};
     }
@@ -153,17 +156,17 @@ function setGuest(cluster: Cluster, step: StepByAction<'set-guest'>): ControlRep
 
 function runAddGuest(cluster: Cluster, { guest }: StepByAction<'add-guest'>): ControlReport {
   if (!cluster.nodes.has(guest.node))
-    throw new ControlError(`cluster '${cluster.id}' has no node '${guest.node}'`);
-  const long = expandCluster({
+    throw new ControlError(`Cluster '${cluster.id}' has no node '${guest.node}'.`);
+  const expanded = expandCluster({
     ...cluster.world,
     storages: [...cluster.storages.values()],
     guests: [guest],
     volumes: [],
   });
-  for (const volume of long.volumes) {
+  for (const volume of expanded.volumes) {
     cluster.volumes.add({ ...volume, node: volume.node, vmid: volume.vmid, parent: volume.parent });
   }
-  for (const one of long.guests) addGuest(cluster, one);
+  for (const expandedGuest of expanded.guests) addGuest(cluster, expandedGuest);
   return {};
 }
 
@@ -209,7 +212,7 @@ function resizeDisk(cluster: Cluster, step: StepByAction<'resize-disk'>): Contro
 
 function requireGuest(cluster: Cluster, vmid: number): Guest {
   const guest = cluster.guests.get(vmid);
-  if (!guest) throw new ControlError(`cluster '${cluster.id}' has no guest ${vmid}`);
+  if (!guest) throw new ControlError(`Cluster '${cluster.id}' has no guest ${vmid}.`);
   return guest;
 }
 
@@ -220,7 +223,7 @@ function findDisk(
   const guest = requireGuest(cluster, vmid);
   const id = parseVolumeId(parseDrive(disk, guest.config.get(disk) ?? '').volume);
   const volume = id && cluster.volumes.find(id.storage, id.name, guest.node);
-  if (!volume) throw new ControlError(`guest ${vmid} has no disk '${disk}' with a volume`);
+  if (!volume) throw new ControlError(`Guest ${vmid} has no volume attached as '${disk}'.`);
   return { guest, volume };
 }
 
@@ -241,7 +244,7 @@ type AccessStep = Extract<
   }
 >;
 
-/** Steps about users, rights, pools, storages and options. Others do nothing here. */
+/** Executes an access control, pool, storage or datacenter option step. Ignores other steps. */
 function runAccessStep(cluster: Cluster, step: ControlStep): ControlReport {
   if (step.do !== 'set-token') {
     applyAccessStep(cluster, step);
@@ -291,16 +294,16 @@ function applyAccessStep(cluster: Cluster, step: AccessStep | ControlStep): void
   }
 }
 
-/** Turns a fault on and names it. A locked guest gets its lock at once. */
+/** Enables a fault, applies its immediate effects and returns its ID. */
 function enableFault(cluster: Cluster, { fault, id }: Extract<ControlStep, { do: 'fault-on' }>): string {
   if ('node' in fault && fault.node !== undefined && !cluster.nodes.has(fault.node)) {
-    throw new ControlError(`cluster '${cluster.id}' has no node '${fault.node}'`);
+    throw new ControlError(`Cluster '${cluster.id}' has no node '${fault.node}'.`);
   }
   const unknown =
     fault.kind === 'partition' ? fault.nodes.find((node) => !cluster.nodes.has(node)) : undefined;
-  if (unknown !== undefined) throw new ControlError(`cluster '${cluster.id}' has no node '${unknown}'`);
+  if (unknown !== undefined) throw new ControlError(`Cluster '${cluster.id}' has no node '${unknown}'.`);
   if ('storage' in fault && fault.storage !== undefined && !cluster.storages.has(fault.storage)) {
-    throw new ControlError(`cluster '${cluster.id}' has no storage '${fault.storage}'`);
+    throw new ControlError(`Cluster '${cluster.id}' has no storage '${fault.storage}'.`);
   }
   if (fault.kind === 'guest-locked') setLock(cluster, fault.vmid, fault.lock);
   const name = cluster.faults.enable(fault, id);
@@ -308,7 +311,7 @@ function enableFault(cluster: Cluster, { fault, id }: Extract<ControlStep, { do:
   return name;
 }
 
-/** Workers and guests of the node die with it. What others see of them stays as it was until it is too old. */
+/** Kills the node's workers and guests. Other nodes report the last statistics until they expire. */
 function cutPower(cluster: Cluster, node: string): void {
   for (const task of cluster.tasks.running(node)) task.stop('kill');
   for (const guest of cluster.guests.list()) {
@@ -316,9 +319,9 @@ function cutPower(cluster: Cluster, node: string): void {
   }
 }
 
-/** Turns faults off; guests they locked are unlocked. */
-function disableFault(cluster: Cluster, which: Extract<ControlStep, { do: 'fault-off' }>): void {
-  for (const fault of cluster.faults.disable({ id: which.id, kind: which.kind })) {
+/** Disables faults and unlocks any guests that they locked. */
+function disableFault(cluster: Cluster, filter: Extract<ControlStep, { do: 'fault-off' }>): void {
+  for (const fault of cluster.faults.disable({ id: filter.id, kind: filter.kind })) {
     if (fault.kind === 'guest-locked') setLock(cluster, fault.vmid, undefined);
     const node = fault.kind === 'node-off' ? cluster.nodes.get(fault.node) : undefined;
     if (node) node.bootedAt = cluster.clock.now();
@@ -327,6 +330,6 @@ function disableFault(cluster: Cluster, which: Extract<ControlStep, { do: 'fault
 
 function setLock(cluster: Cluster, vmid: number, lock: string | undefined): void {
   const guest = cluster.guests.get(vmid);
-  if (!guest) throw new ControlError(`cluster '${cluster.id}' has no guest ${vmid}`);
+  if (!guest) throw new ControlError(`Cluster '${cluster.id}' has no guest ${vmid}.`);
   cluster.guests.setLock(guest, lock);
 }

@@ -14,7 +14,7 @@ import { TaskRegistry } from './tasks.ts';
 import { Transfers } from './transfers.ts';
 import { VolumeRegistry } from './volumes.ts';
 
-/** A node with what changes about it. */
+/** A node definition with its runtime state. */
 export interface Node extends WorldNode {
   readonly id: number;
   /** Epoch milliseconds. */
@@ -33,7 +33,7 @@ export interface Pool {
   readonly storages: Set<string>;
 }
 
-/** How much was done since the start, for tests and the operator. */
+/** Operation counters since the simulator started. */
 export interface Counts {
   clones: number;
   linkedClones: number;
@@ -41,21 +41,20 @@ export interface Counts {
   migrations: number;
   conversions: number;
   deletions: number;
-  /** Guests that came from another cluster, and the bytes that came over for them, of broken transfers too. */
+  /** Guests received from other clusters. `receivedBytes` also counts failed transfers. */
   arrivals: number;
   receivedBytes: number;
 }
 
-/** What a cluster is made from. */
 export interface ClusterOptions {
   readonly world: WorldCluster;
   readonly clock: Clock;
   readonly random: Random;
-  /** Takes the statistics that are due, before guests are read or changed. */
+  /** Broadcasts any statistics that are due. Called before guests change. */
   readonly refresh: (cluster: Cluster) => void;
 }
 
-/** One simulated installation: a cluster or a stand-alone node, with all its books. */
+/** The state of one simulated Proxmox VE cluster or standalone node. */
 export class Cluster {
   readonly id: string;
   readonly name: string | null;
@@ -87,9 +86,9 @@ export class Cluster {
     arrivals: 0,
     receivedBytes: 0,
   };
-  /** SHA-256 fingerprints of the nodes' certificates, once they have any. */
+  /** SHA-256 certificate fingerprints by node name. Empty until the simulator listens. */
   readonly fingerprints = new Map<string, string>();
-  /** PEM of its own authority, which signs them. */
+  /** The cluster CA certificate in PEM format. */
   authority: string | undefined;
 
   constructor({ world, clock, random, refresh }: ClusterOptions) {
@@ -114,19 +113,17 @@ export class Cluster {
     this.storages.set(storage.id, { ...storage, shared });
   }
 
-  /** Epoch seconds. */
   nowSeconds(): number {
     return Math.floor(this.clock.now() / 1000);
   }
 
-  /** A node by name, or a refusal as Proxmox words it for a node in a parameter. */
+  /** Returns the node, or throws the Proxmox error for an unknown node parameter. */
   requireNode(name: string): Node {
     const node = this.nodes.get(name);
     if (!node) throw serverError(`no such cluster node '${name}'`);
     return node;
   }
 
-  /** A storage by id, or its refusal. */
   requireStorage(id: string): Storage {
     const storage = this.storages.get(id);
     if (!storage) throw serverError(`storage '${id}' does not exist`);
@@ -137,12 +134,12 @@ export class Cluster {
     return this.nodes.has(node) && !this.faults.find('node-off', (fault) => fault.node === node);
   }
 
-  /** Whether one node gets through to another: both run, and no partition of the network lies between them. */
+  /** Checks that the target node is up and that no network partition separates the two nodes. */
   canReach(from: string, to: string): boolean {
     return this.isUp(to) && findPartition(this.faults, from, to) === undefined;
   }
 
-  /** The node reaches more than half of all nodes, and no fault says otherwise. */
+  /** Checks that the node can reach a majority of nodes and that no `no-quorum` fault is active. */
   isQuorate(node: string): boolean {
     if (this.faults.find('no-quorum')) return false;
     const reached = [...this.nodes.keys()].filter((other) => this.canReach(node, other)).length;
@@ -153,13 +150,13 @@ export class Cluster {
     if (!this.isQuorate(node)) throw serverError('cluster not ready - no quorum?');
   }
 
-  /** Whether a node's write to the cluster's files would fail; used where nobody asks for the quorum up front. */
+  /** Throws the error of a write to /etc/pve without quorum, for operations with no earlier quorum check. */
   requireWritable(node: string, path: string): void {
     if (this.isQuorate(node)) return;
     throw serverError(`unable to open file '/etc/pve/${path}.tmp.${this.nextPid('')}' - Permission denied`);
   }
 
-  /** The pool whose rights count on an ACL path too. */
+  /** Returns the pool that contains the guest or storage at an ACL path. */
   findPool(path: string): string | undefined {
     const match = /^\/(vms|storage)\/([^/]+)$/.exec(path);
     if (!match) return undefined;
@@ -177,7 +174,6 @@ export class Cluster {
     return node.lastPid;
   }
 
-  /** Random hex digits. */
   randomHex(digits: number): string {
     return Array.from({ length: digits }, () => Math.floor(this.random() * 16).toString(16)).join('');
   }

@@ -4,24 +4,24 @@ import type { HaState, WorldSnapshot } from '../world/schema.ts';
 
 export type GuestType = 'qemu' | 'lxc';
 
-/** A guest: its configuration file and whether it runs. */
+/** The configuration and runtime state of a VM or container. */
 export interface Guest {
   readonly vmid: number;
   readonly type: GuestType;
   node: string;
   readonly config: GuestConfig;
-  /** Changes that wait until the guest has stopped; undefined removes an option. */
+  /** Changes deferred until the guest stops. An undefined value removes the option. */
   readonly pending: Map<string, string | undefined>;
   readonly snapshots: Map<string, WorldSnapshot>;
   running: boolean;
-  /** Epoch seconds of the start; 0 when stopped. */
+  /** Start time in epoch seconds, or 0 if stopped. */
   startedAt: number;
   pid: number;
-  /** What high availability was asked to keep it in; undefined when it does not know the guest. */
+  /** The requested HA state, or undefined if the guest is not an HA resource. */
   ha: HaState | undefined;
 }
 
-/** The guests of a cluster. Every change goes through `change`, so that statistics are taken before it. */
+/** The guests of a cluster. Mutate them only through `change`, which broadcasts due statistics first. */
 export class GuestRegistry {
   readonly #guests = new Map<number, Guest>();
   readonly #beforeChange: () => void;
@@ -31,7 +31,7 @@ export class GuestRegistry {
     this.#beforeChange = beforeChange;
   }
 
-  /** Counts up with every change. */
+  /** Incremented on every change. */
   get revision(): number {
     return this.#revision;
   }
@@ -40,7 +40,6 @@ export class GuestRegistry {
     return this.#guests.get(vmid);
   }
 
-  /** The guest of this id, type and node. */
   find(vmid: number, type: GuestType, node: string): Guest | undefined {
     const guest = this.#guests.get(vmid);
     return guest?.type === type && guest.node === node ? guest : undefined;
@@ -79,13 +78,13 @@ export class GuestRegistry {
   }
 }
 
-/** A stopped guest with this configuration. */
+/** Creates a stopped guest. */
 export function createGuest(
-  place: Pick<Guest, 'vmid' | 'type' | 'node'>,
+  location: Pick<Guest, 'vmid' | 'type' | 'node'>,
   config: Iterable<readonly [string, string]>,
 ): Guest {
   return {
-    ...place,
+    ...location,
     config: new Map(config),
     pending: new Map(),
     snapshots: new Map(),
@@ -100,25 +99,24 @@ export function isTemplate(guest: Guest): boolean {
   return guest.config.get('template') === '1';
 }
 
-/** Refuses when the guest is protected; `what` begins the sentence. */
-export function requireUnprotected(guest: Guest, what: string): void {
-  if (guest.config.get('protection') === '1') throw serverError(`${what} - protection mode enabled`);
+/** Throws an error that starts with `prefix` if the guest is protected. */
+export function requireUnprotected(guest: Guest, prefix: string): void {
+  if (guest.config.get('protection') === '1') throw serverError(`${prefix} - protection mode enabled`);
 }
 
-/** SHA-1 of the guest's file. */
+/** Returns the SHA-1 digest of the guest's configuration file. */
 export function digestGuest(guest: Guest): string {
   return digestConfig(guest.config, guest.pending);
 }
 
-/** Path of the file below /etc/pve, as in messages. */
+/** Returns the path of the configuration file relative to /etc/pve. */
 export function describeConfigPath(type: GuestType, node: string, vmid: number): string {
   return `nodes/${node}/${type === 'qemu' ? 'qemu-server' : 'lxc'}/${vmid}.conf`;
 }
 
-/** A guest's options, key to text, as in its file. */
 export type GuestConfig = Map<string, string>;
 
-/** The text of a guest's configuration file: description as comment lines, then the keys in order. */
+/** Renders a configuration file: the description as comment lines, then the options sorted by key. */
 export function renderConfig(config: ReadonlyMap<string, string>): string {
   const description = config.get('description');
   const comments = description === undefined ? '' : renderComments(description);
@@ -129,7 +127,6 @@ export function renderConfig(config: ReadonlyMap<string, string>): string {
   return comments + lines.join('');
 }
 
-/** SHA-1 of the configuration's text: what `digest` shows and checks. */
 function digestConfig(
   config: ReadonlyMap<string, string>,
   pending: ReadonlyMap<string, string | undefined> = new Map(),

@@ -1,22 +1,21 @@
 import type { Cluster } from './cluster.ts';
 import type { Guest } from './guests.ts';
 
-/** Whether the manager of high availability looks after a guest; one that it ignores behaves like any other. */
+/** Checks whether HA manages the guest. A resource in the `ignored` state counts as unmanaged. */
 export function isHaManaged(guest: Guest): boolean {
   return guest.ha !== undefined && guest.ha !== 'ignored';
 }
 
-/** `vm:100`, `ct:101`. */
+/** Returns the HA resource ID, such as `vm:100` or `ct:101`. */
 export function describeService(guest: Guest): string {
   return `${guest.type === 'qemu' ? 'vm' : 'ct'}:${guest.vmid}`;
 }
 
-/** What the manager has a guest in: started, or stopped. */
 export function describeServiceState(guest: Guest): 'started' | 'stopped' {
   return guest.ha === 'started' || guest.ha === 'enabled' ? 'started' : 'stopped';
 }
 
-/** Guests that are resources of high availability, by their ids as text. */
+/** Lists the guests that are HA resources, sorted by resource ID. */
 export function listServices(cluster: Cluster): Guest[] {
   return cluster.guests
     .list()
@@ -24,7 +23,7 @@ export function listServices(cluster: Cluster): Guest[] {
     .toSorted((left, right) => (describeService(left) < describeService(right) ? -1 : 1));
 }
 
-/** Whether the manager has ever had something to do: before that it says nothing about nodes. */
+/** Checks whether the HA manager is in use. An unused manager reports no node status. */
 export function isHaActive(cluster: Cluster): boolean {
   return (
     cluster.guests.list().some((guest) => guest.ha !== undefined) ||
@@ -32,7 +31,7 @@ export function isHaActive(cluster: Cluster): boolean {
   );
 }
 
-/** A node as the manager sees it. */
+/** Returns the node state that the HA manager reports. */
 export function describeNodeState(cluster: Cluster, name: string): 'online' | 'maintenance' | 'unknown' {
   if (!cluster.isUp(name)) return 'unknown';
   return cluster.nodes.get(name)?.maintenance ? 'maintenance' : 'online';

@@ -2,7 +2,7 @@ import type { Clock } from '../../lib/clock.ts';
 
 export type LockMode = 'shared' | 'exclusive';
 
-/** A lock that is held; releasing twice is harmless. */
+/** Releases a lock. Safe to call more than once. */
 export type Release = () => void;
 
 interface Waiter {
@@ -15,7 +15,7 @@ interface Entry {
   readonly waiters: Waiter[];
 }
 
-/** How an attempt is made: how long it waits, and what is told when it must wait and when it then gets the lock. */
+/** Options for acquiring a lock. The callbacks run only if the caller has to wait. */
 export interface LockWait {
   readonly mode?: LockMode;
   /** Milliseconds. */
@@ -25,7 +25,7 @@ export interface LockWait {
   readonly onGranted?: () => void;
 }
 
-/** File locks and cluster locks by name: shared or exclusive, first come first served, with a time limit. */
+/** Named shared or exclusive locks, granted in FIFO order. Models both file locks and cluster locks. */
 export class LockTable {
   readonly #clock: Clock;
   readonly #entries = new Map<string, Entry>();
@@ -34,7 +34,7 @@ export class LockTable {
     this.#clock = clock;
   }
 
-  /** Takes the lock, waiting at most `timeout`; undefined when it was not to be had. */
+  /** Acquires the lock, or returns undefined after `timeout`. */
   async acquire(name: string, wait: LockWait): Promise<Release | undefined> {
     const mode = wait.mode ?? 'exclusive';
     const entry = this.#entry(name);
@@ -45,7 +45,7 @@ export class LockTable {
     return release;
   }
 
-  /** Takes the lock only if it is free now. */
+  /** Acquires the lock exclusively without waiting. Returns undefined if it is busy. */
   tryAcquire(name: string): Release | undefined {
     const entry = this.#entry(name);
     return entry.waiters.length === 0 && isFree(entry, 'exclusive')
@@ -53,7 +53,6 @@ export class LockTable {
       : undefined;
   }
 
-  /** Whether anybody holds the lock. */
   isHeld(name: string): boolean {
     return (this.#entries.get(name)?.holders.size ?? 0) > 0;
   }
@@ -91,10 +90,10 @@ export class LockTable {
       release = await Promise.race([granted.promise, timeout]);
       return release;
     } finally {
-      // Granted in the very moment the time ran out: give it back.
+      // Release a lock that was granted just as the timeout expired.
       if (!release) void granted.promise.then((late) => late());
-      const place = entry.waiters.indexOf(waiter);
-      if (place >= 0) entry.waiters.splice(place, 1);
+      const position = entry.waiters.indexOf(waiter);
+      if (position >= 0) entry.waiters.splice(position, 1);
       done.abort();
       this.#grantNext(name, entry);
     }

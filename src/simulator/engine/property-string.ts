@@ -1,4 +1,4 @@
-/** Reads `host=0000:01:00,pcie=1`: a first part without a key stands for `defaultKey`. */
+/** Parses a string such as `host=0000:01:00,pcie=1`. A value without a key is assigned to `defaultKey`. */
 export function parseProperties(text: string, defaultKey: string): ReadonlyMap<string, string> {
   return new Map(
     text
@@ -11,7 +11,7 @@ export function parseProperties(text: string, defaultKey: string): ReadonlyMap<s
   );
 }
 
-/** Items of a list written with commas, semicolons, blanks or NULs between them. */
+/** Splits a list separated by commas, semicolons, whitespace or NUL. */
 export function splitList(value: string): string[] {
   // oxlint-disable-next-line no-control-regex -- NUL is a separator of the API
   return value.split(/[,;\s\0]+/).filter((item) => item !== '');

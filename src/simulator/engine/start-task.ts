@@ -3,30 +3,30 @@ import { serverError } from '../errors.ts';
 import type { Cluster } from './cluster.ts';
 import { spawnTask, type Task, type Worker } from './tasks.ts';
 
-/** Milliseconds a request spends until its worker has been forked. */
+/** Milliseconds needed to fork a worker. */
 const forkTime = 30;
 
 export interface TaskRequest {
   readonly node: string;
   readonly type: string;
-  /** Usually the guest. */
+  /** Usually a VMID. */
   readonly id: string;
   readonly identity: Identity;
   run(worker: Worker): Promise<void>;
 }
 
-/** Forks a worker, as the faults will have it, and gives back its task. */
+/** Starts a worker task and applies any matching task faults. */
 export async function startTask(cluster: Cluster, request: TaskRequest): Promise<Task> {
   const { clock, faults } = cluster;
   await clock.sleep(forkTime);
   const node = cluster.requireNode(request.node);
-  const concerns = (fault: { type: string; vmid?: number | undefined }): boolean =>
+  const matches = (fault: { type: string; vmid?: number | undefined }): boolean =>
     fault.type === request.type && (fault.vmid === undefined || String(fault.vmid) === request.id);
-  const early = faults.trigger('task-fails', (fault) => fault.when === 'start' && concerns(fault));
+  const early = faults.trigger('task-fails', (fault) => fault.when === 'start' && matches(fault));
   const late = early
     ? undefined
-    : faults.trigger('task-fails', (fault) => fault.when === 'end' && concerns(fault));
-  const kill = faults.trigger('worker-killed', concerns);
+    : faults.trigger('task-fails', (fault) => fault.when === 'end' && matches(fault));
+  const kill = faults.trigger('worker-killed', matches);
   const task = spawnTask({
     clock,
     registry: cluster.tasks,

@@ -1,26 +1,26 @@
-/** What a node last told about one of its guests. */
+/** The statistics that a node last broadcast for a guest. */
 export interface GuestStatistics extends GuestMetrics {
   /** Epoch milliseconds. */
   readonly at: number;
   readonly name: string;
   readonly template: 0 | 1;
-  /** What it costs its host, bytes; only some versions tell. */
+  /** Host memory usage in bytes. Reported since Proxmox VE 9.0. */
   readonly memhost?: number;
 }
 
-/** What each node broadcast last; everything here is up to 10 s old on purpose. */
+/** The last broadcast of each node. As in Proxmox, the data is up to 10 s old. */
 export class Statistics {
   readonly guests = new Map<number, GuestStatistics>();
-  /** Node to the time of its last broadcast. */
+  /** The time of each node's last broadcast. */
   readonly nodes = new Map<string, number>();
-  /** The same, but of the last broadcast that reached every node: a partition of the network stops it. */
+  /** The time of each node's last broadcast that reached all nodes. Frozen during a network partition. */
   readonly received = new Map<string, number>();
-  /** Nodes that have told about a guest before: from then on they tell `memhost` too, where the version does. */
+  /** Nodes that have already reported a guest. Only these include `memhost`. */
   readonly guestNodes = new Set<string>();
-  /** Counts up with every broadcast. */
+  /** Incremented on every broadcast. */
   generation = 0;
   nextTick: number;
-  /** Rows of /cluster/resources as JSON, good as long as the stamp is. */
+  /** Cached JSON rows of /cluster/resources, valid until the stamp changes. */
   rows: { readonly stamp: string; readonly texts: Map<string, string> } = { stamp: '', texts: new Map() };
 
   constructor(now: number) {
@@ -28,7 +28,7 @@ export class Statistics {
   }
 }
 
-/** What a guest uses and may use. Sizes in bytes, uptime in seconds. */
+/** A guest's resource usage and limits. Sizes are in bytes and uptime is in seconds. */
 export interface GuestMetrics {
   readonly status: 'running' | 'stopped';
   readonly uptime: number;

@@ -5,13 +5,13 @@ import { isCdrom, listBootDrives, listDrives } from './drives.ts';
 import { isTemplate, type Guest } from './guests.ts';
 import type { GuestMetrics, GuestStatistics } from './statistics-cache.ts';
 
-/** Milliseconds between two broadcasts, and how long one is believed. */
+/** Milliseconds between status broadcasts. */
 export const broadcastInterval = 10_000;
 const statisticsTtlMs = 300_000;
 
 /**
- * Takes the statistics that are due. It is called before every change and every read, so that a broadcast shows the
- * state as it was at its time although nothing runs in the background.
+ * Performs the latest due broadcast. Calling this before every read and change captures the state at the
+ * scheduled time without a background timer.
  */
 export function refreshStatistics(cluster: Cluster): void {
   const { statistics, clock } = cluster;
@@ -26,37 +26,37 @@ export function refreshStatistics(cluster: Cluster): void {
   broadcast(cluster, tick, (node) => !isStale(node));
 }
 
-/** Every node that is up (and may, by `mayTell`) tells its statistics as of `at`, epoch milliseconds. */
+/** Records statistics as of `at` (epoch ms) for each running node accepted by `canBroadcast`. */
 export function broadcast(
   cluster: Cluster,
   at: number,
-  mayTell: (node: string) => boolean = () => true,
+  canBroadcast: (node: string) => boolean = () => true,
 ): void {
   const { statistics } = cluster;
-  const telling = new Set([...cluster.nodes.keys()].filter((node) => cluster.isUp(node) && mayTell(node)));
-  if (telling.size === 0) return;
+  const senders = new Set([...cluster.nodes.keys()].filter((node) => cluster.isUp(node) && canBroadcast(node)));
+  if (senders.size === 0) return;
   statistics.generation += 1;
-  for (const node of telling) {
+  for (const node of senders) {
     statistics.nodes.set(node, at);
     if (reachesAllNodes(cluster, node)) statistics.received.set(node, at);
   }
   for (const guest of cluster.guests.list()) {
-    if (!telling.has(guest.node)) continue;
-    const figures = measureGuest(cluster, guest, at);
+    if (!senders.has(guest.node)) continue;
+    const metrics = measureGuest(cluster, guest, at);
     const name = describeGuestName(guest.type, guest.vmid, guest.config);
     const host = cluster.behaviour.hasMemhost && statistics.guestNodes.has(guest.node);
     statistics.guests.set(guest.vmid, {
-      ...figures,
+      ...metrics,
       at,
       name,
       template: isTemplate(guest) ? 1 : 0,
-      ...(host ? { memhost: guest.type === 'qemu' ? figures.mem : 0 } : {}),
+      ...(host ? { memhost: guest.type === 'qemu' ? metrics.mem : 0 } : {}),
     });
     statistics.guestNodes.add(guest.node);
   }
 }
 
-/** The name a guest shows: its own, or the stand-in of its type. */
+/** Returns the configured guest name, or the Proxmox default. */
 export function describeGuestName(
   type: 'qemu' | 'lxc',
   vmid: number,
@@ -69,7 +69,7 @@ function reachesAllNodes({ faults, nodes }: Cluster, node: string): boolean {
   return [...nodes.keys()].every((other) => findPartition(faults, node, other) === undefined);
 }
 
-/** Statistics of a guest that are still believed on the node `viewer`. */
+/** Returns a guest's statistics as seen from the node `viewer`, unless they have expired. */
 export function findStatistics(
   cluster: Cluster,
   { vmid, viewer }: { readonly vmid: number; readonly viewer: string },
@@ -83,7 +83,7 @@ export function findStatistics(
   return isFresh(cluster, Math.min(found.at, limit)) ? found : undefined;
 }
 
-/** Whether the node's last broadcast that reached `viewer` is not older than five minutes. */
+/** Checks whether `viewer` received a broadcast from the node within the last five minutes. */
 export function hasStatistics(
   cluster: Cluster,
   { node, viewer }: { readonly node: string; readonly viewer: string },
@@ -99,7 +99,7 @@ function isFresh({ clock }: Cluster, at: number): boolean {
 
 const mebibyte = 1024 ** 2;
 
-/** Measures a guest at a time (epoch ms): a running one gets plausible, steady figures. */
+/** Generates plausible, deterministic guest metrics for the time `at` (epoch ms). */
 export function measureGuest(cluster: Cluster, guest: Guest, at: number): GuestMetrics {
   const uptime = guest.running ? Math.max(0, Math.floor(at / 1000) - guest.startedAt) : 0;
   const maxmem = readMemory(guest) * mebibyte;
@@ -119,7 +119,7 @@ export function measureGuest(cluster: Cluster, guest: Guest, at: number): GuestM
   };
 }
 
-/** MiB. */
+/** Returns the configured memory in MiB. */
 function readMemory(guest: Guest): number {
   const text = guest.config.get('memory') ?? '512';
   return Number(/^(?:current=)?(\d+)/.exec(text)?.[1] ?? 512);
@@ -131,12 +131,12 @@ function countCpus(cluster: Cluster, guest: Guest): number {
   return Number(config.get('vcpus') ?? Number(config.get('cores') ?? 1) * Number(config.get('sockets') ?? 1));
 }
 
-/** Size of the disk a guest boots from. */
+/** Returns the size of the boot disk in bytes. */
 function measureBootDisk(guest: Guest): number {
   const disks = listDrives(guest.config).filter((drive) => !isCdrom(drive));
   const order = /order=([^,]+)/.exec(guest.config.get('boot') ?? '')?.[1]?.split(';') ?? [];
-  const wanted = guest.type === 'lxc' ? ['rootfs'] : [...order, guest.config.get('bootdisk') ?? ''];
-  const boot = wanted
+  const candidates = guest.type === 'lxc' ? ['rootfs'] : [...order, guest.config.get('bootdisk') ?? ''];
+  const boot = candidates
     .map((key) => disks.find((drive) => drive.key === key))
     .find((drive) => drive !== undefined);
   const fallback = guest.config.has('boot')

@@ -2,7 +2,6 @@ import type { Clock } from '../../lib/clock.ts';
 import { WorkerKilled, WorkerStopped } from '../errors.ts';
 import type { WorldTask } from '../world/schema.ts';
 
-/** One task of a node: running, or finished with its exit status. */
 export interface Task {
   readonly upid: string;
   readonly parts: UpidParts;
@@ -10,9 +9,9 @@ export interface Task {
   /** Epoch milliseconds. */
   readonly startedAt: number;
   endedAt?: number;
-  /** `OK`, `WARNINGS: n`, an error's text; undefined when the worker was killed. */
+  /** `OK`, `WARNINGS: n` or an error message. Undefined if the worker is running or was killed. */
   exitStatus?: string;
-  /** Ends a running task: TERM, or KILL without any clean-up. */
+  /** Signals the worker. SIGTERM lets it clean up; SIGKILL does not. */
   stop(how: 'term' | 'kill'): void;
   /** Resolves when the task has ended. */
   readonly ended: Promise<void>;
@@ -21,9 +20,9 @@ export interface Task {
 /** The tasks of all nodes of one cluster. */
 export class TaskRegistry {
   readonly #tasks = new Map<string, Task>();
-  /** In the order in which they ended. */
+  /** Finished tasks in order of completion. */
   readonly #archive: Task[] = [];
-  /** Per node: when the list of tasks was last written by a start or an end (epoch ms, and which task ended then). */
+  /** The task that just finished on each node, or undefined if the latest event was a task start. */
   readonly #lastEvents = new Map<string, Task | undefined>();
 
   add(task: Task): void {
@@ -31,7 +30,7 @@ export class TaskRegistry {
     this.#lastEvents.set(task.parts.node, undefined);
   }
 
-  /** Books the end of a running task. */
+  /** Records that a task has finished. */
   archive(task: Task): void {
     this.#archive.push(task);
     this.#lastEvents.set(task.parts.node, task);
@@ -47,18 +46,18 @@ export class TaskRegistry {
       .toReversed();
   }
 
-  /** Finished tasks, the one that ended last first. */
+  /** Lists finished tasks, most recent first. */
   finished(node?: string): Task[] {
     return this.#archive.filter((task) => node === undefined || task.parts.node === node).toReversed();
   }
 
-  /** Whether nothing has been booked on the node since this task ended. */
+  /** Checks that no other task has started or finished on the node since this task finished. */
   endedLast(task: Task): boolean {
     return this.#lastEvents.get(task.parts.node) === task;
   }
 }
 
-/** A finished task from a world. */
+/** Creates a finished task from a world definition. */
 export function restoreTask(task: WorldTask, parts: UpidParts): Task {
   const log = [...task.log];
   return {
@@ -73,30 +72,30 @@ export function restoreTask(task: WorldTask, parts: UpidParts): Task {
   };
 }
 
-/** The last log line that belongs to an exit status. */
+/** Returns the final log line for an exit status. */
 function describeExit(exitStatus: string): string {
   if (exitStatus === 'OK') return 'TASK OK';
   return exitStatus.startsWith('WARNINGS: ') ? `TASK ${exitStatus}` : `TASK ERROR: ${exitStatus}`;
 }
 
-/** Success as Proxmox counts it. */
+/** Checks for a successful exit status. Proxmox counts warnings as success. */
 export function isSuccess(exitStatus: string | undefined): boolean {
   return exitStatus === 'OK' || /^WARNINGS: \d+$/.test(exitStatus ?? '');
 }
 
-/** What a worker's code gets: its log, its clock, and the signal that ends it. */
+/** The log, timer and abort signal available to a running task. */
 export interface Worker {
   readonly signal: AbortSignal | undefined;
-  /** One line, or several. */
+  /** Appends one or more lines to the task log. */
   log(text: string): void;
-  /** Goes on in the last line, as programs do that tell their progress with carriage returns. */
+  /** Appends to the last log line, like a program that reports progress with carriage returns. */
   amend(text: string): void;
-  /** Counts a warning: the task will end as `WARNINGS: n`. */
+  /** Logs a warning, which makes the task end with `WARNINGS: n`. */
   warn(line: string): void;
   sleep(ms: number): Promise<void>;
 }
 
-/** A worker for code that runs inside a request: no log, no signal. */
+/** Creates a worker without a log or abort signal, for code that runs within a request. */
 export function createSilentWorker(clock: Clock): Worker {
   const ignore = (): void => undefined;
   return { signal: undefined, log: ignore, amend: ignore, warn: ignore, sleep: (ms) => clock.sleep(ms) };
@@ -109,7 +108,7 @@ interface SpawnOptions {
   run(worker: Worker): Promise<void>;
 }
 
-/** Starts a task: its code runs at once up to its first wait. Never rejects; the end is in the task. */
+/** Starts a task, running it synchronously until its first await. Errors become the exit status. */
 export function spawnTask({ clock, registry, parts, run }: SpawnOptions): Task {
   const abort = new AbortController();
   const ended = Promise.withResolvers<void>();
@@ -160,7 +159,7 @@ function describeFailure(error: unknown): string | undefined {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** What a UPID says about a task. */
+/** The fields encoded in a Proxmox task ID (UPID). */
 export interface UpidParts {
   readonly node: string;
   readonly pid: number;
@@ -177,7 +176,7 @@ export interface UpidParts {
 const upidPattern =
   /^UPID:([A-Za-z0-9](?:[A-Za-z0-9-]*[A-Za-z0-9])?):([0-9A-Fa-f]{8}):([0-9A-Fa-f]{8,9}):([0-9A-Fa-f]{8}):([^:\s/]+):([^:\s/]*):([^:\s/]+):$/;
 
-/** Reads a UPID; undefined when it is none. */
+/** Parses a UPID. Returns undefined if it is malformed. */
 export function parseUpid(upid: string): UpidParts | undefined {
   const match = upidPattern.exec(upid);
   if (!match) return undefined;
@@ -193,7 +192,6 @@ export function parseUpid(upid: string): UpidParts | undefined {
   };
 }
 
-/** Writes a UPID. */
 export function formatUpid(parts: UpidParts): string {
   const hex = (value: number): string => value.toString(16).toUpperCase().padStart(8, '0');
   return `UPID:${parts.node}:${hex(parts.pid)}:${hex(parts.pstart)}:${hex(parts.startTime)}:${parts.type}:${parts.id}:${parts.user}:`;

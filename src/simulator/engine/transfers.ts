@@ -1,21 +1,21 @@
-/** A disk or a link that several copies may use at once: they share its bandwidth evenly. */
+/** A disk or network link whose bandwidth is shared equally by concurrent transfers. */
 export interface Channel {
   readonly name: string;
   /** Bytes per second. */
   readonly bandwidth: number;
 }
 
-/** Bytes on their way. Each copy gets, on every channel it uses, that channel's bandwidth divided by its copies. */
+/** Tracks the active transfers on each channel to divide its bandwidth. */
 export class Transfers {
   readonly #users = new Map<string, number>();
 
-  /** Books a copy on its channels until the returned function is called. */
+  /** Registers a transfer and returns a function that unregisters it. */
   begin(channels: readonly Channel[]): () => void {
     this.#add(channels, 1);
     return () => this.#add(channels, -1);
   }
 
-  /** What one copy on these channels gets at present. Bytes per second. */
+  /** Returns the current rate of one transfer over these channels, in bytes per second. */
   rate(channels: readonly Channel[]): number {
     return Math.min(
       ...channels.map(({ name, bandwidth }) => bandwidth / Math.max(1, this.#users.get(name) ?? 1)),

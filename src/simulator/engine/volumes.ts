@@ -1,25 +1,23 @@
-/** A volume on a storage. */
 export interface Volume {
   readonly storage: string;
-  /** The node it is on; undefined on a shared storage. */
+  /** Undefined on a shared storage. */
   readonly node: string | undefined;
-  /** What stands behind the colon of its id. */
+  /** The part of the volume ID after the colon. */
   readonly name: string;
   readonly vmid: number | undefined;
   readonly format: string;
   readonly content: string;
   size: number;
-  /** Bytes really written. */
+  /** Bytes actually written. */
   data: number;
-  /** Name of the base volume it is a linked clone of. */
+  /** The name of the base volume, if this is a linked clone. */
   readonly parent: string | undefined;
   /** Epoch seconds. */
   readonly createdAt: number;
 }
 
-/** The volumes of a cluster. */
 export class VolumeRegistry {
-  /** By storage, then by node (or `*`) and name. */
+  /** Volumes keyed by storage, then by node (`*` if shared) and name. */
   readonly #storages = new Map<string, Map<string, Volume>>();
 
   add(volume: Volume): void {
@@ -32,7 +30,7 @@ export class VolumeRegistry {
     this.#storages.get(volume.storage)?.delete(describeKey(volume));
   }
 
-  /** The volume of this name as the node sees it. */
+  /** Finds a volume that is local to the node or shared. */
   find(storage: string, name: string, node: string | undefined): Volume | undefined {
     const volumes = this.#storages.get(storage);
     return volumes?.get(describeKey({ name, node })) ?? volumes?.get(describeKey({ name, node: undefined }));
@@ -42,14 +40,14 @@ export class VolumeRegistry {
     return [...this.#storages.values()].flatMap((volumes) => [...volumes.values()]);
   }
 
-  /** What the storage holds as the node sees it. */
+  /** Lists the volumes of a storage that are visible from the node. */
   listOn(storage: string, node: string | undefined): Volume[] {
     return [...(this.#storages.get(storage)?.values() ?? [])].filter(
       (volume) => volume.node === undefined || node === undefined || volume.node === node,
     );
   }
 
-  /** Linked clones that stand on this base volume. */
+  /** Lists the linked clones of a base volume. */
   listChildren(base: Volume): Volume[] {
     return this.listOn(base.storage, base.node).filter((volume) => volume.parent === base.name);
   }

@@ -16,7 +16,7 @@ import { requireGuest, requireUnlocked } from './guest-lock.ts';
 import { renewIdentity } from './identity.ts';
 import { requireBridges, requirePrivilege } from './privileges.ts';
 
-/** A container clone as it was asked for. */
+/** The parameters of a container clone request. */
 export interface ContainerClone {
   readonly identity: Identity;
   readonly node: string;
@@ -33,23 +33,26 @@ export interface ContainerClone {
   readonly bwlimit: number | undefined;
 }
 
-/** What was found right before the worker starts: the source is locked and the new container is there, locked too. */
+/** The state before the clone worker starts. Both containers exist and are locked. */
 export interface StartedClone {
   readonly source: Guest;
   readonly copy: Guest;
   readonly full: boolean;
 }
 
-/** Checks in the order of the real server, then locks the source (`disk`) and books the new container (`create`). */
+/**
+ * Validates the request in the same order as Proxmox, locks the source (`disk`) and creates the new container
+ * with a `create` lock.
+ */
 export function beginContainerClone(cluster: Cluster, request: ContainerClone): StartedClone {
   const { node, newid, target, pool, snapname } = request;
   if (pool !== undefined && !cluster.pools.has(pool)) throw permissionError(`pool '${pool}' does not exist`);
   if (target !== undefined) cluster.requireNode(target);
   cluster.requireQuorum(node);
-  const taken = cluster.guests.get(newid);
-  if (taken)
+  const existing = cluster.guests.get(newid);
+  if (existing)
     throw serverError(
-      `${taken.type === 'qemu' ? 'VM' : 'CT'} ${newid} already exists on node '${taken.node}'`,
+      `${existing.type === 'qemu' ? 'VM' : 'CT'} ${newid} already exists on node '${existing.node}'`,
     );
   const source = requireGuest(cluster, 'lxc', { node, vmid: request.vmid });
   requireUnlocked(source);
@@ -83,7 +86,7 @@ function checkVolumes(
       throw serverError(`can't clone CT to node '${request.target}' (CT uses local storage)`);
     }
     const canLink = supportsFeature(cluster, drive, { feature: 'clone', snapshot: request.snapname });
-    // A container cannot live on a qcow2 overlay.
+    // Containers cannot use qcow2 overlays.
     if (!full && (!canLink || findKind(storage.type).links === 'overlay')) {
       throw serverError(`Linked clone feature for '${drive.volume}' is not available`);
     }
@@ -93,14 +96,14 @@ function checkVolumes(
   }
 }
 
-/** The work of a `vzclone` task. */
+/** Runs a `vzclone` task. */
 export async function cloneContainer(
   call: StorageCall,
   request: ContainerClone,
   { source, copy, full }: StartedClone,
 ): Promise<void> {
   const { cluster } = call;
-  const made: Volume[] = [];
+  const created: Volume[] = [];
   try {
     const config = composeConfig(source, request);
     renewIdentity(cluster, 'lxc', config);
@@ -109,7 +112,7 @@ export async function cloneContainer(
         drive,
         full,
         request,
-        onCreated: (one) => void made.push(one),
+        onCreated: (newVolume) => void created.push(newVolume),
       });
       config.set(drive.key, formatDrive(changeDrive(drive, describeVolume(volume))));
     }
@@ -120,7 +123,7 @@ export async function cloneContainer(
     });
   } catch (error) {
     if (error instanceof WorkerKilled) throw error;
-    await cleanUp(call, made);
+    await cleanUp(call, created);
     removeGuest(cluster, copy);
     unlock(cluster, source);
     throw serverError(`clone failed: ${describeError(error)}`);
@@ -136,8 +139,8 @@ function unlock(cluster: Cluster, guest: Guest): void {
 }
 
 function composeConfig(source: Guest, request: ContainerClone): Map<string, string> {
-  const left = /^(?:unused\d+|parent|snaptime|lock|template)$/;
-  const config = new Map([...readState(source, request.snapname)].filter(([key]) => !left.test(key)));
+  const excluded = /^(?:unused\d+|parent|snaptime|lock|template)$/;
+  const config = new Map([...readState(source, request.snapname)].filter(([key]) => !excluded.test(key)));
   if (request.hostname !== undefined) config.set('hostname', request.hostname);
   if (request.description) config.set('description', request.description);
   return config;

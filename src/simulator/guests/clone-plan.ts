@@ -8,7 +8,6 @@ import { readState, supportsFeature } from './features.ts';
 import { requireUnlocked, requireVm } from './guest-lock.ts';
 import { checkCopiedDevices, requireBridges, requirePrivilege } from './privileges.ts';
 
-/** A clone as it was asked for. */
 export interface CloneRequest {
   readonly identity: Identity;
   readonly node: string;
@@ -21,30 +20,31 @@ export interface CloneRequest {
   readonly snapname?: string | undefined;
   readonly storage?: string | undefined;
   readonly format?: string | undefined;
-  /** Another node; undefined for the guest's own. */
+  /** The target node, or undefined for the source node. */
   readonly target?: string | undefined;
   /** KiB/s. */
   readonly bwlimit?: number | undefined;
 }
 
-/** A drive that gets a volume of its own, and how. */
+/** A drive that needs a new volume, and the method used to create it. */
 export interface PlannedDrive {
   readonly drive: Drive;
   readonly method: 'full' | 'linked' | 'cloudinit';
 }
 
-/** What a clone will do. */
 export interface ClonePlan {
   readonly source: Guest;
   readonly full: boolean;
-  /** The source runs, and its present state is copied: QEMU itself must do that. */
+  /** Whether QEMU must mirror the drives because the source VM is running. */
   readonly isMirrored: boolean;
   readonly config: ReadonlyMap<string, string>;
-  /** Drives that get a volume of their own, in the order of their keys. */
+  /** The drives that need new volumes, sorted by key. */
   readonly drives: readonly PlannedDrive[];
 }
 
-/** Checks a VM clone in the order in which Proxmox does, and plans it. Called by the request and again by the worker. */
+/**
+ * Validates and plans a VM clone in the same order as Proxmox. Runs in the request and again in the worker.
+ */
 export function planClone(cluster: Cluster, request: CloneRequest, wasRunning: boolean): ClonePlan {
   if (request.pool !== undefined && !cluster.pools.has(request.pool)) {
     throw permissionError(`pool '${request.pool}' does not exist`);
@@ -87,7 +87,7 @@ function checkTarget(cluster: Cluster, { target, storage, node }: CloneRequest):
     throw serverError(`can't clone to non-shared storage '${storage}'`);
 }
 
-/** Checks rights on every storage the clone writes to; true when every storage of the source is shared. */
+/** Checks privileges on the target storages. Returns true if all source storages are shared. */
 function checkStorages(
   cluster: Cluster,
   request: CloneRequest,
@@ -101,7 +101,7 @@ function checkStorages(
       continue;
     }
     if (!cluster.requireStorage(id.storage).shared) isShared = false;
-    // A cloud-init drive is a CD drive too.
+    // This also skips cloud-init drives.
     if (isCdrom(drive)) continue;
     const target = request.storage ?? id.storage;
     requirePrivilege(cluster, request.identity, `/storage/${target}`, 'Datastore.AllocateSpace');
@@ -143,7 +143,7 @@ function describeMissingFeature(
   drive: Drive,
   { isFull, snapname }: { isFull: boolean; snapname: string | undefined },
 ): string {
-  const what = `${isFull ? 'Full' : 'Linked'} clone feature is not supported for`;
-  if (!cluster.behaviour.namesVolume) return `${what} drive '${drive.key}'`;
-  return `${what} ${snapname === undefined ? '' : 'a snapshot of '}'${drive.volume}' (${drive.key})`;
+  const prefix = `${isFull ? 'Full' : 'Linked'} clone feature is not supported for`;
+  if (!cluster.behaviour.namesVolume) return `${prefix} drive '${drive.key}'`;
+  return `${prefix} ${snapname === undefined ? '' : 'a snapshot of '}'${drive.volume}' (${drive.key})`;
 }

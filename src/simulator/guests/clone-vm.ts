@@ -23,10 +23,10 @@ import { removeGuest } from './destroy.ts';
 import { cloneLockWait, withGuestLock } from './guest-lock.ts';
 import { renewIdentity } from './identity.ts';
 
-/** Milliseconds that a clone which failed gives its storages before it frees what it had made there. */
+/** Milliseconds that a failed clone waits before freeing the volumes it created. */
 const releaseTime = 1000;
 
-/** The work of a `qmclone` task. */
+/** Runs a `qmclone` task. */
 export async function cloneVm(call: StorageCall, request: CloneRequest, wasRunning: boolean): Promise<void> {
   const { cluster, worker } = call;
   const mode = wasRunning ? 'exclusive' : 'shared';
@@ -44,7 +44,7 @@ export async function cloneVm(call: StorageCall, request: CloneRequest, wasRunni
   );
 }
 
-/** The config of a clone in the making, before its first disk is there. */
+/** Creates the placeholder configuration that exists until the first disk has been cloned. */
 function createStub({ cluster, node }: StorageCall, { newid }: CloneRequest): Guest {
   const path = describeConfigPath('qemu', node, newid);
   if (cluster.guests.get(newid))
@@ -64,15 +64,15 @@ interface CloneContext {
   readonly stub: Guest;
 }
 
-async function buildOrRollBack(call: StorageCall, building: CloneContext): Promise<void> {
-  const made: Volume[] = [];
+async function buildOrRollBack(call: StorageCall, context: CloneContext): Promise<void> {
+  const created: Volume[] = [];
   try {
-    await build(call, building, made);
+    await build(call, context, created);
   } catch (error) {
     if (error instanceof WorkerKilled) throw error;
     await call.cluster.clock.sleep(releaseTime);
-    await cleanUp(call, made);
-    removeGuest(call.cluster, building.stub);
+    await cleanUp(call, created);
+    removeGuest(call.cluster, context.stub);
     throw serverError(`clone failed: ${describeError(error)}`);
   }
 }
@@ -80,22 +80,22 @@ async function buildOrRollBack(call: StorageCall, building: CloneContext): Promi
 async function build(
   call: StorageCall,
   { request, plan, stub }: CloneContext,
-  made: Volume[],
+  created: Volume[],
 ): Promise<void> {
   const { cluster } = call;
   const config = composeConfig(plan, request);
   renewIdentity(cluster, 'qemu', config);
   activateSources(call, plan);
   const mirrors = plan.isMirrored ? new MirrorJobs(call) : undefined;
-  for (const [place, { drive, method }] of plan.drives.entries()) {
-    const isLast = place === plan.drives.length - 1;
+  for (const [index, { drive, method }] of plan.drives.entries()) {
+    const isLast = index === plan.drives.length - 1;
     const clone = {
       drive,
       method,
       request,
       mirrors,
       isLast,
-      onCreated: (one: Volume) => void made.push(one),
+      onCreated: (newVolume: Volume) => void created.push(newVolume),
     };
     const volume = await cloneDrive(call, clone);
     config.set(
@@ -110,7 +110,7 @@ async function build(
   writeConfig(call, stub, config);
 }
 
-/** The storages of all drives are made ready before the first of them is copied. */
+/** Activates all source volumes before any of them is copied. */
 function activateSources({ cluster, node }: StorageCall, { drives }: ClonePlan): void {
   for (const { drive } of drives.filter(({ method }) => method !== 'cloudinit')) {
     const id = parseVolumeId(drive.volume);
@@ -127,11 +127,11 @@ function writeConfig({ cluster }: StorageCall, guest: Guest, config: ReadonlyMap
   });
 }
 
-/** Everything is taken over but what belongs to the source alone. */
+/** Copies the source configuration, except for options that a clone does not inherit. */
 function composeConfig({ source, config }: ClonePlan, request: CloneRequest): Map<string, string> {
-  const left =
+  const excluded =
     /^(?:unused\d+|parent|snaptime|vmstate|runningmachine|runningcpu|lock|template|digest|pending)$/;
-  const copy = new Map([...config].filter(([key]) => !left.test(key)));
+  const copy = new Map([...config].filter(([key]) => !excluded.test(key)));
   copy.set('name', request.name ?? `Copy-of-VM-${source.config.get('name') ?? source.vmid}`);
   if (request.description) copy.set('description', request.description);
   return copy;
@@ -147,18 +147,15 @@ function finishClone({ cluster }: StorageCall, { request, plan, stub }: CloneCon
   cluster.counts[isLinked ? 'linkedClones' : 'fullClones'] += 1;
 }
 
-/** One drive of a clone. */
 export interface DriveClone extends PlannedDrive {
   readonly request: CloneRequest;
-  /** The jobs that copy the drives of a running VM; undefined when images are read at rest. */
+  /** The mirror jobs, if the source VM is running. */
   readonly mirrors: MirrorJobs | undefined;
-  /** Whether it is the clone's last drive. */
   readonly isLast: boolean;
-  /** Told of the volume as soon as there is one, so that a failure can free it. */
+  /** Called as soon as the volume exists, so that it can be freed on failure. */
   onCreated(volume: Volume): void;
 }
 
-/** Gives the clone a volume of its own for one drive of the source. */
 async function cloneDrive(call: StorageCall, clone: DriveClone): Promise<Volume> {
   const source = requireVolume(call, clone.drive);
   const volume =
@@ -207,21 +204,21 @@ function requireVolume({ cluster, node }: StorageCall, drive: Drive): Volume {
   return volume;
 }
 
-/** The format that was asked for, or the source's, where the storage has it; else its default, which some versions tell. */
+/** Chooses the requested or source format, falling back to the storage default if it is unsupported. */
 function chooseFormat({ cluster, worker }: StorageCall, source: Volume, request: CloneRequest): string {
   const storage = request.storage ?? source.storage;
   const { formats } = findKind(cluster.requireStorage(storage).type);
-  const wanted = request.format ?? source.format;
-  if (formats.includes(wanted)) return wanted;
+  const requested = request.format ?? source.format;
+  if (formats.includes(requested)) return requested;
   const fallback = formats[0] ?? 'raw';
   if (request.format !== undefined && cluster.behaviour.logsCloneIds) {
-    const what = `format '${wanted}' is not supported by the target storage '${storage}'`;
-    worker.log(`${what} - using '${fallback}' instead`);
+    const prefix = `format '${requested}' is not supported by the target storage '${storage}'`;
+    worker.log(`${prefix} - using '${fallback}' instead`);
   }
   return fallback;
 }
 
-/** Bytes per second; 0 and absence mean none. */
+/** Returns the bandwidth limit in bytes per second, or undefined if unlimited. */
 function findLimit({ cluster }: StorageCall, { bwlimit }: CloneRequest): number | undefined {
   const general = cluster.options.get('bwlimit') ?? '';
   const configured = Number(

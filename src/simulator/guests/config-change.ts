@@ -4,19 +4,18 @@ import type { Guest } from '../engine/guests.ts';
 import { splitList } from '../engine/property-string.ts';
 import { serverError } from '../errors.ts';
 
-/** Options to set and to delete, and the digest the caller has seen. */
+/** A requested configuration update, with the digest that the caller expects. */
 export interface ConfigChange {
   readonly set: ReadonlyMap<string, string>;
   readonly remove: readonly string[];
-  /** Options whose waiting changes are given up. */
+  /** Options whose pending changes are discarded. */
   readonly revert: readonly string[];
   readonly digest: string | undefined;
   readonly skipLock: boolean;
-  /** Who wants it. */
   readonly identity: Identity;
 }
 
-/** Splits a call's parameters into a change. */
+/** Parses request parameters into a configuration change. */
 export function readChange(
   identity: Identity,
   entries: readonly (readonly [string, string])[],
@@ -39,26 +38,26 @@ export function readChange(
   return { set, remove, revert, digest: all.get('digest'), skipLock: all.get('skiplock') === '1', identity };
 }
 
-/** What the task's log says of a change: its options by name, passwords hidden, and what is not there to delete. */
+/** Returns the task log lines for a configuration change, with passwords hidden. */
 export function describeChange(
   { vmid, config }: Guest,
   { set, remove }: Pick<ConfigChange, 'set' | 'remove'>,
 ): string[] {
   const options = new Map(remove.length > 0 ? [...set, ['delete', remove.join(',')] as const] : set);
   if (options.has('cipassword')) options.set('cipassword', '<hidden>');
-  const words = [...options].toSorted(([left], [right]) => (left < right ? -1 : 1));
+  const sorted = [...options].toSorted(([left], [right]) => (left < right ? -1 : 1));
   const missing = remove.filter((key) => !config.has(key));
   return [
-    `update VM ${vmid}: ${words.map(([key, value]) => `-${key} ${value}`).join(' ')}`,
+    `update VM ${vmid}: ${sorted.map(([key, value]) => `-${key} ${value}`).join(' ')}`,
     ...missing.map((key) => `cannot delete '${key}' - not set in current configuration!`),
   ];
 }
 
-/** Options that a running VM takes at once; all others wait until it has stopped. */
+/** Options that apply to a running VM immediately. Other changes are pending until it stops. */
 const hotplugOptions =
   /^(?:description|hookscript|lock|migrate_\w+|name|onboot|protection|shares|startup|tags|vmstatestorage|cicustom|cipassword|citype|ciuser|ciupgrade|nameserver|searchdomain|sshkeys|ipconfig\d+|net\d+|unused\d+|usb\d+|tablet|cpuunits|cpulimit|hotplug)$/;
 
-/** Sets an option of a guest, or removes it (undefined): now, or when it has stopped. */
+/** Sets an option, or removes it if `value` is undefined. Defers changes that cannot be hotplugged. */
 export function setOption(guest: Guest, key: string, value: string | undefined): void {
   const { config, pending } = guest;
   pending.delete(key);
@@ -68,7 +67,7 @@ export function setOption(guest: Guest, key: string, value: string | undefined):
   else config.set(key, value);
 }
 
-/** The configuration as it will be. */
+/** Returns the configuration with pending changes applied. */
 export function readPendingConfig({ config, pending }: Guest): Map<string, string> {
   const future = new Map(config);
   for (const [key, value] of pending) {
@@ -78,7 +77,6 @@ export function readPendingConfig({ config, pending }: Guest): Map<string, strin
   return future;
 }
 
-/** Makes what waits come true. */
 export function applyPending(guest: Guest): void {
   const future = readPendingConfig(guest);
   guest.pending.clear();

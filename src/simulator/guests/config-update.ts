@@ -26,18 +26,18 @@ import {
   type GuestAccess,
 } from './privileges.ts';
 
-/** Refuses what the caller may not change, as far as the options' names tell it. */
+/** Checks the privileges that can be determined from the option names. */
 export function checkChangePrivileges(cluster: Cluster, guest: Guest, change: ConfigChange): void {
   const { identity } = change;
   if (isRootUser(identity)) return;
-  const asking = { cluster, identity, vmid: guest.vmid };
+  const access = { cluster, identity, vmid: guest.vmid };
   const keys = [...change.remove, ...change.set.keys()];
-  if (guest.type === 'qemu') checkVmOptions(asking, keys);
-  else checkContainerOptions(asking, guest, keys);
+  if (guest.type === 'qemu') checkVmOptions(access, keys);
+  else checkContainerOptions(access, guest, keys);
   requireBridges(cluster, identity, change.set);
 }
 
-/** Refuses a change of what is locked, or of what has changed since the caller looked. */
+/** Throws if the guest is locked or its digest differs from the expected digest. */
 export function checkUnchanged(guest: Guest, change: ConfigChange): void {
   if (change.digest !== undefined && change.digest !== digestGuest(guest)) {
     throw serverError(
@@ -49,7 +49,7 @@ export function checkUnchanged(guest: Guest, change: ConfigChange): void {
   if (!change.skipLock) requireUnlocked(guest);
 }
 
-/** Applies a change under the guest's lock, which the caller holds. */
+/** Applies a configuration change. The caller must hold the guest's file lock. */
 export async function applyChange(call: StorageCall, guest: Guest, change: ConfigChange): Promise<void> {
   const { cluster } = call;
   cluster.requireWritable(call.node, describeConfigPath(guest.type, guest.node, guest.vmid));
@@ -70,7 +70,7 @@ export async function applyChange(call: StorageCall, guest: Guest, change: Confi
   if (hasNewCloudinit && !guest.running) call.worker.log('generating cloud-init ISO');
 }
 
-/** Drives that get another volume than they have. */
+/** Lists the drives whose volume is being replaced. */
 function listReplaced(guest: Guest, values: ReadonlyMap<string, string>): string[] {
   return [...values.keys()].filter((key) => {
     const [old, now] = [guest.config.get(key), values.get(key)];
@@ -91,15 +91,15 @@ async function prepareValue(
   return value;
 }
 
-/** Refuses what depends on the values that are there or shall be there: looked at under the guest's lock. */
+/** Runs the checks that depend on old and new option values. Called under the guest's file lock. */
 export function checkValues(cluster: Cluster, guest: Guest, change: ConfigChange): void {
   if (guest.type === 'lxc') return checkContainerVolumes(guest, change);
-  const asking = { cluster, identity: change.identity, vmid: guest.vmid };
+  const access = { cluster, identity: change.identity, vmid: guest.vmid };
   for (const key of change.remove) {
     const value = guest.config.get(key);
-    if (value !== undefined) checkRemoval(asking, guest, { key, value });
+    if (value !== undefined) checkRemoval(access, guest, { key, value });
   }
-  for (const [key, value] of change.set) checkSetting(asking, guest, { key, value });
+  for (const [key, value] of change.set) checkSetting(access, guest, { key, value });
 }
 
 interface Line {
@@ -107,44 +107,44 @@ interface Line {
   readonly value: string;
 }
 
-function checkRemoval(asking: GuestAccess, guest: Guest, { key, value }: Line): void {
+function checkRemoval(access: GuestAccess, guest: Guest, { key, value }: Line): void {
   if (key.startsWith('unused')) {
     requireUnprotected(guest, `can't remove unused disk '${parseDrive(key, value).volume}'`);
-    requireGuestPrivilege(asking, 'VM.Config.Disk');
+    requireGuestPrivilege(access, 'VM.Config.Disk');
   }
   if (isDriveKey(key)) {
     requireUnprotected(guest, `can't remove drive '${key}'`);
-    checkDrivePrivileges(asking, parseDrive(key, value));
+    checkDrivePrivileges(access, parseDrive(key, value));
   }
-  if (/^serial\d+$/.test(key)) checkSerialPrivileges(asking, { key, values: [value], verb: 'delete' });
-  if (/^net\d+$/.test(key)) requireBridges(asking.cluster, asking.identity, [[key, value]]);
-  if (key === 'tags') requireGuestPrivilege(asking, 'VM.Config.Options');
-  checkDevicePrivileges(asking, key, value);
+  if (/^serial\d+$/.test(key)) checkSerialPrivileges(access, { key, values: [value], verb: 'delete' });
+  if (/^net\d+$/.test(key)) requireBridges(access.cluster, access.identity, [[key, value]]);
+  if (key === 'tags') requireGuestPrivilege(access, 'VM.Config.Options');
+  checkDevicePrivileges(access, key, value);
 }
 
-function checkSetting(asking: GuestAccess, guest: Guest, { key, value }: Line): void {
+function checkSetting(access: GuestAccess, guest: Guest, { key, value }: Line): void {
   const before = guest.config.get(key);
   const values = [...(before === undefined ? [] : [before]), value];
-  if (isDriveKey(key)) for (const line of values) checkDrivePrivileges(asking, parseDrive(key, line));
-  if (/^serial\d+$/.test(key)) checkSerialPrivileges(asking, { key, values, verb: 'modify' });
+  if (isDriveKey(key)) for (const line of values) checkDrivePrivileges(access, parseDrive(key, line));
+  if (/^serial\d+$/.test(key)) checkSerialPrivileges(access, { key, values, verb: 'modify' });
   if (/^net\d+$/.test(key))
     requireBridges(
-      asking.cluster,
-      asking.identity,
+      access.cluster,
+      access.identity,
       values.map((line) => [key, line]),
     );
-  if (key === 'tags') requireGuestPrivilege(asking, 'VM.Config.Options');
-  for (const line of values) checkDevicePrivileges(asking, key, line);
+  if (key === 'tags') requireGuestPrivilege(access, 'VM.Config.Options');
+  for (const line of values) checkDevicePrivileges(access, key, line);
 }
 
-function checkDrivePrivileges(asking: GuestAccess, drive: Drive): void {
+function checkDrivePrivileges(access: GuestAccess, drive: Drive): void {
   const isGenerated = isCloudinit(drive) || drive.volume.endsWith(':cloudinit');
   const plain = isCdrom(drive) ? ['VM.Config.CDROM'] : ['VM.Config.Disk'];
-  const wanted = isGenerated ? ['VM.Config.Cloudinit', 'VM.Config.CDROM'] : plain;
-  for (const privilege of wanted) requireGuestPrivilege(asking, privilege);
+  const requested = isGenerated ? ['VM.Config.Cloudinit', 'VM.Config.CDROM'] : plain;
+  for (const privilege of requested) requireGuestPrivilege(access, privilege);
 }
 
-/** A protected container keeps its volumes as they are. */
+/** Rejects volume changes on a protected container. */
 function checkContainerVolumes(guest: Guest, change: ConfigChange): void {
   for (const key of change.remove) {
     if (/^(?:mp|unused)\d+$/.test(key) && guest.config.has(key)) {
@@ -157,7 +157,10 @@ function checkContainerVolumes(guest: Guest, change: ConfigChange): void {
   }
 }
 
-/** First disk, then the first CD drive (a cloud-init one too), then network; a blank when there is nothing. */
+/**
+ * Builds the default boot order: first disk, first CD-ROM (including cloud-init), first NIC. Returns a space
+ * if there are no devices.
+ */
 export function composeBootOrder(config: ReadonlyMap<string, string>): string {
   const drives = listBootDrives(config);
   const disk = drives.find((drive) => !isCdrom(drive))?.key;
@@ -167,13 +170,13 @@ export function composeBootOrder(config: ReadonlyMap<string, string>): string {
 }
 
 /**
- * The boot order after a change: what is deleted leaves it, a new CD drive is put last. Undefined when it stays as it
- * is. An order that is asked for must name what is there.
+ * Returns the boot order with deleted devices removed and new CD-ROM drives appended, or undefined if no
+ * adjustment is needed. Throws if an explicit order names a missing device.
  */
 function chooseBootOrder({ config }: Guest, { set, remove }: ConfigChange): string | undefined {
-  const wanted = set.get('boot');
-  if (wanted !== undefined) {
-    const missing = readOrder(wanted).find(
+  const requested = set.get('boot');
+  if (requested !== undefined) {
+    const missing = readOrder(requested).find(
       (key) => (!config.has(key) && !set.has(key)) || remove.includes(key),
     );
     if (missing !== undefined) throw serverError(`invalid bootorder: device '${missing}' does not exist'`);
@@ -181,11 +184,11 @@ function chooseBootOrder({ config }: Guest, { set, remove }: ConfigChange): stri
   }
   const before = readOrder(config.get('boot') ?? '');
   if (before.length === 0 || remove.includes('boot')) return undefined;
-  const kept = before.filter((key) => !remove.includes(key));
+  const retained = before.filter((key) => !remove.includes(key));
   const added = [...set].flatMap(([key, value]) =>
-    isNewCdrom(key, value) && !kept.includes(key) ? [key] : [],
+    isNewCdrom(key, value) && !retained.includes(key) ? [key] : [],
   );
-  const order = [...kept, ...added];
+  const order = [...retained, ...added];
   return order.join() === before.join() ? undefined : formatOrder(order);
 }
 
@@ -203,7 +206,7 @@ function formatOrder(keys: readonly string[]): string {
   return keys.length > 0 ? `order=${keys.join(';')}` : ' ';
 }
 
-/** Tags as they are stored: without doubles, sorted and in lower case unless the datacenter wants them otherwise. */
+/** Deduplicates tags, and sorts and lowercases them unless the `tag-style` option disables that. */
 export function normaliseTags(cluster: Cluster, text: string): string {
   const style = cluster.options.get('tag-style') ?? '';
   const keepsCase = style.includes('case-sensitive=1');

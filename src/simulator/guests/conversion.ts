@@ -14,7 +14,7 @@ import { convertToBase } from '../storage/volumes.ts';
 import { supportsFeature } from './features.ts';
 import { requireUnlocked, withGuestLock } from './guest-lock.ts';
 
-/** Checks of a VM's conversion, made by the request and again by the worker. */
+/** Checks that a VM can be converted to a template. Runs in the request and again in the worker. */
 export function checkConversion(guest: Guest, disk: string | undefined): void {
   requireUnlocked(guest);
   if (guest.snapshots.size > 0) throw serverError('unable to create template, because VM contains snapshots');
@@ -23,7 +23,7 @@ export function checkConversion(guest: Guest, disk: string | undefined): void {
   if (guest.running) throw serverError(`you can't convert a VM to template if VM is running`);
 }
 
-/** The work of a `qmtemplate` task: the flag first, then disk by disk. */
+/** Runs a `qmtemplate` task, which sets the template flag before it converts the disks. */
 export async function convertVm(call: StorageCall, guest: Guest, disk: string | undefined): Promise<void> {
   await withGuestLock(call, { type: 'qemu', vmid: guest.vmid }, async () => {
     checkConversion(guest, disk);
@@ -33,7 +33,7 @@ export async function convertVm(call: StorageCall, guest: Guest, disk: string | 
   });
 }
 
-/** Sets the flag and renames the volumes; those whose storage cannot are silently left as they are. */
+/** Sets the template flag and converts the volumes, silently skipping storages without template support. */
 async function convertDisks(call: StorageCall, guest: Guest, disk?: string): Promise<void> {
   const { cluster } = call;
   cluster.guests.change(guest, ({ config }) => config.set('template', '1'));
@@ -44,7 +44,7 @@ async function convertDisks(call: StorageCall, guest: Guest, disk?: string): Pro
   }
 }
 
-/** The line of a template's drive after its volume became a base, where it can become one. */
+/** Converts a drive to a base volume if supported, and returns its new option value. */
 async function convertDrive(call: StorageCall, drive: Drive): Promise<string> {
   const { cluster, node } = call;
   if (isCdrom(drive) || !supportsFeature(cluster, drive, { feature: 'template' })) return formatDrive(drive);

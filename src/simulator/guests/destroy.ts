@@ -9,16 +9,15 @@ import type { StorageCall } from '../storage/storage-lock.ts';
 import { isBaseInUse } from '../storage/volumes.ts';
 import { requireUnlocked, withGuestLock } from './guest-lock.ts';
 
-/** What a destroy does besides. */
 export interface DestroyOptions {
   readonly purge: boolean;
-  /** Looks for volumes of the guest's number on all storages. */
+  /** Also removes volumes with the guest's VMID that its configuration does not reference. */
   readonly unreferenced: boolean;
-  /** A lock in the configuration does not stop it. */
+  /** Ignores the configuration lock. */
   readonly skipLock?: boolean;
 }
 
-/** Checks of the request itself; a lock in the configuration is not among them for VMs, but for containers. */
+/** Validates a destroy request. The configuration lock is checked here only for containers. */
 export function checkDestruction(guest: Guest, { purge }: Pick<DestroyOptions, 'purge'>): void {
   const kind = guest.type === 'qemu' ? 'VM' : 'CT';
   requireUnprotected(guest, `can't remove ${kind} ${guest.vmid}`);
@@ -32,20 +31,23 @@ export function checkDestruction(guest: Guest, { purge }: Pick<DestroyOptions, '
     throw serverError(`VM ${guest.vmid} is running - destroy failed`);
 }
 
-/** The work of a `qmdestroy` or `vzdestroy` task. */
-export async function destroyGuest(call: StorageCall, guest: Guest, what: DestroyOptions): Promise<void> {
+/** Runs a `qmdestroy` or `vzdestroy` task. */
+export async function destroyGuest(call: StorageCall, guest: Guest, options: DestroyOptions): Promise<void> {
   const { cluster, worker } = call;
   await withGuestLock(call, { type: guest.type, vmid: guest.vmid }, async () => {
-    if (!what.skipLock && guest.config.get('lock') !== 'suspended') requireUnlocked(guest);
-    checkDestruction(guest, what);
-    await eraseGuest(call, guest, what.unreferenced);
+    if (!options.skipLock && guest.config.get('lock') !== 'suspended') requireUnlocked(guest);
+    checkDestruction(guest, options);
+    await eraseGuest(call, guest, options.unreferenced);
     forgetGuest(cluster, guest.vmid);
-    if (what.purge) logPurge(worker, guest);
+    if (options.purge) logPurge(worker, guest);
     cluster.counts.deletions += 1;
   });
 }
 
-/** Removes volumes and configuration under a lock that the caller holds; ACLs and pool stay. */
+/**
+ * Removes the volumes and configuration, but not ACL entries or pool membership. The caller must hold the
+ * guest's file lock.
+ */
 export async function eraseGuest(call: StorageCall, guest: Guest, unreferenced = false): Promise<void> {
   const volumes = listOwnVolumes(call, guest);
   if (guest.type === 'qemu' && isTemplate(guest)) requireNoClones(call, volumes);
@@ -74,7 +76,7 @@ function requireNoClones(call: StorageCall, volumes: readonly Volume[]): void {
   if (used) throw serverError(`base volume '${describeVolume(used)}' is still in use by linked cloned`);
 }
 
-/** A VM's disk that cannot be removed is only told; a container's ends the task. */
+/** Removes a volume. A failure is only logged for a VM, but fails the task for a container. */
 async function removeVolume(call: StorageCall, guest: Guest, volume: Volume): Promise<void> {
   if (guest.type === 'lxc' && isBaseInUse(call, volume)) {
     throw serverError(`base volume '${describeVolume(volume)}' is still in use by linked clones`);
@@ -97,13 +99,13 @@ async function removeUnreferenced(call: StorageCall, guest: Guest): Promise<void
   }
 }
 
-/** Takes a guest out of the books, with its statistics; ACLs and pool stay. */
+/** Unregisters a guest and its statistics, leaving ACL entries and pool membership. */
 export function removeGuest(cluster: Cluster, guest: Guest): void {
   cluster.guests.remove(guest.vmid);
   cluster.statistics.guests.delete(guest.vmid);
 }
 
-/** Takes away what else belongs to the guest: ACL entries on it and its place in a pool. */
+/** Removes a guest's ACL entries and pool membership. */
 export function forgetGuest(cluster: Cluster, vmid: number): void {
   cluster.access.clearPath(`/vms/${vmid}`);
   for (const pool of cluster.pools.values()) pool.guests.delete(vmid);

@@ -36,8 +36,8 @@ import {
 const cloudinitSize = 4 * 1024 ** 2;
 
 /**
- * Puts a drive into a guest: `store:10` makes a new volume (of a template a base volume at once), `store:cloudinit` a
- * cloud-init drive; others must exist. Returns the drive's line.
+ * Attaches a drive and returns its option value. `<storage>:10` allocates a new volume (a base volume for a
+ * template) and `<storage>:cloudinit` a cloud-init drive. Any other volume must already exist.
  */
 export async function attachDrive(call: StorageCall, guest: Guest, drive: Drive): Promise<string> {
   const id = parseVolumeId(drive.volume);
@@ -52,7 +52,7 @@ export async function attachDrive(call: StorageCall, guest: Guest, drive: Drive)
   return formatDrive(changeDrive(drive, drive.volume, { size: formatSize(volume.size) }));
 }
 
-/** Takes a drive out: its volume stays as `unusedN`, that of a cloud-init drive or of an unused line is removed. */
+/** Detaches a drive and keeps its volume as `unusedN`. Cloud-init and already unused volumes are freed. */
 export async function detachDrive(call: StorageCall, guest: Guest, key: string): Promise<void> {
   const line = guest.config.get(key);
   if (line === undefined || !(isDriveKey(key) || key.startsWith('unused'))) return;
@@ -62,7 +62,7 @@ export async function detachDrive(call: StorageCall, guest: Guest, key: string):
   if (!volume || volume.vmid !== guest.vmid) return;
   if (isCdrom(drive) || key.startsWith('unused')) return freeVolume(call, volume);
   const number = Array.from({ length: 256 }, (_, index) => index).find(
-    (one) => !guest.config.has(`unused${one}`),
+    (candidate) => !guest.config.has(`unused${candidate}`),
   );
   call.cluster.guests.change(guest, ({ config }) => config.set(`unused${number}`, drive.volume));
 }
@@ -77,32 +77,32 @@ async function attachCloudinit(
   guest: Guest,
   { drive, storage }: AttachOptions,
 ): Promise<string> {
-  const other = listDrives(guest.config).find((one) => isCloudinit(one) && one.key !== drive.key);
+  const other = listDrives(guest.config).find((candidate) => isCloudinit(candidate) && candidate.key !== drive.key);
   if (other) throw serverError(`${drive.key} - cloud-init drive is already attached at '${other.key}'`);
   const isFile = findKind(call.cluster.requireStorage(storage).type).layout === 'file';
   const format = chooseFormat(call, storage, drive.options.get('format') ?? (isFile ? 'qcow2' : 'raw'));
-  const wanted = { storage, vmid: guest.vmid, size: cloudinitSize, format, suffix: 'cloudinit' };
-  return finishAttach(call, await allocateVolume(call, wanted), changeDrive(drive, '', { media: 'cdrom' }));
+  const requested = { storage, vmid: guest.vmid, size: cloudinitSize, format, suffix: 'cloudinit' };
+  return finishAttach(call, await allocateVolume(call, requested), changeDrive(drive, '', { media: 'cdrom' }));
 }
 
-/** A new disk: those of firmware and TPM have a size of their own, whatever was asked for. */
+/** Allocates a new disk. EFI and TPM state disks ignore the requested size. */
 async function attachDisk(
   call: StorageCall,
   guest: Guest,
   { drive, storage, gibibytes }: AttachOptions & { readonly gibibytes: number },
 ): Promise<string> {
   const fixed = findFixedSize(drive);
-  // Storages are told sizes in KiB.
+  // Storage plugins allocate in KiB.
   const size = fixed ?? Math.ceil(gibibytes * 1024 ** 2) * 1024;
   const format = isTpmState(drive)
     ? 'raw'
     : chooseFormat(call, storage, drive.options.get('format') ?? 'raw');
   const volume = await allocateVolume(call, { storage, vmid: guest.vmid, size, format });
   if (isEfiDisk(drive)) fillFirmware(call, volume, size);
-  const shown = isEfiDisk(drive) ? volume.size : size;
+  const reportedSize = isEfiDisk(drive) ? volume.size : size;
   const isBase = guest.type === 'qemu' && isTemplate(guest);
   const placed = isBase ? await convertToBase(call, volume) : volume;
-  return finishAttach(call, placed, changeDrive(drive, '', { size: formatSize(shown) }));
+  return finishAttach(call, placed, changeDrive(drive, '', { size: formatSize(reportedSize) }));
 }
 
 function fillFirmware({ worker }: StorageCall, volume: Volume, size: number): void {
@@ -110,8 +110,8 @@ function fillFirmware({ worker }: StorageCall, volume: Volume, size: number): vo
   volume.data = size;
 }
 
-function chooseFormat({ cluster }: StorageCall, storage: string, wanted: string): string {
-  return findKind(cluster.requireStorage(storage).type).formats.includes(wanted) ? wanted : 'raw';
+function chooseFormat({ cluster }: StorageCall, storage: string, requested: string): string {
+  return findKind(cluster.requireStorage(storage).type).formats.includes(requested) ? requested : 'raw';
 }
 
 function finishAttach({ worker }: StorageCall, volume: Volume, drive: Drive): string {
@@ -120,21 +120,21 @@ function finishAttach({ worker }: StorageCall, volume: Volume, drive: Drive): st
   return line;
 }
 
-/** Refuses drives whose storages or volumes the caller may not use, or that they cannot be. */
-export function checkDriveAccess(asking: GuestAccess, options: ReadonlyMap<string, string>): void {
-  const { cluster, identity } = asking;
+/** Rejects drives that are invalid or use a storage or volume the caller cannot access. */
+export function checkDriveAccess(access: GuestAccess, options: ReadonlyMap<string, string>): void {
+  const { cluster, identity } = access;
   for (const [key, value] of [...options].toSorted(([left], [right]) => (left < right ? -1 : 1))) {
     if (!isDriveKey(key)) continue;
     const drive = parseDrive(key, value);
     const id = parseVolumeId(drive.volume);
     if (drive.volume === 'cdrom') requirePrivilege(cluster, identity, '/', 'Sys.Console');
     if (!id || id.name === 'cloudinit') continue;
-    if (!isCdrom(drive) && isNewDisk(id)) checkNewDisk(asking, id);
-    else checkVolume(asking, drive, id);
+    if (!isCdrom(drive) && isNewDisk(id)) checkNewDisk(access, id);
+    else checkVolume(access, drive, id);
   }
 }
 
-/** `store:10` asks for a new disk of so many GiB. */
+/** Checks for the `<storage>:<GiB>` syntax that requests a new disk. */
 function isNewDisk({ name }: VolumeId): boolean {
   return /^\d+(?:\.\d+)?$/.test(name);
 }
@@ -145,9 +145,9 @@ function checkNewDisk({ cluster, identity }: GuestAccess, { storage: id }: Volum
   throw parameterError({ storage: `storage '${id}' does not support vm images` });
 }
 
-/** A volume that is there already: an image of the guest itself, of another one, or a CD. */
-function checkVolume(asking: GuestAccess, drive: Drive, id: VolumeId): void {
-  const { cluster, identity, vmid } = asking;
+/** Checks access to an existing disk image or ISO image. */
+function checkVolume(access: GuestAccess, drive: Drive, id: VolumeId): void {
+  const { cluster, identity, vmid } = access;
   const storage = cluster.requireStorage(id.storage);
   const isIso = /^iso\/[^/]+\.(?:iso|img)$/i.test(id.name);
   const owner = isIso ? undefined : readOwner(storage, id.name);
@@ -165,7 +165,7 @@ function checkVolume(asking: GuestAccess, drive: Drive, id: VolumeId): void {
     throw parameterError({ [drive.key]: `explicit 'media=cdrom' is required for iso images` });
 }
 
-/** The guest that a volume belongs to; undefined for backups and the like. */
+/** Returns the VMID that owns a volume, or undefined for other content such as backups. */
 function readOwner({ type }: Storage, name: string): number | undefined {
   const parsed = parseVolumeName(type, name);
   if (parsed) return parsed.vmid;
@@ -175,14 +175,14 @@ function readOwner({ type }: Storage, name: string): number | undefined {
   throw serverError(`unable to parse ${kind} volume name '${name}'`);
 }
 
-/** A disk and its new size: `+1G` grows it by so much, `10G` to so much. */
+/** A resize request. `size` is relative (`+1G`) or absolute (`10G`). */
 export interface Resize {
   readonly disk: string;
   readonly size: string;
   readonly digest: string | undefined;
 }
 
-/** The work of a `resize` task. Disks only grow. */
+/** Runs a `resize` task. Shrinking is rejected. */
 export async function resizeDisk(call: StorageCall, guest: Guest, resize: Resize): Promise<void> {
   const { cluster } = call;
   await withGuestLock(call, { type: guest.type, vmid: guest.vmid }, async () => {
@@ -191,8 +191,8 @@ export async function resizeDisk(call: StorageCall, guest: Guest, resize: Resize
     }
     requireUnlocked(guest);
     const { drive, volume } = findDisk(call, guest, resize.disk);
-    const wanted = parseSize(resize.size.replace(/^\+/, '')) ?? 0;
-    const total = resize.size.startsWith('+') ? volume.size + wanted : wanted;
+    const requested = parseSize(resize.size.replace(/^\+/, '')) ?? 0;
+    const total = resize.size.startsWith('+') ? volume.size + requested : requested;
     if (total < volume.size) throw serverError('shrinking disks is not supported');
     if (total === volume.size) return;
     growVolume(call, { volume, size: total, running: guest.running });

@@ -5,13 +5,13 @@ import { isUsable } from '../storage/access.ts';
 import { type Feature, findKind, hasFeature } from '../storage/kinds.ts';
 import { parseVolumeName } from '../storage/volume-names.ts';
 
-/** The config a clone or a feature question is about: the present one or a snapshot's. */
+/** Returns the configuration of the snapshot if specified, otherwise the current configuration. */
 export function readState(guest: Guest, snapshot: string | undefined): ReadonlyMap<string, string> {
   const found = snapshot === undefined ? undefined : guest.snapshots.get(snapshot);
   return found ? new Map(Object.entries(found.config)) : guest.config;
 }
 
-/** Whether the storage of a drive can do something with its volume as it is. */
+/** Checks whether the storage supports a feature for the drive's format and state. */
 export function supportsFeature(
   cluster: Cluster,
   drive: Drive,
@@ -26,24 +26,24 @@ export function supportsFeature(
   return hasFeature(findKind(storage.type), feature, { format: name.format, state });
 }
 
-/** Whether all disks of the guest support a feature. CD drives do not count. */
+/** Checks whether all disks of the guest support a feature, ignoring CD-ROM drives. */
 export function guestSupports(
   cluster: Cluster,
   guest: Guest,
-  question: { readonly feature: Feature; readonly snapshot?: string | undefined },
+  query: { readonly feature: Feature; readonly snapshot?: string | undefined },
 ): boolean {
-  return listDrives(readState(guest, question.snapshot))
+  return listDrives(readState(guest, query.snapshot))
     .filter((drive) => !isCdrom(drive))
-    .every((drive) => supportsFeature(cluster, drive, question));
+    .every((drive) => supportsFeature(cluster, drive, query));
 }
 
-/** Nodes from which all volumes of the guest can be reached; CD drives count here. */
+/** Lists the nodes that can access all of the guest's volumes, including ISO images. */
 export function listSharedNodes(cluster: Cluster, guest: Guest): string[] {
   const storages = listDrives(guest.config)
     .map((drive) => parseVolumeId(drive.volume)?.storage)
     .map((id) => (id === undefined ? undefined : cluster.storages.get(id)))
     .filter((storage) => storage !== undefined);
-  // A local storage restricted to some nodes counts like a shared one: the restriction is looked at first.
+  // Proxmox checks the node restriction first, so a restricted local storage is treated as shared.
   const isReachable = (node: Node): boolean =>
     storages.every((storage) => {
       if (storage.disabled || storage.nodes !== undefined) return isUsable(storage, node.name);

@@ -4,7 +4,7 @@ import type { LockMode } from '../engine/locks.ts';
 import { serverError } from '../errors.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 
-/** Which file lock is wanted and how long it is waited for (ms). */
+/** Identifies a guest's file lock. `timeout` is in milliseconds. */
 export interface GuestLock {
   readonly type: GuestType;
   readonly vmid: number;
@@ -33,7 +33,7 @@ export async function withGuestLock<T>(
   );
 }
 
-/** Runs `work` under any file lock of the call's node. */
+/** Runs `work` under the file lock at `lock.path` on the call's node. */
 export async function withFileLock<T>(
   { cluster, worker, node }: StorageCall,
   lock: { readonly path: string; readonly mode: LockMode; readonly timeout: number },
@@ -54,26 +54,26 @@ export async function withFileLock<T>(
   }
 }
 
-/** Refuses when the guest's configuration carries a lock. */
+/** Throws if the guest has a configuration lock. */
 export function requireUnlocked(guest: Guest): void {
   const lock = guest.config.get('lock');
   if (lock !== undefined) throw serverError(`${guest.type === 'qemu' ? 'VM' : 'CT'} is locked (${lock})`);
 }
 
-/** The guest whose file is in the node's directory, or the usual refusal. */
+/** Returns the guest on the specified node, or throws the Proxmox error for a missing configuration. */
 export function requireGuest(
   cluster: Cluster,
   type: GuestType,
-  place: { node: string; vmid: number },
+  location: { node: string; vmid: number },
 ): Guest {
-  const guest = cluster.guests.find(place.vmid, type, place.node);
+  const guest = cluster.guests.find(location.vmid, type, location.node);
   if (guest) return guest;
   throw serverError(
-    `Configuration file '${describeConfigPath(type, place.node, place.vmid)}' does not exist`,
+    `Configuration file '${describeConfigPath(type, location.node, location.vmid)}' does not exist`,
   );
 }
 
-/** A VM that is asked whether it runs before anything else: its refusal has other words. */
+/** Returns the VM, or throws the not-found error of operations that first check whether it is running. */
 export function requireVm(cluster: Cluster, { node, vmid }: { node: string; vmid: number }): Guest {
   const guest = cluster.guests.find(vmid, 'qemu', node);
   if (!guest) throw serverError(`unable to find configuration file for VM ${vmid} on node '${node}'`);

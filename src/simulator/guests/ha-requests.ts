@@ -4,28 +4,28 @@ import { startTask } from '../engine/start-task.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import type { HaState } from '../world/schema.ts';
 
-/** Milliseconds until the manager has taken up what it was asked for. */
+/** Milliseconds before the HA manager acts on a request. */
 const managerTime = 10_000;
 
-/** Asks the manager for another state of a guest; some seconds later it starts or stops the guest itself, as root. */
+/** Requests an HA state. After a delay, the HA manager starts or stops the guest as root. */
 export function requestState(
   cluster: Cluster,
   guest: Guest,
-  { state, act }: { readonly state: HaState; readonly act: HaAction },
+  { state, action }: { readonly state: HaState; readonly action: HaAction },
 ): void {
   cluster.guests.change(guest, () => (guest.ha = state));
-  requestLater(cluster, guest, act);
+  requestLater(cluster, guest, action);
 }
 
-/** What the manager does in the end: a task of this type on the guest's node. */
+/** A task that the HA manager runs on the guest's node. */
 export interface HaAction {
   readonly type: string;
   run(call: StorageCall): Promise<void>;
 }
 
-/** Lets the manager do something to a guest, unless the guest is gone by then. */
-export function requestLater(cluster: Cluster, guest: Guest, act: HaAction): void {
-  void execute(cluster, guest, act);
+/** Schedules an HA action. It is skipped if the guest is removed or its node goes down first. */
+export function requestLater(cluster: Cluster, guest: Guest, action: HaAction): void {
+  void execute(cluster, guest, action);
 }
 
 async function execute(cluster: Cluster, guest: Guest, { type, run }: HaAction): Promise<void> {

@@ -3,21 +3,21 @@ import { parseProperties } from '../engine/property-string.ts';
 
 type MappingType = 'pci' | 'usb' | 'dir';
 
-/** A device of the host in a guest's config: a real one, one that is mapped for each node, or one that QEMU makes. */
+/** A passed-through, mapped or emulated host device in a guest configuration. */
 export interface HostDevice {
   /** `usb0`, `hostpci1`, `virtiofs0`… */
   readonly key: string;
   readonly kind: 'usb' | 'hostpci' | 'virtiofs' | 'serial' | 'parallel';
-  /** What it stands for on the host (`046d:c52b`, `0000:01:00`, `/dev/ttyS0`); undefined when none is named. */
+  /** The host address, if any, such as `046d:c52b`, `0000:01:00` or `/dev/ttyS0`. */
   readonly host: string | undefined;
   readonly mapping: { readonly type: MappingType; readonly id: string } | undefined;
-  /** Made by QEMU itself (`spice`, `socket`): it can be had on every node. */
+  /** Whether QEMU emulates the device (`spice`, `socket`), which makes it available on every node. */
   readonly isEmulated: boolean;
 }
 
 const pattern = /^(usb|hostpci|virtiofs|serial|parallel)\d+$/;
 
-/** Reads one line; undefined when the key is none of a host's device. */
+/** Parses a host device option. Returns undefined for other options. */
 export function parseHostDevice(key: string, value: string): HostDevice | undefined {
   switch (pattern.exec(key)?.[1]) {
     case 'usb':
@@ -44,14 +44,13 @@ function readMappable(key: string, kind: 'usb' | 'hostpci', value: string): Host
   return { key, kind, host, mapping, isEmulated: kind === 'usb' && host?.toLowerCase() === 'spice' };
 }
 
-/** All devices of a config, by key. */
 export function listHostDevices(config: ReadonlyMap<string, string>): HostDevice[] {
   return [...config]
     .flatMap(([key, value]) => parseHostDevice(key, value) ?? [])
     .toSorted((left, right) => (left.key < right.key ? -1 : 1));
 }
 
-/** Whether a node has what a mapping stands for. */
+/** Checks whether a resource mapping has an entry for the node. */
 export function hasMapping(
   cluster: Cluster,
   { type, id }: { readonly type: MappingType; readonly id: string },
@@ -62,16 +61,15 @@ export function hasMapping(
   );
 }
 
-/** What of a guest's config exists on its node alone, as a migration looks at it. */
+/** The node-specific devices of a guest, as classified by the migration checks. */
 export interface LocalResources {
-  /** Everything that is told as local. */
+  /** All devices that Proxmox reports as local. */
   readonly local: readonly string[];
-  /** Those of `local` that no mapping covers: they stop every migration. */
+  /** Local devices without a mapping, which block migration. */
   readonly blocking: readonly string[];
   readonly mapped: readonly { readonly key: string; readonly name: string }[];
 }
 
-/** Sorts the devices of a config into those that stay behind and those that another node may have too. */
 export function listLocalResources(config: ReadonlyMap<string, string>, running: boolean): LocalResources {
   const devices = listHostDevices(config).filter((device) => !device.isEmulated);
   const mapped = devices.flatMap(({ key, mapping }) => (mapping ? [{ key, name: mapping.id }] : []));
@@ -85,7 +83,7 @@ export function listLocalResources(config: ReadonlyMap<string, string>, running:
   };
 }
 
-/** Keys of the mapped devices that a node lacks. */
+/** Lists the option keys of mapped devices that are unavailable on the node. */
 export function listMissingMappings(
   cluster: Cluster,
   config: ReadonlyMap<string, string>,

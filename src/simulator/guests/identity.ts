@@ -4,7 +4,7 @@ import { createGuest, type GuestConfig } from '../engine/guests.ts';
 const models =
   /^(virtio|e1000|e1000e|rtl8139|vmxnet3|ne2k_pci|ne2k_isa|pcnet|i82551|i82557b|i82559er)(=[0-9A-F:]{17})?$/i;
 
-/** A fresh MAC address with the datacenter's prefix. */
+/** Generates a MAC address with the datacenter's prefix. */
 function generateMac(cluster: Cluster): string {
   const prefix = cluster.options.get('mac_prefix') ?? 'BC:24:11';
   const missing = 6 - prefix.split(':').length;
@@ -12,7 +12,7 @@ function generateMac(cluster: Cluster): string {
   return [prefix.toUpperCase(), ...rest].join(':');
 }
 
-/** A network line with a new MAC; with `keep`, only when it has none yet. */
+/** Assigns a new MAC address in a `netN` value. With `keep`, an existing address is preserved. */
 export function renewMac(cluster: Cluster, type: 'qemu' | 'lxc', line: string, keep = false): string {
   const parts = line.split(',');
   const mac = generateMac(cluster);
@@ -29,7 +29,7 @@ export function renewMac(cluster: Cluster, type: 'qemu' | 'lxc', line: string, k
     .join(',');
 }
 
-/** Gives a copied configuration its own MACs, BIOS id and generation id. */
+/** Regenerates the MAC addresses, SMBIOS UUID and VM generation ID of a cloned configuration. */
 export function renewIdentity(cluster: Cluster, type: 'qemu' | 'lxc', config: GuestConfig): void {
   for (const [key, value] of config) {
     if (/^net\d+$/.test(key)) config.set(key, renewMac(cluster, type, value));
@@ -42,16 +42,16 @@ export function renewIdentity(cluster: Cluster, type: 'qemu' | 'lxc', config: Gu
   if (config.has('vmgenid')) config.set('vmgenid', cluster.randomUuid());
 }
 
-/** The fault `vmid-taken`: somebody else makes a guest with the wanted id right before us. */
+/** Applies the `vmid-taken` fault by creating another guest with the requested VMID. */
 export function injectVmidConflict(cluster: Cluster, vmid: number, node: string): void {
   if (cluster.guests.get(vmid)) return;
   const fault = cluster.faults.trigger('vmid-taken');
   if (!fault) return;
   const other = [...cluster.nodes.keys()].find((name) => name !== node);
-  const place = fault.where === 'same-node' ? node : (other ?? node);
+  const targetNode = fault.where === 'same-node' ? node : (other ?? node);
   const config = [
     ['name', `someone-elses-${vmid}`],
     ['memory', '512'],
   ] as const;
-  cluster.guests.add(createGuest({ vmid, type: 'qemu', node: place }, config));
+  cluster.guests.add(createGuest({ vmid, type: 'qemu', node: targetNode }, config));
 }

@@ -5,20 +5,19 @@ import type { StorageCall } from '../storage/storage-lock.ts';
 import type { MigrationLog } from './migration-log.ts';
 import type { LocalVolume } from './migration-volumes.ts';
 
-/** Milliseconds between two lines that tell how far a transfer is: the longer it takes, the fewer. */
+/** Returns the milliseconds between progress lines, which increase as the transfer continues. */
 function getProgressInterval(elapsed: number): number {
   if (elapsed < 60_000) return 3_000;
   return elapsed < 600_000 ? 10_000 : 30_000;
 }
 
-/** An image on its way to another node. */
 export interface ImageTransfer {
   readonly local: LocalVolume;
   readonly target: string;
   readonly log: MigrationLog;
 }
 
-/** Sends an image over the network, which it shares with other transfers, and tells how far it is. */
+/** Sends an image to another node, sharing bandwidth with other transfers and logging progress. */
 export async function sendImage(
   { cluster, worker, node }: StorageCall,
   { local, target, log }: ImageTransfer,
@@ -35,15 +34,15 @@ export async function sendImage(
   const done = cluster.transfers.begin(channels);
   const started = cluster.clock.now();
   try {
-    for (let sent = 0, told = started; sent < bytes;) {
+    for (let sent = 0, lastReported = started; sent < bytes;) {
       const rate = cluster.transfers.rate(channels);
       const step = Math.min(bytes - sent, rate * 0.5);
       await worker.sleep((step / rate) * 1000);
       sent += step;
       const now = cluster.clock.now();
-      if (sent >= bytes || now - told < getProgressInterval(now - started)) continue;
-      told = now;
-      log.write(describeSent(sent, told - started));
+      if (sent >= bytes || now - lastReported < getProgressInterval(now - started)) continue;
+      lastReported = now;
+      log.write(describeSent(sent, lastReported - started));
     }
   } finally {
     done();
@@ -51,7 +50,7 @@ export async function sendImage(
   log.writeTotals(bytes, cluster.clock.now() - started, describeSent);
 }
 
-/** Bytes that pass: the whole image file, zeroes too; only zfs sends no more than what is written. */
+/** Returns the bytes to transfer: the whole image including zeroes, or only the written data on ZFS. */
 export function measureStream(
   cluster: Cluster,
   { volume, from }: Pick<LocalVolume, 'volume' | 'from'>,
@@ -61,17 +60,17 @@ export function measureStream(
 }
 
 const clusterSize = 64 * 1024;
-/** An entry of a table takes eight bytes, one of a block of reference counts two. */
+/** A qcow2 table entry takes eight bytes and a refcount entry two. */
 const entriesOfTable = clusterSize / 8;
 const countsOfBlock = clusterSize / 2;
 
-/** Size of a qcow2 file whose tables are complete from the start (`preallocation=metadata`). */
+/** Computes the size of a qcow2 file created with `preallocation=metadata`. */
 function measureQcow2({ size }: Volume): number {
   const data = Math.ceil(size / clusterSize);
   const tables = Math.ceil(data / entriesOfTable);
   const topTable = Math.ceil(tables / entriesOfTable);
   const counts = Math.ceil((data + tables + topTable) / countsOfBlock);
-  // One more each for the header and the table of the blocks of reference counts.
+  // Add one cluster each for the header and the refcount table.
   return (data + tables + topTable + counts + 2) * clusterSize;
 }
 

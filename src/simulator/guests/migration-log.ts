@@ -1,7 +1,7 @@
 import type { Worker } from '../engine/tasks.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 
-/** The log of a migration: every line begins with date and time (UTC). */
+/** A task log that prefixes each line with a UTC timestamp, as migrations do. */
 export class MigrationLog {
   readonly #call: StorageCall;
   readonly #started: number;
@@ -16,12 +16,12 @@ export class MigrationLog {
     this.#call.worker.log(`${time} ${line}`);
   }
 
-  /** An error, which may have several lines. */
+  /** Logs each line of an error message. */
   fail(text: string): void {
-    for (const line of text.split('\n').filter((one) => one !== '')) this.write(`ERROR: ${line}`);
+    for (const line of text.split('\n').filter((item) => item !== '')) this.write(`ERROR: ${line}`);
   }
 
-  /** The lines `dd` ends with, on both sides. */
+  /** Logs the `dd` summaries of the sender and receiver. */
   writeTotals(bytes: number, ms: number, describe: (bytes: number, ms: number) => string): void {
     const records = Math.ceil(bytes / 4096);
     for (const full of [`${records}+0`, `${Math.floor(records / 32)}+${records % 32}`]) {
@@ -31,14 +31,14 @@ export class MigrationLog {
     }
   }
 
-  /** `00:01:09` since the start. */
+  /** Formats the elapsed time as `HH:MM:SS`. */
   duration(): string {
     const seconds = Math.round((this.#call.cluster.clock.now() - this.#started) / 1000);
     const parts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
     return parts.map((part) => String(part).padStart(2, '0')).join(':');
   }
 
-  /** A worker whose lines get the date too. */
+  /** Wraps a worker so that its log lines are also timestamped. */
   prefix(worker: Worker): Worker {
     return { ...worker, log: (line) => this.write(line) };
   }

@@ -15,14 +15,14 @@ import { requireUsable } from '../storage/access.ts';
 import { isBaseInUse } from '../storage/volumes.ts';
 import type { MigrationLog } from './migration-log.ts';
 
-/** Where local volumes go: by storage, and for all others. */
+/** Maps source storages to target storages. */
 export interface StorageMap {
   readonly pairs: ReadonlyMap<string, string>;
-  /** `1` = the same id. */
+  /** The target for unlisted storages. `1` keeps the source storage ID. */
   readonly fallback: string | undefined;
 }
 
-/** Reads `1`, `store`, `a:b,c:d`, or pairs with one bare default. */
+/** Parses `1`, a single storage, or pairs such as `a:b,c:d` with an optional default. */
 export function parseStorageMap(text: string | undefined): StorageMap {
   const pairs = new Map<string, string>();
   let fallback: string | undefined;
@@ -39,13 +39,12 @@ export function parseStorageMap(text: string | undefined): StorageMap {
   return { pairs, fallback };
 }
 
-/** The storage on the target that a local storage's volumes go to. */
 function mapStorage(map: StorageMap, storage: string): string {
   const fallback = map.fallback === undefined || map.fallback === '1' ? storage : map.fallback;
   return map.pairs.get(storage) ?? fallback;
 }
 
-/** Refuses when a storage of the guest, as mapped, is not to be had on the target. */
+/** Throws if a mapped storage is unavailable on the target node or lacks the required content type. */
 export function checkTargetStorages(
   cluster: Cluster,
   guest: Guest,
@@ -55,16 +54,16 @@ export function checkTargetStorages(
     const id = parseVolumeId(drive.volume);
     if (!id || (isCdrom(drive) && !isCloudinit(drive))) continue;
     const source = requireUsable(cluster, id.storage, guest.node);
-    const wanted = source.shared ? source.id : mapStorage(to.map, source.id);
-    const storage = requireUsable(cluster, wanted, to.target);
+    const targetId = source.shared ? source.id : mapStorage(to.map, source.id);
+    const storage = requireUsable(cluster, targetId, to.target);
     if (!storage.content.includes(guest.type === 'qemu' ? 'images' : 'rootdir')) {
-      const what = guest.type === 'qemu' ? 'vm images' : 'CT rootdirs';
-      throw serverError(`storage '${wanted}' does not support ${what}`);
+      const content = guest.type === 'qemu' ? 'vm images' : 'CT rootdirs';
+      throw serverError(`storage '${targetId}' does not support ${content}`);
     }
   }
 }
 
-/** One local volume of a guest on its way to another node. */
+/** A local volume to migrate, with its source and target storages. */
 export interface LocalVolume {
   readonly drive: Drive;
   readonly volume: Volume;
@@ -72,7 +71,6 @@ export interface LocalVolume {
   readonly to: Storage;
 }
 
-/** Local volumes with their targets, by volume id. */
 function listLocalVolumes(cluster: Cluster, guest: Guest, map: StorageMap): LocalVolume[] {
   return listLocalDrives(cluster, guest).flatMap((drive) => {
     const id = parseVolumeId(drive.volume);
@@ -83,7 +81,7 @@ function listLocalVolumes(cluster: Cluster, guest: Guest, map: StorageMap): Loca
   });
 }
 
-/** Drives and unused volumes that only the guest's own node has, CD images and devices among them, by volume id. */
+/** Lists node-local drives and unused volumes, including ISO images and devices, sorted by volume ID. */
 function listLocalDrives(cluster: Cluster, guest: Guest): Drive[] {
   const isLocal = ({ volume }: Drive): boolean => {
     const id = parseVolumeId(volume);
@@ -92,7 +90,7 @@ function listLocalDrives(cluster: Cluster, guest: Guest): Drive[] {
   return sortDrives(listConfigVolumes(guest.config).filter(isLocal));
 }
 
-/** Drives and unused volumes that have to be sent to another cluster, by volume id: all but empty CD drives. */
+/** Lists the drives and unused volumes involved in a remote migration, sorted by volume ID. */
 export function listMovingDrives({ config }: Guest): Drive[] {
   return sortDrives(
     listConfigVolumes(config).filter(
@@ -105,23 +103,22 @@ function sortDrives(drives: readonly Drive[]): Drive[] {
   return drives.toSorted((left, right) => (left.volume < right.volume ? -1 : 1));
 }
 
-/** A CD drive with an image that belongs to no guest. */
 function isIso(drive: Drive): boolean {
   return isCdrom(drive) && !isCloudinit(drive);
 }
 
-/** What a look through the volumes depends on. */
+/** Options for the pre-migration volume scan. */
 export interface Scan {
   readonly guest: Guest;
   readonly map: StorageMap;
-  /** Disks of the node may be copied while the guest runs. */
+  /** Allows live migration with local disks. */
   readonly withLocalDisks?: boolean | undefined;
 }
 
-/** Whose volumes are looked at. To another cluster (`isRemote`) everything has to be sent, shared volumes too. */
+/** `isRemote` marks a cross-cluster migration, which must also send shared volumes. */
 type ScanTarget = Pick<Scan, 'guest' | 'withLocalDisks'> & { readonly isRemote?: boolean };
 
-/** Looks through a guest's volumes before a migration, tells what is local, and refuses what cannot move. */
+/** Logs and returns the guest's local volumes. Throws if any of them cannot be migrated. */
 export function scanVolumes(cluster: Cluster, scan: Scan, log: MigrationLog): LocalVolume[] {
   const { guest } = scan;
   const locals = listLocalVolumes(cluster, guest, scan.map);
@@ -130,7 +127,7 @@ export function scanVolumes(cluster: Cluster, scan: Scan, log: MigrationLog): Lo
   return locals;
 }
 
-/** Tells what of a VM has to move, and refuses what cannot. */
+/** Logs the VM volumes to transfer. Throws if any of them cannot be migrated. */
 export function scanVmVolumes(cluster: Cluster, scan: ScanTarget, log: MigrationLog): void {
   const { guest, isRemote } = scan;
   const drives = isRemote ? listMovingDrives(guest) : listLocalDrives(cluster, guest);
@@ -148,8 +145,8 @@ export function scanVmVolumes(cluster: Cluster, scan: ScanTarget, log: Migration
     const base = findBaseName(findVolume(cluster, guest, drive));
     if (base === undefined) continue;
     const reason = `can't migrate '${drive.volume}' as it's a clone of '${base}'`;
-    const place = `at /usr/share/perl5/PVE/QemuMigrate.pm line 540${isRemote ? ', <GEN2048> line 2' : ''}.`;
-    throw serverError(`Problem found while scanning volumes - ${reason} ${place}`);
+    const location = `at /usr/share/perl5/PVE/QemuMigrate.pm line 540${isRemote ? ', <GEN2048> line 2' : ''}.`;
+    throw serverError(`Problem found while scanning volumes - ${reason} ${location}`);
   }
 }
 
@@ -161,7 +158,7 @@ function describeDrive(drive: Drive): string {
   return `found local disk '${volume}' (${key.startsWith('unused') ? 'unused' : 'attached'})`;
 }
 
-/** Why a drive keeps a VM from moving, as the log words it behind the volume; undefined when it does not. */
+/** Returns the reason that Proxmox logs if the drive blocks migration, otherwise undefined. */
 function explainBlocked(
   cluster: Cluster,
   { guest, withLocalDisks, isRemote }: ScanTarget,
@@ -180,7 +177,7 @@ function explainBlocked(
   return volume && isBaseInUse({ cluster }, volume) ? 'referenced by linked clone(s)' : undefined;
 }
 
-/** The same of a container. */
+/** Logs the container volumes to transfer. Throws if any of them cannot be migrated. */
 export function scanContainerVolumes(
   cluster: Cluster,
   { guest, isRemote }: ScanTarget,
@@ -211,7 +208,6 @@ export function scanContainerVolumes(
   if (lines.length > 0) throw serverError(`can't migrate CT - check log`);
 }
 
-/** Whether a snapshot of the guest needs the volume. */
 function isInSnapshot({ snapshots }: Guest, { volume }: Drive): boolean {
   return [...snapshots.values()].some(({ config }) =>
     Object.values(config).some((line) => line.split(',')[0] === volume),
@@ -223,7 +219,7 @@ function findVolume(cluster: Cluster, guest: Guest, { volume }: Drive): Volume |
   return id && cluster.volumes.find(id.storage, id.name, guest.node);
 }
 
-/** The base volume that a linked clone stands on, as far as its name tells. */
+/** Returns the base volume name of a linked clone, if the storage records it. */
 function findBaseName(volume: Volume | undefined): string | undefined {
   return volume?.parent?.split('/').at(-1);
 }

@@ -16,10 +16,10 @@ import { MigrationLog } from './migration-log.ts';
 import { checkTargetStorages, scanVolumes, type LocalVolume, type StorageMap } from './migration-volumes.ts';
 import { setRunning } from './power.ts';
 
-/** Milliseconds for the last steps. */
+/** Milliseconds spent on final cleanup. */
 const finishTime = 500;
 
-/** The work of a `qmigrate` or `vzmigrate` task: the guest is locked all the time. */
+/** Runs a `qmigrate` or `vzmigrate` task, holding the guest's lock throughout. */
 export async function migrateGuest(call: StorageCall, migration: Migration): Promise<void> {
   const { vmid, type } = migration.guest;
   const path = `/var/lock/pve-manager/pve-migrate-${vmid}`;
@@ -51,7 +51,6 @@ async function run(call: StorageCall, migration: Migration): Promise<void> {
   await finish(call, { migration, log, sources: copies.map(({ local }) => local.volume) });
 }
 
-/** A local volume and what was made of it on the target. */
 interface CopiedVolume {
   readonly local: LocalVolume;
   readonly copy: Volume;
@@ -63,7 +62,7 @@ interface Phase {
   readonly copies: CopiedVolume[];
 }
 
-/** Copies what is local; when that fails the source stays as it was. */
+/** Copies the local volumes. On failure, removes the copies and unlocks the source. */
 async function copyOrRollBack(call: StorageCall, { migration, log, copies }: Phase): Promise<void> {
   try {
     const locals = scanVolumes(call.cluster, migration, log);
@@ -107,10 +106,10 @@ async function copyAll(call: StorageCall, { migration, log, locals, onCopy }: Co
         `storage migration for '${describeVolume(volume)}' to storage '${to.id}' failed - ${reason}`,
       );
     }
-    const there = { ...call, node: migration.target, worker: log.prefix(call.worker) };
-    const wanted = { storage: to.id, vmid: migration.guest.vmid, size: volume.size, format: volume.format };
+    const targetCall = { ...call, node: migration.target, worker: log.prefix(call.worker) };
+    const spec = { storage: to.id, vmid: migration.guest.vmid, size: volume.size, format: volume.format };
     const name = translateVolumeName(volume, { from: local.from.type, to: to.type });
-    const copy = await allocateVolume(there, { ...wanted, ...(name === undefined ? {} : { name }) });
+    const copy = await allocateVolume(targetCall, { ...spec, ...(name === undefined ? {} : { name }) });
     onCopy({ local, copy });
     await sendImage(call, { local, target: migration.target, log });
     copy.data = measureData(call.cluster, volume);
@@ -133,7 +132,7 @@ function moveConfig(
   if (guest.running) setRunning(cluster, guest, true);
 }
 
-/** The guest is on the target now: what fails from here on leaves it there. */
+/** Cleans up after the configuration has moved. A failure here leaves the guest on the target. */
 async function finish(
   call: StorageCall,
   { migration, log, sources }: { migration: Migration; log: MigrationLog; sources: readonly Volume[] },
@@ -156,21 +155,20 @@ async function finish(
   log.write(`migration finished successfully (duration ${log.duration()})`);
 }
 
-/** A guest's way to another node. */
 export interface Migration {
   readonly guest: Guest;
   readonly target: string;
   readonly map: StorageMap;
-  /** Devices of the node do not stop a guest that is off. */
+  /** Allows migrating a stopped guest that uses local devices. */
   readonly force?: boolean | undefined;
-  /** Disks of the node may be copied while the guest runs. */
+  /** Allows live migration with local disks. */
   readonly withLocalDisks?: boolean | undefined;
 }
 
-/** Milliseconds for the first connection to the other node. */
+/** Milliseconds needed to connect to the target node. */
 const connectTime = 500;
 
-/** What stops a migration before anything is written: a lock, devices of the node, storages, no connection. */
+/** Checks the lock, local devices, target storages and connectivity before anything is changed. */
 async function prepareMigration(call: StorageCall, migration: Migration, log: MigrationLog): Promise<void> {
   const { cluster, worker } = call;
   const { guest, target, map } = migration;

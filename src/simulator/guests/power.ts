@@ -11,10 +11,10 @@ import { requireUnlocked, withGuestLock } from './guest-lock.ts';
 import { type HostDevice, hasMapping, listHostDevices } from './host-devices.ts';
 
 const startTime = 300;
-/** Milliseconds a guest system needs to shut down. */
+/** Milliseconds that a guest OS needs to shut down. */
 const shutdownTime = 3_000;
 
-/** The work of a `qmstart` or `vzstart` task. */
+/** Runs a `qmstart` or `vzstart` task. */
 export async function startGuest(call: StorageCall, guest: Guest): Promise<void> {
   const isVm = guest.type === 'qemu';
   await withGuestLock(call, { type: guest.type, vmid: guest.vmid }, async () => {
@@ -32,7 +32,7 @@ export async function startGuest(call: StorageCall, guest: Guest): Promise<void>
   });
 }
 
-/** The work of a `qmstop` or `vzstop` task: a stopped guest stays stopped. */
+/** Runs a `qmstop` or `vzstop` task. Does nothing if the guest is already stopped. */
 export async function stopGuest(call: StorageCall, guest: Guest): Promise<void> {
   await withGuestLock(call, { type: guest.type, vmid: guest.vmid }, async () => {
     if (!guest.running) return;
@@ -42,7 +42,7 @@ export async function stopGuest(call: StorageCall, guest: Guest): Promise<void> 
   });
 }
 
-/** The work of a shutdown task. A guest without a system on its disks never answers. `timeout` in seconds. */
+/** Runs a shutdown task. A VM with empty disks has no OS to respond. `timeout` is in seconds. */
 export async function shutDownGuest(
   call: StorageCall,
   guest: Guest,
@@ -51,14 +51,14 @@ export async function shutDownGuest(
   await withGuestLock(call, { type: guest.type, vmid: guest.vmid }, async () => {
     if (!guest.running) return;
     requireUnlocked(guest);
-    const answers = hasSystem(call.cluster, guest) && timeout * 1000 >= shutdownTime;
-    await call.worker.sleep(answers ? shutdownTime : timeout * 1000);
-    if (!answers && !force) throw serverError('VM quit/powerdown failed - got timeout');
+    const responds = hasSystem(call.cluster, guest) && timeout * 1000 >= shutdownTime;
+    await call.worker.sleep(responds ? shutdownTime : timeout * 1000);
+    if (!responds && !force) throw serverError('VM quit/powerdown failed - got timeout');
     setRunning(call.cluster, guest, false);
   });
 }
 
-/** Switches a guest in the books. */
+/** Sets the power state directly, without a task. */
 export function setRunning(cluster: Cluster, guest: Guest, running: boolean, uptime = 0): void {
   cluster.guests.change(guest, () => {
     guest.running = running;
@@ -79,7 +79,7 @@ function listVolumes(cluster: Cluster, guest: Guest) {
     .map((id) => id && cluster.volumes.find(id.storage, id.name, guest.node));
 }
 
-/** Looks for everything that a guest needs on its node, in the order in which a start comes upon it. */
+/** Checks that the node has every resource the guest needs, in the same order as Proxmox. */
 function checkStart(call: StorageCall, guest: Guest): void {
   if (guest.type === 'lxc') return checkContainerStart(call, guest);
   checkSnippets(call, guest);
@@ -91,7 +91,7 @@ function checkStart(call: StorageCall, guest: Guest): void {
   plugIn(call, guest);
 }
 
-/** Custom cloud-init files are read when the cloud-init drive is written. */
+/** Checks the custom cloud-init snippets, which are read when the cloud-init drive is generated. */
 function checkSnippets(call: StorageCall, { config }: Guest): void {
   if (!listDrives(config).some(isCloudinit)) return;
   const files = parseProperties(config.get('cicustom') ?? '', '');
@@ -106,14 +106,14 @@ function checkHookScript({ cluster, node }: StorageCall, { vmid, config }: Guest
   const id = script === undefined ? undefined : parseVolumeId(script);
   if (!id || cluster.volumes.find(id.storage, id.name, node)) return;
   const isKnown = cluster.storages.has(id.storage);
-  const complaint = isKnown ? `script '${script}' does not exist` : `storage '${id.storage}' does not exist`;
-  throw serverError(`hookscript error for ${vmid} on pre-start: ${complaint}\n\n`);
+  const issue = isKnown ? `script '${script}' does not exist` : `storage '${id.storage}' does not exist`;
+  throw serverError(`hookscript error for ${vmid} on pre-start: ${issue}\n\n`);
 }
 
 function checkDevice({ cluster, node }: StorageCall, { kind, host, mapping, isEmulated }: HostDevice): void {
   if (mapping && !hasMapping(cluster, mapping, node)) {
-    const what = { pci: 'PCI device', usb: 'USB device', dir: 'Directory' }[mapping.type];
-    throw serverError(`${what} mapping not found for '${mapping.id}'`);
+    const label = { pci: 'PCI device', usb: 'USB device', dir: 'Directory' }[mapping.type];
+    throw serverError(`${label} mapping not found for '${mapping.id}'`);
   }
   if (kind === 'hostpci')
     for (const address of host?.split(';') ?? []) requirePci(cluster.nodes.get(node)?.pci, address);
@@ -122,10 +122,10 @@ function checkDevice({ cluster, node }: StorageCall, { kind, host, mapping, isEm
   if (kind === 'parallel') throw serverError('no such parallel device');
 }
 
-/** `01:00` stands for all functions of `0000:01:00`. */
-function requirePci(known: readonly string[] | undefined, address: string): void {
+/** Throws if the PCI device is missing. `01:00` matches any function of `0000:01:00`. */
+function requirePci(available: readonly string[] | undefined, address: string): void {
   const full = address.split(':').length > 2 ? address : `0000:${address}`;
-  if (!known?.some((one) => one.startsWith(full))) throw serverError(`no PCI device found for '${address}'`);
+  if (!available?.some((device) => device.startsWith(full))) throw serverError(`no PCI device found for '${address}'`);
 }
 
 function listStartVolumes({ config }: Guest): string[] {
@@ -149,22 +149,22 @@ interface Plug {
   readonly bridge: string;
 }
 
-/** Network lines whose bridge the node does not have. */
+/** Lists the NICs whose bridge does not exist on the node. */
 function listUnpluggable({ cluster, node }: StorageCall, { config }: Guest): Plug[] {
-  const known = listBridges(cluster, node);
+  const available = listBridges(cluster, node);
   return [...config].flatMap(([key, value]) => {
     const bridge = readBridge(key, value);
-    return bridge === undefined || known.includes(bridge) ? [] : [{ key, value, bridge }];
+    return bridge === undefined || available.includes(bridge) ? [] : [{ key, value, bridge }];
   });
 }
 
-/** From 9.0 on the size of a packet is asked of the bridge while the command is composed. */
+/** Throws if a virtio NIC's bridge is missing. Proxmox VE 9.0 and later read its MTU before starting QEMU. */
 function requireReadableBridges(call: StorageCall, guest: Guest): void {
   const missing = listUnpluggable(call, guest).find(({ value }) => isVirtio(value));
   if (missing) throw serverError(`bridge '${missing.bridge}' does not exist`);
 }
 
-/** QEMU itself runs the script that plugs a card into its bridge. */
+/** Simulates the network script that QEMU runs, which fails if a bridge is missing. */
 function plugIn(call: StorageCall, guest: Guest): void {
   const [missing] = listUnpluggable(call, guest);
   if (!missing) return;

@@ -7,7 +7,7 @@ import { parseProperties } from '../engine/property-string.ts';
 import { parameterError, permissionError, serverError } from '../errors.ts';
 import { type HostDevice, listHostDevices, parseHostDevice } from './host-devices.ts';
 
-/** Refuses with 403 when the identity lacks a privilege on a path. */
+/** Throws a 403 if the identity lacks the privilege on the path. */
 export function requirePrivilege(
   cluster: Cluster,
   identity: Identity,
@@ -17,26 +17,26 @@ export function requirePrivilege(
   if (!cluster.permissions.has(identity, path, privilege)) throw permissionError(`${path}, ${privilege}`);
 }
 
-/** Who asks, and about which guest. */
+/** The caller and guest of a privilege check. */
 export interface GuestAccess {
   readonly cluster: Cluster;
   readonly identity: Identity;
   readonly vmid: number;
-  /** The pool that a guest in the making will be in: its rights stand in for the guest's. */
+  /** The pool that a new guest will join. Privileges on the pool apply to the guest. */
   readonly pool?: string | undefined;
 }
 
-/** Refuses with 403 when none of the privileges is held on the guest. */
+/** Throws a 403 unless the caller has at least one of the privileges on the guest. */
 export function requireGuestPrivilege(
   { cluster, identity, vmid, pool }: GuestAccess,
   ...privileges: readonly string[]
 ): void {
   const path = `/pool/${pool}`;
-  if (pool !== undefined && privileges.some((one) => cluster.permissions.has(identity, path, one))) return;
+  if (pool !== undefined && privileges.some((privilege) => cluster.permissions.has(identity, path, privilege))) return;
   requireAnyPrivilege(cluster, identity, `/vms/${vmid}`, privileges);
 }
 
-/** Refuses with 403 when the identity has none of the privileges on a path. */
+/** Throws a 403 unless the identity has at least one of the privileges on the path. */
 export function requireAnyPrivilege(
   cluster: Cluster,
   identity: Identity,
@@ -47,7 +47,7 @@ export function requireAnyPrivilege(
   throw permissionError(`${path}, ${privileges.join('|')}`);
 }
 
-/** Refuses when the identity may not use the bridges of these network lines (from 8.0 on). */
+/** Requires SDN.Use on the bridge of each NIC (Proxmox VE 8.0 and later). */
 export function requireBridges(
   cluster: Cluster,
   identity: Identity,
@@ -59,22 +59,22 @@ export function requireBridges(
     if (bridge === undefined) continue;
     const path = `/sdn/zones/${findZone(cluster, bridge)}/${bridge}`;
     const tag = /(?:^|,)tag=(\d+)/.exec(value)?.[1];
-    // A right on the bridge goes down to its VLANs.
+    // Privileges on a bridge propagate to its VLANs.
     requirePrivilege(cluster, identity, tag === undefined ? path : `${path}/${tag}`, 'SDN.Use');
   }
 }
 
-/** Whether the identity is the root user itself, logged in with a password: some options are for nobody else. */
+/** Checks for root@pam authenticated by ticket. Root-only options are denied even to root's tokens. */
 export function isRootUser(identity: Identity): boolean {
   return identity.user === 'root@pam' && identity.token === undefined;
 }
 
-/** Refuses an option that only the root user itself may use. */
+/** Rejects a root-only option unless the caller is root@pam. */
 export function requireRootForOption(identity: Identity, option: string): void {
   if (!isRootUser(identity)) throw parameterError({ [option]: 'Only root may use this option.' });
 }
 
-/** Options whose right depends on the value: they are looked at when the change is made. */
+/** Options whose required privilege depends on the value. They are checked when the change is applied. */
 const valueDependentOptions = /^(?:unused\d+|serial\d+|usb\d+|hostpci\d+|virtiofs\d+|tags|cdrom)$/;
 
 const vmOptionPrivileges: readonly (readonly [RegExp, readonly string[]])[] = [
@@ -97,20 +97,20 @@ const vmOptionPrivileges: readonly (readonly [RegExp, readonly string[]])[] = [
   ],
 ];
 
-/** Refuses options of a VM that the caller may not change; whatever is in no list is for root's own login alone. */
-export function checkVmOptions(asking: GuestAccess, keys: readonly string[]): void {
+/** Checks the privileges needed to change VM options. Unlisted options are root-only. */
+export function checkVmOptions(access: GuestAccess, keys: readonly string[]): void {
   for (const key of keys) {
     if (isDriveKey(key) || valueDependentOptions.test(key)) continue;
     if (key === 'vmstate') {
-      requireGuestPrivilege(asking, 'VM.Config.Disk');
-      requireGuestPrivilege(asking, 'VM.PowerMgmt');
+      requireGuestPrivilege(access, 'VM.Config.Disk');
+      requireGuestPrivilege(access, 'VM.PowerMgmt');
       continue;
     }
     const privileges = vmOptionPrivileges.find(([pattern]) => pattern.test(key))?.[1];
     if (!privileges) throw serverError(`only root can set '${key}' config`);
-    requireGuestPrivilege(asking, ...privileges);
-    // The order of the start changes the whole node.
-    if (key === 'startup') requirePrivilege(asking.cluster, asking.identity, '/', 'Sys.Modify');
+    requireGuestPrivilege(access, ...privileges);
+    // The startup order affects the whole node.
+    if (key === 'startup') requirePrivilege(access.cluster, access.identity, '/', 'Sys.Modify');
   }
 }
 
@@ -121,14 +121,14 @@ const containerOptionPrivileges: readonly (readonly [RegExp, string])[] = [
   [/^(?:net\d+|nameserver|searchdomain|hostname)$/, 'VM.Config.Network'],
 ];
 
-/** The same for a container. */
-export function checkContainerOptions(asking: GuestAccess, guest: Guest, keys: readonly string[]): void {
+/** Checks the privileges needed to change container options. */
+export function checkContainerOptions(access: GuestAccess, guest: Guest, keys: readonly string[]): void {
   for (const key of keys) {
-    const refusal = explainRootOnly(guest, key);
-    if (refusal !== undefined) throw permissionError(`${refusal} is only allowed for root@pam`);
+    const action = explainRootOnly(guest, key);
+    if (action !== undefined) throw permissionError(`${action} is only allowed for root@pam`);
     const privilege =
       containerOptionPrivileges.find(([pattern]) => pattern.test(key))?.[1] ?? 'VM.Config.Options';
-    requireGuestPrivilege(asking, privilege);
+    requireGuestPrivilege(access, privilege);
   }
 }
 
@@ -139,69 +139,72 @@ function explainRootOnly({ config }: Guest, key: string): string | undefined {
   return key === 'features' && isPrivileged ? 'changing feature flags for privileged container' : undefined;
 }
 
-/** Refuses to put a device of the host into a guest, or to take it out, for whoever is not root by its own login. */
-export function checkDevicePrivileges(asking: GuestAccess, key: string, value: string): void {
-  if (isRootUser(asking.identity)) return;
+/** Checks the privileges needed to add or remove a host device. */
+export function checkDevicePrivileges(access: GuestAccess, key: string, value: string): void {
+  if (isRootUser(access.identity)) return;
   const device = parseHostDevice(key, value);
-  if (device?.kind === 'usb') checkUsb(asking, device);
-  if (device?.kind === 'hostpci') checkPci(asking, device, value);
+  if (device?.kind === 'usb') checkUsb(access, device);
+  if (device?.kind === 'hostpci') checkPci(access, device, value);
   if (device?.kind === 'virtiofs') {
-    requireGuestPrivilege(asking, 'VM.Config.Disk');
-    requireMapping(asking, device);
+    requireGuestPrivilege(access, 'VM.Config.Disk');
+    requireMapping(access, device);
   }
-  if (/^rng\d+$/.test(key)) checkRandomness(asking, value);
+  if (/^rng\d+$/.test(key)) checkRandomness(access, value);
 }
 
-/** A real serial port is root's own: `verb` is what the caller wants to do to it. */
+/** Restricts physical serial ports to root. `verb` names the operation in the error message. */
 export function checkSerialPrivileges(
-  asking: GuestAccess,
+  access: GuestAccess,
   { key, values, verb }: { readonly key: string; readonly values: readonly string[]; readonly verb: string },
 ): void {
-  if (isRootUser(asking.identity)) return;
+  if (isRootUser(access.identity)) return;
   if (values.some((value) => value !== 'socket'))
     throw serverError(`only root can ${verb} '${key}' config for real devices`);
-  requireGuestPrivilege(asking, 'VM.Config.HWType');
+  requireGuestPrivilege(access, 'VM.Config.HWType');
 }
 
-/** What a clone looks at: real devices are root's own, mapped ones want a right on their mapping (from 8.0 on). */
-export function checkCopiedDevices(asking: GuestAccess, config: ReadonlyMap<string, string>): void {
-  if (isRootUser(asking.identity) || !asking.cluster.behaviour.sdn) return;
+/**
+ * Checks the devices of a clone source. Since Proxmox VE 8.0, physical devices are root-only and mapped
+ * devices require Mapping.Use.
+ */
+export function checkCopiedDevices(access: GuestAccess, config: ReadonlyMap<string, string>): void {
+  if (isRootUser(access.identity) || !access.cluster.behaviour.sdn) return;
   for (const device of listHostDevices(config)) {
     if (device.isEmulated || device.kind === 'serial' || device.kind === 'parallel') continue;
     requireMapped(device);
-    requireMapping(asking, device);
+    requireMapping(access, device);
   }
   const source = parseProperties(config.get('rng0') ?? '', 'source').get('source');
   if (source === '/dev/hwrng')
-    requirePrivilege(asking.cluster, asking.identity, '/mapping/hwrng', 'Mapping.Use');
+    requirePrivilege(access.cluster, access.identity, '/mapping/hwrng', 'Mapping.Use');
 }
 
-function checkUsb(asking: GuestAccess, device: HostDevice): void {
-  requireGuestPrivilege(asking, 'VM.Config.HWType');
+function checkUsb(access: GuestAccess, device: HostDevice): void {
+  requireGuestPrivilege(access, 'VM.Config.HWType');
   if (device.isEmulated) return;
   requireMapped(device);
-  requireMapping(asking, device);
+  requireMapping(access, device);
 }
 
-function checkPci(asking: GuestAccess, device: HostDevice, value: string): void {
+function checkPci(access: GuestAccess, device: HostDevice, value: string): void {
   requireMapped(device);
-  requireMapping(asking, device);
-  requireGuestPrivilege(asking, 'VM.Config.HWType');
+  requireMapping(access, device);
+  requireGuestPrivilege(access, 'VM.Config.HWType');
   if (parseProperties(value, 'host').has('romfile')) {
     throw parameterError({ [device.key]: `only root@pam can set 'romfile' option` });
   }
 }
 
-function checkRandomness(asking: GuestAccess, value: string): void {
-  requireGuestPrivilege(asking, 'VM.Config.HWType');
+function checkRandomness(access: GuestAccess, value: string): void {
+  requireGuestPrivilege(access, 'VM.Config.HWType');
   if (parseProperties(value, 'source').get('source') !== '/dev/hwrng') return;
-  requirePrivilege(asking.cluster, asking.identity, '/mapping/hwrng', 'Mapping.Use');
+  requirePrivilege(access.cluster, access.identity, '/mapping/hwrng', 'Mapping.Use');
 }
 
 function requireMapped({ key, kind, host, mapping }: HostDevice): void {
   if (host !== undefined) {
-    const what = kind === 'usb' ? 'real' : 'non-mapped';
-    throw serverError(`only root can set '${key}' config for ${what} devices`);
+    const label = kind === 'usb' ? 'real' : 'non-mapped';
+    throw serverError(`only root can set '${key}' config for ${label} devices`);
   }
   if (!mapping) throw serverError(`either 'host' or 'mapping' must be set.`);
 }

@@ -9,13 +9,12 @@ import { requireUnlocked, withGuestLock } from './guest-lock.ts';
 /** Milliseconds a snapshot takes. */
 const snapshotTime = 100;
 
-/** A snapshot's name and what was said about it. */
 export interface SnapshotRequest {
   readonly name: string;
   readonly description: string | undefined;
 }
 
-/** The work of a `qmsnapshot` or `vzsnapshot` task. */
+/** Runs a `qmsnapshot` or `vzsnapshot` task. */
 export async function takeSnapshot(call: StorageCall, guest: Guest, request: SnapshotRequest): Promise<void> {
   const { cluster, worker } = call;
   await withGuestLock(call, { type: guest.type, vmid: guest.vmid }, async () => {
@@ -24,7 +23,7 @@ export async function takeSnapshot(call: StorageCall, guest: Guest, request: Sna
     if (guest.snapshots.has(request.name)) throw serverError(`snapshot name '${request.name}' already used`);
     if (!guestSupports(cluster, guest, { feature: 'snapshot' }))
       throw serverError('snapshot feature is not available');
-    for (const drive of listDrives(guest.config).filter((one) => !isCdrom(one) && guest.type === 'qemu')) {
+    for (const drive of listDrives(guest.config).filter((disk) => !isCdrom(disk) && guest.type === 'qemu')) {
       worker.log(`snapshotting 'drive-${drive.key}' (${drive.volume})`);
     }
     recordSnapshot(cluster, guest, request);
@@ -32,10 +31,10 @@ export async function takeSnapshot(call: StorageCall, guest: Guest, request: Sna
   });
 }
 
-/** Writes a snapshot of the present configuration into the guest's file; it becomes the parent of what follows. */
+/** Saves the current configuration as a snapshot and makes it the guest's parent snapshot. */
 export function recordSnapshot(cluster: Cluster, guest: Guest, { name, description }: SnapshotRequest): void {
-  const left = /^(?:unused\d+|lock|description)$/;
-  const config = Object.fromEntries([...guest.config].filter(([key]) => !left.test(key)));
+  const excluded = /^(?:unused\d+|lock|description)$/;
+  const config = Object.fromEntries([...guest.config].filter(([key]) => !excluded.test(key)));
   if (description !== undefined) config['description'] = description;
   cluster.guests.change(guest, () => {
     guest.snapshots.set(name, { name, time: cluster.nowSeconds(), config });

@@ -1,6 +1,6 @@
 import { serverError } from '../errors.ts';
 
-/** Refuses public keys that ssh-keygen could not read. The text is URL-encoded, a key a line. */
+/** Rejects public keys that ssh-keygen cannot parse. `text` is URL-encoded, with one key per line. */
 export function checkSshKeys(text: string | undefined): void {
   if (text === undefined) return;
   const lines = decodeURIComponent(text)
@@ -10,7 +10,9 @@ export function checkSshKeys(text: string | undefined): void {
   if (!lines.every(isPublicKey)) throw serverError('SSH public key validation error');
 }
 
-/** `ssh-ed25519 <base64> comment`: the blob repeats the type and is a whole number of length-prefixed parts. */
+/**
+ * Validates `<type> <base64> [comment]`. The blob consists of length-prefixed fields, starting with the type.
+ */
 function isPublicKey(line: string): boolean {
   const [type = '', blob = ''] = line.split(/\s+/);
   const parts = readParts(Buffer.from(blob, 'base64'));

@@ -2,26 +2,26 @@ import { X509Certificate } from 'node:crypto';
 import { generate } from 'selfsigned';
 import type { Cluster } from '../engine/cluster.ts';
 
-/** A cluster's own authority. */
+/** A cluster's certificate authority (CA), in PEM format. */
 export interface Authority {
   readonly certificate: string;
   readonly key: string;
 }
 
-/** A node's certificate, signed by its cluster's authority. */
+/** A node certificate signed by the cluster CA. */
 export interface NodeCertificate {
   readonly certificate: string;
   readonly key: string;
-  /** SHA-256, colon hex. */
+  /** SHA-256, as colon-separated hex. */
   readonly fingerprint: string;
 }
 
 const day = 86_400_000;
 
-/** Makes the authority of a cluster: every cluster has its own. */
+/** Generates a self-signed CA for a cluster. */
 export async function createAuthority(cluster: Cluster): Promise<Authority> {
   const now = Date.now();
-  const made = await generate(
+  const generated = await generate(
     [
       { name: 'commonName', value: 'Proxmox Virtual Environment' },
       { shortName: 'OU', value: cluster.randomUuid() },
@@ -38,10 +38,10 @@ export async function createAuthority(cluster: Cluster): Promise<Authority> {
       ],
     },
   );
-  return { certificate: made.cert, key: made.private };
+  return { certificate: generated.cert, key: generated.private };
 }
 
-/** Makes a node's certificate, good for its names and addresses. */
+/** Generates a certificate that is valid for the node's names and addresses. */
 export async function createNodeCertificate(
   authority: Authority,
   node: { readonly name: string; readonly addresses: readonly string[] },
@@ -49,7 +49,7 @@ export async function createNodeCertificate(
   const now = Date.now();
   const names = ['localhost', node.name, `${node.name}.localdomain`];
   const addresses = [...new Set(['127.0.0.1', '::1', ...node.addresses])];
-  const made = await generate([{ name: 'commonName', value: `${node.name}.localdomain` }], {
+  const generated = await generate([{ name: 'commonName', value: `${node.name}.localdomain` }], {
     keyType: 'ec',
     algorithm: 'sha256',
     notBeforeDate: new Date(now - day),
@@ -68,6 +68,6 @@ export async function createNodeCertificate(
       },
     ],
   });
-  const fingerprint = new X509Certificate(made.cert).fingerprint256;
-  return { certificate: made.cert, key: made.private, fingerprint };
+  const fingerprint = new X509Certificate(generated.cert).fingerprint256;
+  return { certificate: generated.cert, key: generated.private, fingerprint };
 }

@@ -10,7 +10,7 @@ interface Pattern {
   readonly node?: string | undefined;
 }
 
-/** Runs a request through the faults of the connection and the HTTP layer. `serve` does the work. */
+/** Calls `serve` with the matching connection and HTTP faults applied. */
 export async function withConnectionFaults(
   {
     cluster,
@@ -20,15 +20,15 @@ export async function withConnectionFaults(
   serve: () => Promise<SimulatorResponse>,
 ): Promise<SimulatorResponse> {
   const { faults, clock } = cluster;
-  const concerns = (fault: Pattern): boolean =>
+  const matches = (fault: Pattern): boolean =>
     (fault.method === undefined || fault.method === request.method) &&
     (fault.node === undefined || fault.node === contacted) &&
     (fault.path === undefined || RE2JS.compile(fault.path).test(request.path));
   if (!cluster.isUp(contacted)) throw new ConnectionDropped('ECONNREFUSED');
-  if (faults.trigger('cut-connection', (fault) => fault.when === 'before' && concerns(fault))) {
+  if (faults.trigger('cut-connection', (fault) => fault.when === 'before' && matches(fault))) {
     throw new ConnectionDropped('ECONNRESET');
   }
-  const refused = faults.trigger('refuse', concerns);
+  const refused = faults.trigger('refuse', matches);
   if (refused) {
     const { status, reason, message } = refused;
     const response = wrapApiError(
@@ -40,16 +40,16 @@ export async function withConnectionFaults(
     return { ...response, reason };
   }
   const response = await serve();
-  const slow = faults.trigger('slow-answers', concerns);
+  const slow = faults.trigger('slow-answers', matches);
   if (slow) await clock.sleep(slow.ms);
-  if (faults.trigger('cut-connection', (fault) => fault.when === 'after' && concerns(fault))) {
+  if (faults.trigger('cut-connection', (fault) => fault.when === 'after' && matches(fault))) {
     throw new ConnectionDropped('ECONNRESET');
   }
-  const isBroken = response.status === 200 && faults.trigger('broken-json', concerns) !== undefined;
+  const isBroken = response.status === 200 && faults.trigger('broken-json', matches) !== undefined;
   return isBroken ? breakBody(response) : response;
 }
 
-/** Half a body, with a length to match: valid HTTP, broken JSON. */
+/** Truncates the body and adjusts Content-Length, producing valid HTTP with invalid JSON. */
 function breakBody(response: SimulatorResponse): SimulatorResponse {
   const body = response.body.slice(0, Math.max(1, Math.floor(response.body.length / 2)));
   const headers = response.headers.map(([name, value]) =>

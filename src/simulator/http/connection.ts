@@ -9,18 +9,18 @@ import { wrapHttpError } from './envelope.ts';
 import type { SimulatorResponse } from './message.ts';
 import { ByteReader, IncomingBody, readHead, wantsKeepAlive, type RequestHead } from './request-reader.ts';
 
-/** Which listener a connection came in at. */
+/** The listener that accepted a connection. */
 export interface Listener {
   readonly simulator: SimulatorBackend;
   readonly cluster: Cluster;
   readonly node: string | undefined;
 }
 
-/** Milliseconds without a byte after which a connection is closed, and how many requests it takes. */
+/** Idle connection timeout in milliseconds. */
 export const idleTime = 5000;
 const maxRequests = 100;
 
-/** Answers the requests of one connection, one after another, until one side has enough. */
+/** Serves the requests on a connection sequentially until either side closes it. */
 export async function serveConnection(listener: Listener, socket: Socket, isSecure: boolean): Promise<void> {
   const reader = new ByteReader(socket);
   socket.on('timeout', () => closeGracefully(socket)).setTimeout(idleTime);
@@ -31,12 +31,12 @@ export async function serveConnection(listener: Listener, socket: Socket, isSecu
       left -= 1;
       // Browsers send empty lines between requests.
       if (line === '') continue;
-      const answer = await handleNextRequest({ listener, socket, reader, isSecure }, line);
-      // A head that is too large gets no answer: the connection idles until its time is over.
-      if (answer === 'nothing') return;
-      const keepAlive = answer.keepAlive && left > 0;
-      socket.write(renderResponse(answer.response, { protocol: answer.protocol, keepAlive }));
-      if (!keepAlive || answer.isLast) break;
+      const result = await handleNextRequest({ listener, socket, reader, isSecure }, line);
+      // Proxmox does not respond to oversized headers. The connection stays open until the idle timeout.
+      if (result === 'nothing') return;
+      const keepAlive = result.keepAlive && left > 0;
+      socket.write(renderResponse(result.response, { protocol: result.protocol, keepAlive }));
+      if (!keepAlive || result.isLast) break;
     }
     closeGracefully(socket);
   } catch (error) {
@@ -52,7 +52,7 @@ interface Connection {
   readonly isSecure: boolean;
 }
 
-/** An answer, in which protocol, and whether the connection may go on: as it says, and as it is. */
+/** `keepAlive` sets the Connection header. `isLast` closes the connection regardless of that header. */
 interface RequestResult {
   readonly response: SimulatorResponse;
   readonly protocol: string;
@@ -64,11 +64,11 @@ async function handleNextRequest(connection: Connection, line: string): Promise<
   const { listener, socket, reader, isSecure } = connection;
   const { behaviour, clock } = listener.cluster;
   const result = await readHead(reader, line);
-  if (result.kind === 'over') throw new ConnectionDropped('ECONNRESET');
+  if (result.kind === 'closed') throw new ConnectionDropped('ECONNRESET');
   if (result.kind === 'too large') return 'nothing';
-  if (result.kind === 'refused') {
-    const { refusal, protocol } = result;
-    return { response: wrapHttpError(refusal, behaviour, clock.now()), protocol, keepAlive: false };
+  if (result.kind === 'rejected') {
+    const { error, protocol } = result;
+    return { response: wrapHttpError(error, behaviour, clock.now()), protocol, keepAlive: false };
   }
   const { head } = result;
   const { protocol } = head;
@@ -77,7 +77,7 @@ async function handleNextRequest(connection: Connection, line: string): Promise<
     return response ? { response, protocol, keepAlive: response.status < 400, isLast: true } : 'nothing';
   }
   const body = new IncomingBody(reader, socket, head);
-  // Whoever waits for an answer is not idle.
+  // Suspend the idle timeout while the request is being handled.
   socket.setTimeout(0);
   const response = await handleHead(listener, head, body);
   socket.setTimeout(idleTime);
@@ -104,7 +104,7 @@ async function handleHead(
     return control ?? (await simulator.handle(request));
   } catch (error) {
     if (error instanceof ConnectionDropped) throw error;
-    const text = `The simulator failed: ${describeError(error)}\n`;
+    const text = `Internal simulator error: ${describeError(error)}\n`;
     return {
       status: 500,
       reason: 'simulator error',
@@ -114,13 +114,13 @@ async function handleHead(
   }
 }
 
-/** Ends a connection in good order; one that does not end for that is cut. */
+/** Ends the connection, or destroys it if a graceful close was already attempted. */
 function closeGracefully(socket: Socket): void {
   if (socket.writableEnded) socket.destroy();
   else socket.end();
 }
 
-/** The bytes of an answer. Whether the connection stays is said in every one. */
+/** Serializes a response, always including a Connection header. */
 function renderResponse(
   { status, reason, headers, body, encoded }: SimulatorResponse,
   { protocol, keepAlive }: { readonly protocol: string; readonly keepAlive: boolean },
@@ -134,7 +134,7 @@ function renderResponse(
   return Buffer.concat([Buffer.from(head, 'latin1'), encoded ?? Buffer.from(body)]);
 }
 
-/** Headers in the order in which the real server writes them: general ones, those of an answer, those of its body. */
+/** The header order of pveproxy: general, response, then entity headers. */
 const headerOrder = [
   'Cache-Control',
   'Connection',
@@ -153,16 +153,16 @@ function compareHeaders(left: string, right: string): number {
 }
 
 function getHeaderRank(line: string): number {
-  const place = headerOrder.indexOf(line.slice(0, line.indexOf(':')));
-  return place < 0 ? headerOrder.length : place;
+  const position = headerOrder.indexOf(line.slice(0, line.indexOf(':')));
+  return position < 0 ? headerOrder.length : position;
 }
 
-/** A reason phrase must be one line of Latin-1. */
+/** Restricts a reason phrase to a single line of printable Latin-1. */
 function sanitise(reason: string): string {
   return reason.replace(/[^\x20-\x7e\xa0-\xff]/g, '?');
 }
 
-/** What plain HTTP gets on the port of HTTPS: the way there. Undefined when the request does not say to which host. */
+/** Redirects a plain HTTP request to HTTPS. Returns undefined if it has no Host header. */
 function redirectToHttps(
   { method, target, headers }: RequestHead,
   behaviour: Behaviour,

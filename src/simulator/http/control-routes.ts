@@ -7,7 +7,7 @@ import type { World } from '../world/schema.ts';
 import { receiveBody } from './decode.ts';
 import type { SimulatorRequest, SimulatorResponse } from './message.ts';
 
-/** `POST /simulator/control`, `GET /simulator/state`, `GET /simulator/snapshot`; undefined for all other paths. */
+/** Handles the `/simulator/*` routes. Returns undefined for any other request. */
 export async function handleControlRequest(
   simulator: SimulatorBackend,
   request: SimulatorRequest,
@@ -29,9 +29,9 @@ async function runControl(simulator: SimulatorBackend, body: string): Promise<Si
     const step = controlStepSchema.parse(JSON.parse(body));
     return compose(200, 'OK', await simulator.control(step));
   } catch (error) {
-    const isTheirs =
+    const isClientError =
       error instanceof ZodError || error instanceof ControlError || error instanceof SyntaxError;
-    if (!isTheirs) throw error;
+    if (!isClientError) throw error;
     return compose(400, 'Bad Request', { error: describeError(error) });
   }
 }
@@ -45,14 +45,18 @@ function compose(status: number, reason: string, value: unknown): SimulatorRespo
   return { status, reason, headers, body };
 }
 
-/** What is served over HTTPS: the installations, and what may be done to them from outside their API. */
+/** The simulator operations exposed over HTTPS. */
 export interface SimulatorBackend {
-  /** Answers a request without a socket. Rejects with ConnectionCut where a socket would be refused or cut. */
+  /**
+   * Handles a request in-process.
+   *
+   * @ src/simulator/throws {ConnectionDropped} If a real connection would be refused or reset..ts
+   */
   handle(request: SimulatorRequest): Promise<SimulatorResponse>;
-  /** Does something to the installations from outside their API. */
+  /** Executes a control step, which changes state without going through the Proxmox API. */
   control(step: ControlStepInput): Promise<ControlReport>;
-  /** The books as they are. */
+  /** Returns the current internal state. */
   state(): SimulatorState;
-  /** A world from which another simulator goes on. */
+  /** Exports the state as a world from which another simulator can resume. */
   snapshot(): World;
 }

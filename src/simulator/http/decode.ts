@@ -7,23 +7,23 @@ import type { SimulatorRequest } from './message.ts';
 const methods = ['GET', 'POST', 'PUT', 'DELETE'];
 const formType = 'application/x-www-form-urlencoded';
 
-/** Refuses methods that the server does not know at all. */
+/** Rejects unsupported HTTP methods. */
 export function checkMethod(method: string): void {
   if (!methods.includes(method)) throw new HttpError(501, `method '${method}' not available`);
 }
 
-/** Where a request goes: `/api2/json/nodes/pve1/qemu?full=1`. */
+/** A parsed API URL, such as `/api2/json/nodes/pve1/qemu?full=1`. */
 export interface Address {
-  /** Undefined when the path names none. */
+  /** The response format in the path, such as `json`, if any. */
   readonly format: string | undefined;
-  /** Decoded segments behind the format. */
+  /** The decoded path segments after the format. */
   readonly segments: readonly string[];
-  /** The path as messages show it. */
+  /** The path used in error messages. */
   readonly path: string;
   readonly query: URLSearchParams;
 }
 
-/** Reads the address of an API call; undefined when the path is not below /api2. */
+/** Parses a request target. Returns undefined if it is outside /api2. */
 export function parseAddress(target: string): Address | undefined {
   const [path, query] = splitOnce(target, '?');
   if (!path.startsWith('/api2')) return undefined;
@@ -35,7 +35,7 @@ export function parseAddress(target: string): Address | undefined {
   return { format: match?.[1], segments, path: `/${segments.join('/')}`, query: new URLSearchParams(query) };
 }
 
-/** Refuses bodies in pieces. */
+/** Rejects any Transfer-Encoding, including chunked. */
 export function checkTransfer({ headers }: SimulatorRequest): void {
   const encoding = headers?.['transfer-encoding'];
   if (encoding === undefined || encoding === '') return;
@@ -46,7 +46,7 @@ export function checkTransfer({ headers }: SimulatorRequest): void {
   throw new HttpError(501, text, text);
 }
 
-/** Checks what the head says of a body before that is read: where there must be none, its size, its type. */
+/** Validates the method, size and content type of a request body before it is read. */
 export function checkBody(request: SimulatorRequest, behaviour: Behaviour): void {
   const { method, headers } = request;
   const length = measureBody(request);
@@ -67,12 +67,12 @@ function measureBody({ body, headers }: SimulatorRequest): number {
   return body === undefined ? Number(headers?.['content-length'] ?? 0) || 0 : Buffer.byteLength(body);
 }
 
-/** The body, read now if it has not come in yet. */
+/** Returns the request body, reading it from the socket if necessary. */
 export async function receiveBody({ body, receive }: SimulatorRequest): Promise<string | undefined> {
   return body ?? (await receive?.());
 }
 
-/** Parameters of body and query; the query wins. */
+/** Merges body and query parameters. Query parameters take precedence. */
 export async function readParameters(
   request: SimulatorRequest,
   address: Address,
@@ -126,15 +126,15 @@ function readJson(body: string, behaviour: Behaviour): Map<string, RawValue> {
   );
 }
 
-/** The complaint of Perl's JSON parser, near enough: it names the character where it stopped. */
+/** Approximates the error of Perl's JSON parser, including the character offset. */
 function describeBrokenJson(body: string, { brokenJson }: Behaviour, cause: unknown): HttpError {
   const position = Number(/position (\d+)/.exec(cause instanceof Error ? cause.message : '')?.[1] ?? 0);
   const offset = Math.min(position, body.length);
   const rest = body.slice(offset, offset + 20) || '(end of string)';
   const expected =
     body[offset - 1] === '{' || body[offset - 1] === ',' ? `'"' expected` : 'malformed JSON string';
-  const place = `at /usr/share/perl5/PVE/APIServer/AnyEvent.pm line ${brokenJson.line}.`;
-  const text = `${expected}, at character offset ${offset} (before "${rest}") ${place}\n`;
+  const location = `at /usr/share/perl5/PVE/APIServer/AnyEvent.pm line ${brokenJson.line}.`;
+  const text = `${expected}, at character offset ${offset} (before "${rest}") ${location}\n`;
   return new HttpError(brokenJson.status, text.trimEnd(), text);
 }
 

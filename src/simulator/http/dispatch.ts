@@ -20,17 +20,16 @@ import {
 import { type Format, wrapHttpError, wrapApiError, wrapResult } from './envelope.ts';
 import type { SimulatorRequest, SimulatorResponse } from './message.ts';
 
-/** Milliseconds that an answer with status 401 takes at least. */
+/** Minimum delay of a 401 response, in milliseconds. */
 const unauthorizedTime = 3000;
 
-/** What serves the requests to one node of a cluster. */
 export interface Server {
   readonly cluster: Cluster;
   readonly router: Router;
   readonly handlers: Handlers;
 }
 
-/** Carries out one request from its head to its answer, as the contacted node. Faults of the connection are not its business. */
+/** Serves a request as the contacted node. Connection faults are applied by the caller. */
 export async function serveRequest(
   server: Server,
   request: SimulatorRequest,
@@ -91,14 +90,14 @@ async function handleRequest(server: Server, { request, address, contacted }: In
   return execute(server, { route, identity, sent: mergePath(route, sent), contacted });
 }
 
-/** Nothing lies outside the API. */
+/** Rejects paths outside the API, because the simulator serves no static files. */
 function rejectFileRequest({ behaviour }: Cluster, request: SimulatorRequest): never {
   checkBody(request, behaviour);
   const text = `no such file '${request.path.split('?')[0]}'`;
   throw new HttpError(behaviour.brokenJson.status, text, `${text}\n`);
 }
 
-/** A parameter that repeats one of the path must say the same. */
+/** Merges in the path parameters. Rejects a query or body parameter that conflicts with them. */
 function mergePath(route: Route, sent: RawParameters): RawParameters {
   for (const [name, value] of route.path) {
     const other = sent.get(name);
@@ -140,43 +139,44 @@ async function execute(
   });
 }
 
-/** Milliseconds without a byte after which a node gives up on another one. */
+/** Timeout of a proxied request, in milliseconds. */
 const proxyTimeout = 30_000;
 
-/** Where a call is carried out. */
 export interface Forwarding {
   readonly cluster: Cluster;
   readonly endpoint: Endpoint;
-  /** The node that does it, and the one that was asked. */
+  /** The node that executes the call, which may differ from the contacted node. */
   readonly node: string;
   readonly contacted: string;
-  /** The contacted node does it itself. */
   readonly isLocal: boolean;
 }
 
-/** Hands a call to its node: the node may be off (595) or its daemon hang (596, and the work is done all the same). */
-async function forwardCall(where: Forwarding, work: () => unknown): Promise<unknown> {
-  if (!where.isLocal) await requireReachable(where);
-  const isForwarded = !where.isLocal || where.endpoint.runsAsRoot;
+/**
+ * Proxies a call to its node. Fails with 595 if the node is unreachable, or with 596 if its daemon hangs, in
+ * which case the call still takes effect.
+ */
+async function forwardCall(forwarding: Forwarding, work: () => unknown): Promise<unknown> {
+  if (!forwarding.isLocal) await requireReachable(forwarding);
+  const isForwarded = !forwarding.isLocal || forwarding.endpoint.runsAsRoot;
   if (!isForwarded) return work();
-  if (where.endpoint.runsAsRoot) requireDaemon(where);
-  if (isHung(where)) return simulateTimeout(where, work);
-  return withProxyTimeout(where, work);
+  if (forwarding.endpoint.runsAsRoot) requireDaemon(forwarding);
+  if (isHung(forwarding)) return simulateTimeout(forwarding, work);
+  return withProxyTimeout(forwarding, work);
 }
 
 async function requireReachable({ cluster, node, contacted }: Forwarding): Promise<void> {
   if (!cluster.isUp(node)) throw new HttpError(595, 'No route to host');
   const fault =
-    cluster.faults.find('node-unreachable', (one) => one.node === node) ??
+    cluster.faults.find('node-unreachable', (candidate) => candidate.node === node) ??
     findPartition(cluster.faults, contacted, node);
   if (!fault) return;
   await cluster.clock.sleep(fault.afterMs);
   throw new HttpError(595, fault.reason);
 }
 
-/** What runs as root is handed on to pvedaemon, on the same node too. */
+/** Throws if pvedaemon is down. It executes all calls that run as root, even on the local node. */
 function requireDaemon({ cluster, node }: Forwarding): void {
-  const isDown = cluster.faults.find('daemon-down', (one) => one.node === undefined || one.node === node);
+  const isDown = cluster.faults.find('daemon-down', (candidate) => candidate.node === undefined || candidate.node === node);
   if (isDown) throw new HttpError(595, 'Connection refused');
 }
 
@@ -193,13 +193,13 @@ function isHung({ cluster, endpoint, node }: Forwarding): boolean {
 }
 
 async function simulateTimeout({ cluster }: Forwarding, work: () => unknown): Promise<never> {
-  // What the work would have answered, refusals too, reaches nobody.
-  const unheard = Promise.resolve().then(work).then(ignore, ignore);
-  await Promise.all([cluster.clock.sleep(proxyTimeout), unheard]);
+  // The client never receives the result or error.
+  const discarded = Promise.resolve().then(work).then(ignore, ignore);
+  await Promise.all([cluster.clock.sleep(proxyTimeout), discarded]);
   throw new HttpError(596, 'Connection timed out');
 }
 
-/** A call that is really slow is given up on too, while it goes on. */
+/** Fails a slow call with 596 without cancelling it. */
 async function withProxyTimeout({ cluster }: Forwarding, work: () => unknown): Promise<unknown> {
   const result = work();
   if (!(result instanceof Promise)) return result;

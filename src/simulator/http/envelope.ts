@@ -5,7 +5,7 @@ import type { SimulatorResponse } from './message.ts';
 
 export type Format = 'json' | 'extjs';
 
-/** What a handler answers when it is more than `data`: `total`, or data that is JSON text already. */
+/** A handler result that includes `total` or pre-serialized JSON data. */
 export class ApiResult {
   readonly data: unknown;
   readonly total: number | undefined;
@@ -20,12 +20,12 @@ export class ApiResult {
 
 const jsonType = ['Content-Type', 'application/json;charset=UTF-8'] as const;
 
-/** An answer of status 200. */
+/** Builds a 200 response. */
 export function wrapResult(result: unknown, format: Format, now: number): SimulatorResponse {
   if (result instanceof Download) return wrapDownload(result, now);
-  const answer = result instanceof ApiResult ? result : new ApiResult(result ?? null);
-  const data = answer.text ?? JSON.stringify(answer.data ?? null);
-  const total = answer.total === undefined ? '' : `,"total":${answer.total}`;
+  const apiResult = result instanceof ApiResult ? result : new ApiResult(result ?? null);
+  const data = apiResult.text ?? JSON.stringify(apiResult.data ?? null);
+  const total = apiResult.total === undefined ? '' : `,"total":${apiResult.total}`;
   const success = format === 'extjs' ? ',"success":1' : '';
   return compose({
     status: 200,
@@ -36,7 +36,7 @@ export function wrapResult(result: unknown, format: Format, now: number): Simula
   });
 }
 
-/** Logs of more than this many bytes are sent compressed, whether the client asked for that or not. */
+/** Logs larger than this many bytes are compressed, regardless of Accept-Encoding. */
 const compressedFrom = 1024;
 
 function wrapDownload({ text, type, fileName }: Download, now: number): SimulatorResponse {
@@ -53,7 +53,7 @@ function wrapDownload({ text, type, fileName }: Download, now: number): Simulato
   });
 }
 
-/** A refusal by a handler or a check, as the version words it. */
+/** Builds the response for an API error in the format of the Proxmox version. */
 export function wrapApiError(
   error: ApiError,
   format: Format,
@@ -61,7 +61,7 @@ export function wrapApiError(
   now: number,
 ): SimulatorResponse {
   const [firstLine = ''] = error.message.split('\n');
-  // The text of "not implemented" is the only one that carries no newline.
+  // Only the "not implemented" message has no trailing newline.
   const message = error.status === 501 || error.message.endsWith('\n') ? error.message : `${error.message}\n`;
   const errors = error.errors ? { errors: error.errors } : {};
   if (format === 'extjs') {
@@ -72,7 +72,7 @@ export function wrapApiError(
   return compose({ status: error.status, reason: firstLine, body, extra: [jsonType], now });
 }
 
-/** A refusal by the HTTP layer: plain text or nothing, and no content type. */
+/** Builds the response for an HTTP-layer error: plain text or empty, without a content type. */
 export function wrapHttpError(error: HttpError, version: Behaviour, now: number): SimulatorResponse {
   const body = version.messageInBody ? error.body : '';
   const [reason = ''] = error.message.split('\n');
@@ -83,9 +83,9 @@ interface Parts {
   readonly status: number;
   readonly reason: string;
   readonly body: string;
-  /** The body as it is sent, where that is not its text. */
+  /** The compressed body, if any. */
   readonly encoded?: Uint8Array | undefined;
-  /** Headers that tell about the body. */
+  /** Entity headers, such as Content-Type. */
   readonly extra?: readonly (readonly [string, string])[];
   /** Epoch milliseconds. */
   readonly now: number;
@@ -100,7 +100,7 @@ function compose({ status, reason, body, encoded, extra = [], now }: Parts): Sim
     ['Date', date],
     ['Pragma', 'no-cache'],
     ['Server', 'pve-api-daemon/3.0'],
-    // Nothing has no length.
+    // Proxmox omits Content-Length if the body is empty.
     ...(length > 0 ? [['Content-Length', String(length)] as const] : []),
     ...extra,
     ['Expires', date],
@@ -108,10 +108,10 @@ function compose({ status, reason, body, encoded, extra = [], now }: Parts): Sim
   return { status, reason, headers, body, ...(encoded ? { encoded } : {}) };
 }
 
-/** A file that a handler answers with instead of JSON. */
+/** A handler result that is sent as a file instead of JSON. */
 export class Download {
   readonly text: string;
-  /** Its content type. */
+  /** The content type. */
   readonly type: string;
   readonly fileName: string;
 

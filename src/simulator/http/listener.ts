@@ -9,21 +9,21 @@ import type { SimulatorBackend } from './control-routes.ts';
 export interface ListenOptions {
   /** Default 127.0.0.1. */
   readonly host?: string;
-  /** Of the first cluster; the next one gets the next port. 0 = any free ones. */
+  /** The port of the first cluster. Further clusters use consecutive ports. 0 selects free ports. */
   readonly port?: number;
 }
 
-/** Where a cluster (or one of its nodes) is reached. */
+/** The address of a cluster or node listener. */
 export interface SimulatorAddress {
   readonly cluster: string;
-  /** Set when the listener is this node's own. */
+  /** Set if the listener belongs to a specific node. */
   readonly node: string | undefined;
   readonly url: string;
   readonly host: string;
   readonly port: number;
-  /** SHA-256 of the certificate, colon hex. */
+  /** The SHA-256 certificate fingerprint, as colon-separated hex. */
   readonly fingerprint: string;
-  /** PEM of the cluster's authority. */
+  /** The cluster CA certificate in PEM format. */
   readonly ca: string;
 }
 
@@ -47,8 +47,8 @@ export async function listenAll(
 ): Promise<Listening> {
   const addresses: SimulatorAddress[] = [];
   const servers: OpenServer[] = [];
-  const open = async (place: ListenTarget, authority: Authority): Promise<SimulatorAddress> => {
-    const { server, address } = await openListener(simulator, place, authority);
+  const open = async (target: ListenTarget, authority: Authority): Promise<SimulatorAddress> => {
+    const { server, address } = await openListener(simulator, target, authority);
     servers.push(server);
     addresses.push(address);
     return address;
@@ -56,9 +56,9 @@ export async function listenAll(
   for (const [index, cluster] of clusters.entries()) {
     const authority = await createAuthority(cluster);
     cluster.authority = authority.certificate;
-    const wanted = port === 0 ? 0 : port + index;
+    const requested = port === 0 ? 0 : port + index;
     const own = cluster.world.host ?? host;
-    const first = await open({ cluster, node: undefined, host: own, port: wanted }, authority);
+    const first = await open({ cluster, node: undefined, host: own, port: requested }, authority);
     for (const node of cluster.nodes.values()) {
       cluster.fingerprints.set(node.name, first.fingerprint);
       if (node.host === undefined || node.host === own) continue;
@@ -78,7 +78,7 @@ async function openListener(
   authority: Authority,
 ): Promise<{ readonly server: OpenServer; readonly address: SimulatorAddress }> {
   const name = node ?? [...cluster.nodes.keys()][0] ?? 'node';
-  const addresses = [host, ...[...cluster.nodes.values()].map((one) => one.ip)];
+  const addresses = [host, ...[...cluster.nodes.values()].map((member) => member.ip)];
   const { certificate, key, fingerprint } = await createNodeCertificate(authority, { name, addresses });
   const cert = `${certificate}\n${authority.certificate}`;
   const server = await openServer({ simulator, cluster, node }, { host, port, cert, key });
@@ -94,23 +94,21 @@ async function openListener(
   return { server, address };
 }
 
-/** A port that is being served. */
 export interface OpenServer {
   readonly port: number;
   close(): Promise<void>;
 }
 
-/** Where to listen, and as whom. */
 export interface ServerOptions {
   readonly host: string;
-  /** 0 = any free one. */
+  /** 0 selects a free port. */
   readonly port: number;
-  /** PEM, with the authority's behind it. */
+  /** The node certificate followed by the CA certificate, in PEM format. */
   readonly cert: string;
   readonly key: string;
 }
 
-/** Listens for HTTPS. Plain HTTP on the same port is told where to go. */
+/** Listens for HTTPS and redirects plain HTTP requests on the same port. */
 async function openServer(listener: Listener, { host, port, cert, key }: ServerOptions): Promise<OpenServer> {
   const sockets = new Set<Socket>();
   const watch = (socket: Socket): Socket => {
@@ -139,17 +137,17 @@ async function openServer(listener: Listener, { host, port, cert, key }: ServerO
 /** A TLS handshake begins with this byte. */
 const handshake = 0x16;
 
-/** Looks at the first byte that comes in, and hands the connection on as if nobody had. */
+/** Distinguishes TLS from plain HTTP by peeking at the first byte. */
 function detectProtocol(
   socket: Socket,
   next: { readonly tls: () => void; readonly plain: () => void },
 ): void {
-  const giveUp = (): void => void socket.destroy();
-  socket.setTimeout(idleTime).once('timeout', giveUp);
+  const destroy = (): void => void socket.destroy();
+  socket.setTimeout(idleTime).once('timeout', destroy);
   socket.once('readable', () => {
     const first: unknown = socket.read();
-    if (!Buffer.isBuffer(first)) return giveUp();
-    socket.off('timeout', giveUp).setTimeout(0);
+    if (!Buffer.isBuffer(first)) return destroy();
+    socket.off('timeout', destroy).setTimeout(0);
     socket.unshift(first);
     if (first[0] === handshake) next.tls();
     else next.plain();

@@ -1,26 +1,25 @@
-/** A request as it came in, over a socket or in the process. */
+/** A request received over a socket or in-process. */
 export interface SimulatorRequest {
-  /** The cluster's id in the world; default: the first. */
+  /** The cluster ID. Defaults to the first cluster. */
   readonly cluster?: string | undefined;
-  /** The node that is contacted; default: the first that is up. */
+  /** The node that receives the request. Defaults to the first running node. */
   readonly node?: string | undefined;
   readonly method: string;
   /** Path and query exactly as sent: `/api2/json/cluster/resources?type=vm`. */
   readonly path: string;
-  /** Names in lower case. */
+  /** Header names are lowercase. */
   readonly headers?: Readonly<Record<string, string | undefined>>;
   readonly body?: string | undefined;
-  /** Reads a body that has only been announced so far, by `content-length`. */
+  /** Reads the body from the socket if it has not been received yet. */
   readonly receive?: (() => Promise<string>) | undefined;
 }
 
-/** The whole answer. */
 export interface SimulatorResponse {
   readonly status: number;
-  /** The reason phrase, which on old versions is all that tells an error. */
+  /** The HTTP reason phrase. Older Proxmox versions report the error message only here. */
   readonly reason: string;
   readonly headers: readonly (readonly [name: string, value: string])[];
   readonly body: string;
-  /** What is sent instead of the body's text: the same, compressed. */
+  /** The compressed body, sent in place of `body`. */
   readonly encoded?: Uint8Array;
 }

@@ -1,31 +1,30 @@
 import type { Socket } from 'node:net';
 import { ConnectionDropped, HttpError } from '../errors.ts';
 
-/** The head of a request as it came in. */
+/** The request line and headers. */
 export interface RequestHead {
   readonly method: string;
   readonly target: string;
-  /** `HTTP/1.1`: the answer repeats it. */
+  /** The protocol, such as `HTTP/1.1`, which the response echoes. */
   readonly protocol: string;
   readonly minorVersion: number;
-  /** Names in lower case. */
+  /** Header names are lowercase. */
   readonly headers: Readonly<Record<string, string | undefined>>;
 }
 
-/** How a head can end: read, refused in this protocol, too large to be answered at all, or cut off. */
+/** The outcome of reading the request line and headers. */
 export type HeadResult =
   | { readonly kind: 'head'; readonly head: RequestHead }
-  | { readonly kind: 'refused'; readonly refusal: HttpError; readonly protocol: string }
+  | { readonly kind: 'rejected'; readonly error: HttpError; readonly protocol: string }
   | { readonly kind: 'too large' }
-  | { readonly kind: 'over' };
+  | { readonly kind: 'closed' };
 
-/** Counted with the empty line at the end. */
+/** Includes the terminating empty line. */
 const maxLines = 64;
 const maxBytes = 8192;
-/** Before the request's own protocol is known, refusals are in the oldest one. */
+/** The protocol of error responses sent before the request protocol is known. */
 const fallbackProtocol = 'HTTP/1.0';
 
-/** The first line of a request; undefined when it is none. */
 function parseRequestLine(
   line: string,
 ):
@@ -37,7 +36,7 @@ function parseRequestLine(
   return { method, target, major: Number(major), minor: Number(minor) };
 }
 
-/** Reads the header lines that follow a request's first line. */
+/** Parses the request line and reads the headers that follow it. */
 export async function readHead(reader: ByteReader, line: string): Promise<HeadResult> {
   const first = parseRequestLine(line);
   if (!first) return rejectHead('bad request', 400);
@@ -49,7 +48,7 @@ export async function readHead(reader: ByteReader, line: string): Promise<HeadRe
   let last: string | undefined;
   for (let lines = 1, bytes = 0; ; lines += 1) {
     const text = await reader.readLine();
-    if (text === undefined) return { kind: 'over' };
+    if (text === undefined) return { kind: 'closed' };
     bytes += text.length;
     if (lines >= maxLines || bytes >= maxBytes) return { kind: 'too large' };
     if (text === '') break;
@@ -65,13 +64,13 @@ export async function readHead(reader: ByteReader, line: string): Promise<HeadRe
   };
 }
 
-/** Whether the client would like to go on with the connection: the old protocol has to say so. */
+/** Checks whether the client requests keep-alive. HTTP/1.0 clients must opt in. */
 export function wantsKeepAlive({ headers, minorVersion }: RequestHead): boolean {
-  const said = headers['connection'];
-  return said === undefined || said === '' ? minorVersion >= 1 : !/close/i.test(said);
+  const header = headers['connection'];
+  return header === undefined || header === '' ? minorVersion >= 1 : !/close/i.test(header);
 }
 
-/** A header that comes more than once is one list. */
+/** Adds a header, joining repeated values with commas. Returns the lowercase name. */
 function addHeader(headers: Map<string, string>, name: string, value: string): string {
   const key = name.toLowerCase();
   const before = headers.get(key);
@@ -80,13 +79,13 @@ function addHeader(headers: Map<string, string>, name: string, value: string): s
 }
 
 function rejectHead(text: string, status: number, protocol = fallbackProtocol): HeadResult {
-  return { kind: 'refused', refusal: new HttpError(status, text, text), protocol };
+  return { kind: 'rejected', error: new HttpError(status, text, text), protocol };
 }
 
-/** Milliseconds without a byte after which a body is not waited for any longer. */
+/** Idle timeout while reading a request body. */
 const bodyTimeoutMs = 5000;
 
-/** A body that a head has announced: it is read when somebody wants it, and only once. */
+/** A request body that is read lazily and at most once. */
 export class IncomingBody {
   readonly #reader: ByteReader;
   readonly #socket: Socket;
@@ -113,7 +112,7 @@ export class IncomingBody {
   }
 }
 
-/** Reads a socket by lines and by numbers of bytes, one reading after another. */
+/** Reads lines or fixed numbers of bytes from a socket. Reads must not overlap. */
 export class ByteReader {
   #buffer: Buffer = Buffer.alloc(0);
   #isEnded = false;
@@ -131,7 +130,7 @@ export class ByteReader {
     socket.on('end', end).on('close', end);
   }
 
-  /** The next line without its end; undefined when the connection is over before. */
+  /** Reads a line without its terminator. Returns undefined if the connection closes first. */
   async readLine(): Promise<string | undefined> {
     let end = this.#buffer.indexOf('\n');
     while (end < 0) {
@@ -144,7 +143,7 @@ export class ByteReader {
     return line.endsWith('\r') ? line.slice(0, -1) : line;
   }
 
-  /** So many bytes; undefined when the connection is over before. */
+  /** Reads `count` bytes. Returns undefined if the connection closes first. */
   async read(count: number): Promise<Buffer | undefined> {
     while (this.#buffer.length < count) if (!(await this.#more())) return undefined;
     const bytes = this.#buffer.subarray(0, count);
@@ -152,7 +151,7 @@ export class ByteReader {
     return bytes;
   }
 
-  /** Waits for more; false when there will be none. */
+  /** Waits for more data. Returns false at the end of the stream. */
   async #more(): Promise<boolean> {
     if (this.#isEnded) return false;
     const before = this.#buffer.length;

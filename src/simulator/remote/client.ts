@@ -5,18 +5,18 @@ import { ConnectionDropped, serverError, parameterError } from '../errors.ts';
 import type { SimulatorResponse } from '../http/message.ts';
 import { type NodeEndpoint, findFingerprint, type Network, defaultPort } from './network.ts';
 
-/** How another cluster is reached: `host=…,apitoken=PVEAPIToken=…,fingerprint=…,port=…`. */
+/** A parsed `target-endpoint`: `host=…,apitoken=PVEAPIToken=…,fingerprint=…,port=…`. */
 export interface RemoteEndpoint {
   readonly host: string;
   readonly port: number;
-  /** Sent as the header `Authorization`, as it is. */
+  /** Sent verbatim as the Authorization header. */
   readonly apitoken: string;
   readonly fingerprint: string | undefined;
 }
 
-/** Milliseconds after which nobody has answered at an address. */
+/** Milliseconds before a connection attempt fails. */
 const connectTimeout = 3_000;
-/** Milliseconds for a handshake. */
+/** Milliseconds needed for a TLS handshake. */
 const handshakeTime = 20;
 
 const responseSchema = z.object({
@@ -24,7 +24,7 @@ const responseSchema = z.object({
   errors: z.record(z.string(), z.string()).default({}),
 });
 
-/** Reads the parameter `target-endpoint`. */
+/** Parses the `target-endpoint` parameter. */
 export function parseRemoteEndpoint(text: string): RemoteEndpoint {
   const properties = parseProperties(text, 'host');
   const missing = ['host', 'apitoken'].filter((key) => !properties.has(key));
@@ -42,7 +42,7 @@ export function parseRemoteEndpoint(text: string): RemoteEndpoint {
   };
 }
 
-/** A node that asks another cluster: refusals are worded as the client of Proxmox VE passes them on. */
+/** The client that a node uses to call another cluster. Errors match those of the Proxmox API client. */
 export class RemoteClient {
   readonly endpoint: RemoteEndpoint;
   readonly network: Network;
@@ -54,29 +54,29 @@ export class RemoteClient {
     this.#from = from;
   }
 
-  /** Connects, and refuses a certificate that is not the expected one: nobody's authority vouches for it. */
+  /** Connects and verifies the certificate by fingerprint, because no trusted CA has signed it. */
   async connect(): Promise<NodeEndpoint> {
     const { host, port, fingerprint } = this.endpoint;
-    const door = this.network.find(host, port);
-    if (!door || this.network.isCut(this.#from, door.cluster)) {
+    const remote = this.network.find(host, port);
+    if (!remote || this.network.isCut(this.#from, remote.cluster)) {
       await this.#from.clock.sleep(connectTimeout);
       throw this.#connectionError('No route to host');
     }
     await this.#from.clock.sleep(handshakeTime);
-    const presented = findFingerprint(door);
+    const presented = findFingerprint(remote);
     if (presented !== fingerprint) throw serverError(`fingerprint '${presented}' not verified, abort!`);
-    return door;
+    return remote;
   }
 
-  /** The `data` of an answer. */
+  /** Sends a request and returns the `data` field of the response. */
   async call(
     method: 'GET' | 'POST',
     path: string,
     body?: Readonly<Record<string, string>>,
   ): Promise<unknown> {
-    const door = await this.connect();
+    const remote = await this.connect();
     const text = body && new URLSearchParams(body).toString();
-    const response = await this.#send(door, { method, path: `/api2/json${path}`, body: text });
+    const response = await this.#send(remote, { method, path: `/api2/json${path}`, body: text });
     const isJson = response.headers.some(
       ([name, value]) => name === 'Content-Type' && value.includes('json'),
     );

@@ -1,21 +1,21 @@
 import { splitList } from '../engine/property-string.ts';
 import { parameterError } from '../errors.ts';
 
-/** What storages or bridges of one cluster are called in another one. */
+/** Maps storage or bridge IDs from the source cluster to the target cluster. */
 export interface IdMap {
   readonly pairs: ReadonlyMap<string, string>;
-  /** For all that have no pair; undefined = none. */
+  /** The target for unlisted IDs, if any. */
   readonly fallback: string | undefined;
-  /** `1`: everything keeps its name. */
+  /** Whether the mapping is `1`, which keeps all IDs. */
   readonly isIdentity: boolean;
 }
 
-/** Reads `a:b,c:d`, one name for all, or `1`; refused as the `parameter` that it came in. */
+/** Parses `a:b,c:d`, a single default ID, or `1`. Errors are attributed to `parameter`. */
 export function parseIdMap(text: string, parameter: 'target-storage' | 'target-bridge'): IdMap {
   const pairs = new Map<string, string>();
   const entries = splitList(text);
   const defaults = entries.filter((entry) => entry !== '1' && !entry.includes(':'));
-  for (const entry of entries.filter((one) => one.includes(':'))) {
+  for (const entry of entries.filter((item) => item.includes(':'))) {
     const [from = '', to = ''] = entry.split(':');
     if (pairs.has(from)) throw mappingError(parameter, `duplicate mapping for source '${from}'`);
     pairs.set(from, to);
@@ -27,12 +27,11 @@ export function parseIdMap(text: string, parameter: 'target-storage' | 'target-b
   return { pairs, fallback: defaults[0], isIdentity };
 }
 
-/** The name over there. */
 export function mapId(map: IdMap, id: string): string {
   return map.pairs.get(id) ?? map.fallback ?? id;
 }
 
 function mappingError(parameter: string, reason: string): Error {
-  const what = parameter === 'target-storage' ? 'storage' : 'bridge';
-  return parameterError({ [parameter]: `failed to parse ${what} map: ${reason}\n` });
+  const kind = parameter === 'target-storage' ? 'storage' : 'bridge';
+  return parameterError({ [parameter]: `failed to parse ${kind} map: ${reason}\n` });
 }

@@ -15,10 +15,10 @@ import { requireUsable } from '../storage/access.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import type { Tunnel, TunnelGuest } from './tunnel.ts';
 
-/** Keys that no caller may set, and that are taken over without a question. */
+/** Restricted options that are imported without a privilege check. */
 const uncheckedKeys: ReadonlySet<string> = new Set(['vmgenid', 'meta', 'unprivileged', 'arch']);
 
-/** Writes the configuration of the guest that has come through the tunnel: what its caller may not set is refused. */
+/** Writes the configuration received through the tunnel. Rejects options that the caller may not set. */
 export function importConfig(call: StorageCall, tunnel: Tunnel, config: ReadonlyMap<string, string>): void {
   const { cluster, node } = call;
   const { vmid, type } = tunnel.guest;
@@ -48,18 +48,18 @@ function checkPrivileges(
   { guest: { vmid, type, identity } }: Tunnel,
   { config, keys }: { readonly config: ReadonlyMap<string, string>; readonly keys: readonly string[] },
 ): void {
-  const asking = { cluster, identity, vmid };
+  const access = { cluster, identity, vmid };
   if (type === 'lxc' && config.get('unprivileged') !== '1')
     requirePrivilege(cluster, identity, '/', 'Sys.Modify');
   if (isRootUser(identity)) return;
-  // The real server goes through a hash: which of several missing rights it names is chance.
+  // Proxmox iterates over a Perl hash, so it reports an arbitrary one of several missing privileges.
   const ordered = keys.toSorted().toReversed();
-  if (type === 'qemu') checkVmOptions(asking, ordered);
-  else checkContainerOptions(asking, createGuest({ vmid, type, node }, config), ordered);
+  if (type === 'qemu') checkVmOptions(access, ordered);
+  else checkContainerOptions(access, createGuest({ vmid, type, node }, config), ordered);
   requireBridges(cluster, identity, config);
 }
 
-/** A storage that the volumes of a guest from another cluster may be put on, or its refusal. */
+/** Returns the storage, or throws if the caller cannot import the guest's volumes into it. */
 export function requireIncomingStorage(
   { cluster, node }: Pick<StorageCall, 'cluster' | 'node'>,
   { identity, type }: TunnelGuest,

@@ -27,23 +27,22 @@ import { breakTransfer, TunnelClient } from './tunnel-client.ts';
 import type { Tunnel } from './tunnel.ts';
 import { sendVolume, type VolumeTransfer } from './volume-transfer.ts';
 
-/** A guest's way to another cluster. */
 export interface RemoteMigration {
   readonly guest: Guest;
   readonly client: RemoteClient;
-  /** The node over there. */
+  /** The target node. */
   readonly target: string;
-  /** The guest's number over there. */
+  /** The VMID on the target cluster. */
   readonly vmid: number;
   readonly storages: IdMap;
   readonly bridges: IdMap;
-  /** The source is removed in the end; else it stays, locked. */
+  /** Whether to delete the source afterwards. Otherwise it remains locked. */
   readonly deletes: boolean;
-  /** Bytes per second; undefined = as fast as it goes. */
+  /** Bytes per second, or undefined if unlimited. */
   readonly limit: number | undefined;
 }
 
-/** The work of a `qmigrate` or `vzmigrate` task whose guest goes to another cluster. */
+/** Runs a cross-cluster `qmigrate` or `vzmigrate` task. */
 export async function migrateRemotely(call: StorageCall, migration: RemoteMigration): Promise<void> {
   const { vmid, type } = migration.guest;
   const path = `/var/lock/pve-manager/pve-migrate-${vmid}`;
@@ -54,52 +53,52 @@ export async function migrateRemotely(call: StorageCall, migration: RemoteMigrat
 
 async function run(call: StorageCall, migration: RemoteMigration): Promise<void> {
   const log = new MigrationLog(call);
-  let line: TunnelClient | undefined;
+  let connection: TunnelClient | undefined;
   try {
-    line = await connectTunnel(call, migration, log);
-    await sendOrRollBack(call, migration, { line, log, sent: [] });
+    connection = await connectTunnel(call, migration, log);
+    await sendOrRollBack(call, migration, { connection, log, sent: [] });
   } catch (error) {
     if (error instanceof WorkerKilled) {
-      void line?.close();
+      void connection?.close();
       throw error;
     }
     log.fail(`migration aborted (duration ${log.duration()}): ${describeError(error)}`);
     throw serverError('migration aborted');
   }
-  await finishRemotely(call, migration, { line, log });
+  await finishRemotely(call, migration, { connection, log });
 }
 
-/** Sends everything; when that fails the source is unlocked, and what has arrived is taken back as far as possible. */
+/** Sends the guest. On failure, unlocks the source and attempts to clean up the target. */
 async function sendOrRollBack(
   call: StorageCall,
   migration: RemoteMigration,
-  way: TransferContext,
+  context: TransferContext,
 ): Promise<void> {
   const { guest } = migration;
-  const { line, log } = way;
+  const { connection, log } = context;
   try {
     const kind = guest.type === 'qemu' ? 'VM' : 'CT';
     const { host } = migration.client.endpoint;
     log.write(`starting migration of ${kind} ${guest.vmid} to node '${migration.target}' (${host})`);
     call.cluster.guests.setLock(guest, 'migrate');
-    breakTransfer(call, line, 'opened');
-    await sendGuest(call, migration, way);
+    breakTransfer(call, connection, 'opened');
+    await sendGuest(call, migration, context);
   } catch (error) {
     if (error instanceof WorkerKilled) throw error;
-    const reason = line.explain(error);
+    const reason = connection.explain(error);
     log.fail(describeError(reason));
     log.write('aborting phase 1 - cleanup resources');
     if (guest.type === 'lxc')
-      for (const volume of way.sent)
+      for (const volume of context.sent)
         log.fail(`found stale volume copy '${volume}' on node '${migration.target}'`);
     call.cluster.guests.setLock(guest, undefined);
-    await rollBack(line, log);
+    await rollBack(connection, log);
     if (guest.type === 'lxc') log.write('start final cleanup');
     throw reason;
   }
 }
 
-/** The version of the tunnel's protocol that all servers speak. */
+/** The tunnel protocol version used by all supported Proxmox versions. */
 const tunnelVersion = 2;
 
 /** Milliseconds that a tunnel waits for its client. */
@@ -107,7 +106,7 @@ const acceptTimeout = 300_000;
 
 const openedSchema = z.object({ upid: z.string() });
 
-/** Looks at what can be known before, has the target open its end of the tunnel, and connects. */
+/** Checks preconditions, starts the tunnel worker on the target and connects to it. */
 async function connectTunnel(
   call: StorageCall,
   migration: RemoteMigration,
@@ -128,11 +127,11 @@ async function connectTunnel(
   });
   if (!tunnel) throw serverError('failed to connect via WS');
   log.write(`remote: started tunnel worker '${upid}'`);
-  const line = new TunnelClient(call, { network: client.network, tunnel, cluster, vmid: guest.vmid });
+  const connection = new TunnelClient(call, { network: client.network, tunnel, cluster, vmid: guest.vmid });
   try {
-    await line.send('version', {}, () => undefined);
+    await connection.send('version', {}, () => undefined);
   } catch (error) {
-    void line.close();
+    void connection.close();
     throw error;
   }
   log.write(`local WS tunnel version: ${tunnelVersion}`);
@@ -140,10 +139,10 @@ async function connectTunnel(
   log.write(`minimum required WS tunnel version: ${tunnelVersion}`);
   if (guest.type === 'qemu') call.worker.log('websocket tunnel started');
   else log.write('websocket tunnel started');
-  return line;
+  return connection;
 }
 
-/** Nobody comes to the other end: it waits for a while. */
+/** Closes a tunnel whose client never connected, after the accept timeout. */
 async function abandon({ cluster }: StorageCall, tunnel: Tunnel | undefined): Promise<void> {
   await cluster.clock.sleep(acceptTimeout);
   tunnel?.disconnect();
@@ -155,7 +154,7 @@ function requireNoDevices(guest: Guest): void {
     throw serverError(`can't migrate VM which uses local devices: ${blocking.join(', ')}`);
 }
 
-/** Storages over there that volumes will be put on; those of CD images are among them. */
+/** Lists the mapped target storages, including those of ISO images. */
 function listTargetStorages({ cluster, node }: StorageCall, { guest, storages }: RemoteMigration): string[] {
   const ids = listConfigVolumes(guest.config).flatMap(({ volume }) => parseVolumeId(volume)?.storage ?? []);
   return [...new Set(ids.map((id) => mapId(storages, requireUsable(cluster, id, node).id)))];
@@ -166,26 +165,26 @@ function listTargetBridges({ guest, bridges }: RemoteMigration): string[] {
   return [...new Set(used.map((bridge) => mapId(bridges, bridge)))];
 }
 
-/** The guest is over there now: what fails from here on leaves it there, and the source locked. */
+/** Completes a migration. A failure here leaves the guest on the target and the source locked. */
 async function finishRemotely(
   call: StorageCall,
   { guest, deletes }: RemoteMigration,
-  { line, log }: { readonly line: TunnelClient; readonly log: MigrationLog },
+  { connection, log }: { readonly connection: TunnelClient; readonly log: MigrationLog },
 ): Promise<void> {
   try {
-    breakTransfer(call, line, 'configured');
+    breakTransfer(call, connection, 'configured');
     if (guest.type === 'lxc') log.write('start final cleanup');
-    await line.send('unlock', {}, (target) => unlock(target, line));
-    breakTransfer(call, line, 'unlocked');
-    if (guest.type === 'qemu') await closeTunnel(line);
-    if (deletes) await removeSource(call, guest, { line, log });
-    if (guest.type === 'lxc') await closeTunnel(line);
+    await connection.send('unlock', {}, (target) => unlock(target, connection));
+    breakTransfer(call, connection, 'unlocked');
+    if (guest.type === 'qemu') await closeTunnel(connection);
+    if (deletes) await removeSource(call, guest, { connection, log });
+    if (guest.type === 'lxc') await closeTunnel(connection);
   } catch (error) {
-    void line.close();
+    void connection.close();
     if (error instanceof WorkerKilled) throw error;
     if (error instanceof WorkerStopped)
       log.fail('received interrupt - delayed\nwriting to tunnel failed: broken pipe');
-    else log.fail(describeError(line.explain(error)));
+    else log.fail(describeError(connection.explain(error)));
     log.fail(`migration finished with problems (duration ${log.duration()})`);
     throw serverError('migration problems');
   }
@@ -193,9 +192,9 @@ async function finishRemotely(
   log.write(`migration finished successfully (duration ${log.duration()})`);
 }
 
-async function closeTunnel(line: TunnelClient): Promise<void> {
-  await line.quit();
-  await line.close();
+async function closeTunnel(connection: TunnelClient): Promise<void> {
+  await connection.quit();
+  await connection.close();
 }
 
 function unlock({ cluster, node }: StorageCall, { tunnel }: TunnelClient): void {
@@ -206,17 +205,17 @@ function unlock({ cluster, node }: StorageCall, { tunnel }: TunnelClient): void 
 }
 
 /**
- * Removes what has been sent. Whoever wants to stop the task comes too late: that is noted, and it goes on. A guest that
- * cannot be removed stays as it is, locked, and the task ends well all the same.
+ * Deletes the source guest. A stop request at this stage is logged and ignored. If deletion fails, the source
+ * remains locked but the task still succeeds.
  */
 async function removeSource(
   call: StorageCall,
   guest: Guest,
-  { line, log }: { readonly line: TunnelClient; readonly log: MigrationLog },
+  { connection, log }: { readonly connection: TunnelClient; readonly log: MigrationLog },
 ): Promise<void> {
   const { clock } = call.cluster;
   const { worker } = call;
-  let isNoted = false;
+  let isLogged = false;
   breakLate('deleting');
   try {
     await eraseGuest({ ...call, worker: { ...worker, signal: undefined, sleep } }, guest);
@@ -232,9 +231,9 @@ async function removeSource(
     await clock.sleep(Math.max(0, end - clock.now()));
   }
 
-  function breakLate(place: Extract<Fault, { kind: 'transfer-breaks' }>['at']): void {
+  function breakLate(stage: Extract<Fault, { kind: 'transfer-breaks' }>['at']): void {
     try {
-      breakTransfer(call, line, place);
+      breakTransfer(call, connection, stage);
     } catch (error) {
       note(error);
     }
@@ -242,16 +241,18 @@ async function removeSource(
 
   function note(error: unknown): void {
     if (!(error instanceof WorkerStopped)) throw error;
-    if (!isNoted) log.fail('received interrupt - delayed');
-    isNoted = true;
+    if (!isLogged) log.fail('received interrupt - delayed');
+    isLogged = true;
   }
 }
 
-/** Has the target remove what has arrived, and hangs up. What is over there stays when the line is dead. */
-async function rollBack(line: TunnelClient, log: MigrationLog): Promise<void> {
-  const { tunnel } = line;
+/**
+ * Removes the imported data and closes the tunnel. If the tunnel is broken, the data remains on the target.
+ */
+async function rollBack(connection: TunnelClient, log: MigrationLog): Promise<void> {
+  const { tunnel } = connection;
   try {
-    await line.quit(async (call) => {
+    await connection.quit(async (call) => {
       const { cluster, worker, node } = call;
       for (const volume of tunnel.volumes) {
         worker.log(`freeing volume '${describeVolume(volume)}' as part of cleanup`);
@@ -263,14 +264,13 @@ async function rollBack(line: TunnelClient, log: MigrationLog): Promise<void> {
     if (error instanceof WorkerKilled) throw error;
     log.fail(describeError(error));
   }
-  await line.close();
+  await connection.close();
 }
 
-/** A guest on its way. */
 export interface TransferContext {
-  readonly line: TunnelClient;
+  readonly connection: TunnelClient;
   readonly log: MigrationLog;
-  /** Ids of the volumes that were begun: those of their copies as soon as there are any. */
+  /** The volumes whose transfer has started. Each source ID is replaced by the target ID on completion. */
   readonly sent: string[];
 }
 
@@ -278,47 +278,47 @@ export interface TransferContext {
 async function sendGuest(
   call: StorageCall,
   migration: RemoteMigration,
-  sending: TransferContext,
+  context: TransferContext,
 ): Promise<void> {
   const { guest } = migration;
-  const { line, log } = sending;
+  const { connection, log } = context;
   const scan = { guest, withLocalDisks: true, isRemote: true };
-  const parcels = listVolumeTransfers(call, migration);
-  for (const { to } of parcels) await line.send('bwlimit', { storages: [to] }, () => undefined);
+  const transfers = listVolumeTransfers(call, migration);
+  for (const { to } of transfers) await connection.send('bwlimit', { storages: [to] }, () => undefined);
   if (guest.type === 'qemu') scanVmVolumes(call.cluster, scan, log);
   else scanContainerVolumes(call.cluster, scan, log);
-  if (guest.type === 'qemu' && parcels.length > 0) log.write('copying local disk images');
+  if (guest.type === 'qemu' && transfers.length > 0) log.write('copying local disk images');
   const copies = new Map<string, string>();
-  for (const parcel of parcels) {
-    const volume = describeVolume(parcel.volume);
-    sending.sent.push(volume);
-    const copy = describeVolume(await transferVolume(call, parcel, sending));
-    sending.sent.splice(-1, 1, copy);
+  for (const transfer of transfers) {
+    const volume = describeVolume(transfer.volume);
+    context.sent.push(volume);
+    const copy = describeVolume(await transferVolume(call, transfer, context));
+    context.sent.splice(-1, 1, copy);
     copies.set(volume, copy);
     log.write(`volume '${volume}' is '${copy}' on the target`);
-    breakTransfer(call, line, 'imported');
+    breakTransfer(call, connection, 'imported');
   }
   for (const { key, from, to } of listBridgeChanges(guest, migration.bridges)) {
     log.write(`mapped: ${key} from ${from} to ${to}`);
   }
   const config = buildTargetConfig(migration, copies);
-  await line.send('config', { conf: renderConfig(config), 'firewall-config': null }, (target) =>
-    importConfig(target, line.tunnel, config),
+  await connection.send('config', { conf: renderConfig(config), 'firewall-config': null }, (target) =>
+    importConfig(target, connection.tunnel, config),
   );
 }
 
-/** Of a container the log says which volume failed. */
+/** Sends a volume. For containers, errors are prefixed with the volume ID. */
 async function transferVolume(
   call: StorageCall,
-  parcel: VolumeTransfer,
-  sending: TransferContext,
+  transfer: VolumeTransfer,
+  context: TransferContext,
 ): Promise<Volume> {
   try {
-    return await sendVolume(call, parcel, sending);
+    return await sendVolume(call, transfer, context);
   } catch (error) {
-    if (!(error instanceof ApiError) || sending.line.tunnel.guest.type === 'qemu') throw error;
-    const what = `storage migration for '${describeVolume(parcel.volume)}' to storage '${parcel.to}'`;
-    throw serverError(`${what} failed - ${describeError(error)}`);
+    if (!(error instanceof ApiError) || context.connection.tunnel.guest.type === 'qemu') throw error;
+    const prefix = `storage migration for '${describeVolume(transfer.volume)}' to storage '${transfer.to}'`;
+    throw serverError(`${prefix} failed - ${describeError(error)}`);
   }
 }
 
@@ -332,7 +332,7 @@ function listVolumeTransfers({ cluster, node }: StorageCall, migration: RemoteMi
   });
 }
 
-/** The configuration that a guest has over there. `copies` tells what became of each volume id. */
+/** Builds the target configuration. `copies` maps source volume IDs to target volume IDs. */
 function buildTargetConfig(
   { guest, bridges }: Pick<RemoteMigration, 'guest' | 'bridges'>,
   copies: ReadonlyMap<string, string>,
@@ -348,7 +348,7 @@ function buildTargetConfig(
   return config;
 }
 
-/** Which bridge each network card is plugged into here and over there. */
+/** Lists the source and target bridge of each NIC. */
 function listBridgeChanges(
   { config }: Guest,
   bridges: RemoteMigration['bridges'],

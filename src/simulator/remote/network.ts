@@ -4,21 +4,21 @@ import type { SimulatorAddress } from '../http/listener.ts';
 import type { SimulatorRequest, SimulatorResponse } from '../http/message.ts';
 import type { Tunnel } from './tunnel.ts';
 
-/** The port of the API on a real server. */
+/** The default Proxmox VE API port. */
 export const defaultPort = 8006;
 
-/** A node of some cluster of the world, as it is reached at an address. */
+/** The cluster and node that a network address resolves to. */
 export interface NodeEndpoint {
   readonly cluster: Cluster;
-  /** Undefined where the listener is the cluster's: its first node that runs answers. */
+  /** Undefined for a cluster-wide listener, which is served by the first running node. */
   readonly node: string | undefined;
 }
 
-/** What lies between the clusters of a world: they reach each other's API, unless a fault cuts them off. */
+/** The simulated network over which clusters call each other's APIs. */
 export class Network {
-  /** Open ends of remote migrations, by the UPID of their workers. */
+  /** Open migration tunnels, keyed by worker UPID. */
   readonly tunnels = new Map<string, Tunnel>();
-  /** Carries out a request as if it had come in over HTTPS. */
+  /** Handles a request as if it had arrived over HTTPS. */
   readonly request: (request: SimulatorRequest) => Promise<SimulatorResponse>;
   readonly #clusters: readonly Cluster[];
   #listening: readonly SimulatorAddress[] = [];
@@ -28,27 +28,27 @@ export class Network {
     this.request = request;
   }
 
-  /** Notes where the clusters are served. */
+  /** Registers listener addresses. */
   open(addresses: readonly SimulatorAddress[]): void {
     this.#listening = [...this.#listening, ...addresses];
   }
 
-  /** Who answers at an address: a listener of the simulator, or a node by the address that its cluster shows. */
+  /** Resolves a listener address or the IP address that a node advertises. */
   find(host: string, port: number): NodeEndpoint | undefined {
-    const wanted = host === 'localhost' ? '127.0.0.1' : host;
-    const listener = this.#listening.find((one) => one.host === wanted && one.port === port);
-    const places = this.#clusters.flatMap((cluster) =>
+    const requested = host === 'localhost' ? '127.0.0.1' : host;
+    const listener = this.#listening.find((candidate) => candidate.host === requested && candidate.port === port);
+    const endpoints = this.#clusters.flatMap((cluster) =>
       [...cluster.nodes.values()].map((node) => ({ cluster, node: node.name, ip: node.ip })),
     );
     const cluster = this.#clusters.find(({ id }) => id === listener?.cluster);
     if (listener && cluster) return { cluster, node: listener.node };
-    return places.find(({ ip, cluster: of }) => ip === wanted && this.#listPorts(of).includes(port));
+    return endpoints.find(({ ip, cluster: owner }) => ip === requested && this.#listPorts(owner).includes(port));
   }
 
-  /** Whether nothing passes between two clusters. */
+  /** Checks whether a fault blocks traffic between two clusters. */
   isCut(from: Cluster, to: Cluster): boolean {
-    const cuts = (one: Cluster, other: Cluster): boolean =>
-      one.faults.find('clusters-apart', ({ other: id }) => id === undefined || id === other.id) !== undefined;
+    const cuts = (candidate: Cluster, other: Cluster): boolean =>
+      candidate.faults.find('clusters-apart', ({ other: id }) => id === undefined || id === other.id) !== undefined;
     return from !== to && (cuts(from, to) || cuts(to, from));
   }
 
@@ -57,11 +57,11 @@ export class Network {
   }
 }
 
-/** The SHA-256 fingerprint of a node's certificate; made up where nothing listens. */
+/** Returns a node's SHA-256 certificate fingerprint, or a synthetic value if it has no certificate. */
 export function findFingerprint({ cluster, node }: NodeEndpoint): string {
   const name = node ?? [...cluster.nodes.keys()][0] ?? '';
-  const given = cluster.fingerprints.get(name) ?? cluster.nodes.get(name)?.fingerprint;
-  if (given !== undefined) return given.toUpperCase();
+  const provided = cluster.fingerprints.get(name) ?? cluster.nodes.get(name)?.fingerprint;
+  if (provided !== undefined) return provided.toUpperCase();
   const hex = createHash('sha256').update(`${cluster.id}/${name}`).digest('hex').toUpperCase();
   return (hex.match(/../g) ?? []).join(':');
 }

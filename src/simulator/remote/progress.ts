@@ -1,6 +1,6 @@
 import type { Worker } from '../engine/tasks.ts';
 
-/** What a program that writes over its last line leaves in a task's log: one long line, or a line each time. */
+/** Writes carriage-return progress output to a task log, as one long line or as one line per update. */
 export class Progress {
   readonly #worker: Worker;
   readonly #isInLines: boolean;
@@ -12,21 +12,21 @@ export class Progress {
   }
 
   report(text: string): void {
-    // The first carriage return ends a line with nothing in it.
+    // The first carriage return produces an empty line.
     if (!this.#hasStarted) this.#worker.log('');
     this.#hasStarted = true;
     if (this.#isInLines) this.#worker.log(text);
     else this.#worker.amend(`\r${text}`);
   }
 
-  /** What is written behind it without a new line. */
+  /** Writes output that follows the progress updates without a preceding newline. */
   end(text: string): void {
     if (this.#hasStarted && !this.#isInLines) this.#worker.amend(text);
     else this.#worker.log(text);
   }
 }
 
-/** What `dd` tells of so many bytes after so many seconds: `4521984 bytes (4.5 MB, 4.3 MiB) copied, 0.07546 s, 59.9 MB/s`. */
+/** Formats `dd` progress: `4521984 bytes (4.5 MB, 4.3 MiB) copied, 0.07546 s, 59.9 MB/s`. */
 export function describeCopied(bytes: number, seconds: number): string {
   const whole = Math.round(bytes);
   const rate = bytes / Math.max(seconds, 1e-6);
@@ -36,14 +36,14 @@ export function describeCopied(bytes: number, seconds: number): string {
 
 const prefixes = { 1000: ['', 'k', 'M', 'G', 'T'], 1024: ['', 'Ki', 'Mi', 'Gi', 'Ti'] } as const;
 
-/** Up to `exact` with a digit behind the point. */
+/** Formats a value with a unit prefix, using one decimal place below `exact`. */
 function render(value: number, base: 1000 | 1024, exact: number): string {
   const step = Math.min(4, Math.max(0, Math.floor(Math.log(Math.max(value, 1)) / Math.log(base))));
   const scaled = value / base ** step;
   return `${scaled < exact && step > 0 ? scaled.toFixed(1) : Math.round(scaled)} ${prefixes[base][step] ?? ''}`;
 }
 
-/** The last lines of a `dd` that reads blocks of so many bytes; one that reads from a socket gets some in pieces. */
+/** Formats the `dd` summary. `block` is in bytes. `isPiecewise` simulates partial reads from a socket. */
 export function describeTotals(
   bytes: number,
   {

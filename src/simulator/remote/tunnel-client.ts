@@ -6,33 +6,32 @@ import type { StorageCall } from '../storage/storage-lock.ts';
 import type { Network } from './network.ts';
 import type { Tunnel, TunnelCommand } from './tunnel.ts';
 
-/** Milliseconds that a command waits for its answer; most of them ten seconds. */
+/** Response timeouts in milliseconds for commands that override the default. */
 const responseTimeouts: Readonly<Partial<Record<TunnelCommand, number>>> = {
   'disk-import': 600_000,
   config: 120_000,
   quit: 30_000,
 };
 const defaultTimeout = 10_000;
-/** Milliseconds until the tunnel's client has gone. */
+/** Milliseconds that the tunnel client takes to exit. */
 const closingTime = 1_000;
 const retryPause = 500;
 
-/** What a line leads to, and for which guest. */
 export interface TunnelEndpoints {
-  /** The source's number. */
+  /** The source VMID. */
   readonly vmid: number;
   readonly network: Network;
   readonly tunnel: Tunnel;
-  /** The cluster over there. */
+  /** The target cluster. */
   readonly cluster: Cluster;
 }
 
-/** The source's end of a tunnel. */
+/** The source side of a migration tunnel. */
 export class TunnelClient {
   readonly cluster: Cluster;
   readonly tunnel: Tunnel;
   readonly vmid: number;
-  /** Nothing can be said over it any more. */
+  /** Whether the tunnel can no longer carry commands. */
   isBroken = false;
   readonly #network: Network;
   readonly #source: StorageCall;
@@ -50,7 +49,7 @@ export class TunnelClient {
     return this.#network.isCut(this.#source.cluster, this.cluster);
   }
 
-  /** Has the other end carry out a command; `parameters` are what an error shows of it. */
+  /** Executes a command on the target. `parameters` are used only in error messages. */
   async send<T>(
     command: TunnelCommand,
     parameters: Readonly<Record<string, unknown>>,
@@ -61,23 +60,23 @@ export class TunnelClient {
     if (!this.isBroken) signal?.throwIfAborted();
     await this.#waitForNetwork(responseTimeouts[command] ?? defaultTimeout);
     try {
-      const answer = await this.tunnel.handle(command, work);
+      const response = await this.tunnel.handle(command, work);
       signal?.throwIfAborted();
-      return answer;
+      return response;
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
       throw serverError(`error - tunnel command '${this.#command}' failed - ${error.message}`);
     }
   }
 
-  /** Notes which answer is waited for next. */
+  /** Records the pending command for use in error messages. */
   expect(command: TunnelCommand, parameters: Readonly<Record<string, unknown>> = {}): void {
     this.#command = JSON.stringify({ ...parameters, cmd: command });
   }
 
   /**
-   * The error that the source ends with when the tunnel dies under it, after what its log tells then; any other error is
-   * given back as it is.
+   * Translates a tunnel failure into the log lines and error that Proxmox produces on the source. Other
+   * errors are returned unchanged.
    */
   explain(error: unknown): Error {
     if (!(error instanceof WorkerStopped || error instanceof TunnelClosed))
@@ -88,17 +87,17 @@ export class TunnelClient {
       const client = `command 'proxmox-websocket-tunnel' failed: interrupted by signal`;
       worker.log(`CMD websocket tunnel died: ${client}\n`);
     }
-    const place = (line: number): string =>
+    const location = (line: number): string =>
       `at /usr/share/perl5/PVE/Tunnel.pm line ${line}, <GEN3929> line 4.`;
-    worker.log(`Use of uninitialized value $res in concatenation (.) or string ${place(117)}`);
+    worker.log(`Use of uninitialized value $res in concatenation (.) or string ${location(117)}`);
     const reason = 'malformed JSON string, neither tag, array, object, number, string or atom';
-    const offset = `at character offset 0 (before "(end of string)") ${place(116)}`;
+    const offset = `at character offset 0 (before "(end of string)") ${location(116)}`;
     return serverError(
       `failed to decode tunnel reply '' (command '${this.#command}') - ${reason}, ${offset}`,
     );
   }
 
-  /** Takes leave; `cleanUp` takes back first what came through the tunnel. */
+  /** Sends `quit`, first running `cleanUp` on the target to remove imported data. */
   async quit(cleanUp?: (call: StorageCall) => Promise<void>): Promise<void> {
     if (this.isBroken) throw serverError('writing to tunnel failed: broken pipe');
     await this.send('quit', { cleanup: cleanUp ? 1 : 0 }, async (call) => {
@@ -107,7 +106,7 @@ export class TunnelClient {
     });
   }
 
-  /** Ends the connection. A network that is cut lets the other end know later. */
+  /** Closes the connection. During a network outage, the target notices only after recovery. */
   async close(): Promise<void> {
     const { clock } = this.#source.cluster;
     if (this.isCut) void this.#disconnectLater();
@@ -133,31 +132,31 @@ export class TunnelClient {
 
 type Break = Extract<Fault, { kind: 'transfer-breaks' }>;
 
-/** The fault `transfer-breaks`, where it is meant for this place on the way of a guest to another cluster. */
+/** Triggers a `transfer-breaks` fault if one matches this guest and migration stage. */
 export function breakTransfer(
   { cluster, worker, node }: StorageCall,
-  line: TunnelClient,
-  place: Break['at'],
+  connection: TunnelClient,
+  stage: Break['at'],
 ): void {
   const fault = cluster.faults.trigger(
     'transfer-breaks',
-    ({ at, vmid }) => at === place && (vmid === undefined || vmid === line.vmid),
+    ({ at, vmid }) => at === stage && (vmid === undefined || vmid === connection.vmid),
   );
   if (!fault) return;
   const [end, how] = fault.by.split('-');
-  if (end === 'source') findTask(cluster, /migrate$/, line.vmid)?.stop(how === 'killed' ? 'kill' : 'term');
+  if (end === 'source') findTask(cluster, /migrate$/, connection.vmid)?.stop(how === 'killed' ? 'kill' : 'term');
   if (end === 'tunnel')
-    findTask(line.cluster, /tunnel$/, line.tunnel.guest.vmid)?.stop(how === 'killed' ? 'kill' : 'term');
+    findTask(connection.cluster, /tunnel$/, connection.tunnel.guest.vmid)?.stop(how === 'killed' ? 'kill' : 'term');
   if (end === 'network')
-    enableTemporarily(cluster, { kind: 'clusters-apart', other: line.cluster.id }, fault.ms);
+    enableTemporarily(cluster, { kind: 'clusters-apart', other: connection.cluster.id }, fault.ms);
   if (end === 'storage') {
-    for (const storage of line.cluster.storages.keys())
-      enableTemporarily(line.cluster, { kind: 'storage-full', storage }, fault.ms);
+    for (const storage of connection.cluster.storages.keys())
+      enableTemporarily(connection.cluster, { kind: 'storage-full', storage }, fault.ms);
   }
   worker.signal?.throwIfAborted();
 
-  function findTask(of: Cluster, type: RegExp, vmid: number): Task | undefined {
-    const running = of.tasks.running(of === cluster ? node : undefined);
+  function findTask(owner: Cluster, type: RegExp, vmid: number): Task | undefined {
+    const running = owner.tasks.running(owner === cluster ? node : undefined);
     return running.find(({ parts }) => type.test(parts.type) && parts.id === String(vmid));
   }
 }

@@ -6,7 +6,6 @@ import { ApiError, serverError, TunnelClosed, WorkerKilled, WorkerStopped } from
 import { requireGuest } from '../guests/guest-lock.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 
-/** What the source may ask for through the tunnel. */
 export type TunnelCommand =
   | 'version'
   | 'bwlimit'
@@ -17,7 +16,7 @@ export type TunnelCommand =
   | 'unlock'
   | 'quit';
 
-/** Whom a tunnel works for, and on which guest. */
+/** The incoming guest and the identity that opened the tunnel. */
 export interface TunnelGuest {
   readonly vmid: number;
   readonly type: GuestType;
@@ -25,14 +24,14 @@ export interface TunnelGuest {
 }
 
 /**
- * The target's end of a remote migration: a worker (`qmtunnel`, `vzmtunnel`) that carries out the source's commands one
- * by one until the source hangs up.
+ * The target side of a remote migration: a `qmtunnel` or `vzmtunnel` worker that executes commands
+ * sequentially until the source disconnects.
  */
 export class Tunnel {
   readonly guest: TunnelGuest;
-  /** What was imported so far; a clean-up frees it. */
+  /** The volumes imported so far, which are freed on rollback. */
   readonly volumes: Volume[] = [];
-  /** What the guest in the making is locked with; undefined when it has been handed over. */
+  /** The expected lock of the incoming guest, or undefined once it is unlocked. */
   lock: 'create' | 'migrate' | undefined = 'create';
   readonly #disconnected = Promise.withResolvers<void>();
   #call: StorageCall | undefined;
@@ -42,7 +41,7 @@ export class Tunnel {
     this.guest = guest;
   }
 
-  /** The life of the worker. */
+  /** Runs the tunnel worker until the source disconnects or the task is stopped. */
   async run(call: StorageCall): Promise<void> {
     this.#call = call;
     call.worker.log('mtunnel started');
@@ -55,13 +54,13 @@ export class Tunnel {
     call.worker.log('mtunnel exited');
   }
 
-  /** The target's own context; TunnelClosed when its worker has ended. */
+  /** Returns the worker context. Throws TunnelClosed if the worker has exited. */
   requireOpen(): StorageCall {
     if (!this.#call || this.#call.worker.signal?.aborted) throw new TunnelClosed();
     return this.#call;
   }
 
-  /** Carries out one command. A refusal is worded as it is passed on to the source. */
+  /** Executes a command and formats any error as Proxmox reports it to the source. */
   async handle<T>(command: TunnelCommand, work: (call: StorageCall) => T | Promise<T>): Promise<T> {
     const call = this.requireOpen();
     call.worker.log(`received command '${command}'`);
@@ -81,19 +80,18 @@ export class Tunnel {
       throw serverError('Encountered wrong lock - aborting mtunnel command handling.');
   }
 
-  /** After this nothing but the end of the connection is waited for. */
+  /** Enters exit mode, in which the worker only waits for the source to disconnect. */
   quit(): void {
     this.#call?.worker.log('switching to exit-mode, waiting for client to disconnect');
     this.#isQuitting = true;
   }
 
-  /** The connection has ended. */
   disconnect(): void {
     this.#disconnected.resolve();
   }
 }
 
-/** Refusals other than plain errors carry their status, and one line for each parameter. */
+/** Formats an API error with its status (unless 500) and one line per invalid parameter. */
 function describeError({ status, message, errors }: ApiError): string {
   const details = Object.entries(errors ?? {}).map(([key, text]) => `\n${key}: ${text.trimEnd()}`);
   return `${status === 500 ? '' : `${status} `}${message.trimEnd()}${details.join('')}`;

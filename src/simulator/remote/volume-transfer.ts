@@ -15,37 +15,36 @@ import { requireIncomingStorage } from './import.ts';
 import { describeCopied, describeTotals, Progress } from './progress.ts';
 import { breakTransfer, type TunnelClient } from './tunnel-client.ts';
 
-/** Milliseconds between two questions about an import. */
 const pollIntervalMs = 1_000;
 
-/** Sends one volume through the tunnel, waits until it is there, and gives what it is called then. */
+/** Sends a volume through the tunnel, waits for the import and returns the target volume. */
 export async function sendVolume(
   call: StorageCall,
-  parcel: VolumeTransfer,
-  { line, log }: { readonly line: TunnelClient; readonly log: MigrationLog },
+  transfer: VolumeTransfer,
+  { connection, log }: { readonly connection: TunnelClient; readonly log: MigrationLog },
 ): Promise<Volume> {
-  const { volume, from, limit } = parcel;
-  const { vmid } = line.tunnel.guest;
+  const { volume, from, limit } = transfer;
+  const { vmid } = connection.tunnel.guest;
   const image = { type: from.type, format: volume.format };
-  await line.send('disk-import', describeImport(parcel, vmid), (target) => {
-    checkImport(image, requireIncomingStorage(target, line.tunnel.guest, parcel.to));
+  await connection.send('disk-import', describeImport(transfer, vmid), (target) => {
+    checkImport(image, requireIncomingStorage(target, connection.tunnel.guest, transfer.to));
     target.worker.log('ready\n');
   });
-  await line.send('ticket', { path: `/run/qemu-server/${vmid}.storage` }, () => undefined);
+  await connection.send('ticket', { path: `/run/qemu-server/${vmid}.storage` }, () => undefined);
   if (limit !== undefined)
     log.write(
       `using a bandwidth limit of ${limit} bytes per second for transferring '${describeVolume(volume)}'`,
     );
-  line.expect('query-disk-import');
-  const imported = await receive(call, parcel, line);
+  connection.expect('query-disk-import');
+  const imported = await receive(call, transfer, connection);
   for (const text of imported.lines) {
-    await line.send('query-disk-import', {}, ({ worker }) => worker.log(`disk-import: ${text}\n`));
+    await connection.send('query-disk-import', {}, ({ worker }) => worker.log(`disk-import: ${text}\n`));
     log.write(`disk-import: ${text}`);
     await call.worker.sleep(pollIntervalMs);
   }
   const { copy } = imported;
-  await line.send('query-disk-import', {}, ({ worker }) => {
-    if (copy) acknowledge(line, copy, worker);
+  await connection.send('query-disk-import', {}, ({ worker }) => {
+    if (copy) acknowledge(connection, copy, worker);
   });
   if (copy) return copy;
   log.fail('unknown query-disk-import result: error');
@@ -53,19 +52,19 @@ export async function sendVolume(
 }
 
 interface Imported {
-  /** Undefined when it did not come in whole. */
+  /** Undefined if the import failed. */
   readonly copy: Volume | undefined;
-  /** What the import tells, line by line. */
+  /** The output of the import process. */
   readonly lines: readonly string[];
 }
 
-/** The stream, and what the other end makes of it. A volume that came in half is removed, unless its worker is dead. */
-async function receive(call: StorageCall, parcel: VolumeTransfer, line: TunnelClient): Promise<Imported> {
-  const target = line.tunnel.requireOpen();
+/** Imports the stream on the target. A partial volume is freed unless the worker has died. */
+async function receive(call: StorageCall, transfer: VolumeTransfer, connection: TunnelClient): Promise<Imported> {
+  const target = connection.tunnel.requireOpen();
   const lines: string[] = [];
   const importing = { ...target, worker: { ...target.worker, log: (text: string) => void lines.push(text) } };
-  const { volume, to } = parcel;
-  const { vmid } = line.tunnel.guest;
+  const { volume, to } = transfer;
+  const { vmid } = connection.tunnel.guest;
   const storage = target.cluster.requireStorage(to);
   const name = renameVolume(volume, storage.type, vmid);
   let copy: Volume | undefined;
@@ -77,7 +76,7 @@ async function receive(call: StorageCall, parcel: VolumeTransfer, line: TunnelCl
       format: volume.format,
       name,
     });
-    const { bytes, seconds } = await sendStream(call, parcel, { line, copy });
+    const { bytes, seconds } = await sendStream(call, transfer, { connection, copy });
     copy.data = measureData(call.cluster, volume);
     lines.push(...describeTotals(bytes, { seconds, block: 65_536, isPiecewise: true }));
     return { copy, lines };
@@ -89,66 +88,65 @@ async function receive(call: StorageCall, parcel: VolumeTransfer, line: TunnelCl
   }
 }
 
-function acknowledge(line: TunnelClient, copy: Volume, worker: StorageCall['worker']): void {
-  const { behaviour, storages } = line.cluster;
-  line.tunnel.volumes.push(copy);
+function acknowledge(connection: TunnelClient, copy: Volume, worker: StorageCall['worker']): void {
+  const { behaviour, storages } = connection.cluster;
+  connection.tunnel.volumes.push(copy);
   worker.log(`disk-import: successfully imported '${describeVolume(copy)}'\n`);
   const type = storages.get(copy.storage)?.type ?? 'dir';
   if (behaviour.major >= 9 && findKind(type).layout === 'file')
     worker.log('file_size_info: detected call with legacy parameter order: $untrusted before $file_format');
 }
 
-/** What passed, and how long it took. */
 export interface StreamResult {
   readonly bytes: number;
   readonly seconds: number;
 }
 
-/** Milliseconds that a connection survives without a byte getting through. */
+/** Milliseconds before a stalled connection is dropped. */
 const silenceLimit = 900_000;
-/** Milliseconds that move at once. */
+/** Milliseconds simulated per transfer step. */
 const stepTime = 500;
 
-/** Sends an image, which `copy` becomes over there, and tells every second how far it is, as `dd` does. */
+/** Streams an image into the target volume `copy`, logging `dd` progress every second. */
 async function sendStream(
   call: StorageCall,
-  parcel: VolumeTransfer,
-  { line, copy }: { readonly line: TunnelClient; readonly copy: Volume },
+  transfer: VolumeTransfer,
+  { connection, copy }: { readonly connection: TunnelClient; readonly copy: Volume },
 ): Promise<StreamResult> {
   const { cluster, worker, node } = call;
-  const target = line.tunnel.requireOpen();
-  const bytes = measureStream(cluster, parcel);
-  const data = measureData(cluster, parcel.volume);
+  const target = connection.tunnel.requireOpen();
+  const bytes = measureStream(cluster, transfer);
+  const data = measureData(cluster, transfer.volume);
   const storage = target.cluster.requireStorage(copy.storage);
-  const lanes = [
-    listChannels(cluster, node, parcel.from),
+  const channels = [
+    listChannels(cluster, node, transfer.from),
     listChannels(target.cluster, target.node, storage),
   ] as const;
-  const done = [cluster.transfers.begin(lanes[0]), target.cluster.transfers.begin(lanes[1])];
+  const done = [cluster.transfers.begin(channels[0]), target.cluster.transfers.begin(channels[1])];
   const started = cluster.clock.now();
   const countSeconds = (): number => (cluster.clock.now() - started) / 1000;
   const progress = new Progress(worker, cluster.behaviour.logsProgressInLines);
-  let told = 0;
+  let lastReported = 0;
   try {
     for (let sent = 0; sent < bytes;) {
-      await waitForConnection(call, line);
-      const rates = [cluster.transfers.rate(lanes[0]), target.cluster.transfers.rate(lanes[1])];
-      const rate = Math.min(...rates, parcel.limit ?? Number.POSITIVE_INFINITY);
+      await waitForConnection(call, connection);
+      const rates = [cluster.transfers.rate(channels[0]), target.cluster.transfers.rate(channels[1])];
+      const rate = Math.min(...rates, transfer.limit ?? Number.POSITIVE_INFINITY);
       const step = Math.min(bytes - sent, (rate * stepTime) / 1000);
       await worker.sleep((step / rate) * 1000);
       sent += step;
       target.cluster.counts.receivedBytes += step;
-      if (sent >= bytes / 2 && sent - step < bytes / 2) breakTransfer(call, line, 'sending');
+      if (sent >= bytes / 2 && sent - step < bytes / 2) breakTransfer(call, connection, 'sending');
       if ((data * sent) / bytes > measureSpace(target.cluster, storage, target.node).available)
         throw serverError(describeFull(storage, copy, { bytes: sent, seconds: countSeconds() }));
       const seconds = Math.floor(countSeconds());
-      if (seconds <= told || sent >= bytes) continue;
+      if (seconds <= lastReported || sent >= bytes) continue;
       progress.report(describeCopied(sent, seconds));
-      told = seconds;
+      lastReported = seconds;
     }
   } catch (error) {
     if (error instanceof WorkerStopped)
-      progress.end(`${describeExport(parcel)} failed: interrupted by signal\n`);
+      progress.end(`${describeExport(transfer)} failed: interrupted by signal\n`);
     throw error;
   } finally {
     for (const end of done) end();
@@ -158,22 +156,22 @@ async function sendStream(
   return total;
 }
 
-/** Waits while nothing gets through: a connection does not survive that for ever. */
-async function waitForConnection({ worker }: StorageCall, line: TunnelClient): Promise<void> {
-  for (let silence = 0; line.isCut; silence += stepTime) {
+/** Waits for a network outage to end. Throws TunnelClosed if it lasts too long. */
+async function waitForConnection({ worker }: StorageCall, connection: TunnelClient): Promise<void> {
+  for (let silence = 0; connection.isCut; silence += stepTime) {
     if (silence > silenceLimit) throw new TunnelClosed();
     await worker.sleep(stepTime);
   }
-  line.tunnel.requireOpen();
+  connection.tunnel.requireOpen();
 }
 
-/** What a stream shares with other copies on one of its ends. */
+/** Lists the network and storage channels that a stream uses on one node. */
 function listChannels(cluster: Cluster, node: string, storage: Storage): Channel[] {
   const { bandwidth } = cluster.requireNode(node);
   return [{ name: `network:${node}`, bandwidth }, ...describeChannels(node, storage, storage)];
 }
 
-/** What the other end's `dd` says when nothing fits any more, and its command's end. */
+/** Returns the output of `dd` on the target when the storage runs out of space. */
 function describeFull(storage: Storage, copy: Volume, { bytes, seconds }: StreamResult): string {
   const path = describePath(storage, copy.name);
   return [
@@ -183,17 +181,16 @@ function describeFull(storage: Storage, copy: Volume, { bytes, seconds }: Stream
   ].join('\n');
 }
 
-/** A volume on its way to another cluster. */
 export interface VolumeTransfer {
   readonly volume: Volume;
   readonly from: Storage;
-  /** The storage over there. */
+  /** The target storage ID. */
   readonly to: string;
-  /** Bytes per second; undefined = as fast as it goes. */
+  /** Bytes per second, or undefined if unlimited. */
   readonly limit: number | undefined;
 }
 
-/** What the other end is asked for when a volume is announced to it. */
+/** Builds the parameters of the `disk-import` tunnel command. */
 function describeImport({ volume, from, to }: VolumeTransfer, vmid: number): Record<string, unknown> {
   const format = findExportFormat({ type: from.type, format: volume.format });
   return {
@@ -207,7 +204,7 @@ function describeImport({ volume, from, to }: VolumeTransfer, vmid: number): Rec
   };
 }
 
-/** The command that reads a volume for the way, as errors show it. */
+/** Formats the export command as it appears in error messages. */
 function describeExport({ volume, from, limit }: VolumeTransfer): string {
   const format = findExportFormat({ type: from.type, format: volume.format });
   const command = `pvesm export ${describeVolume(volume)} ${format} - -with-snapshots ${withSnapshots(format)}`;
@@ -216,24 +213,23 @@ function describeExport({ volume, from, limit }: VolumeTransfer): string {
     : `command 'set -o pipefail && ${command} | /usr/bin/cstream -t ${limit}'`;
 }
 
-/** A format that can hold snapshots is sent as one that has some. */
+/** Returns the `with-snapshots` flag, which is set for every format that supports snapshots. */
 function withSnapshots(format: string): 0 | 1 {
   return /^(?:zfs|qcow2|vmdk)/.test(format) ? 1 : 0;
 }
 
-/** An image as it lies on its storage. */
 interface Image {
   readonly type: StorageType;
   readonly format: string;
 }
 
-/** How an image is sent to another cluster: `qcow2+size`, `raw+size`, `tar+size`, `zfs`. */
+/** Returns the export stream format, such as `qcow2+size`, `raw+size`, `tar+size` or `zfs`. */
 function findExportFormat({ type, format }: Image): string {
   if (type === 'zfspool') return 'zfs';
   return `${format === 'subvol' ? 'tar' : format}+size`;
 }
 
-/** Refuses an image that a storage over there cannot take in: nothing is converted on the way. */
+/** Rejects an image that the target storage cannot import. Migration never converts formats. */
 function checkImport(image: Image, to: { readonly id: string; readonly type: StorageType }): void {
   const { formats } = findKind(to.type);
   if (!formats.includes(image.format))
@@ -242,7 +238,7 @@ function checkImport(image: Image, to: { readonly id: string; readonly type: Sto
     throw serverError(`no matching import/export format found for storage '${to.id}'`);
 }
 
-/** The name that a volume keeps under its guest's new number, as the storage over there writes it. */
+/** Adapts a volume name to the new VMID and the target storage's naming scheme. */
 function renameVolume(
   {
     name,

@@ -1,12 +1,12 @@
 import type { Cluster, Storage } from '../engine/cluster.ts';
 import { serverError } from '../errors.ts';
 
-/** Whether the storage's definition allows it on the node and it is not switched off. */
+/** Checks that the storage is enabled and configured for the node. */
 export function isUsable(storage: Storage, node: string): boolean {
   return !storage.disabled && (storage.nodes === undefined || storage.nodes.includes(node));
 }
 
-/** Whether the storage answers on the node. */
+/** Checks that the storage is usable and online on the node. */
 export function isActive(cluster: Cluster, storage: Storage, node: string): boolean {
   return (
     isUsable(storage, node) &&
@@ -18,7 +18,7 @@ export function isActive(cluster: Cluster, storage: Storage, node: string): bool
   );
 }
 
-/** The storage as defined for the node, or the refusal of `storage_check_enabled`. */
+/** Returns the storage, or throws the same errors as Proxmox's `storage_check_enabled`. */
 export function requireUsable(cluster: Cluster, id: string, node: string): Storage {
   const storage = cluster.requireStorage(id);
   if (storage.disabled) throw serverError(`storage '${id}' is disabled`);
@@ -26,21 +26,21 @@ export function requireUsable(cluster: Cluster, id: string, node: string): Stora
   return storage;
 }
 
-/** The storage, usable and reachable. */
+/** Returns the storage, or throws if it is unusable or offline on the node. */
 export function requireActive(cluster: Cluster, id: string, node: string): Storage {
   const storage = requireUsable(cluster, id, node);
   if (!isActive(cluster, storage, node)) throw serverError(`storage '${id}' is not online`);
   return storage;
 }
 
-/** What the storage holds as the node sees it. Bytes. */
+/** Storage capacity and usage in bytes. */
 export interface Space {
   readonly total: number;
   readonly used: number;
   readonly available: number;
 }
 
-/** Space of a storage on a node: what is defined, plus the simulated volumes. */
+/** Computes storage usage on a node as the configured baseline plus the simulated volumes. */
 export function measureSpace(cluster: Cluster, storage: Storage, node: string): Space {
   const volumes = cluster.volumes.listOn(storage.id, storage.shared ? undefined : node);
   const isThick = storage.type === 'lvm';
@@ -54,7 +54,7 @@ export function measureSpace(cluster: Cluster, storage: Storage, node: string): 
   return { total: storage.total, used, available: Math.max(0, storage.total - used - storage.reserved) };
 }
 
-/** Path of a volume on its node, as in commands and logs. */
+/** Returns the path of a volume as it appears in commands and logs. */
 export function describePath(storage: Storage, name: string): string {
   const file = name.split('/').at(-1) ?? name;
   const vmid = name.split('/').at(-2);

@@ -7,30 +7,29 @@ import { findKind, roundSize } from './kinds.ts';
 import { withStorageLock, type StorageCall } from './storage-lock.ts';
 import { chooseSuffix, formatVolumeName } from './volume-names.ts';
 
-/** Milliseconds that making a volume takes on an idle storage. */
+/** Milliseconds needed to create a volume on an idle storage. */
 const allocationTime = 100;
 
-/** A volume that is wanted. */
 export interface VolumeSpec {
   readonly storage: string;
   readonly vmid: number;
   readonly size: number;
   readonly format: string;
-  /** Default: the next free `disk-<n>`. A name that is given is refused when there is such a volume. */
+  /** Defaults to the next free `disk-<n>`. Allocation fails if an explicit suffix is already in use. */
   readonly suffix?: string;
-  /** A name to keep, as a migration does; if it is taken, another one is chosen. */
+  /** The preferred name, used by migrations. Another name is chosen if it is already in use. */
   readonly name?: string;
 }
 
-/** Makes an empty volume under the storage's lock. */
-export async function allocateVolume(call: StorageCall, wanted: VolumeSpec): Promise<Volume> {
-  const storage = requireActive(call.cluster, wanted.storage, call.node);
+/** Creates an empty volume under the storage lock. */
+export async function allocateVolume(call: StorageCall, spec: VolumeSpec): Promise<Volume> {
+  const storage = requireActive(call.cluster, spec.storage, call.node);
   return withStorageLock(call, storage, async () => {
     await spendCreationTime(call, storage);
-    const volume = createVolume(call.cluster, storage, { ...wanted, node: call.node });
-    if (wanted.suffix !== undefined) requireFreeName(call, storage, volume.name);
-    if (wanted.name !== undefined && wanted.name !== volume.name)
-      call.worker.log(describeRenaming(storage, wanted.name));
+    const volume = createVolume(call.cluster, storage, { ...spec, node: call.node });
+    if (spec.suffix !== undefined) requireFreeName(call, storage, volume.name);
+    if (spec.name !== undefined && spec.name !== volume.name)
+      call.worker.log(describeRenaming(storage, spec.name));
     requireSpace(call, storage, volume);
     call.cluster.volumes.add(volume);
     for (const line of describeCreation(storage, volume)) call.worker.log(line);
@@ -38,7 +37,7 @@ export async function allocateVolume(call: StorageCall, wanted: VolumeSpec): Pro
   });
 }
 
-/** Makes a linked clone of a base volume (or, on btrfs, of a current one) under the storage's lock. */
+/** Creates a linked clone of a base volume (or a regular volume on btrfs) under the storage lock. */
 export async function linkVolume(call: StorageCall, base: Volume, vmid: number): Promise<Volume> {
   const { cluster, worker, node } = call;
   const storage = requireActive(cluster, base.storage, node);
@@ -47,8 +46,8 @@ export async function linkVolume(call: StorageCall, base: Volume, vmid: number):
     const kind = findKind(storage.type);
     const format = kind.links === 'overlay' ? 'qcow2' : base.format;
     const parent = kind.links === 'plain' ? undefined : base.name;
-    const wanted = { storage: storage.id, vmid, size: base.size, format, parent, node };
-    const volume = { ...createVolume(cluster, storage, wanted), data: 0 };
+    const spec = { storage: storage.id, vmid, size: base.size, format, parent, node };
+    const volume = { ...createVolume(cluster, storage, spec), data: 0 };
     cluster.volumes.add(volume);
     for (const line of describeLink(cluster, storage, { base, volume })) worker.log(line);
     return volume;
@@ -67,7 +66,7 @@ export async function freeVolume(call: StorageCall, volume: Volume): Promise<voi
   });
 }
 
-/** All volumes of a guest on a storage, as far as the node sees them. */
+/** Lists a guest's volumes on a storage, across all nodes. */
 export function listGuestVolumes(cluster: Cluster, storage: Storage, vmid: number): Volume[] {
   return cluster.volumes.list().filter((volume) => volume.storage === storage.id && volume.vmid === vmid);
 }
@@ -85,23 +84,23 @@ async function spendCreationTime({ cluster, worker, node }: StorageCall, storage
 function createVolume(
   cluster: Cluster,
   storage: Storage,
-  wanted: VolumeSpec & { readonly node: string; readonly parent?: string | undefined },
+  spec: VolumeSpec & { readonly node: string; readonly parent?: string | undefined },
 ): Volume {
-  const place = storage.shared ? undefined : wanted.node;
-  const names = cluster.volumes.listOn(storage.id, wanted.node).map((volume) => volume.name);
-  const keepAlive = wanted.name !== undefined && !names.includes(wanted.name);
-  const suffix = wanted.suffix ?? chooseSuffix(wanted.vmid, names);
-  const { vmid, format, parent } = wanted;
+  const node = storage.shared ? undefined : spec.node;
+  const names = cluster.volumes.listOn(storage.id, spec.node).map((volume) => volume.name);
+  const keepName = spec.name !== undefined && !names.includes(spec.name);
+  const suffix = spec.suffix ?? chooseSuffix(spec.vmid, names);
+  const { vmid, format, parent } = spec;
   const name =
-    keepAlive && wanted.name ? wanted.name : formatVolumeName(storage.type, { vmid, suffix, format, parent });
+    keepName && spec.name ? spec.name : formatVolumeName(storage.type, { vmid, suffix, format, parent });
   return {
     storage: storage.id,
-    node: place,
+    node,
     name,
     vmid,
     format,
     content: format === 'subvol' ? 'rootdir' : 'images',
-    size: roundSize(storage.type, wanted.size),
+    size: roundSize(storage.type, spec.size),
     data: 0,
     parent,
     createdAt: cluster.nowSeconds(),
@@ -163,7 +162,7 @@ function isLvm(storage: Storage): boolean {
   return storage.type === 'lvm' || storage.type === 'lvmthin';
 }
 
-/** Refuses to make a volume under a name that is taken, as the storage's own command words it. */
+/** Throws the storage-specific error if the volume name is already in use. */
 function requireFreeName({ cluster, node, worker }: StorageCall, storage: Storage, name: string): void {
   if (!cluster.volumes.find(storage.id, name, node)) return;
   if (storage.type === 'rbd') worker.log('rbd: create error: (17) File exists');
@@ -185,7 +184,7 @@ function describeCollision(storage: Storage, name: string): string {
   }
 }
 
-/** What the import of a volume tells when it takes another name because the wanted one is taken. */
+/** Returns the log line for an import that renames a volume to avoid a name collision. */
 function describeRenaming(storage: Storage, name: string): string {
   switch (storage.type) {
     case 'lvm':
@@ -204,7 +203,7 @@ function describeDataset(storage: Storage, name: string): string {
   return `${storage.options['pool'] ?? storage.id}/${name}`;
 }
 
-/** Frees what a failed worker had made. It goes on although the worker was told to stop, and only logs what fails. */
+/** Frees the volumes that a failed worker created. Ignores stop signals and only logs errors. */
 export async function cleanUp(call: StorageCall, volumes: readonly Volume[]): Promise<void> {
   const { cluster, worker } = call;
   const cleaner = {

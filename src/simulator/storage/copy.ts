@@ -6,23 +6,23 @@ import { serverError, WorkerStopped } from '../errors.ts';
 import { describePath, measureSpace, requireActive } from './access.ts';
 import type { StorageCall } from './storage-lock.ts';
 
-/** A copy of one image into a volume that exists. */
+/** The parameters for copying an image into an existing volume. */
 export interface ImageCopy {
   readonly source: Volume;
   readonly target: Volume;
-  /** Bytes per second; undefined = as fast as the disks are. */
+  /** Bytes per second, or undefined if unlimited. */
   readonly limit: number | undefined;
   readonly snapshot?: string | undefined;
 }
 
-/** qemu-img moves 2 MiB at a time, and a limited copy gets its first eight pieces at once. */
+/** qemu-img copies 2 MiB chunks. The first eight chunks bypass the bandwidth limit. */
 const chunkSize = 2 * 1024 ** 2;
 const headStart = 8;
 
 /**
- * Copies an image as `qemu-img convert` does, with its progress in the log. Time: written data at the bandwidth of
- * source and target, which parallel copies share evenly; a limit lowers that, and a limited copy also pays for zeroes:
- * half of the virtual size at least passes the limiter (as measured on a real 8.4).
+ * Simulates `qemu-img convert` and logs its progress. The duration depends on the written data and the
+ * storage bandwidth, which concurrent copies share equally. A bandwidth limit also counts zeroes: it applies
+ * to at least half of the virtual size, as measured on Proxmox VE 8.4.
  */
 export async function copyImage(call: StorageCall, copy: ImageCopy): Promise<void> {
   const { cluster, worker, node } = call;
@@ -49,7 +49,7 @@ export async function copyImage(call: StorageCall, copy: ImageCopy): Promise<voi
   copy.target.data = data;
 }
 
-/** Copies the variables of the firmware, which takes no time worth telling and leaves nothing in the log. */
+/** Copies an EFI disk instantly, without logging progress. */
 export function copyFirmware(call: StorageCall, { source, target }: ImageCopy): void {
   const { cluster, worker, node } = call;
   const [from, to] = [source, target].map((volume) => requireActive(cluster, volume.storage, node));
@@ -65,12 +65,12 @@ export function copyFirmware(call: StorageCall, { source, target }: ImageCopy): 
   target.data = measureData(cluster, source);
 }
 
-/** What makes every copy on the call's node fail, if anything does. */
+/** Returns the active `copy-fails` fault for the call's node, if any. */
 export function findCopyFault({ cluster, node }: StorageCall) {
   return cluster.faults.find('copy-fails', (fault) => fault.node === undefined || fault.node === node);
 }
 
-/** Bytes a reader of the volume gets: its own and those of the bases below it. */
+/** Returns the bytes of data in a volume, including its base volumes. */
 export function measureData(cluster: Cluster, volume: Volume): number {
   const parent =
     volume.parent === undefined
@@ -101,7 +101,7 @@ async function copyChunks(
 ): Promise<void> {
   const started = cluster.clock.now();
   const { size } = copy.target;
-  let shown = 0;
+  let lastPercent = 0;
   worker.log(describeProgress(size, 0));
   const step = Math.max(chunkSize, data / 100);
   for (let moved = 0; moved < data; moved += step) {
@@ -111,8 +111,8 @@ async function copyChunks(
     const rate = Math.min(cluster.transfers.rate(channels), copy.limit ?? Number.POSITIVE_INFINITY);
     if (!isFree) await worker.sleep((bytes / rate) * 1000);
     const percent = ((moved + bytes) / data) * 100;
-    if (percent >= 100 || percent - shown < 1) continue;
-    shown = percent;
+    if (percent >= 100 || percent - lastPercent < 1) continue;
+    lastPercent = percent;
     worker.log(describeProgress(size, percent));
   }
   worker.log(describeProgress(size, 100));
@@ -121,7 +121,7 @@ async function copyChunks(
   await worker.sleep(Math.max(0, due - cluster.clock.now()));
 }
 
-/** The disks a copy between two storages uses on a node. */
+/** Lists the bandwidth channels used by a copy between two storages on a node. */
 export function describeChannels(node: string, from: Storage, to: Storage): Channel[] {
   const describe = (storage: Storage): Channel => ({
     name: `storage:${storage.shared ? '' : node}:${storage.id}`,
@@ -130,18 +130,18 @@ export function describeChannels(node: string, from: Storage, to: Storage): Chan
   return from.id === to.id ? [describe(from)] : [describe(from), describe(to)];
 }
 
-/** `transferred 1.2 GiB of 10.0 GiB (12.00%)`. */
+/** Formats a progress line: `transferred 1.2 GiB of 10.0 GiB (12.00%)`. */
 export function describeProgress(size: number, percent: number): string {
   const moved = Math.trunc((size * percent) / 100);
   return `transferred ${renderBytes(moved)} of ${renderBytes(size)} (${percent.toFixed(2)}%)`;
 }
 
-/** The progress of an image of so many bytes that was copied at once. */
+/** Logs the progress lines of an instant copy of `size` bytes. */
 export function logCopied(worker: Worker, size: number): void {
   for (const percent of [0, 100, 100]) worker.log(describeProgress(size, percent));
 }
 
-/** `20.5 MiB`. */
+/** Formats a size such as `20.5 MiB`. */
 function renderBytes(bytes: number): string {
   const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
   let value = bytes;
@@ -166,7 +166,7 @@ function failCopy(worker: Worker, command: string, { at, reason }: { at: number;
   return serverError(`copy failed: command '${command}' failed: exit code 1`);
 }
 
-/** A copy of a container's files. */
+/** The parameters for copying a container's file system. */
 export interface TreeCopy {
   readonly source: Volume;
   readonly target: Volume;
@@ -176,7 +176,7 @@ export interface TreeCopy {
 
 const treeCopySteps = 50;
 
-/** Copies files with rsync: the written data at the disks' bandwidth, which parallel copies share. */
+/** Simulates rsync, copying the written data at the storage bandwidth shared with concurrent copies. */
 export async function copyTree(call: StorageCall, { source, target, limit }: TreeCopy): Promise<void> {
   const { cluster, worker, node } = call;
   const from = requireActive(cluster, source.storage, node);

@@ -4,19 +4,21 @@ export type Feature = 'snapshot' | 'clone' | 'copy' | 'template';
 type State = 'base' | 'current' | 'snap';
 type Features = Readonly<Partial<Record<Feature, Readonly<Partial<Record<State, readonly string[]>>>>>>;
 
-/** What a storage type can and how it names things. */
+/** The capabilities and naming scheme of a storage type. */
 export interface StorageKind {
   readonly alwaysShared: boolean;
-  /** Volumes are files in a directory per guest, or devices in one name space. */
+  /** Whether volumes are files in per-guest directories or block devices in a flat namespace. */
   readonly layout: 'file' | 'block';
   readonly formats: readonly string[];
-  /** How a linked clone is made: an overlay file, a nested name, or a volume that forgets its base. */
+  /**
+   * The form of a linked clone: an overlay file, a nested name, or a volume with no reference to its base.
+   */
   readonly links: 'overlay' | 'nested' | 'plain' | 'none';
-  /** Whether it can tell that a base volume has linked clones. */
+  /** Whether the storage can detect that a base volume has linked clones. */
   readonly reportsClones: boolean;
-  /** Space is taken at creation. */
+  /** Whether the full size is allocated on creation. */
   readonly thick: boolean;
-  /** Sizes of volumes are rounded up to a multiple of it. Bytes. */
+  /** Volume sizes are rounded up to a multiple of this many bytes. */
   readonly granularity: number;
   readonly features: Features;
 }
@@ -51,7 +53,7 @@ const block = {
   granularity: mebi,
 } as const;
 
-/** LVM gives space out in extents. */
+/** LVM allocates space in 4 MiB extents. */
 const logicalVolumes = { ...block, granularity: 4 * mebi } as const;
 
 const kinds: Readonly<Record<StorageType, StorageKind>> = {
@@ -109,13 +111,13 @@ export function findKind(type: StorageType): StorageKind {
   return kinds[type];
 }
 
-/** The size that a volume really gets when so many bytes are wanted. */
+/** Rounds a size in bytes up to the storage's allocation unit. */
 export function roundSize(type: StorageType, bytes: number): number {
   const { granularity } = findKind(type);
   return Math.ceil(bytes / granularity) * granularity;
 }
 
-/** Whether a volume of this format, in this state, can be snapshot, cloned, copied or made a base. */
+/** Checks whether the storage type supports a feature for a volume's format and state. */
 export function hasFeature(
   kind: StorageKind,
   feature: Feature,
@@ -124,7 +126,7 @@ export function hasFeature(
   return kind.features[feature]?.[volume.state]?.includes(volume.format) ?? false;
 }
 
-/** Why an offline migration cannot move a volume, or undefined when it can. Worded as in the task's log. */
+/** Returns the Proxmox error message if an offline migration cannot move the volume, otherwise undefined. */
 export function explainNoTransfer(
   source: { readonly type: StorageType; readonly format: string },
   target: StorageType,

@@ -5,18 +5,17 @@ import { measureSpace, requireActive } from './access.ts';
 import { describeChannels, describeProgress, findCopyFault, type ImageCopy, measureData } from './copy.ts';
 import type { StorageCall } from './storage-lock.ts';
 
-/** Milliseconds between two looks at a block job. */
+/** Milliseconds between block job polls. */
 const pollTime = 1000;
 
-/** A copy of a running VM's drive into a volume that exists. */
 export interface Mirror extends ImageCopy {
-  /** `scsi0`. */
+  /** The drive key, such as `scsi0`. */
   readonly drive: string;
 }
 
 /**
- * The block jobs by which QEMU itself copies the drives of a running VM. Each job, once its copy is there, follows what
- * the VM writes until all are there; then they end at one moment, while the VM stands still.
+ * Simulates the QEMU block jobs that copy the drives of a running VM. Each job keeps mirroring writes until
+ * all jobs are ready. They then finish together while the VM is suspended.
  */
 export class MirrorJobs {
   readonly #call: StorageCall;
@@ -26,7 +25,7 @@ export class MirrorJobs {
     this.#call = call;
   }
 
-  /** Copies one drive, with a line of progress a second; its job stays open. Raises when the job breaks. */
+  /** Mirrors a drive until it is ready, logging progress every second. Cancels all jobs on failure. */
   async copy(mirror: Mirror): Promise<void> {
     const unit = this.#call.cluster.behaviour.limitUnit;
     const limit = mirror.limit === undefined ? '' : ` with bandwidth limit: ${mirror.limit / 1024} ${unit}/s`;
@@ -44,7 +43,10 @@ export class MirrorJobs {
     this.#log(`all 'mirror' jobs are ready`);
   }
 
-  /** Ends all jobs, so that the copies show one moment. `again` when no drive was copied just before. */
+  /**
+   * Finishes all jobs for a consistent copy. Set `again` if the last drive was not mirrored, to repeat the
+   * readiness message.
+   */
   finish({ again }: { readonly again: boolean }): void {
     if (this.#jobs.length === 0) return;
     if (again) this.#log(`all 'mirror' jobs are ready`);
@@ -61,7 +63,7 @@ export class MirrorJobs {
 
   async #follow(job: string, mirror: Mirror): Promise<void> {
     const { cluster, worker, node } = this.#call;
-    const [from, to] = [mirror.source, mirror.target].map((one) => requireActive(cluster, one.storage, node));
+    const [from, to] = [mirror.source, mirror.target].map((volume) => requireActive(cluster, volume.storage, node));
     if (!from || !to) return;
     const channels = describeChannels(node, from, to);
     const { available } = measureSpace(cluster, to, node);
@@ -83,7 +85,7 @@ export class MirrorJobs {
     }
   }
 
-  /** Which part of a drive passes in a second: what is written sets the pace, but a limit counts the zeroes too. */
+  /** Returns the fraction of the drive copied per second. Zeroes count only against a bandwidth limit. */
   #shareOfSecond({ source, limit }: Mirror, channels: readonly Channel[]): number {
     const data = measureData(this.#call.cluster, source);
     const free = data === 0 ? 1 : this.#call.cluster.transfers.rate(channels) / data;
@@ -95,13 +97,13 @@ export class MirrorJobs {
   }
 }
 
-/** `1m 5s`. Seconds. */
+/** Formats a duration such as `1m 5s`. */
 function renderDuration(seconds: number): string {
   const parts = [
     [Math.floor(seconds / 3600), 'h'],
     [Math.floor(seconds / 60) % 60, 'm'],
     [seconds % 60, 's'],
   ] as const;
-  const shown = parts.filter(([count]) => count > 0).map(([count, unit]) => `${count}${unit}`);
-  return shown.length > 0 ? shown.join(' ') : '0s';
+  const nonZero = parts.filter(([count]) => count > 0).map(([count, unit]) => `${count}${unit}`);
+  return nonZero.length > 0 ? nonZero.join(' ') : '0s';
 }

@@ -3,20 +3,20 @@ import type { Release } from '../engine/locks.ts';
 import type { Worker } from '../engine/tasks.ts';
 import { serverError } from '../errors.ts';
 
-/** Milliseconds that a locker of a local storage waits. */
+/** Lock timeout of a local storage, in milliseconds. */
 const fileLockWait = 10_000;
 /** A cluster lock is tried every 1.1 s, ten times. */
 const clusterLockPause = 1_100;
 const clusterLockTries = 10;
 
-/** Who needs the lock, and where. */
+/** The cluster, node and worker in which an operation runs. */
 export interface StorageCall {
   readonly cluster: Cluster;
   readonly worker: Worker;
   readonly node: string;
 }
 
-/** Runs `work` under the storage's lock: a file lock of the node, or one of the whole cluster when it is shared. */
+/** Runs `work` under the storage lock: a node-local file lock, or a cluster lock if the storage is shared. */
 export async function withStorageLock<T>(
   call: StorageCall,
   storage: Storage,

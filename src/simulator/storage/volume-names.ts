@@ -1,11 +1,11 @@
 import type { StorageType } from '../world/schema.ts';
 import { findKind } from './kinds.ts';
 
-/** What the name of a volume says: `9000/base-9000-disk-0.qcow2/101/vm-101-disk-0.qcow2`. */
+/** A parsed volume name, such as `9000/base-9000-disk-0.qcow2/101/vm-101-disk-0.qcow2`. */
 export interface VolumeName {
-  /** Name of the base volume it stands on. */
+  /** The name of the base volume, if this is a linked clone. */
   readonly parent: string | undefined;
-  /** Last part: `vm-101-disk-0.qcow2`. */
+  /** The last segment, such as `vm-101-disk-0.qcow2`. */
   readonly file: string;
   readonly vmid: number;
   readonly isBase: boolean;
@@ -15,30 +15,29 @@ export interface VolumeName {
 const filePattern = /^(?:(\d+)\/(base(?:vol)?-[^/]+)\/)?(\d+)\/((?:vm|base|subvol|basevol)-(\d+)-[^/]+)$/;
 const blockPattern = /^(?:(base(?:vol)?-[^/]+)\/)?((?:vm|base|subvol|basevol)-(\d+)-[^/]+)$/;
 
-/** Reads a guest volume's name; undefined for ISO images, backups and the like. */
+/** Parses a guest volume name. Returns undefined for other content, such as ISO images and backups. */
 export function parseVolumeName(type: StorageType, name: string): VolumeName | undefined {
   return findKind(type).layout === 'file' ? parseFile(name) : parseBlock(name);
 }
 
-/** `disk-0`, `cloudinit`: what follows the guest's number. */
+/** The parts of a new volume name. `suffix` follows the VMID, for example `disk-0` or `cloudinit`. */
 export interface NewName {
   readonly vmid: number;
   readonly suffix: string;
   readonly format: string;
-  /** Name of the base volume, for a linked clone whose storage shows it. */
+  /** The base volume of a linked clone. Some storage types include it in the name. */
   readonly parent?: string | undefined;
 }
 
-/** The name a new volume gets on a storage of this type. */
-export function formatVolumeName(type: StorageType, wanted: NewName): string {
+export function formatVolumeName(type: StorageType, spec: NewName): string {
   const kind = findKind(type);
-  const prefix = wanted.format === 'subvol' ? 'subvol' : 'vm';
-  const stem = `${prefix}-${wanted.vmid}-${wanted.suffix}`;
-  const own = kind.layout === 'file' ? `${wanted.vmid}/${stem}.${wanted.format}` : stem;
-  return wanted.parent !== undefined && kind.links !== 'plain' ? `${wanted.parent}/${own}` : own;
+  const prefix = spec.format === 'subvol' ? 'subvol' : 'vm';
+  const stem = `${prefix}-${spec.vmid}-${spec.suffix}`;
+  const own = kind.layout === 'file' ? `${spec.vmid}/${stem}.${spec.format}` : stem;
+  return spec.parent !== undefined && kind.links !== 'plain' ? `${spec.parent}/${own}` : own;
 }
 
-/** The name that a volume keeps on a storage of another type; undefined where it cannot keep it. */
+/** Translates a volume name to another storage type. Returns undefined if there is no equivalent. */
 export function translateVolumeName(
   { name, format }: { readonly name: string; readonly format: string },
   { from, to }: { readonly from: StorageType; readonly to: StorageType },
@@ -50,7 +49,7 @@ export function translateVolumeName(
   return findKind(to).layout === 'file' ? `${parsed.vmid}/${stem}.${format}` : stem;
 }
 
-/** The name a volume has after it became a base. */
+/** Returns the name of a volume after conversion to a base volume. */
 export function formatBaseName(type: StorageType, name: string): string {
   const parsed = parseVolumeName(type, name);
   if (!parsed) return name;
@@ -58,7 +57,7 @@ export function formatBaseName(type: StorageType, name: string): string {
   return findKind(type).layout === 'file' ? `${parsed.vmid}/${file}` : file;
 }
 
-/** The lowest `disk-<n>` that no volume of the guest on the storage has. */
+/** Returns the guest's lowest unused `disk-<n>` suffix. */
 export function chooseSuffix(vmid: number, names: readonly string[]): string {
   const pattern = new RegExp(`(?:vm|base|subvol|basevol)-${vmid}-disk-(\\d+)(?:\\.|$)`);
   const taken = new Set(names.map((name) => pattern.exec(name.split('/').at(-1) ?? '')?.[1]));

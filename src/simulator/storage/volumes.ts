@@ -7,7 +7,7 @@ import { findKind, roundSize } from './kinds.ts';
 import { withStorageLock, type StorageCall } from './storage-lock.ts';
 import { formatBaseName, parseVolumeName } from './volume-names.ts';
 
-/** The volume of an id such as `local:iso/debian.iso`, or the refusal of its storage when it is activated. */
+/** Resolves a volume ID such as `local:iso/debian.iso`, or throws the storage's activation error. */
 export function requireVolume({ cluster, node }: StorageCall, volid: string): Volume {
   const id = parseVolumeId(volid);
   if (!id) throw serverError(`unable to parse volume ID '${volid}'`);
@@ -29,7 +29,7 @@ function describeAbsence(storage: Storage, volid: string, name: string): string 
   }
 }
 
-/** Turns a volume into a base volume: it is renamed and read-only from then on. */
+/** Converts a volume to a read-only base volume and renames it. */
 export async function convertToBase(call: StorageCall, volume: Volume): Promise<Volume> {
   const storage = requireActive(call.cluster, volume.storage, call.node);
   return withStorageLock(call, storage, async () => {
@@ -46,31 +46,30 @@ export async function convertToBase(call: StorageCall, volume: Volume): Promise<
   });
 }
 
-/** Whether linked clones stand on the volume, as far as the storage can tell. */
+/** Checks whether the volume has linked clones. Always false on storages that cannot detect them. */
 export function isBaseInUse(call: Pick<StorageCall, 'cluster'>, volume: Volume): boolean {
   const storage = call.cluster.storages.get(volume.storage);
   if (!storage || !findKind(storage.type).reportsClones) return false;
   return call.cluster.volumes.listChildren(volume).length > 0;
 }
 
-/** A volume that is to be larger. */
 export interface VolumeResize {
   readonly volume: Volume;
   /** Bytes. */
   readonly size: number;
-  /** Its guest runs: then QEMU enlarges an image file by itself. */
+  /** Whether the guest is running, in which case QEMU resizes image files instead of qemu-img. */
   readonly running: boolean;
 }
 
-/** Enlarges a volume, with what its storage's commands say. A base volume in a file may not be written. */
+/** Grows a volume and logs the storage tool output. Throws if it is a read-only base image. */
 export function growVolume({ cluster, worker }: StorageCall, { volume, size, running }: VolumeResize): void {
   const storage = cluster.requireStorage(volume.storage);
   const before = volume.size;
   if (findKind(storage.type).layout === 'file' && !running) {
-    const refusal = explainReadOnly(storage, volume);
+    const reason = explainReadOnly(storage, volume);
     const path = describePath(storage, volume.name);
-    if (refusal !== undefined) {
-      worker.log(`qemu-img: Could not open '${path}': Could not open '${path}': ${refusal}`);
+    if (reason !== undefined) {
+      worker.log(`qemu-img: Could not open '${path}': Could not open '${path}': ${reason}`);
       const command = `/usr/bin/qemu-img resize -f ${volume.format} ${path} ${size}`;
       throw serverError(`command '${command}' failed: exit code 1`);
     }
@@ -81,7 +80,7 @@ export function growVolume({ cluster, worker }: StorageCall, { volume, size, run
     logExtents({ worker }, { storage, volume, before });
 }
 
-/** Base volumes are immutable where the file system can do that, which network ones cannot. */
+/** Returns the write error for an immutable base volume. Network file systems do not enforce immutability. */
 function explainReadOnly(storage: Storage, volume: Volume): string | undefined {
   if (parseVolumeName(storage.type, volume.name)?.isBase !== true) return undefined;
   if (storage.type === 'btrfs') return 'Read-only file system';

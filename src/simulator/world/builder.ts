@@ -16,30 +16,30 @@ import {
   type WorldVolume,
 } from './schema.ts';
 
-/** Builds a running cluster from its world. */
+/** Creates the runtime state of a cluster from its world definition. */
 export function buildCluster(
   world: WorldCluster,
   { clock, random }: { clock: Clock; random: Random },
 ): Cluster {
-  const long = expandCluster(world);
-  const cluster = new Cluster({ world: long, clock, random, refresh: refreshStatistics });
-  addNodes(cluster, long);
-  for (const storage of long.storages) cluster.setStorage(storage);
-  addAccess(cluster, long);
-  for (const pool of long.pools) {
+  const expanded = expandCluster(world);
+  const cluster = new Cluster({ world: expanded, clock, random, refresh: refreshStatistics });
+  addNodes(cluster, expanded);
+  for (const storage of expanded.storages) cluster.setStorage(storage);
+  addAccess(cluster, expanded);
+  for (const pool of expanded.pools) {
     const { id, comment, guests, storages } = pool;
     cluster.pools.set(id, { id, comment, guests: new Set(guests), storages: new Set(storages) });
   }
-  for (const volume of long.volumes) {
+  for (const volume of expanded.volumes) {
     cluster.volumes.add({ ...volume, node: volume.node, vmid: volume.vmid, parent: volume.parent });
   }
-  for (const guest of long.guests) addGuest(cluster, guest);
-  for (const task of long.tasks) addTask(cluster, task);
-  // The guests of a world have been there for a while.
+  for (const guest of expanded.guests) addGuest(cluster, guest);
+  for (const task of expanded.tasks) addTask(cluster, task);
+  // Treat the initial guests as already reported by earlier broadcasts.
   for (const guest of cluster.guests.list()) cluster.statistics.guestNodes.add(guest.node);
   broadcast(cluster, clock.now());
   cluster.statistics.nextTick = clock.now() + broadcastInterval;
-  for (const vmid of long.unseen) cluster.statistics.guests.delete(vmid);
+  for (const vmid of expanded.unseen) cluster.statistics.guests.delete(vmid);
   return cluster;
 }
 
@@ -59,7 +59,7 @@ function addAccess({ access, ...cluster }: Cluster, world: WorldCluster): void {
   for (const entry of world.acl) access.setAcl(entry);
 }
 
-/** A token with a secret: its own, or one made up. */
+/** Generates a secret for the token if it has none. */
 export function completeToken(token: WorldToken, random: Random): WorldToken & { readonly secret: string } {
   const digits = (count: number): string =>
     Array.from({ length: count }, () => Math.floor(random() * 16).toString(16)).join('');
@@ -67,7 +67,7 @@ export function completeToken(token: WorldToken, random: Random): WorldToken & {
   return { ...token, secret };
 }
 
-/** Adds a guest in its long form. */
+/** Adds a guest whose shorthand fields have already been expanded. */
 export function addGuest(cluster: Cluster, world: WorldGuest): void {
   const { vmid, type, node } = world;
   const guest = createGuest({ vmid, type, node }, Object.entries(world.config));
@@ -80,10 +80,10 @@ export function addGuest(cluster: Cluster, world: WorldGuest): void {
   cluster.guests.add(guest);
 }
 
-/** Books a finished task; returns its UPID. */
+/** Records a finished task and returns its UPID. */
 export function addTask(cluster: Cluster, world: WorldTask): string {
-  const given = world.upid === undefined ? undefined : parseUpid(world.upid);
-  const parts: UpidParts = given ?? {
+  const provided = world.upid === undefined ? undefined : parseUpid(world.upid);
+  const parts: UpidParts = provided ?? {
     node: world.node,
     pid: cluster.nextPid(world.node),
     pstart: Math.max(1, (world.startTime % 1_000_000) * 100),
@@ -98,13 +98,15 @@ export function addTask(cluster: Cluster, world: WorldTask): string {
   return task.upid;
 }
 
-/** Replaces what is written short in a cluster: counted guests, names, disks. The result has only long forms. */
+/**
+ * Expands the shorthand guest fields (`count`, `name`, `template`, `disks`) into configurations and volumes.
+ */
 export function expandCluster(cluster: WorldCluster): WorldCluster {
   const guests = cluster.guests.flatMap((guest) => repeatGuest(cluster, guest));
   const volumes = [...cluster.volumes];
   const templates = new Map(guests.map((guest) => [guest.vmid, guest]));
-  const long = guests.map((guest) => expandGuest(cluster, guest, { volumes, templates }));
-  return { ...cluster, guests: long, volumes };
+  const expanded = guests.map((guest) => expandGuest(cluster, guest, { volumes, templates }));
+  return { ...cluster, guests: expanded, volumes };
 }
 
 function repeatGuest(cluster: WorldCluster, guest: WorldGuest): WorldGuest[] {
@@ -131,10 +133,10 @@ function expandGuest(cluster: WorldCluster, guest: WorldGuest, context: Context)
   if (guest.template) config['template'] = '1';
   const numbers = new Map<string, number>();
   for (const disk of guest.disks) {
-    const storage = cluster.storages.find((one) => one.id === disk.storage);
+    const storage = cluster.storages.find((candidate) => candidate.id === disk.storage);
     if (!storage)
       throw new ControlError(
-        `guest ${guest.vmid} has a disk on '${disk.storage}', which is no storage of '${cluster.id}'`,
+        `Guest ${guest.vmid} has a disk on storage '${disk.storage}', which is not defined in cluster '${cluster.id}'.`,
       );
     const number = numbers.get(storage.id) ?? 0;
     if (!disk.cloudinit) numbers.set(storage.id, number + 1);

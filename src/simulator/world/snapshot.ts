@@ -1,7 +1,7 @@
 import type { Cluster } from '../engine/cluster.ts';
 import type { WorldCluster } from './schema.ts';
 
-/** The present state of a cluster as a world in its long form. Running tasks are left out: they die with the process. */
+/** Exports a cluster as an expanded world definition. Running tasks cannot be resumed and are omitted. */
 export function snapshotCluster(cluster: Cluster): WorldCluster {
   const { access } = cluster;
   const offline = new Set(

@@ -1,4 +1,4 @@
-# 32 nodes and 2000 guests, eight of them templates: for load and for long lists.
+# 32 nodes and 2000 guests, including eight templates, for load tests and large lists.
 clusters:
   - id: large
     name: large

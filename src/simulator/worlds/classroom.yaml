@@ -1,4 +1,4 @@
-# Four nodes of a classroom: a template a subject on shared storage, one on local disks, room for many linked clones.
+# A four-node classroom: one shared template per subject, one local template, and space for many linked clones.
 clusters:
   - id: classroom
     name: classroom

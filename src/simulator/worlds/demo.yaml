@@ -1,5 +1,5 @@
-# Two clusters of three nodes for `hub demo`: templates on local and on shared storage, one node switched off. With the
-# token link@pve!alpha of beta, alpha may send templates there.
+# Two three-node clusters for `hub demo`, with templates on local and shared storage and one offline node.
+# Cluster alpha can send templates to beta using the token link@pve!alpha.
 clusters:
   - id: alpha
     name: alpha

@@ -1,4 +1,4 @@
-# One node, one template: the smallest world on which a client can be tried.
+# A minimal world for trying a client: one node and one template.
 clusters:
   - id: small
     name: null

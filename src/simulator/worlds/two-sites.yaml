@@ -1,5 +1,5 @@
-# Two clusters that reach each other, with nothing of one name on both sides: what exists only in the north can be sent
-# to the south, and the other way round. The tokens of link@pve have what a migration to their cluster needs, no more.
+# Two connected clusters with different storage and bridge names, for remote migration in both directions.
+# The link@pve tokens have only the privileges needed to receive a migration.
 clusters:
   - id: north
     name: north

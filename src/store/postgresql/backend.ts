@@ -13,17 +13,16 @@ import { migratePostgresql } from './migrations.ts';
 import { openStandby } from './standby-adapter.ts';
 import type { StandbyMonitorOptions } from './standby-monitor.ts';
 
-/** How a database of PostgreSQL is opened. */
 export interface PostgresqlOptions {
   readonly migrations: readonly Migration[];
-  /** Aborted: it is waited for no longer. */
+  /** Cancels the initial connection attempt. */
   readonly signal?: AbortSignal;
   readonly standby?: StandbyOptions;
-  /** Told of what works less well than it could, and what to do. */
+  /** Receives warnings about the database setup. */
   readonly warn?: (message: string) => void;
 }
 
-/** Opens a database of a PostgreSQL server. */
+/** Migrates and opens a PostgreSQL database. */
 export async function openPostgresql(url: string, options: PostgresqlOptions): Promise<StoreBackend> {
   const appliedMigrations = await migratePostgresql(url, options.migrations, options.signal);
   const listener = openNotifyListener(url, options.warn);
@@ -70,13 +69,14 @@ function createClient(adapter: SqlDriverAdapterFactory, revision: Pick<Revision,
     },
   });
   if (isHubClient(client)) return client;
-  throw new TypeError('not a Prisma client');
+  throw new TypeError('Expected a Prisma client');
 }
 
-/** Operations of Prisma that change nothing. */
 const readOperations = /^(find|count|aggregate|groupBy|\$queryRaw)/;
 
-/** Both clients are generated from the same models; the SQLite one's types stand for both. */
+/**
+ * Narrows to the SQLite client's type, which serves for both providers because they share the same models.
+ */
 function isHubClient(client: unknown): client is PrismaClient {
   return typeof client === 'object' && client !== null && '$transaction' in client && 'template' in client;
 }

@@ -16,21 +16,21 @@ import { notifyChannel, writePrefix } from './listener.ts';
 const feedEndSchema = z.tuple([z.object({ feed: z.string(), snapshot: z.string(), moved: z.boolean() })]);
 
 /**
- * The change feed of a PostgreSQL database. A place is the name of the feed and a snapshot, `0a1b2c.740:745:742`: it tells
- * which transactions were over, so that none is left out that was committed late.
+ * Creates the PostgreSQL change feed. A cursor holds the feed ID and a snapshot (`0a1b2c.740:745:742`), so
+ * transactions that commit out of order are not missed.
  */
 export function createPostgresqlFeed(prisma: PrismaClient): ChangeFeed {
   return {
-    findEnd: async (known) => {
-      // What no transaction was over in: everything is new.
-      const before = (known === undefined ? undefined : parseCursor(known)?.snapshot) ?? '1:1:';
+    findEnd: async (previous) => {
+      // No transaction is visible in the snapshot 1:1:, so every entry counts as new.
+      const before = (previous === undefined ? undefined : parseCursor(previous)?.snapshot) ?? '1:1:';
       const found =
         await prisma.$queryRaw`SELECT row_key AS feed, pg_current_snapshot()::text AS snapshot, EXISTS (
           SELECT 1 FROM changed_rows WHERE position >= pg_snapshot_xmin(${before}::text::pg_snapshot)
           AND NOT pg_visible_in_snapshot(position, ${before}::text::pg_snapshot)
         ) AS moved FROM changed_rows WHERE kind = 'Feed'`;
       const [{ feed, snapshot, moved }] = feedEndSchema.parse(found);
-      return known === undefined || moved ? `${feed}.${snapshot}` : known;
+      return previous === undefined || moved ? `${feed}.${snapshot}` : previous;
     },
     read: async ({ after, until, limit }) => {
       const [from, to] = [parseCursor(after), parseCursor(until)];
@@ -47,34 +47,37 @@ export function createPostgresqlFeed(prisma: PrismaClient): ChangeFeed {
   };
 }
 
-/** Undefined for what PostgreSQL would not take for a snapshot either: its numbers grow from the first to the last. */
-function parseCursor(place: string): { feed: string; snapshot: string; oldest: number } | undefined {
-  const [, feed, oldest, next, open] = /^([0-9a-f]+)\.(\d{1,15}):(\d{1,15}):([\d,]*)$/.exec(place) ?? [];
+/**
+ * Parses a cursor. Returns undefined if it is malformed or its transaction IDs are out of order, which
+ * PostgreSQL would reject.
+ */
+function parseCursor(cursor: string): { feed: string; snapshot: string; oldest: number } | undefined {
+  const [, feed, oldest, next, open] = /^([0-9a-f]+)\.(\d{1,15}):(\d{1,15}):([\d,]*)$/.exec(cursor) ?? [];
   if (feed === undefined || next === undefined || open === undefined) return undefined;
-  const order = [Number(oldest), ...(open === '' ? [] : open.split(',').map(Number)), Number(next)];
-  const grows = order.every((one, index) => index === 0 || one >= (order[index - 1] ?? 0));
-  if (!grows || order[0] === 0) return undefined;
+  const xids = [Number(oldest), ...(open === '' ? [] : open.split(',').map(Number)), Number(next)];
+  const isAscending = xids.every((xid, index) => index === 0 || xid >= (xids[index - 1] ?? 0));
+  if (!isAscending || xids[0] === 0) return undefined;
   return { feed, snapshot: `${oldest}:${next}:${open}`, oldest: Number(oldest) };
 }
 
-/** A position is the transaction that wrote: which of them are over, a snapshot tells. */
+/** `position` is the ID of the writing transaction, which is compared with snapshots. */
 const createFeedTableSql = `CREATE TABLE IF NOT EXISTS changed_rows (
     kind TEXT NOT NULL, row_key TEXT NOT NULL, cluster_id TEXT, position XID8 NOT NULL, PRIMARY KEY (kind, row_key)
   );
   CREATE INDEX IF NOT EXISTS changed_rows_position_idx ON changed_rows (position);`;
 
-/** Transactions are counted anew where a dump was read in: then nothing that was noted means anything. */
+/** Restoring a dump restarts transaction IDs, which invalidates all recorded positions. */
 const clearRestoredFeedSql = `DELETE FROM changed_rows WHERE EXISTS (
     SELECT 1 FROM changed_rows WHERE position >= pg_snapshot_xmax(pg_current_snapshot())
     AND position <> pg_current_xact_id()
   )`;
 
-/** No answer is made of these. */
+/** No response depends on these tables. */
 const untrackedTables: ReadonlySet<string> = new Set(['_prisma_migrations', 'changed_rows']);
 
 /**
- * Lets the database note writes for the change feed, whoever writes: triggers, made anew where others are wanted than
- * those that are there. To be called within the transaction that migrates.
+ * Installs the change feed triggers, replacing them if their definitions changed. Must run in the migration
+ * transaction.
  */
 export async function installChangeTracking(client: pg.Client): Promise<void> {
   await client.query(createFeedTableSql);
@@ -89,17 +92,17 @@ export async function installChangeTracking(client: pg.Client): Promise<void> {
     `SELECT tablename AS table FROM pg_tables
      WHERE schemaname = current_schema() AND pg_has_role(tableowner, 'USAGE') ORDER BY tablename`,
   );
-  const wanted = [
+  const desiredSql = [
     ...feedTriggers.map((write) => buildFeedTriggers(write, namesOf.get(write.table) ?? [])),
     ...buildNotifyTriggers(own.rows.map(({ table }) => table)),
     ...buildNonProgressConditions((table) => namesOf.get(table) ?? []).map(buildNonProgressTriggers),
   ].join('\n');
-  const known = await client.query<{ text: string }>(
+  const previous = await client.query<{ text: string }>(
     "SELECT obj_description('changed_rows'::regclass) AS text",
   );
-  if (known.rows[0]?.text !== wanted) {
-    await client.query(wanted);
-    await client.query(`COMMENT ON TABLE changed_rows IS ${client.escapeLiteral(wanted)}`);
+  if (previous.rows[0]?.text !== desiredSql) {
+    await client.query(desiredSql);
+    await client.query(`COMMENT ON TABLE changed_rows IS ${client.escapeLiteral(desiredSql)}`);
   }
   await client.query(
     `INSERT INTO changed_rows SELECT 'Feed', $1, NULL, '0'::xid8
@@ -109,8 +112,8 @@ export async function installChangeTracking(client: pg.Client): Promise<void> {
 }
 
 /**
- * Takes away what notes writes, and what was noted: before a migration, which could not change a column that a trigger
- * names. What comes next is a feed of another name.
+ * Drops the change feed and its triggers, which would prevent a migration from altering the columns they
+ * reference. The next feed gets a new ID.
  */
 export async function dropChangeTracking(client: pg.Client): Promise<void> {
   const found = await client.query<{ name: string }>(
@@ -120,21 +123,21 @@ export async function dropChangeTracking(client: pg.Client): Promise<void> {
   await client.query('DROP TABLE IF EXISTS changed_rows');
 }
 
-/** Every server is told which table was written, once the write is committed. */
+/** Builds triggers that notify all servers of each modified table on commit. */
 function buildNotifyTriggers(tables: readonly string[]): string[] {
-  const tellTable = `CREATE OR REPLACE FUNCTION noted_tables() RETURNS trigger LANGUAGE plpgsql AS $$
+  const notifyFunction = `CREATE OR REPLACE FUNCTION noted_tables() RETURNS trigger LANGUAGE plpgsql AS $$
     BEGIN PERFORM pg_notify('${notifyChannel}', '${writePrefix}' || coalesce(TG_ARGV[0], TG_TABLE_NAME)); RETURN NULL; END $$;`;
-  const told = tables.filter((table) => !untrackedTables.has(table));
+  const tracked = tables.filter((table) => !untrackedTables.has(table));
   return [
-    tellTable,
-    ...told.map(
+    notifyFunction,
+    ...tracked.map(
       (table) =>
         `CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "${table}" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();`,
     ),
   ];
 }
 
-/** Writes that changed more than progress are told beside all of them. */
+/** Builds triggers that send an additional notification for writes other than progress updates. */
 function buildNonProgressTriggers({
   table,
   condition,

@@ -2,84 +2,80 @@ import { Socket } from 'node:net';
 import pg from 'pg';
 import { parseUnambiguousUrl } from '../../lib/url-redaction.ts';
 
-/**
- * Milliseconds. A server that stands still in the middle of a transaction holds up the others no longer than this: its locks
- * are on leases as well.
- */
+/** Limits, in milliseconds, how long a hung server can hold locks, including locks on leases. */
 const sessionTimeouts = { statement_timeout: 60_000, idle_in_transaction_session_timeout: 10_000 };
 
-/** PostgreSQL itself ends what takes too long. Silent for so much longer, it or the network is gone. Milliseconds. */
+/** A connection that stays silent this long beyond PostgreSQL's own timeouts is considered dead. */
 const graceMs = 15_000;
 
-/** Whether a pgbouncer stands before PostgreSQL that gives each transaction another connection: `?pgbouncer=true`. */
+/** Checks for `?pgbouncer=true`, which declares a PgBouncer in transaction pooling mode. */
 export function usesPgBouncer(url: string): boolean {
   return parseUnambiguousUrl(url)?.searchParams.get('pgbouncer') === 'true';
 }
 
-/** The URL for work of any length: without limits, and however long a connection is silent. */
+/** Returns the URL with session and socket timeouts disabled, for long-running work. */
 export function withoutTimeouts(url: string): string {
-  const lifted = parseUnambiguousUrl(url);
-  if (!lifted) return url;
-  for (const name of Object.keys(sessionTimeouts)) lifted.searchParams.set(name, '0');
-  return lifted.href;
+  const parsed = parseUnambiguousUrl(url);
+  if (!parsed) return url;
+  for (const name of Object.keys(sessionTimeouts)) parsed.searchParams.set(name, '0');
+  return parsed.href;
 }
 
-/** How long a connection may be silent by the limits that hold for it, milliseconds; 0: for ever. */
+/** Derives the socket idle timeout from the session timeouts. 0 means no timeout. */
 function getSocketTimeoutMs(url: string): number {
-  const given = parseUnambiguousUrl(url)?.searchParams;
-  const all = Object.entries(sessionTimeouts).map(([name, limit]) => Number(given?.get(name) ?? limit));
+  const parameters = parseUnambiguousUrl(url)?.searchParams;
+  const all = Object.entries(sessionTimeouts).map(([name, limit]) => Number(parameters?.get(name) ?? limit));
   return all.every((limit) => limit > 0) ? Math.max(...all) + graceMs : 0;
 }
 
-/** How a connection to PostgreSQL is made; what the URL says stands over it. */
+/** Builds the client configuration. URL parameters override the defaults. */
 export function createClientConfig(
   url: string,
-  { silentFor = getSocketTimeoutMs(url) } = {},
+  { idleTimeoutMs = getSocketTimeoutMs(url) } = {},
 ): pg.ClientConfig {
   const stream = () => {
     const socket = new Socket();
-    return socket.setTimeout(silentFor, () => {
-      socket.destroy(new Error('PostgreSQL does not answer: timeout'));
+    return socket.setTimeout(idleTimeoutMs, () => {
+      socket.destroy(new Error('PostgreSQL connection timeout'));
     });
   };
-  // A pgbouncer refuses connections that begin with settings which it does not know.
+  // PgBouncer rejects unknown startup parameters.
   return { connectionString: url, keepAlive: true, stream, ...(usesPgBouncer(url) ? {} : sessionTimeouts) };
 }
 
-/** A connection of one's own, still to be made. That it broke is told by the next question. */
+/** Creates an unconnected, unpooled client. Connection errors surface on the next query. */
 export function createPgClient(config: pg.ClientConfig): pg.Client {
   const client = new pg.Client(config);
   ignoreErrorEvents(client);
   return client;
 }
 
-/** An error of a connection that nobody listens to would end the process. */
+/** Prevents an unhandled `error` event from crashing the process. */
 function ignoreErrorEvents(client: pg.ClientBase): void {
   client.on('error', () => undefined);
 }
 
-/** How the connections are made that statements share: at most `connection_limit` of the URL at once. */
+/** Builds the pool configuration. The URL's `connection_limit` sets the pool size (default 10). */
 export function createPoolConfig(url: string): pg.PoolConfig {
-  const most = Number(parseUnambiguousUrl(url)?.searchParams.get('connection_limit') ?? 10);
+  const limit = Number(parseUnambiguousUrl(url)?.searchParams.get('connection_limit') ?? 10);
   return {
     ...createClientConfig(url),
-    max: most > 0 ? most : 10,
+    max: limit > 0 ? limit : 10,
     connectionTimeoutMillis: 30_000,
-    // Between the pool and whoever takes a connection nobody listens to it.
+    // A connection has no error listener while the pool hands it over.
     onConnect: ignoreErrorEvents,
   };
 }
 
-/** For the connection, and for each answer. Milliseconds. */
 const shortTimeoutMs = 2_000;
 
-/** Does something with a connection of its own. Who does not answer soon is taken for gone. */
+/** Runs `work` on a dedicated connection with short connect and query timeouts. */
 export async function withPgClient<Result>(
   url: string,
   work: (client: pg.Client) => Promise<Result>,
 ): Promise<Result> {
-  const patience = { query_timeout: shortTimeoutMs, connectionTimeoutMillis: shortTimeoutMs };
-  const client = createPgClient({ ...createClientConfig(url), ...patience });
+  const timeouts = { query_timeout: shortTimeoutMs, connectionTimeoutMillis: shortTimeoutMs };
+  const client = createPgClient({ ...createClientConfig(url), ...timeouts });
   try {
     await client.connect();
     return await work(client);
@@ -88,10 +84,7 @@ export async function withPgClient<Result>(
   }
 }
 
-/**
- * Who is connected to a database of PostgreSQL, in words: servers of any version, offline ones too, and people. What a
- * pgbouncer keeps open counts as well.
- */
+/** Describes the other client sessions on a database, including idle PgBouncer connections. */
 export async function listPostgresqlSessions(url: string): Promise<string[]> {
   const client = createPgClient({ connectionString: url, connectionTimeoutMillis: 10_000 });
   await client.connect();
@@ -99,7 +92,7 @@ export async function listPostgresqlSessions(url: string): Promise<string[]> {
     const { rows } = await client.query<{ session: string }>(
       `SELECT DISTINCT concat_ws(' ', nullif(application_name, ''), 'as', usename, 'from ' || host(client_addr)) AS session
        FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()
-       -- Of other users' sessions it is not told what they are.
+       -- backend_type is NULL for other users' sessions.
        AND coalesce(backend_type, 'client backend') = 'client backend' AND usename IS NOT NULL`,
     );
     return rows.map(({ session }) => session);

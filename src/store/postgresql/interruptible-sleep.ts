@@ -1,12 +1,11 @@
-/** A wait that can be cut short. */
 export interface InterruptibleSleep {
-  /** Resolves after so many milliseconds, or when it is woken. Keeps no process alive. */
+  /** Resolves after `ms` milliseconds or on `wake`. Does not keep the process alive. */
   sleep(ms: number): Promise<void>;
-  /** Ends the wait that goes on, if one does. */
+  /** Ends the current sleep, if any. */
   wake(): void;
 }
 
-/** Makes the wait of one loop. */
+/** Creates an interruptible timer that supports one sleeper at a time. */
 export function createInterruptibleSleep(): InterruptibleSleep {
   let wake = (): void => undefined;
   return {

@@ -7,196 +7,205 @@ import type { Revision, TableVersions } from '../revision.ts';
 import { createClientConfig, createPgClient, usesPgBouncer, withPgClient } from './connection.ts';
 import { createInterruptibleSleep } from './interruptible-sleep.ts';
 
-/** What is told when a table was written; without a name after it: it may have been any. */
+/** Prefix of write notifications, followed by the table name. Without a name, any table may have changed. */
 export const writePrefix = 'write/';
 
-/** The channel of all that is told by NOTIFY. */
 export const notifyChannel = 'template_hub';
 
-/** Between two looks whether PostgreSQL is still there, and two tries to reach it. Milliseconds. */
 const [heartbeatIntervalMs, reconnectDelayMs] = [250, 1_000];
-/** What was committed longer ago than this has been heard, or nothing is known. Milliseconds. */
+/** The listener is out of date if its last heartbeat is older than this. */
 const staleMs = 700;
-/** A connection on which nothing comes for so long is dead: it is asked all the time. Milliseconds. */
+/** Heartbeats keep the connection busy, so this much silence means that it is dead. */
 const socketTimeoutMs = 2_000;
-/** What is told comes at once, or not at all; the connection is silent meanwhile. Milliseconds. */
+/**
+ * Time to wait for the test notification. Must be below the socket timeout, because the connection is idle
+ * meanwhile.
+ */
 const echoTimeoutMs = 1_500;
-/** Where nothing that is told came, it is tried again after so long: the machine may have been busy. Milliseconds. */
+/** A failed notification test is repeated after this delay, because the host may only have been busy. */
 const listenRetryMs = 60_000;
 
-/** Asked all the time, to learn whether the connection is there and listens. */
+/** Verifies that the connection is alive and still listening. */
 export const heartbeatQuery = 'SELECT pg_listening_channels()';
 
-/** Told to find out whether it is heard; it means nothing to anybody. */
+/** Payload of the test notification. It is not passed to listeners. */
 const echoPayload = 'echo';
 
-/** Hears by NOTIFY what is told and written by all servers, on one connection that is made anew when it breaks. */
+/** Receives NOTIFY messages from all servers on a dedicated connection, and reconnects automatically. */
 export interface NotifyListener {
-  /** Adds a listener and returns the function that takes it away. An empty word: others may have been lost. */
-  listen(listener: (word: string) => void): () => void;
-  /** Whether all is heard that was committed until now by this process, and until a moment ago by others. */
+  /**
+   * Adds a listener and returns a function that removes it. An empty payload means that notifications may
+   * have been lost.
+   */
+  listen(listener: (payload: string) => void): () => void;
+  /**
+   * Checks that notifications have arrived for all local writes, and for remote writes older than `staleMs`.
+   */
   isUpToDate(): boolean;
-  /** This process has written: until that is heard nothing is up to date. */
+  /** Marks the listener as out of date until the notification for a local write has arrived. */
   expectWrite(): void;
   close(): Promise<void>;
 }
 
-/** Begins to listen; nobody waits for it. `warn` is told, once, that nothing is heard, and what to do. */
+/** Starts listening in the background. Calls `warn` once if notifications do not arrive. */
 export function openNotifyListener(
   url: string,
   warn: (message: string) => void = () => undefined,
 ): NotifyListener {
-  const listeners = new Set<(word: string) => void>();
-  const tell = (word: string) => {
-    for (const listener of listeners) listener(word);
+  const listeners = new Set<(payload: string) => void>();
+  const emit = (payload: string) => {
+    for (const listener of listeners) listener(payload);
   };
   const closing = new AbortController();
-  let [expected, heard, heardAt] = [0, 0, -Infinity];
-  let isDeaf = usesPgBouncer(url);
-  const nap = createInterruptibleSleep();
-  const listening = listenAgainAndAgain();
+  let [expected, received, lastHeartbeatAt] = [0, 0, -Infinity];
+  let isPolling = usesPgBouncer(url);
+  const timer = createInterruptibleSleep();
+  const listening = reconnectLoop();
   return {
     listen: (listener) => {
       listeners.add(listener);
-      if (heardAt > -Infinity) listener('');
+      if (lastHeartbeatAt > -Infinity) listener('');
       return () => void listeners.delete(listener);
     },
-    isUpToDate: () => heard === expected && performance.now() - heardAt < staleMs,
+    isUpToDate: () => received === expected && performance.now() - lastHeartbeatAt < staleMs,
     expectWrite: () => {
       expected += 1;
-      nap.wake();
+      timer.wake();
     },
     close: () => {
       closing.abort();
-      nap.wake();
+      timer.wake();
       return listening;
     },
   };
 
-  async function listenAgainAndAgain(): Promise<void> {
+  async function reconnectLoop(): Promise<void> {
     while (!closing.signal.aborted) {
-      const client = createPgClient(createClientConfig(url, { silentFor: socketTimeoutMs }));
-      await hearAll(client).catch(() => undefined);
-      heardAt = -Infinity;
+      const client = createPgClient(createClientConfig(url, { idleTimeoutMs: socketTimeoutMs }));
+      await receive(client).catch(() => undefined);
+      lastHeartbeatAt = -Infinity;
       await client.end().catch(() => undefined);
-      if (!closing.signal.aborted) await nap.sleep(reconnectDelayMs);
+      if (!closing.signal.aborted) await timer.sleep(reconnectDelayMs);
     }
   }
 
-  /** Until the connection breaks, or nobody wants it any more. */
-  async function hearAll(client: pg.Client): Promise<void> {
+  /** Receives notifications until the connection fails or the listener closes. */
+  async function receive(client: pg.Client): Promise<void> {
     client.on('notification', ({ payload = '' }) => {
-      if (payload !== echoPayload) tell(payload);
+      if (payload !== echoPayload) emit(payload);
     });
     await client.connect();
-    const isTold = !usesPgBouncer(url) && (await startListening(client, url, closing.signal));
+    const supportsNotify = !usesPgBouncer(url) && (await startListening(client, url, closing.signal));
     if (closing.signal.aborted) return;
-    if (!isTold && !isDeaf) warn(notifyUnavailableWarning);
-    isDeaf = !isTold;
-    const look = isTold ? assertListening : createSnapshotPoller(tell);
-    const end = isTold || usesPgBouncer(url) ? Infinity : performance.now() + listenRetryMs;
-    heardAt = performance.now();
-    tell('');
+    if (!supportsNotify && !isPolling) warn(notifyUnavailableWarning);
+    isPolling = !supportsNotify;
+    const heartbeat = supportsNotify ? assertListening : createSnapshotPoller(emit);
+    const end = supportsNotify || usesPgBouncer(url) ? Infinity : performance.now() + listenRetryMs;
+    lastHeartbeatAt = performance.now();
+    emit('');
     while (!closing.signal.aborted && performance.now() < end) {
       const [until, at] = [expected, performance.now()];
-      await look(client);
-      [heard, heardAt] = [until, at];
-      if (heard === expected) await nap.sleep(heartbeatIntervalMs);
+      await heartbeat(client);
+      [received, lastHeartbeatAt] = [until, at];
+      if (received === expected) await timer.sleep(heartbeatIntervalMs);
     }
   }
 }
 
-const notifyUnavailableWarning = `Nothing that PostgreSQL tells (NOTIFY) comes here: a pgbouncer in transaction mode stands before it. Each write makes all answers in memory old.
-Add pgbouncer=true to the parameters of DATABASE_URL, or name PostgreSQL itself.`;
+const notifyUnavailableWarning = `PostgreSQL notifications (NOTIFY) are not arriving, probably because of a PgBouncer in transaction mode. Every write will invalidate the entire response cache.\nAdd the parameter pgbouncer=true to DATABASE_URL, or connect to PostgreSQL directly.`;
 
 /**
- * Listens, and finds out whether what is told comes. Another connection tells it: a pgbouncer in transaction mode takes
- * LISTEN, and passes on what comes by chance while this connection asks something itself.
+ * Runs LISTEN and returns whether a test notification arrives. The test uses a second connection, because
+ * PgBouncer in transaction mode accepts LISTEN but forwards notifications only during the listener's own
+ * queries.
  */
 function startListening(client: pg.Client, url: string, closing: AbortSignal): Promise<boolean> {
   return withPgClient(url, async (other) => {
     await client.query(`LISTEN ${notifyChannel}`);
-    const patience = new AbortController();
-    void abortAfterEchoTimeout(patience);
-    const signal = AbortSignal.any([closing, patience.signal]);
-    const heard = once(client, 'notification', { signal }).catch((error: unknown) => {
+    const timeout = new AbortController();
+    void abortAfterEchoTimeout(timeout);
+    const signal = AbortSignal.any([closing, timeout.signal]);
+    const received = once(client, 'notification', { signal }).catch((error: unknown) => {
       if (!signal.aborted) throw error;
     });
-    const [word] = await Promise.all([
-      heard,
+    const [payload] = await Promise.all([
+      received,
       other.query('SELECT pg_notify($1, $2)', [notifyChannel, echoPayload]),
     ]);
-    return word !== undefined;
+    return payload !== undefined;
   });
 }
 
-/** Ends after `echoTimeoutMs`, in many short waits: a process that was busy all the time looks between them at what has come. */
-async function abortAfterEchoTimeout(patience: AbortController): Promise<void> {
+/**
+ * Aborts after `echoTimeoutMs`. Sleeps in short steps, so that a busy process handles pending I/O before
+ * timing out.
+ */
+async function abortAfterEchoTimeout(timeout: AbortController): Promise<void> {
   const waits = 30;
   for (let wait = 0; wait < waits; wait += 1) await delay(echoTimeoutMs / waits, undefined, { ref: false });
-  patience.abort();
+  timeout.abort();
 }
 
 /**
- * What was told before the question comes before the answer.
+ * Sends a heartbeat. PostgreSQL delivers all earlier notifications before the result.
  *
- * @throws {Error} where another connection answers than the one that listens.
+ * @throws {Error} if the query ran on a session that is not listening.
  */
 async function assertListening(client: pg.Client): Promise<void> {
   const { rows } = await client.query(heartbeatQuery);
-  if (rows.length === 0) throw new Error('this connection does not listen');
+  if (rows.length === 0) throw new Error('The PostgreSQL session is no longer listening');
 }
 
-/** For where nothing comes that is told. Any write changes the server's snapshot, but nobody knows of which table. */
-function createSnapshotPoller(tell: (word: string) => void): (client: pg.Client) => Promise<void> {
+/** Creates the fallback for NOTIFY. A changed snapshot reveals a write, but not the affected table. */
+function createSnapshotPoller(emit: (payload: string) => void): (client: pg.Client) => Promise<void> {
   let seen: string | undefined;
   return async (client) => {
     const { rows } = await client.query<{ now: string }>('SELECT pg_current_snapshot()::text AS now');
-    if (rows[0]?.now !== seen) tell(writePrefix);
+    if (rows[0]?.now !== seen) emit(writePrefix);
     seen = rows[0]?.now;
   };
 }
 
-/** Signals by NOTIFY. */
-export function createPostgresqlNotifications(hearing: NotifyListener, prisma: PrismaClient): Notifications {
+/** Implements `Notifications` with LISTEN and NOTIFY. */
+export function createPostgresqlNotifications(source: NotifyListener, prisma: PrismaClient): Notifications {
   return {
-    send: async (word) => {
-      await prisma.$queryRaw`SELECT pg_notify(${notifyChannel}, ${word})::text`.catch(() => undefined);
+    send: async (payload) => {
+      await prisma.$queryRaw`SELECT pg_notify(${notifyChannel}, ${payload})::text`.catch(() => undefined);
     },
     listen: (listener) =>
-      hearing.listen((word) => {
-        if (!word.startsWith(writePrefix)) listener(word);
+      source.listen((payload) => {
+        if (!payload.startsWith(writePrefix)) listener(payload);
       }),
   };
 }
 
 /**
- * The revision of a PostgreSQL database: writes are counted as they are heard of. While that is not up to date every answer is
- * a new one.
+ * Tracks table versions by counting write notifications. While the listener is out of date, every cache
+ * lookup misses.
  */
-export function createPostgresqlRevision(hearing: NotifyListener): Pick<Revision, 'current' | 'bump'> {
+export function createPostgresqlRevision(source: NotifyListener): Pick<Revision, 'current' | 'bump'> {
   const counts = new Map<string, number>();
   let [all, unknown] = [0, 0];
-  let versions = keepVersions();
-  hearing.listen((word) => {
-    const table = word.startsWith(writePrefix) ? word.slice(writePrefix.length) : '';
-    if (word !== '' && !word.startsWith(writePrefix)) return;
+  let versions = captureVersions();
+  source.listen((payload) => {
+    const table = payload.startsWith(writePrefix) ? payload.slice(writePrefix.length) : '';
+    if (payload !== '' && !payload.startsWith(writePrefix)) return;
     if (table === '') all += 1;
     else counts.set(table, (counts.get(table) ?? 0) + 1);
-    versions = keepVersions();
+    versions = captureVersions();
   });
   return {
-    current: () => (hearing.isUpToDate() ? versions : createUnknown()),
-    bump: hearing.expectWrite,
+    current: () => (source.isUpToDate() ? versions : createUnknown()),
+    bump: source.expectWrite,
   };
 
-  /** The numbers of now; each only grows, so their sum is another one after each write. */
-  function keepVersions(): TableVersions {
+  /** Captures the current versions. Both counters only increase, so their sum changes with every write. */
+  function captureVersions(): TableVersions {
     const [seen, every] = [new Map(counts), all];
     return { get: (table) => every + (seen.get(table) ?? 0) };
   }
 
-  /** Equal to nothing else. */
+  /** Returns versions that match no others. */
   function createUnknown(): TableVersions {
     unknown -= 1;
     const number = unknown;

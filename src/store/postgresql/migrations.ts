@@ -11,17 +11,14 @@ import {
 import { dropChangeTracking, installChangeTracking } from './change-feed.ts';
 import { createPgClient, createClientConfig } from './connection.ts';
 
-/** A server that says nothing for so long is taken for gone, milliseconds. */
 const connectTimeoutMs = 10_000;
 
-/** Any constant: who migrates a Template Hub database holds this advisory lock. */
+/** Arbitrary key of the advisory lock held during migration. */
 const migrationLock = 7_465_101;
 
 /**
- * Brings a PostgreSQL database up to date: one transaction under an advisory lock, so of several servers that start
- * at once one applies and the others find nothing to do.
- *
- * @returns the names of what was applied.
+ * Applies pending migrations in one transaction and returns their names. An advisory lock serializes servers
+ * that start concurrently.
  */
 export async function migratePostgresql(
   url: string,
@@ -46,10 +43,7 @@ export async function migratePostgresql(
   }
 }
 
-/**
- * Connects as everything does later: what a pgbouncer refuses of that is told at the start. An abort ends the waiting at
- * once.
- */
+/** Connects with the regular client settings, so that PgBouncer incompatibilities surface at startup. */
 async function connect(url: string, signal: AbortSignal | undefined): Promise<pg.Client> {
   const socket = new Socket();
   const stream = () => socket;
@@ -58,13 +52,13 @@ async function connect(url: string, signal: AbortSignal | undefined): Promise<pg
     connectionTimeoutMillis: connectTimeoutMs,
     stream,
   });
-  const giveUp = () => socket.destroy(new Error('the process ends'));
-  signal?.addEventListener('abort', giveUp);
+  const abort = () => socket.destroy(new Error('connection attempt cancelled by shutdown'));
+  signal?.addEventListener('abort', abort);
   try {
     await client.connect();
     return client;
   } finally {
-    signal?.removeEventListener('abort', giveUp);
+    signal?.removeEventListener('abort', abort);
   }
 }
 

@@ -4,20 +4,19 @@ import type { SqlDriverAdapter, SqlDriverAdapterFactory } from '@prisma/driver-a
 import { createPoolConfig } from './connection.ts';
 import { startStandbyMonitor, type StandbyMonitor, type StandbyMonitorOptions } from './standby-monitor.ts';
 
-/** For a connection, and for each answer: the database itself still has time to answer then. Milliseconds. */
+/** Short enough to leave time for falling back to the primary. */
 const [connectTimeoutMs, queryTimeoutMs] = [2_000, 4_000];
 
-/** A standby that is watched. */
 export interface StandbyConnection {
   readonly monitor: StandbyMonitor;
-  /** Reads there while that is right. */
+  /** Routes reads to the standby while it is up to date. */
   readonly adapter: SqlDriverAdapterFactory;
 }
 
-/** Begins to watch a standby; nobody waits for it. */
+/** Creates the routing adapter and starts monitoring the standby in the background. */
 export function openStandby(options: StandbyMonitorOptions): StandbyConnection {
   const monitor = startStandbyMonitor(options);
-  // Connections of its own: queries that come back take none from those who write.
+  // A separate pool keeps fallback reads from taking connections away from writers.
   const primary = new PrismaPg(createPoolConfig(options.url));
   const standby = new PrismaPg({
     ...createPoolConfig(options.standbyUrl),
@@ -31,8 +30,8 @@ export function openStandby(options: StandbyMonitorOptions): StandbyConnection {
 }
 
 /**
- * An adapter for Prisma that reads from a standby while that is current, and from the database itself else, also what the
- * standby failed to answer. Nothing is written there.
+ * Creates a Prisma adapter that reads from the standby while it is up to date. Writes, failed reads and all
+ * other reads go to the primary.
  */
 function createRoutingAdapter(
   primary: SqlDriverAdapter,
@@ -43,10 +42,10 @@ function createRoutingAdapter(
     provider: primary.provider,
     adapterName: primary.adapterName,
     queryRaw: async (query) => {
-      const run = findCurrent();
-      if (run === undefined) return primary.queryRaw(query);
-      const there = await standby.open(run);
-      return there.queryRaw(query).catch(() => primary.queryRaw(query));
+      const instance = findCurrent();
+      if (instance === undefined) return primary.queryRaw(query);
+      const connection = await standby.open(instance);
+      return connection.queryRaw(query).catch(() => primary.queryRaw(query));
     },
     executeRaw: (query) => primary.executeRaw(query),
     executeScript: (script) => primary.executeScript(script),
@@ -59,8 +58,8 @@ function createRoutingAdapter(
 }
 
 /**
- * Connections to one run of a server. Those to a former one at the same address are given up: how far that is nobody
- * watches any more.
+ * A connection pool for one standby instance. It is replaced when the instance changes, because the old
+ * instance's lag is no longer monitored.
  */
 class StandbyPool {
   readonly #factory: SqlDriverAdapterFactory;
@@ -71,15 +70,14 @@ class StandbyPool {
     this.#factory = factory;
   }
 
-  /** Those to the run of this name. */
-  open(run: string): Promise<SqlDriverAdapter> {
-    if (this.#adapter && run === this.#instance) return this.#adapter;
+  open(instance: string): Promise<SqlDriverAdapter> {
+    if (this.#adapter && instance === this.#instance) return this.#adapter;
     void this.close();
-    this.#instance = run;
+    this.#instance = instance;
     return (this.#adapter = this.#factory.connect());
   }
 
-  /** Ends once what was asked is answered. */
+  /** Closes the pool after its active queries finish. */
   async close(): Promise<void> {
     const adapter = this.#adapter;
     this.#adapter = undefined;

@@ -1,22 +1,22 @@
 import type { Table } from './tables.ts';
 
-/** What there is for somebody. */
+/** The clusters and global resources that a caller may access. */
 export interface AccessScope {
-  /** Ids of the only clusters that there are; null for all. */
+  /** IDs of the accessible clusters, or null for all clusters. */
   readonly clusters: readonly string[] | null;
-  /** Whether there is what belongs to no cluster: webhooks, tokens and the like. */
+  /** Whether global resources, such as webhooks and tokens, are accessible. */
   readonly hub: boolean;
 }
 
-/** What there is of a table: all rows, none, or those that have one of these values in a column (by Prisma's name). */
+/** The accessible rows of a table: all, none, or those with one of `values` in the Prisma field `column`. */
 export type TableScope = 'all' | 'none' | { readonly column: string; readonly values: readonly string[] };
 
-/** Has a column for a cluster, which says what it is about and not whose it is. */
+/** A webhook's `clusterId` is an event filter and does not indicate ownership. */
 const hubOwnedModel = 'Webhook';
 
 /**
- * Families span clusters. Whoever shows them leaves out what has no template that there is for the caller: see
- * families/read-for.ts.
+ * Families span clusters. Code that reads these models must omit entries with no template visible to the
+ * caller.
  */
 const crossClusterModels: ReadonlySet<string> = new Set([
   'Family',
@@ -25,7 +25,7 @@ const crossClusterModels: ReadonlySet<string> = new Set([
   'ChannelMove',
 ]);
 
-/** Says what there is of a table. One that has no cluster belongs to the hub. */
+/** Determines the accessible rows of a table. Tables without a cluster column are global resources. */
 export function getTableScope(
   { model, columns }: Pick<Table, 'model' | 'columns'>,
   scope: AccessScope,

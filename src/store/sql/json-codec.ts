@@ -2,15 +2,17 @@ import type { RowRef } from './row-ref.ts';
 import { join, raw, sql, type Sql } from './sql.ts';
 import type { Column } from './tables.ts';
 
-/** Writes columns of a row, and what else is to be known, as the text of a JSON list: exactly enough for `decodeColumn` to have the values again. */
+/**
+ * Builds SQL that encodes columns and extra expressions as a JSON array, which `decodeColumn` restores
+ * losslessly.
+ */
 export function encodeColumns(row: RowRef, names: readonly string[], others: readonly Sql[] = []): Sql {
-  const facts = join([...names.map((name) => encodeColumn(row, name)), ...others]);
+  const values = join([...names.map((name) => encodeColumn(row, name)), ...others]);
   return row.target.provider === 'sqlite'
-    ? sql`json_array(${facts})`
-    : sql`CAST(json_build_array(${facts}) AS TEXT)`;
+    ? sql`json_array(${values})`
+    : sql`CAST(json_build_array(${values}) AS TEXT)`;
 }
 
-/** Writes a column as `json_array` takes it. */
 function encodeColumn(row: RowRef, name: string): Sql {
   const column = row.column(name);
   const { type } = row.describe(name);
@@ -21,16 +23,16 @@ function encodeColumn(row: RowRef, name: string): Sql {
   return column;
 }
 
-/** How PostgreSQL writes a time as JavaScript does. */
+/** PostgreSQL `to_char` format that matches `Date.toISOString`. */
 export const isoTimestampFormat = raw(`'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"'`);
 
-/** A value as Prisma's client gives it. */
+/** A column value as returned by the Prisma client. */
 export type ColumnValue = string | number | boolean | bigint | Date | null;
 
-/** Reads what `encodeColumns` wrote of a column, parsed already. */
-export function decodeColumn({ type }: Pick<Column, 'type'>, written: unknown): ColumnValue {
-  if (written === null) return null;
-  const value = asScalar(written);
+/** Decodes one element of a parsed `encodeColumns` array. */
+export function decodeColumn({ type }: Pick<Column, 'type'>, encoded: unknown): ColumnValue {
+  if (encoded === null) return null;
+  const value = asScalar(encoded);
   switch (type) {
     case 'BigInt':
       return BigInt(value);
@@ -39,20 +41,22 @@ export function decodeColumn({ type }: Pick<Column, 'type'>, written: unknown): 
     case 'DateTime':
       return decodeTimestamp(value);
     case 'Boolean':
-      // SQLite has numbers for truth values.
+      // SQLite stores booleans as integers.
       return Boolean(value);
     default:
       return value;
   }
 }
 
-/** Columns are checked by the database already; this is for what else may stand in their place. */
 function asScalar(value: unknown): string | number | boolean {
   if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') return value;
-  throw new TypeError('a column was written as no value of JSON');
+  throw new TypeError('Expected a JSON scalar as the column value');
 }
 
-/** As Prisma takes times of SQLite: numbers are milliseconds, and what names no zone is UTC. */
+/**
+ * Decodes a SQLite timestamp as Prisma does: numbers are epoch milliseconds, and strings without a zone are
+ * UTC.
+ */
 export function decodeTimestamp(value: string | number | boolean): Date {
   if (typeof value === 'string') return new Date(timeZonePattern.test(value) ? value : `${value}Z`);
   return new Date(Math.trunc(Number(value)));
@@ -60,16 +64,16 @@ export function decodeTimestamp(value: string | number | boolean): Date {
 
 const timeZonePattern = /(?:[zZ]|[+-]\d\d:?\d\d)$|^\d{4}-\d\d-\d\d$/;
 
-/** A list of a parsed JSON text. @throws {TypeError} when it is none: a fault of the program that wrote it. */
+/** @throws {TypeError} if the value is not an array. */
 export function asList(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return value;
-  throw new TypeError('a list was written as something else');
+  throw new TypeError('Expected an array');
 }
 
-/** An object whose properties may be looked at. @throws {TypeError} when it is none. */
+/** @throws {TypeError} if the value is not an object. */
 export function asRecord(value: unknown): Readonly<Record<string, unknown>> {
   if (isRecord(value)) return value;
-  throw new TypeError('an object was expected');
+  throw new TypeError('Expected an object');
 }
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {

@@ -3,15 +3,15 @@ import { getTableScope, findClusterColumn, type AccessScope } from './access-sco
 import { isOneOf, raw, sql, type Sql, type SqlValue } from './sql.ts';
 import type { Column, Relation, Table, Tables } from './tables.ts';
 
-/** For which database a statement is written, and which tables there are. */
+/** The dialect and tables for which SQL is generated. */
 export interface SqlTarget {
   readonly provider: DatabaseLocation['provider'];
   readonly tables: Tables;
-  /** For whom it is written; absent where there is everything. */
+  /** The caller's access scope. Unrestricted if omitted. */
   readonly scope?: AccessScope;
 }
 
-/** A row that a statement speaks of, by the name that its table has there. */
+/** An aliased table reference in a SQL statement. */
 export class RowRef {
   readonly target: SqlTarget;
   readonly table: Table;
@@ -19,32 +19,32 @@ export class RowRef {
 
   constructor(target: SqlTarget, model: string, alias: string) {
     const table = target.tables.get(model);
-    if (!table) throw new TypeError(`there is no model ${model}`);
+    if (!table) throw new TypeError(`Unknown model ${model}`);
     this.target = target;
     this.table = table;
     this.alias = alias;
   }
 
-  /** A row of another table (or of this one again) that is spoken of together with this row. */
+  /** Creates another table reference for the same statement, with a derived alias. */
   sibling(model: string): RowRef {
     return new RowRef(this.target, model, `${this.alias}${model.charAt(0).toLowerCase()}`);
   }
 
-  /** Rows that a relation (by Prisma's name) leads to, and the condition that they fulfil. */
+  /** Returns the target and join condition of a Prisma relation. */
   follow(relation: string): { other: RowRef; condition: Sql } {
     const { model, from, to } = this.describeRelation(relation);
     const other = this.sibling(model);
     return { other, condition: sql`${other.column(to)} = ${this.column(from)}` };
   }
 
-  /** @throws {TypeError} when there is no such relation: a fault of the program. */
+  /** @throws {TypeError} if the relation does not exist. */
   describeRelation(name: string): Relation {
     const relation = this.table.relations.get(name);
     if (relation) return relation;
     throw new TypeError(`${this.table.model} has no relation ${name}`);
   }
 
-  /** A column of it, by Prisma's name. */
+  /** Returns the qualified column for a Prisma field name. */
   column(name: string): Sql {
     return raw(`${this.alias}.${this.describe(name).name}`);
   }
@@ -58,36 +58,36 @@ export class RowRef {
     return sql`(CASE WHEN ${cluster} IS NULL OR ${isOneOf(cluster, clusters)} THEN ${this.column(name)} END)`;
   }
 
-  /** @throws {TypeError} when there is no such column: a fault of the program. */
+  /** @throws {TypeError} if the column does not exist. */
   describe(name: string): Column {
     const column = this.table.columns.get(name);
     if (column) return column;
     throw new TypeError(`${this.table.model} has no column ${name}`);
   }
 
-  /** What stands after FROM for it: of the table what there is for whom the statement is written. */
+  /** The FROM item, restricted to the caller's access scope. */
   get from(): Sql {
     const { name } = this.table;
-    const cut = this.target.scope ? getTableScope(this.table, this.target.scope) : 'all';
-    if (cut === 'all') return raw(`${name} ${this.alias}`);
-    if (cut === 'none') return raw(`(SELECT * FROM ${name} WHERE FALSE) ${this.alias}`);
-    const column = raw(this.describe(cut.column).name);
-    return sql`(SELECT * FROM ${raw(name)} WHERE ${isOneOf(column, cut.values)}) ${raw(this.alias)}`;
+    const scope = this.target.scope ? getTableScope(this.table, this.target.scope) : 'all';
+    if (scope === 'all') return raw(`${name} ${this.alias}`);
+    if (scope === 'none') return raw(`(SELECT * FROM ${name} WHERE FALSE) ${this.alias}`);
+    const column = raw(this.describe(scope.column).name);
+    return sql`(SELECT * FROM ${raw(name)} WHERE ${isOneOf(column, scope.values)}) ${raw(this.alias)}`;
   }
 
-  /** Holds where such a row exists. Never unknown. */
+  /** Builds an EXISTS condition, which is never NULL. */
   exists(condition: Sql): Sql {
     return sql`EXISTS (SELECT 1 FROM ${this.from} WHERE ${condition})`;
   }
 }
 
 /**
- * Where a column has a text, from 1; 0 where it has not. Upper and lower case are the same (of ASCII letters), and no
- * character stands for others.
+ * Builds SQL for the 1-based position of a substring, or 0 if absent. Ignores ASCII case and has no
+ * wildcards.
  */
 export function substringPosition(row: RowRef, column: string, text: SqlValue): Sql {
-  const small = sql`lower(${row.column(column)})`;
+  const lowercase = sql`lower(${row.column(column)})`;
   return row.target.provider === 'sqlite'
-    ? sql`instr(${small}, lower(${text}))`
-    : sql`strpos(${small}, lower(${text} COLLATE "C"))`;
+    ? sql`instr(${lowercase}, lower(${text}))`
+    : sql`strpos(${lowercase}, lower(${text} COLLATE "C"))`;
 }

@@ -1,31 +1,28 @@
 import { empty, join, raw, Sql, sqltag as sql } from '@prisma/client/runtime/client';
 import type { DatabaseLocation } from '../database-url.ts';
 
-/**
- * Statements in pieces, as Prisma has them: ``sql`id = ${5}` `` keeps its values apart from its text, and pieces are put
- * into each other. `raw` is for names that this program made itself, never for what somebody sent.
- */
+/** Prisma's composable, parameterized SQL fragments. Never pass user input to `raw`. */
 export { empty, join, raw, sql, Sql };
 
-/** Stands in a statement for a value that is only known when it is executed. */
+/** A placeholder for a value supplied at execution time. */
 export class Parameter {
-  /** Its place among those values. */
+  /** Index into the array passed to `PreparedStatement.bind`. */
   readonly index: number;
 
-  constructor(place: number) {
-    this.index = place;
+  constructor(index: number) {
+    this.index = index;
   }
 }
 
-/** A value of a statement; null stands in its text. */
+/** A bindable value. Write NULL directly in the SQL text. */
 export type SqlValue = string | number | bigint | boolean | Date | Parameter;
 
-/** Conditions that must all hold. */
+/** Joins conditions with AND. An empty list is true. */
 export function all(conditions: readonly Sql[]): Sql {
   return conditions.length === 0 ? sql`TRUE` : sql`(${join([...conditions], ' AND ')})`;
 }
 
-/** Conditions of which one must hold. */
+/** Joins conditions with OR. An empty list is false. */
 export function any(conditions: readonly Sql[]): Sql {
   return conditions.length === 0 ? sql`FALSE` : sql`(${join([...conditions], ' OR ')})`;
 }
@@ -35,32 +32,32 @@ export function isOneOf(column: Sql, values: readonly SqlValue[]): Sql {
   return values.length === 0 ? sql`FALSE` : sql`${column} IN (${join([...values])})`;
 }
 
-/** Begins statements that are executed again and again: the SQLite adapter keeps them prepared. */
+/** Prefix of statements that the SQLite adapter prepares once and caches. */
 export const preparedStatementMarker = '/* kept */ ';
 
-/** A statement in the words of its database, with places for values. */
+/** Dialect-specific SQL text with placeholders. */
 export interface PreparedStatement {
   readonly text: string;
-  /** The values to be given to it, in place of its parameters what `given` holds for them. */
-  bind(given: readonly unknown[]): unknown[];
+  /** Returns the values to bind, replacing each `Parameter` with its element of `args`. */
+  bind(args: readonly unknown[]): unknown[];
 }
 
-/** Writes a statement out, to be executed with other values each time. */
+/** Renders a statement for repeated execution with different parameters. */
 export function prepareStatement(statement: Sql, provider: DatabaseLocation['provider']): PreparedStatement {
   const { values } = statement;
   const isSqlite = provider === 'sqlite';
   return {
     // SQLite plans a statement again for each new value of `?`. A unary plus hides the value from its optimizer.
     text: preparedStatementMarker + (isSqlite ? statement.strings.join('+?') : statement.text),
-    bind: (given) =>
+    bind: (args) =>
       values.map((value) => {
-        const known = value instanceof Parameter ? given[value.index] : value;
-        return isSqlite ? toSqliteValue(known) : known;
+        const resolved = value instanceof Parameter ? args[value.index] : value;
+        return isSqlite ? toSqliteValue(resolved) : resolved;
       }),
   };
 }
 
-/** As Prisma stores times and truth values in SQLite, so that they compare like what is there. */
+/** Converts dates and booleans to Prisma's SQLite storage format, so that comparisons work. */
 function toSqliteValue(value: unknown): unknown {
   if (value instanceof Date) return value.toISOString().replace('Z', '+00:00');
   return typeof value === 'boolean' ? Number(value) : value;

@@ -3,7 +3,6 @@ import { getDatamodel } from '../../../prisma/generated/pothos/types.ts';
 import { tableNames } from '../../../prisma/generated/table-names.ts';
 import { nonProgressKey, parseVersionKey } from '../revision.ts';
 
-/** A column of a table. */
 export interface Column {
   /** Name in the database. */
   readonly name: string;
@@ -13,18 +12,17 @@ export interface Column {
   readonly nullable: boolean;
 }
 
-/** A relation to rows of a table: those whose column `to` has what this row has in `from` (both Prisma's names). */
+/** A relation that joins this model's field `from` to the target model's field `to`. */
 export interface Relation {
   readonly model: string;
   readonly from: string;
   readonly to: string;
-  /** Whether there may be several such rows. */
   readonly isList: boolean;
-  /** Whether there may be none, of a relation to one. */
+  /** Whether a to-one relation is optional. */
   readonly nullable: boolean;
 }
 
-/** A table by the names that Prisma's models give it. */
+/** Table metadata, with columns and relations keyed by Prisma field name. */
 export interface Table {
   readonly model: string;
   /** Name in the database. */
@@ -33,7 +31,7 @@ export interface Table {
   readonly relations: ReadonlyMap<string, Relation>;
 }
 
-/** The tables of the store by the names of their models. */
+/** Tables keyed by Prisma model name. */
 export type Tables = ReadonlyMap<string, Table>;
 
 const fieldSchema = z.object({
@@ -64,24 +62,25 @@ export function readTables(): Tables {
 }
 
 /**
- * The names in the database of the tables of models. An unknown one is a fault of the caller: nothing would ever be seen
- * to change of it.
+ * Maps model names to SQL table names.
+ *
+ * @throws {TypeError} for an unknown model, whose changes would otherwise go undetected.
  */
 export function resolveTableNames(tables: Tables, models: readonly string[]): string[] {
   return models.map((name) => {
-    const { model, isStill } = parseVersionKey(name);
+    const { model, ignoresProgress } = parseVersionKey(name);
     const table = tables.get(model);
-    if (!table) throw new TypeError(`there is no model ${model}`);
-    return isStill ? nonProgressKey(table.name) : table.name;
+    if (!table) throw new TypeError(`Unknown model ${model}`);
+    return ignoresProgress ? nonProgressKey(table.name) : table.name;
   });
 }
 
 function readFields(model: string, fields: Fields, names: ReadonlyMap<string, string>) {
   const columns = new Map<string, Column>();
   const relations = new Map<string, Relation>();
-  for (const one of fields.get(model) ?? []) {
-    const { name, type, kind, isRequired } = one;
-    if (kind === 'object') relations.set(name, readRelation(one, model, fields));
+  for (const field of fields.get(model) ?? []) {
+    const { name, type, kind, isRequired } = field;
+    if (kind === 'object') relations.set(name, readRelation(field, model, fields));
     else
       columns.set(name, {
         name: names.get(name) ?? name,
@@ -93,14 +92,17 @@ function readFields(model: string, fields: Fields, names: ReadonlyMap<string, st
   return { columns, relations };
 }
 
-/** The side that holds the key names it; the other side is found by the name of the relation. Keys lead to `id`. */
+/**
+ * Resolves a relation's join columns from the side that holds the foreign key. All foreign keys reference
+ * `id`.
+ */
 function readRelation(relation: Field, model: string, fields: Fields): Relation {
   const { type, isList, isRequired, relationName, relationFromFields: [from] = [] } = relation;
   if (from !== undefined) return { model: type, from, to: 'id', isList, nullable: !isRequired };
   const opposite = (fields.get(type) ?? []).find(
-    (one) => one.relationName === relationName && one.type === model && one.relationFromFields?.length,
+    (field) => field.relationName === relationName && field.type === model && field.relationFromFields?.length,
   );
   const [to] = opposite?.relationFromFields ?? [];
-  if (to === undefined) throw new TypeError(`the relation ${relation.name} of ${model} has no key`);
+  if (to === undefined) throw new TypeError(`Relation ${model}.${relation.name} has no foreign key`);
   return { model: type, from: 'id', to, isList, nullable: !isRequired };
 }

@@ -22,9 +22,9 @@ export async function openSqlite(
   const appliedMigrations = migrateSqlite(file, migrations);
   // Earlier versions created world-readable files. The migration has already rejected other programs' databases.
   for (const suffix of ['', '-wal', '-shm']) restrictToOwner(realpathSync(file) + suffix, warn);
-  const writes = { isRefused: false };
+  const writes = { hasFailed: false };
   const onUnwritable = () => {
-    writes.isRefused = true;
+    writes.hasFailed = true;
   };
   const adapter = createSqliteAdapter({ file, clock: systemClock, onUnwritable });
   const prisma = new PrismaClient({ adapter, errorFormat: 'minimal' });

@@ -18,22 +18,22 @@ import { dropChangeTracking } from './change-feed.ts';
 import { readAppliedMigrations } from './migrations.ts';
 
 export interface BackupOptions {
-  /** The store's SQLite file. */
+  /** Path of the SQLite database. */
   readonly database: string;
-  /** Where the backup goes. */
+  /** Path of the backup to create. */
   readonly file: string;
-  /** Whether a file that is there is replaced. */
+  /** Whether to overwrite an existing file. */
   readonly force: boolean;
 }
 
 /**
- * Writes a backup of a SQLite store, beside a server that goes on writing. The file is there as a whole or not at all.
+ * Backs up a SQLite database atomically, even while a server writes to it. Returns the size in bytes.
  *
- * @throws {DatabaseError} DATABASE_MISSING, BACKUP_EXISTS, NO_FOLDER, or what is wrong with the database
- * @returns its size in bytes.
+ * @throws {DatabaseError} `DATABASE_MISSING`, `BACKUP_EXISTS`, `NO_FOLDER`, or a code from
+ * `explainSqliteError`.
  */
 export async function backUpSqlite({ database, file, force }: BackupOptions): Promise<number> {
-  if (!existsSync(database)) throw new DatabaseError('DATABASE_MISSING', `There is no database ${database}.`);
+  if (!existsSync(database)) throw new DatabaseError('DATABASE_MISSING', `The database ${database} does not exist.`);
   validateBackupTarget({ database, file, force });
   const part = `${file}.${process.pid}.part`;
   const bytes = await copySqlite(database, part);
@@ -49,60 +49,60 @@ export async function backUpSqlite({ database, file, force }: BackupOptions): Pr
 function validateBackupTarget({ database, file, force }: BackupOptions): void {
   const folder = dirname(file);
   if (!existsSync(folder))
-    throw new DatabaseError('NO_FOLDER', `There is no folder ${folder}: make it first.`);
+    throw new DatabaseError('NO_FOLDER', `The directory ${folder} does not exist. Create it first.`);
   if (!existsSync(file)) return;
-  const refuse = (reason: string) => new DatabaseError('BACKUP_EXISTS', `${file} ${reason}.`);
-  if (statSync(file).isDirectory()) throw refuse('is a folder: name a file in it');
+  const existsError = (reason: string) => new DatabaseError('BACKUP_EXISTS', `${file} ${reason}.`);
+  if (statSync(file).isDirectory()) throw existsError('is a directory. Specify a file path');
   if (realpathSync(file) === realpathSync(database))
-    throw refuse('is the database itself: name another file');
-  if (!force) throw refuse('is there already: name another file, or replace it with --force');
+    throw existsError('is the database itself. Choose another file');
+  if (!force) throw existsError('already exists. Choose another file, or pass --force to overwrite it');
 }
 
 export interface RestoreOptions {
-  /** The backup; it is only read. */
+  /** Path of the backup, which is not modified. */
   readonly file: string;
-  /** The store's SQLite file. */
+  /** Path of the SQLite database to replace. */
   readonly database: string;
   /** Epoch milliseconds. */
   readonly now: number;
 }
 
-/** What was restored. */
 export interface RestoreResult extends BackupContents {
   readonly bytes: number;
-  /** Where the former database is; absent where there was none. */
+  /** New path of the previous database, if one existed. */
   readonly kept?: string;
 }
 
 /**
- * Puts a backup in the place of a SQLite store that nobody works on. What is there stays beside it under a new name; with
- * a fault of any kind everything stays as it is.
+ * Replaces a SQLite database with a backup, keeping the previous file under a new name. On failure, nothing changes.
  *
- * @throws {DatabaseError | MigrationError} BACKUP_MISSING, DATABASE_IN_USE, DATABASE_DAMAGED, DATABASE_FOREIGN,
- *   MIGRATION_UNKNOWN, MIGRATION_CHANGED
+ * @throws {DatabaseError | MigrationError} `BACKUP_MISSING`, `DATABASE_IN_USE`, `DATABASE_DAMAGED`,
+ * `DATABASE_UNRECOGNIZED`, `MIGRATION_UNKNOWN` or `MIGRATION_CHANGED`.
  */
 export async function restoreSqlite({ file, database, now }: RestoreOptions): Promise<RestoreResult> {
-  if (!existsSync(file)) throw new DatabaseError('BACKUP_MISSING', `There is no backup ${file}.`);
+  if (!existsSync(file)) throw new DatabaseError('BACKUP_MISSING', `The backup ${file} does not exist.`);
   mkdirSync(dirname(database), { recursive: true, mode: privateDirectoryMode });
   const release = lockSqlite(database);
-  const fresh = `${database}.${process.pid}.part`;
+  const staged = `${database}.${process.pid}.part`;
   try {
-    const bytes = await copySqlite(file, fresh);
-    const contents = readContents(fresh, file, readBundledMigrations('sqlite'));
-    resetChangeFeed(fresh);
-    copyOwnership(fresh, database);
+    const bytes = await copySqlite(file, staged);
+    const contents = readContents(staged, file, readBundledMigrations('sqlite'));
+    resetChangeFeed(staged);
+    copyOwnership(staged, database);
     const kept = archiveDatabase(database, now);
-    renameSync(fresh, database);
+    renameSync(staged, database);
     return { ...contents, bytes, ...(kept !== undefined && { kept }) };
   } finally {
-    rmSync(fresh, { force: true });
+    rmSync(staged, { force: true });
     release();
   }
 }
 
-/** Places in the feed of the former database mean other writes than in this one. */
-function resetChangeFeed(fresh: string): void {
-  const database = new Database(fresh);
+/**
+ * Drops the change feed, because existing cursors would refer to different writes in the restored database.
+ */
+function resetChangeFeed(staged: string): void {
+  const database = new Database(staged);
   try {
     dropChangeTracking(database);
   } finally {
@@ -110,7 +110,7 @@ function resetChangeFeed(fresh: string): void {
   }
 }
 
-/** Gives the former database another name, and its log (which only a damaged one still has) the same. */
+/** Renames the database, along with any journal files left by a damaged one. Returns the new path. */
 function archiveDatabase(database: string, now: number): string | undefined {
   if (!existsSync(database)) return undefined;
   const kept = `${database}.before-${new Date(now).toISOString().replaceAll(/[:.]/g, '-')}`;
@@ -120,20 +120,18 @@ function archiveDatabase(database: string, now: number): string | undefined {
   return kept;
 }
 
-/** As many pages as there are: what SQLite's backup takes in one step. */
+/** Page count that makes SQLite finish the backup in one step. */
 const allPages = 0x7fff_ffff;
 
-/** How long the lock of another process is waited for, milliseconds. */
 const lockTimeoutMs = 15_000;
 
 const integrityResultSchema = z.array(z.string());
 
 /**
- * Copies a SQLite file into a new one of mode 0600, as it is at one moment, whoever writes to it meanwhile: SQLite's
- * backup within one reading transaction. The copy is one file, without a log beside it, and was read through afterwards.
+ * Copies a consistent snapshot to a single new file with mode 0600 and checks its integrity. Returns the size
+ * in bytes.
  *
- * @throws {DatabaseError} of the file, or DATABASE_DAMAGED when the copy does not hold together; none is left then.
- * @returns its size in bytes.
+ * @throws {DatabaseError} if the source is unreadable or damaged. The copy is then deleted.
  */
 async function copySqlite(from: string, to: string): Promise<number> {
   closeSync(openSync(to, 'wx', privateFileMode));
@@ -150,7 +148,7 @@ async function copySqlite(from: string, to: string): Promise<number> {
 async function copyPages(from: string, to: string): Promise<void> {
   const database = new Database(from, { readonly: true, fileMustExist: true, timeout: lockTimeoutMs });
   try {
-    // Without a transaction the copy would begin anew at each write of a server, and might never end.
+    // Without a read transaction, each concurrent write would restart the backup, and it might never finish.
     database.exec('BEGIN');
     database.prepare('SELECT count(*) FROM sqlite_schema').get();
     await database.backup(to, { progress: () => allPages });
@@ -174,17 +172,16 @@ function checkIntegrity(from: string, copy: string): void {
 
 const countSchema = z.int();
 
-/** What a database of ours holds. */
 export interface BackupContents {
   readonly templates: number;
-  /** Migrations that the next start applies. */
+  /** Number of migrations to apply at the next startup. */
   readonly pending: number;
 }
 
 /**
- * Looks into a sound copy of `from`: whether it is one of ours at all, and (with `migrations`) one that this version knows.
+ * Checks that a copy is compatible with this version and summarizes it. `from` names the source in errors.
  *
- * @throws {DatabaseError | MigrationError} DATABASE_FOREIGN, MIGRATION_UNKNOWN, MIGRATION_CHANGED
+ * @throws {DatabaseError | MigrationError} `DATABASE_UNRECOGNIZED`, `MIGRATION_UNKNOWN` or `MIGRATION_CHANGED`.
  */
 function readContents(file: string, from: string, migrations: readonly Migration[]): BackupContents {
   return withHubDatabase(file, from, (database) => ({
@@ -193,7 +190,7 @@ function readContents(file: string, from: string, migrations: readonly Migration
   }));
 }
 
-/** @throws {DatabaseError} DATABASE_FOREIGN for a file that is none of ours, of whatever version. */
+/** @throws {DatabaseError} `DATABASE_UNRECOGNIZED` if the file is not a Template Hub database of any version. */
 function assertHubDatabase(file: string, from: string): void {
   withHubDatabase(file, from, () => undefined);
 }
@@ -205,21 +202,19 @@ function withHubDatabase<Found>(
 ): Found {
   const database = new Database(file, { readonly: true });
   try {
-    const books = database.prepare("SELECT 1 FROM sqlite_schema WHERE name = '_prisma_migrations'").all();
-    if (books.length === 1) return find(database);
-    throw new DatabaseError('DATABASE_FOREIGN', `${from} is no database of Template Hub.`);
+    const migrationTables = database.prepare("SELECT 1 FROM sqlite_schema WHERE name = '_prisma_migrations'").all();
+    if (migrationTables.length === 1) return find(database);
+    throw new DatabaseError('DATABASE_UNRECOGNIZED', `${from} is not a Template Hub database.`);
   } finally {
     database.close();
   }
 }
 
 /**
- * Takes a SQLite file for this process alone: whoever has it open (a server does all the time, offline too) holds a lock
- * that keeps its journal from being switched. Everything in its log is in the file afterwards. A damaged file serves
- * nobody, and needs no claim.
+ * Locks a SQLite file exclusively and returns a function that unlocks it. Switching the journal mode
+ * checkpoints the WAL, and fails if any other process has the file open. A damaged file is not locked.
  *
- * @throws {DatabaseError} DATABASE_IN_USE
- * @returns what gives it back.
+ * @throws {DatabaseError} `DATABASE_IN_USE` if another process has the file open.
  */
 export function lockSqlite(file: string): () => void {
   if (!existsSync(file)) return () => undefined;
@@ -237,6 +232,6 @@ export function lockSqlite(file: string): () => void {
 }
 
 function databaseInUseError(file: string, cause: unknown): DatabaseError {
-  const message = `The database ${file} is in use: a server or a command works on it.\nStop it first; nothing was changed.`;
+  const message = `The database ${file} is in use by a server or another command.\nStop that process first; nothing was changed.`;
   return new DatabaseError('DATABASE_IN_USE', message, { cause });
 }

@@ -13,7 +13,7 @@ import { nonProgressKey, buildNonProgressConditions } from '../revision.ts';
 
 const feedEndSchema = z.tuple([z.object({ feed: z.string(), position: z.string() })]);
 
-/** The change feed of a SQLite file. A place is the name of the feed and a position: `0a1b2c.57`. */
+/** Creates the SQLite change feed. A cursor holds the feed ID and a position: `0a1b2c.57`. */
 export function createSqliteFeed(prisma: PrismaClient): ChangeFeed {
   return {
     findEnd: async () => {
@@ -34,15 +34,15 @@ export function createSqliteFeed(prisma: PrismaClient): ChangeFeed {
   };
 }
 
-function parseCursor(place: string): { feed: string; position: number } | undefined {
-  const [, feed, position] = /^([0-9a-f]+)\.(\d{1,15})$/.exec(place) ?? [];
+function parseCursor(cursor: string): { feed: string; position: number } | undefined {
+  const [, feed, position] = /^([0-9a-f]+)\.(\d{1,15})$/.exec(cursor) ?? [];
   return feed === undefined ? undefined : { feed, position: Number(position) };
 }
 
 const columnNamesSchema = z.array(z.string());
 const triggerRowsSchema = z.array(z.tuple([z.string(), z.string()]));
 
-/** Positions grow with each write: SQLite has one writer at a time. The row of the feed itself names it. */
+/** SQLite has a single writer, so positions follow commit order. The `Feed` row holds the feed ID. */
 const createFeedTableSql = `CREATE TABLE IF NOT EXISTS changed_rows (
     kind TEXT NOT NULL, row_key TEXT NOT NULL, cluster_id TEXT, position INTEGER NOT NULL, PRIMARY KEY (kind, row_key)
   ) WITHOUT ROWID;
@@ -51,31 +51,31 @@ const createFeedTableSql = `CREATE TABLE IF NOT EXISTS changed_rows (
     WHERE NOT EXISTS (SELECT 1 FROM changed_rows WHERE kind = 'Feed');`;
 
 /**
- * Lets the database note writes for the change feed, whoever writes: triggers that are held against what is wanted at
- * each start, since a migration that makes a table anew drops those of the old one.
+ * Installs or updates the change feed triggers. Runs at every startup, because a migration that rebuilds a
+ * table drops its triggers.
  */
 export function installChangeTracking(database: Database.Database): void {
   database.exec(createFeedTableSql);
   const readColumnsOf = (table: string) => readColumns(database, { table });
-  const wanted = new Map([
+  const desired = new Map([
     ...feedTriggers.flatMap((write) => buildFeedTriggers(write, readColumns(database, write))),
     ...buildNonProgressConditions(readColumnsOf).flatMap(buildNonProgressTriggers),
   ]);
   const existing = readTriggers(database);
-  for (const [name, sql] of existing) if (wanted.get(name) !== sql) database.exec(`DROP TRIGGER "${name}"`);
-  for (const [name, sql] of wanted) if (existing.get(name) !== sql) database.exec(sql);
+  for (const [name, sql] of existing) if (desired.get(name) !== sql) database.exec(`DROP TRIGGER "${name}"`);
+  for (const [name, sql] of desired) if (existing.get(name) !== sql) database.exec(sql);
 }
 
 /**
- * Takes away what notes writes, and what was noted: before a migration, which could not change a column that a trigger
- * names, and of a file that takes another's place. What comes next is a feed of another name.
+ * Drops the change feed and its triggers, so that a migration can alter the columns they reference. The next
+ * feed gets a new ID, which invalidates existing cursors.
  */
 export function dropChangeTracking(database: Database.Database): void {
   for (const name of readTriggers(database).keys()) database.exec(`DROP TRIGGER "${name}"`);
   database.exec('DROP TABLE IF EXISTS changed_rows');
 }
 
-/** The triggers that note writes, by name. */
+/** Returns the SQL of the installed change feed triggers, by name. */
 function readTriggers(database: Database.Database): Map<string, string> {
   const found = database
     .prepare(
@@ -92,7 +92,7 @@ function readColumns(database: Database.Database, { table }: Pick<FeedTrigger, '
   );
 }
 
-/** Triggers that count the writes to a table that changed more than progress, beside the count of all of them. */
+/** Builds triggers that separately count writes other than progress updates. */
 function buildNonProgressTriggers({
   table,
   condition,
@@ -111,7 +111,7 @@ function buildNonProgressTriggers({
   });
 }
 
-/** The triggers by name, as SQLite keeps their text. */
+/** Returns `[name, sql]` pairs whose SQL matches the text that SQLite stores. */
 function buildFeedTriggers(write: FeedTrigger, columns: readonly string[]): [string, string][] {
   if (columns.length === 0) return [];
   const condition = buildUpdateCondition(write, columns);

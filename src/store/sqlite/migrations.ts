@@ -15,13 +15,10 @@ import { dropChangeTracking, installChangeTracking } from './change-feed.ts';
 import { installWriteCounters } from './revision.ts';
 
 /**
- * Brings a SQLite file up to date and switches it to WAL. Everything pending is one transaction, taken with
- * `BEGIN IMMEDIATE`, so of several processes that start at once one applies and the others find nothing to do.
+ * Enables WAL mode, applies pending migrations and returns their names. A single `BEGIN IMMEDIATE`
+ * transaction serializes processes that start concurrently.
  *
- * A file of another program is left as it is.
- *
- * @throws {DatabaseError | MigrationError} as `assertCompatibleDatabase`
- * @returns the names of what was applied.
+ * @throws {DatabaseError | MigrationError} if the database is incompatible. The file is then left unchanged.
  */
 export function migrateSqlite(file: string, migrations: readonly Migration[]): string[] {
   assertCompatibleDatabase(file, migrations);
@@ -39,14 +36,14 @@ function applyPending(database: Database.Database, migrations: readonly Migratio
   const apply = database.transaction(() => {
     database.exec(createMigrationsTableSql);
     const pending = selectPendingMigrations(migrations, readAppliedMigrations(database));
-    const enter = database.prepare(
+    const recordMigration = database.prepare(
       `INSERT INTO _prisma_migrations (id, checksum, migration_name, finished_at, applied_steps_count)
        VALUES (?, ?, ?, CURRENT_TIMESTAMP, 1)`,
     );
     if (pending.length > 0) dropChangeTracking(database);
     for (const migration of pending) {
       database.exec(migration.sql);
-      enter.run(randomUUID(), migration.checksum, migration.name);
+      recordMigration.run(randomUUID(), migration.checksum, migration.name);
     }
     installWriteCounters(database);
     installChangeTracking(database);
@@ -59,10 +56,10 @@ function applyPending(database: Database.Database, migrations: readonly Migratio
 const tableNamesSchema = z.array(z.string());
 
 /**
- * Looks at a file before anything is written to it, its journal mode included: one that holds tables and none of our books
- * belongs to another program, and so does one whose book names other migrations.
+ * Rejects a database that has unknown migrations, or tables but no migration history. Must run before any write,
+ * including a change of journal mode.
  *
- * @throws {DatabaseError | MigrationError} DATABASE_FOREIGN, MIGRATION_UNKNOWN, MIGRATION_CHANGED
+ * @throws {DatabaseError | MigrationError} `DATABASE_UNRECOGNIZED`, `MIGRATION_UNKNOWN` or `MIGRATION_CHANGED`.
  */
 function assertCompatibleDatabase(file: string, migrations: readonly Migration[]): void {
   if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) === 0) return;
@@ -82,13 +79,12 @@ function assertCompatibleDatabase(file: string, migrations: readonly Migration[]
 function unrecognizedDatabaseError(file: string, names: readonly string[]): DatabaseError {
   const some = names.slice(0, 3).join(', ');
   return new DatabaseError(
-    'DATABASE_FOREIGN',
+    'DATABASE_UNRECOGNIZED',
     `The database ${file} cannot be opened: it belongs to another program (it has the tables ${some}${names.length > 3 ? ' …' : ''}).
-Name another file. Of the Python system: hub import <file> takes it over.`,
+Choose another file. To migrate a database from the legacy Python application, run: hub import <file>`,
   );
 }
 
-/** What the book of a database says was applied. */
 export function readAppliedMigrations(database: Database.Database): AppliedMigration[] {
   const applied = database.prepare(selectAppliedMigrationsSql);
   return appliedMigrationsSchema.parse(applied.all());

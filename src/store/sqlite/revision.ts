@@ -5,8 +5,8 @@ import type { Revision, TableVersions } from '../revision.ts';
 const writeCountsSchema = z.array(z.tuple([z.string(), z.int()]));
 
 /**
- * The revision of a SQLite file. `PRAGMA data_version` on a connection that never writes tells that any other connection
- * has committed, of this process or of others; only then the tables' counts are read.
+ * Tracks table versions in SQLite. The write counters are reloaded only when `PRAGMA data_version` shows that
+ * another connection has committed.
  */
 export function createSqliteRevision(file: string): Revision {
   const connection = new Database(file, { readonly: true });
@@ -32,8 +32,8 @@ export function createSqliteRevision(file: string): Revision {
 const tableNamesSchema = z.array(z.string());
 
 /**
- * Lets the database count the writes to each of its tables, whoever writes: triggers that are renewed at each start,
- * since a migration that makes a table anew drops those of the old one. A row costs a microsecond or two more.
+ * Installs triggers that count writes per table, at a cost of 1 to 2 µs per row. Runs at every startup,
+ * because a migration that rebuilds a table drops its triggers.
  */
 export function installWriteCounters(database: Database.Database): void {
   database.exec(

@@ -38,5 +38,5 @@ test.each([
     { name, screen: 'list_page2', query, variables, extra: {}, headers: {} },
     'http://127.0.0.1',
   );
-  expect([0, 1].map((turn) => values['$CURSOR']?.(turn))).toEqual(['1', '2']);
+  expect([0, 1].map((iteration) => values['$CURSOR']?.(iteration))).toEqual(['1', '2']);
 });

@@ -5,20 +5,20 @@ import { announcedUpid } from './scope.ts';
 import type { Translation } from './translation.ts';
 
 /**
- * Puts the answers to requests sent at the same time into the order of the recorded ones: chance decided who was
- * first, so they are compared as multisets. An answer without an equal stays with those that are left, in order.
+ * Reorders the responses to concurrent requests to match the recording. Their order is nondeterministic, so
+ * they are compared as multisets. Unmatched responses fill the remaining positions in order.
  */
 export function matchResponses(
   recorded: readonly ComparableResponse[],
   replayed: readonly ComparableResponse[],
 ): ComparableResponse[] {
   const left = [...replayed.keys()];
-  const takeEqual = (answer: ComparableResponse, place: number) => {
+  const takeEqual = (response: ComparableResponse, position: number) => {
     const isEqual = (index: number) => {
       const other = replayed[index];
-      return other !== undefined && compareResponses(answer, other, {}).length === 0;
+      return other !== undefined && compareResponses(response, other, {}).length === 0;
     };
-    const found = left.includes(place) && isEqual(place) ? place : left.find(isEqual);
+    const found = left.includes(position) && isEqual(position) ? position : left.find(isEqual);
     if (found !== undefined) left.splice(left.indexOf(found), 1);
     return found;
   };
@@ -29,16 +29,16 @@ export function matchResponses(
 interface Racer {
   /** Position of the exchange in its series. */
   readonly index: number;
-  /** The UPID that was recorded, and the one of the replay. */
+  /** The recorded and the replayed UPID. */
   readonly recorded: string;
   readonly replayed: string;
-  /** The new guest's id, where the request names one. */
+  /** VMID of the new guest, if the request specifies one. */
   readonly guest?: string;
 }
 
 /**
- * After a race: the recording's winners (positions, in the order in which they ended) are paired with the replay's,
- * the losers with the losers, so that what is asked about one later is asked about one that fared alike.
+ * Pairs the recorded winners of a race with the replayed winners, and losers with losers, so that later
+ * requests refer to a task with the same outcome. `winners` lists exchange positions in order of completion.
  */
 export function pairOutcomes(
   group: readonly Exchange[],
@@ -51,10 +51,10 @@ export function pairOutcomes(
   const won = racers.filter((racer) => ends.get(racer.replayed)?.exitStatus === 'OK');
   won.sort((a, b) => (ends.get(a.replayed)?.endTime ?? 0) - (ends.get(b.replayed)?.endTime ?? 0));
   const recordedWinners = winners.flatMap((index) => racers.find((racer) => racer.index === index) ?? []);
-  const old = [...recordedWinners, ...racers.filter((racer) => !winners.includes(racer.index))];
-  const now = [...won, ...racers.filter((racer) => !won.includes(racer))];
-  for (const [place, racer] of old.entries()) {
-    const other = now[place];
+  const expected = [...recordedWinners, ...racers.filter((racer) => !winners.includes(racer.index))];
+  const actual = [...won, ...racers.filter((racer) => !won.includes(racer))];
+  for (const [position, racer] of expected.entries()) {
+    const other = actual[position];
     if (other === undefined) continue;
     translation.put(racer.recorded, other.replayed);
     if (racer.guest !== undefined && other.guest !== undefined)

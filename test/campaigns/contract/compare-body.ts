@@ -3,15 +3,14 @@ import { toText, type Json } from './json.ts';
 import { maskLog, maskText } from './masks.ts';
 import { describeElement, pairElements, type ReadName } from './pair.ts';
 
-/** How two bodies are compared. */
 export interface BodyOptions {
-  /** The recorded name of something that the replay names differently (a UPID, a guest that won a race). */
+  /** Maps a replayed identifier, such as a UPID or the VMID of a race winner, to the recorded one. */
   readonly readName?: ReadName;
-  /** Compares the values of all keys as well, except those that are arbitrary (times, sizes in use, …). */
+  /** Also compares values, except nondeterministic ones such as timestamps and usage figures. */
   readonly values?: boolean;
 }
 
-/** Keys that hold a text which tells how something ended or why it was refused. */
+/** Keys that contain a status or error message. */
 const TEXTS = new Set(['message', 'exitstatus', 'status', 't']);
 
 /** Keys whose values differ from run to run, and are therefore never compared by value. */
@@ -21,37 +20,40 @@ const ARBITRARY = new Set(
   uptime used used_fraction value vmgenid`.split(/\s+/),
 );
 
-/** Compares two JSON bodies: keys, JSON types and texts; lists regardless of their order. */
+/** Compares the keys, types and messages of two JSON bodies. Ignores the order of arrays. */
 export function compareBodies(recorded: Json, replayed: Json, options: BodyOptions = {}): Difference[] {
   return compareValues({ where: '', recorded, replayed, isText: false }, options);
 }
 
 interface ComparedValues {
-  /** Path from the top of the body, '' at the top. */
+  /** Path within the body. Empty at the root. */
   readonly where: string;
   readonly recorded: Json;
   readonly replayed: Json;
-  /** Whether a string here is a text whose wording counts. */
+  /** Whether the value is a message whose wording must match. */
   readonly isText: boolean;
 }
 
-function compareValues(place: ComparedValues, options: BodyOptions): Difference[] {
-  const { recorded, replayed } = place;
-  const where = place.where === '' ? 'body' : place.where;
+function compareValues(compared: ComparedValues, options: BodyOptions): Difference[] {
+  const { recorded, replayed } = compared;
+  const where = compared.where === '' ? 'body' : compared.where;
   if (getJsonType(recorded) !== getJsonType(replayed)) {
     return [{ kind: 'type', where, recorded: describeValue(recorded), replayed: describeValue(replayed) }];
   }
   if (Array.isArray(recorded) && Array.isArray(replayed))
-    return compareLists(place, recorded, replayed, options);
-  if (isObject(recorded) && isObject(replayed)) return compareObjects(place, recorded, replayed, options);
-  if (place.isText) return compareTexts(where, recorded, replayed);
+    return compareLists(compared, recorded, replayed, options);
+  if (isObject(recorded) && isObject(replayed)) return compareObjects(compared, recorded, replayed, options);
+  if (compared.isText) return compareTexts(where, recorded, replayed);
   if (options.values === true && !isSameValue(lastKey(where), [recorded, replayed], options)) {
     return [{ kind: 'value', where, recorded: JSON.stringify(recorded), replayed: JSON.stringify(replayed) }];
   }
   return [];
 }
 
-/** Lists such as `images,iso` in one text have no order; names made anew are the same when they are translated. */
+/**
+ * Compares values after translating generated identifiers. Comma-separated lists such as `images,iso` are
+ * unordered.
+ */
 function isSameValue(
   key: string,
   [recorded, replayed]: readonly [Json, Json],
@@ -77,35 +79,35 @@ function compareTexts(where: string, recorded: Json, replayed: Json): Difference
 type JsonObject = { [key: string]: Json };
 
 function compareObjects(
-  place: ComparedValues,
+  compared: ComparedValues,
   recorded: JsonObject,
   replayed: JsonObject,
   options: BodyOptions,
 ): Difference[] {
   const keys = [...new Set([...Object.keys(recorded), ...Object.keys(replayed)])].sort();
-  const isInErrors = lastKey(place.where) === 'errors';
+  const isInErrors = lastKey(compared.where) === 'errors';
   return keys.flatMap((key): Difference[] => {
-    const where = place.where === '' ? key : `${place.where}.${key}`;
-    const [old, now] = [recorded[key], replayed[key]];
-    if (old === undefined && now === undefined) return [];
-    if (now === undefined) return [{ kind: 'missing', where, recorded: describeValue(old ?? null) }];
-    if (old === undefined) return [{ kind: 'extra', where, replayed: describeValue(now) }];
+    const where = compared.where === '' ? key : `${compared.where}.${key}`;
+    const [expected, actual] = [recorded[key], replayed[key]];
+    if (expected === undefined && actual === undefined) return [];
+    if (actual === undefined) return [{ kind: 'missing', where, recorded: describeValue(expected ?? null) }];
+    if (expected === undefined) return [{ kind: 'extra', where, replayed: describeValue(actual) }];
     return compareValues(
-      { where, recorded: old, replayed: now, isText: isInErrors || TEXTS.has(key) },
+      { where, recorded: expected, replayed: actual, isText: isInErrors || TEXTS.has(key) },
       options,
     );
   });
 }
 
 function compareLists(
-  place: ComparedValues,
+  compared: ComparedValues,
   recorded: Json[],
   replayed: Json[],
   options: BodyOptions,
 ): Difference[] {
-  const { where } = place;
-  const [old, now] = [logLines(recorded), logLines(replayed)];
-  if (old !== undefined && now !== undefined) return compareLogs(where, old, now);
+  const { where } = compared;
+  const [expected, actual] = [logLines(recorded), logLines(replayed)];
+  if (expected !== undefined && actual !== undefined) return compareLogs(where, expected, actual);
   const pairing = pairElements(recorded, replayed, options.readName);
   return [
     ...pairing.pairs.flatMap((pair) =>
@@ -124,7 +126,7 @@ function compareLists(
   ];
 }
 
-/** The lines of a task log, or undefined for any other list. */
+/** Returns the lines of a task log, or undefined for any other list. */
 function logLines(list: Json[]): string[] | undefined {
   const lines = list.map((element) => (isObject(element) && 'n' in element ? element['t'] : undefined));
   const texts = lines.filter((line) => typeof line === 'string');
@@ -132,9 +134,9 @@ function logLines(list: Json[]): string[] | undefined {
 }
 
 function compareLogs(where: string, recorded: string[], replayed: string[]): Difference[] {
-  const [old, now] = [maskLog(recorded), maskLog(replayed)];
-  if (old.join('\n') === now.join('\n')) return [];
-  return [{ kind: 'text', where: `${where} log lines`, recorded: old.join('\n'), replayed: now.join('\n') }];
+  const [expected, actual] = [maskLog(recorded), maskLog(replayed)];
+  if (expected.join('\n') === actual.join('\n')) return [];
+  return [{ kind: 'text', where: `${where} log lines`, recorded: expected.join('\n'), replayed: actual.join('\n') }];
 }
 
 function getJsonType(value: Json): string {

@@ -17,8 +17,8 @@ const baseResponse: ComparableResponse = {
 const kindsOf = (changed: Partial<ComparableResponse>) =>
   compareResponses(baseResponse, { ...baseResponse, ...changed }, {}).map((difference) => difference.kind);
 
-describe('compareAnswers', () => {
-  it('accepts the same answer with other numbers, another order of headers and another case', () => {
+describe('compareResponses', () => {
+  it('ignores numbers in messages and the order and case of headers', () => {
     const replayed = {
       ...baseResponse,
       reason: 'VM 102 is running - destroy failed',
@@ -28,20 +28,20 @@ describe('compareAnswers', () => {
   });
 
   it.each<[string, Partial<ComparableResponse>, string]>([
-    ['another status', { status: 501 }, 'status'],
-    ['another reason', { reason: 'VM 101 is stopped' }, 'reason'],
-    ['no content type', { headers: [] }, 'header'],
-    ['a cookie that was not set', { headers: [...baseResponse.headers, ['Set-Cookie', 'a=b']] }, 'header'],
-    ['another message', { body: { data: null, message: 'no\n' } }, 'text'],
+    ['a different status', { status: 501 }, 'status'],
+    ['a different reason phrase', { reason: 'VM 101 is stopped' }, 'reason'],
+    ['a missing content type', { headers: [] }, 'header'],
+    ['an unexpected cookie', { headers: [...baseResponse.headers, ['Set-Cookie', 'a=b']] }, 'header'],
+    ['a different message', { body: { data: null, message: 'no\n' } }, 'text'],
     ['a missing key', { body: { data: null } }, 'missing'],
     ['an extra key', { body: { ...Object(baseResponse.body), errors: {} } }, 'extra'],
-    ['another type', { body: { data: {}, message: 'VM 101 is running - destroy failed\n' } }, 'type'],
-    ['a text instead of JSON', { body: 'gone', json: false }, 'body'],
+    ['a different type', { body: { data: {}, message: 'VM 101 is running - destroy failed\n' } }, 'type'],
+    ['plain text instead of JSON', { body: 'gone', json: false }, 'body'],
   ])('reports %s', (_, changed, kind) => {
     expect(kindsOf(changed)).toEqual([kind]);
   });
 
-  it('compares a body that is no JSON as a text', () => {
+  it('compares non-JSON bodies as text', () => {
     const text: ComparableResponse = {
       ...baseResponse,
       json: false,
@@ -53,7 +53,7 @@ describe('compareAnswers', () => {
 });
 
 describe('compareBodies', () => {
-  it('pairs guests by id, whatever their order', () => {
+  it('pairs guests by VMID regardless of order', () => {
     const guests: Json[] = [
       { vmid: 101, name: 'a' },
       { vmid: 102, name: 'b', lock: 'clone' },
@@ -71,7 +71,7 @@ describe('compareBodies', () => {
     expect(difference).toMatchObject({ kind: 'type', where: 'data[vmid=101].name' });
   });
 
-  it('pairs tasks of unrecorded steps by what they did', () => {
+  it('pairs tasks of unrecorded steps by type, ID and user', () => {
     const task = (upid: string, type: string) => ({ upid, type, id: '9000', user: 'root@pam', status: 'OK' });
     const recorded = [task('UPID:a', 'qmclone'), task('UPID:b', 'qmdestroy')];
     const replayed = [task('UPID:c', 'qmdestroy'), task('UPID:d', 'qmclone')];
@@ -79,7 +79,7 @@ describe('compareBodies', () => {
     expect(compareBodies(recorded, [task('UPID:c', 'qmdestroy')])).toHaveLength(1);
   });
 
-  it('compares lists without names as multisets of shapes', () => {
+  it('compares elements without identifiers by shape, regardless of order', () => {
     expect(compareBodies([1, 'a', { x: 1 }], [{ x: 2 }, 5, 'b'])).toEqual([]);
     expect(compareBodies([1, 'a'], ['b', 'c']).map((difference) => difference.kind)).toEqual([
       'missing',
@@ -87,7 +87,7 @@ describe('compareBodies', () => {
     ]);
   });
 
-  it('compares log lines in order, however much progress there was', () => {
+  it('ignores repeated progress lines in task logs', () => {
     const log = (...lines: string[]) => lines.map((t, index) => ({ n: index + 1, t }));
     const progress = (percent: number) => `transferred ${percent} MiB of 100 MiB (${percent}.00%)`;
     expect(
@@ -96,13 +96,13 @@ describe('compareBodies', () => {
     expect(compareBodies(log('TASK OK'), log('TASK ERROR: no'))).toHaveLength(1);
   });
 
-  it('compares values only when asked, and never arbitrary ones', () => {
-    const [one, other] = [
+  it('compares values only if enabled, and skips nondeterministic values', () => {
+    const [item, other] = [
       { name: 'a', uptime: 1 },
       { name: 'b', uptime: 2 },
     ];
-    expect(compareBodies(one, other)).toEqual([]);
-    expect(compareBodies(one, other, { values: true }).map((difference) => difference.where)).toEqual([
+    expect(compareBodies(item, other)).toEqual([]);
+    expect(compareBodies(item, other, { values: true }).map((difference) => difference.where)).toEqual([
       'name',
     ]);
   });
@@ -111,11 +111,11 @@ describe('compareBodies', () => {
     .jsonValue({ maxDepth: 4 })
     .map((value) => z.json().parse(JSON.parse(JSON.stringify(value))));
 
-  it('finds nothing between a body and itself', () => {
+  it('reports no differences between identical bodies', () => {
     fc.assert(fc.property(anyJson, (body) => compareBodies(body, body, { values: true }).length === 0));
   });
 
-  it('finds a key that was added anywhere at the top', () => {
+  it('reports an added top-level key', () => {
     fc.assert(
       fc.property(fc.dictionary(fc.string(), anyJson), anyJson, (body, value) => {
         const { added: _, ...rest } = body;
@@ -125,7 +125,7 @@ describe('compareBodies', () => {
     );
   });
 
-  it('finds a value of another type', () => {
+  it('reports a value whose type changed', () => {
     fc.assert(
       fc.property(fc.dictionary(fc.string(), anyJson), fc.boolean(), (body, value) => {
         const found = compareBodies({ ...body, changed: 1 }, { ...body, changed: value });

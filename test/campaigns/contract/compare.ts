@@ -4,18 +4,18 @@ import { toText, type Json } from './json.ts';
 import type { RecordedResponse } from './line-formats.ts';
 import { maskText } from './masks.ts';
 
-/** An answer, recorded or replayed, in the one form that is compared. */
+/** A recorded or replayed response, normalized for comparison. */
 export interface ComparableResponse {
   readonly status: number;
   readonly reason: string;
   readonly headers: readonly (readonly [string, string])[];
-  /** The parsed JSON, or the text itself when the answer is no JSON. */
+  /** The parsed JSON, or the raw text of a non-JSON response. */
   readonly body: Json;
   /** Whether `body` is parsed JSON. */
   readonly json: boolean;
 }
 
-/** A recorded answer in the form that is compared. */
+/** Normalizes a recorded response. */
 export function readRecorded(response: RecordedResponse): ComparableResponse {
   const { status, reason, headers, body, raw_body: raw } = response;
   return raw === undefined
@@ -25,10 +25,10 @@ export function readRecorded(response: RecordedResponse): ComparableResponse {
 
 /** Headers whose value matters to a client. */
 const VALUED = ['content-type', 'content-encoding', 'allow', 'location'] as const;
-/** Headers whose value is new each time, so that only their presence is compared. */
+/** Headers whose values vary, so that only their presence is compared. */
 const PRESENT = ['set-cookie', 'www-authenticate'] as const;
 
-/** Everything in which a replayed answer differs from the recorded one; empty when they match. */
+/** Lists the differences between a recorded and a replayed response. */
 export function compareResponses(
   recorded: ComparableResponse,
   replayed: ComparableResponse,
@@ -66,11 +66,11 @@ function compareHeaders(recorded: ComparableResponse, replayed: ComparableRespon
   const names = [...VALUED, ...PRESENT];
   return names.flatMap((name) => {
     const isValued = VALUED.some((valued) => valued === name);
-    const [old, now] = [recorded, replayed].map((answer) => getHeader(answer, name));
+    const [expected, actual] = [recorded, replayed].map((response) => getHeader(response, name));
     const same = isValued
-      ? old?.toLowerCase() === now?.toLowerCase()
-      : (old === undefined) === (now === undefined);
-    return same ? [] : [{ kind: 'header' as const, where: `header ${name}`, recorded: old, replayed: now }];
+      ? expected?.toLowerCase() === actual?.toLowerCase()
+      : (expected === undefined) === (actual === undefined);
+    return same ? [] : [{ kind: 'header' as const, where: `header ${name}`, recorded: expected, replayed: actual }];
   });
 }
 
@@ -80,16 +80,16 @@ function compareContents(
   options: BodyOptions,
 ): Difference[] {
   if (recorded.json && replayed.json) return compareBodies(recorded.body, replayed.body, options);
-  const [old, now] = [recorded, replayed].map(getContent);
-  if (recorded.json === replayed.json && maskText(old ?? '') === maskText(now ?? '')) return [];
-  return [{ kind: 'body', where: 'body', recorded: old, replayed: now }];
+  const [expected, actual] = [recorded, replayed].map(getContent);
+  if (recorded.json === replayed.json && maskText(expected ?? '') === maskText(actual ?? '')) return [];
+  return [{ kind: 'body', where: 'body', recorded: expected, replayed: actual }];
 }
 
-function getContent(answer: ComparableResponse): string {
-  if (answer.json) return `JSON ${JSON.stringify(answer.body)}`;
-  return answer.body === '' ? '(empty)' : toText(answer.body);
+function getContent(response: ComparableResponse): string {
+  if (response.json) return `JSON ${JSON.stringify(response.body)}`;
+  return response.body === '' ? '(empty)' : toText(response.body);
 }
 
-function getHeader(answer: ComparableResponse, name: string): string | undefined {
-  return answer.headers.find(([key]) => key.toLowerCase() === name)?.[1];
+function getHeader(response: ComparableResponse, name: string): string | undefined {
+  return response.headers.find(([key]) => key.toLowerCase() === name)?.[1];
 }

@@ -9,7 +9,7 @@ interface RequestSpec {
   readonly request: string;
   readonly body?: string;
   readonly data?: Json;
-  /** Places that differ; none: it matched. */
+  /** Paths that differ. Omit for a matching exchange. */
   readonly where?: readonly string[];
 }
 
@@ -18,7 +18,7 @@ function createResult(
   index: number,
 ): ExchangeResult {
   const [method = 'GET', path = '/'] = request.split(' ');
-  const differences = where.map((place): Difference => ({ kind: 'text', where: place }));
+  const differences = where.map((position): Difference => ({ kind: 'text', where: position }));
   return {
     exchange: {
       series: 's',
@@ -35,22 +35,22 @@ function createResult(
   };
 }
 
-const follow = (...asked: readonly RequestSpec[]) =>
-  markConsequences(asked.map(createResult)).map((result) => result.follows?.index);
+const follow = (...requested: readonly RequestSpec[]) =>
+  markConsequences(requested.map(createResult)).map((result) => result.follows?.index);
 
 const clone = { request: 'POST /nodes/pve1/qemu/9000/clone', body: 'newid=101', data: upid };
 const status = { request: `GET /nodes/pve1/tasks/${encodeURIComponent(upid)}/status` };
 const log = { request: `GET /nodes/pve1/tasks/${encodeURIComponent(upid)}/log` };
 const config = (vmid: number) => ({ request: `GET /nodes/pve1/qemu/${vmid}/config` });
 
-describe('markFollowing', () => {
-  it('leaves the first difference, and what has nothing to do with it', () => {
+describe('markConsequences', () => {
+  it('does not mark the first difference or unrelated differences', () => {
     expect(
       follow({ ...clone, where: ['reason'] }, { ...config(102), where: ['data.name'] }, { ...config(101) }),
     ).toEqual([undefined, undefined, undefined]);
   });
 
-  it('marks the task of a request that went another way, and the guest it made', () => {
+  it('attributes differences in a task and its new guest to the differing request', () => {
     expect(
       follow(
         { ...clone, where: ['reason'] },
@@ -61,7 +61,7 @@ describe('markFollowing', () => {
     ).toEqual([undefined, 0, 0, 0]);
   });
 
-  it('marks what a task left that ended another way, but not its source', () => {
+  it('attributes differences in a clone, but not in its source, to the differing task', () => {
     expect(
       follow(
         clone,
@@ -72,7 +72,7 @@ describe('markFollowing', () => {
     ).toEqual([undefined, undefined, 1, undefined]);
   });
 
-  it('marks a list that differs in nothing but such guests', () => {
+  it('marks a list only if all its differences concern affected guests', () => {
     const list = { request: 'GET /cluster/resources?type=vm' };
     const cause = { ...clone, where: ['reason'] };
     expect(follow(cause, { ...list, where: ['data[id=qemu/101].name'] })).toEqual([undefined, 0]);
@@ -82,8 +82,8 @@ describe('markFollowing', () => {
     ]);
   });
 
-  it('marks a question that is answered wrongly again in the same way', () => {
-    const ask = { ...config(101), where: ['data.name'] };
-    expect(follow(ask, ask, { ...ask, where: ['data.cores'] })).toEqual([undefined, 0, undefined]);
+  it('marks a repeated request that has the same differences', () => {
+    const query = { ...config(101), where: ['data.name'] };
+    expect(follow(query, query, { ...query, where: ['data.cores'] })).toEqual([undefined, 0, undefined]);
   });
 });

@@ -5,16 +5,16 @@ import type { Exchange } from './recording.ts';
 import { announcedUpid, requestedUpid } from './scope.ts';
 
 /**
- * Marks results whose differences come from those of an earlier exchange: it is the cause that is worth mending. What
- * was not done as recorded shows in its task, in its guests and in lists of them; and one question has one wrong answer
- * however often it is asked.
+ * Marks results whose differences are caused by an earlier exchange, so that the report shows root causes. A
+ * differing write also affects its task, its guests and lists that contain them. A repeated request with the
+ * same differences is attributed to its first occurrence.
  */
 export function markConsequences(results: readonly ExchangeResult[]): ExchangeResult[] {
   const subjects = new Subjects(results.map(({ exchange }) => exchange));
   const causes: ExchangeResult[] = [];
   return results.map((result) => {
     if (result.outcome !== 'different') return result;
-    const cause = causes.find((one) => isRepeat(one, result) || isCausedBy(one, result, subjects));
+    const cause = causes.find((item) => isRepeat(item, result) || isCausedBy(item, result, subjects));
     if (cause !== undefined) return { ...result, follows: cause.exchange };
     causes.push(result);
     return result;
@@ -23,11 +23,11 @@ export function markConsequences(results: readonly ExchangeResult[]): ExchangeRe
 
 function isRepeat(cause: ExchangeResult, { exchange, differences }: ExchangeResult): boolean {
   const { method, path } = cause.exchange.request;
-  const isSameQuestion = method === exchange.request.method && path === exchange.request.path;
-  return isSameQuestion && JSON.stringify(cause.differences) === JSON.stringify(differences);
+  const isSameRequest = method === exchange.request.method && path === exchange.request.path;
+  return isSameRequest && JSON.stringify(cause.differences) === JSON.stringify(differences);
 }
 
-/** Whether the cause changed something otherwise than recorded, and the result is about nothing else. */
+/** Returns whether `cause` is a write and the result concerns the guests or tasks that it affected. */
 function isCausedBy(
   cause: ExchangeResult,
   { exchange, differences }: ExchangeResult,
@@ -35,17 +35,20 @@ function isCausedBy(
 ): boolean {
   if (!isChange(cause.exchange)) return false;
   const changed = subjects.of(cause.exchange);
-  const asked = subjects.of(exchange);
-  if (asked.size > 0) return !asked.isDisjointFrom(changed);
+  const requested = subjects.of(exchange);
+  if (requested.size > 0) return !requested.isDisjointFrom(changed);
   return differences.length > 0 && differences.every((difference) => namesAny(difference, changed));
 }
 
-/** A request that changes something, or a question about its task. */
+/** Returns whether the exchange is a write or a query about a task. */
 function isChange({ request }: Exchange): boolean {
   return request.method !== 'GET' || requestedUpid(request.path) !== undefined;
 }
 
-/** What exchanges are about: guests and tasks by their names. A task is about the guests of the request for it. */
+/**
+ * Finds the VMIDs and UPIDs that an exchange concerns. A task concerns the guests of the request that started
+ * it.
+ */
 class Subjects {
   readonly #requests = new Map<string, Exchange>();
 
@@ -65,17 +68,20 @@ class Subjects {
   }
 }
 
-/** VMIDs that a request is about; of a clone the new one, because the source stays as it is. */
+/**
+ * Lists the VMIDs that a request concerns. For a clone this is only the new VMID, because the source is
+ * unchanged.
+ */
 function listGuests({ method, path, body }: RecordedRequest): string[] {
   const named = [...`${path} ${body ?? ''}`.matchAll(/\b(?:newid|vmid)"?[=:]\s*"?(\d+)/g)].map(
     ([, vmid]) => vmid,
   );
-  const isMaking = method === 'POST' && named.length > 0;
-  const inPath = isMaking ? undefined : /\/(?:qemu|lxc)\/(\d+)/.exec(path)?.[1];
+  const isCreate = method === 'POST' && named.length > 0;
+  const inPath = isCreate ? undefined : /\/(?:qemu|lxc)\/(\d+)/.exec(path)?.[1];
   return [inPath, ...named].filter((vmid) => vmid !== undefined);
 }
 
-/** Whether a difference within a list is about one of these. */
+/** Returns whether a difference mentions any of the identifiers. */
 function namesAny({ where, recorded, replayed }: Difference, names: ReadonlySet<string>): boolean {
   const text = `${where} ${recorded ?? ''} ${replayed ?? ''}`;
   return [...names].some((name) => new RegExp(`(?<![\\w.-])${RE2JS.quote(name)}(?![\\w.-])`).test(text));

@@ -11,15 +11,15 @@ import { SetupCatalog } from './setup-catalog.ts';
 
 const RECORDING = join(import.meta.dirname, '../../data/recorded.jsonl');
 
-/** Exchanges in which the simulator differs, each with the reason why it may. */
+/** Known differences from the recording, with their reasons. */
 const ALLOWED_DIFFERENCES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   '8.4.21': {
-    'rec2:97': 'guests 101 and 102 show statistics of deleted namesakes, an accident that is not imitated',
+    'rec2:97': 'guests 101 and 102 show stale statistics of deleted guests with the same VMIDs, which is not simulated',
   },
   '9.2.11': {},
 };
 
-describe.each(Object.keys(ALLOWED_DIFFERENCES))('the contract with Proxmox VE %s', (pve) => {
+describe.each(Object.keys(ALLOWED_DIFFERENCES))('simulator contract with Proxmox VE %s', (pve) => {
   const warnings: string[] = [];
   let results: readonly ExchangeResult[] = [];
 
@@ -28,12 +28,12 @@ describe.each(Object.keys(ALLOWED_DIFFERENCES))('the contract with Proxmox VE %s
     ({ results } = await runContract({ file: RECORDING, pve, warn }));
   });
 
-  it('is kept', () => {
+  it('matches the required fraction of exchanges', () => {
     const score = countScore(results);
     expect(score.ratio, formatScore(score)).toBeGreaterThanOrEqual(REQUIRED_RATIO);
   });
 
-  it('is broken only where it is known and has a reason', () => {
+  it('differs only in the allowed exchanges', () => {
     const different = results.filter((result) => result.outcome === 'different');
     const broken = different.map(({ exchange }) => `${exchange.series}:${exchange.index}`);
     expect(broken, different.map(formatResult).join('\n')).toEqual(
@@ -41,7 +41,7 @@ describe.each(Object.keys(ALLOWED_DIFFERENCES))('the contract with Proxmox VE %s
     );
   });
 
-  it('leaves out only what was never promised', () => {
+  it('skips only unsupported endpoints', () => {
     const outside = results.filter((result) => result.outcome === 'outside');
     const paths = outside.map(({ exchange }) =>
       exchange.request.path.replace(/^.*\/(qemu|tasks)\/[^/]+\//, ''),
@@ -49,12 +49,12 @@ describe.each(Object.keys(ALLOWED_DIFFERENCES))('the contract with Proxmox VE %s
     expect(new Set(paths).difference(new Set(OUTSIDE))).toEqual(new Set());
   });
 
-  it('does every step of the setup', () => {
+  it('runs every setup step without warnings', () => {
     expect(warnings).toEqual([]);
   });
 });
 
-/** What the recording asks and the simulator does not promise, and the tasks of it. */
+/** Recorded endpoints that the simulator does not support, and the endpoints of their tasks. */
 const OUTSIDE = [
   'resize',
   'snapshot',
@@ -65,7 +65,7 @@ const OUTSIDE = [
   'log',
 ];
 
-describe('a recording that says otherwise', () => {
+describe('replay of a modified recording', () => {
   const at = { login: 0, badEnum: 49, definitions: 41, missing: 51 };
   let series: Series;
 
@@ -77,17 +77,17 @@ describe('a recording that says otherwise', () => {
   });
 
   it.each<[string, number, (response: Exchange['response']) => Partial<Exchange['response']>, string]>([
-    ['another status', at.missing, () => ({ status: 404 }), 'status'],
-    ['another reason', at.missing, () => ({ reason: 'gone' }), 'reason'],
-    ['another header', at.missing, () => ({ headers: [['Content-Type', 'text/html']] }), 'header'],
+    ['a changed status', at.missing, () => ({ status: 404 }), 'status'],
+    ['a changed reason phrase', at.missing, () => ({ reason: 'gone' }), 'reason'],
+    ['a changed header', at.missing, () => ({ headers: [['Content-Type', 'text/html']] }), 'header'],
     [
-      'a key more',
+      'an added key',
       at.login,
       ({ body }) => ({ body: changeData(body, (data) => ({ ...data, more: 1 })) }),
       'missing',
     ],
     [
-      'a key less',
+      'a removed key',
       at.login,
       ({ body }) => ({
         body: changeData(body, ({ username, ticket }) => ({
@@ -98,19 +98,19 @@ describe('a recording that says otherwise', () => {
       'extra',
     ],
     [
-      'another type',
+      'a changed type',
       at.login,
       ({ body }) => ({ body: changeData(body, (data) => ({ ...data, username: 1 })) }),
       'type',
     ],
     [
-      'another error',
+      'a changed error',
       at.badEnum,
       () => ({ body: { data: null, errors: { type: 'no' }, message: 'no' } }),
       'text',
     ],
-    ['an entry less', at.definitions, () => ({ body: { data: [] } }), 'extra'],
-  ])('is reported: %s', async (_, index, change, kind) => {
+    ['a removed list entry', at.definitions, () => ({ body: { data: [] } }), 'extra'],
+  ])('reports %s', async (_, index, change, kind) => {
     const exchanges = series.exchanges.map((exchange) =>
       exchange.index === index
         ? { ...exchange, response: { ...exchange.response, ...change(exchange.response) } }

@@ -2,20 +2,20 @@ import type { World } from '../../../src/simulator/world/schema.ts';
 import type { RecordedRequest } from './line-formats.ts';
 import type { Series } from './recording.ts';
 
-/** What the requests of a series made: names by kind. */
+/** IDs of the resources that a series creates. */
 export interface CreatedResources {
   readonly guests: ReadonlySet<string>;
   readonly users: ReadonlySet<string>;
   readonly tokens: ReadonlySet<string>;
   readonly roles: ReadonlySet<string>;
   readonly pools: ReadonlySet<string>;
-  /** Guests that it used before it made them, or without making them. */
+  /** Guests that the series uses without creating them first. */
   readonly others: ReadonlySet<string>;
 }
 
-/** Reads from the successful requests of a series what was not there before it. */
+/** Finds the resources that the successful requests of a series create. */
 export function findCreatedResources(series: Series): CreatedResources {
-  const makes = {
+  const created = {
     guests: new Set<string>(),
     users: new Set<string>(),
     tokens: new Set<string>(),
@@ -27,29 +27,29 @@ export function findCreatedResources(series: Series): CreatedResources {
     if (response.status !== 200) continue;
     const path = request.path.replace(/^\/api2\/\w+/, '').replace(/\?.*/, '');
     const used = /\/qemu\/(\d+)/.exec(path)?.[1];
-    if (used !== undefined && !makes.guests.has(used)) others.add(used);
+    if (used !== undefined && !created.guests.has(used)) others.add(used);
     if (request.method !== 'POST') continue;
     const guest = /\/qemu(?:\/\d+\/clone)?$/.test(path) ? readParameter(request, 'newid|vmid') : undefined;
-    if (guest !== undefined && !others.has(guest)) makes.guests.add(guest);
-    if (path === '/access/users') add(makes.users, readParameter(request, 'userid'));
-    if (path === '/access/roles') add(makes.roles, readParameter(request, 'roleid'));
-    if (path === '/pools') add(makes.pools, readParameter(request, 'poolid'));
+    if (guest !== undefined && !others.has(guest)) created.guests.add(guest);
+    if (path === '/access/users') add(created.users, readParameter(request, 'userid'));
+    if (path === '/access/roles') add(created.roles, readParameter(request, 'roleid'));
+    if (path === '/pools') add(created.pools, readParameter(request, 'poolid'));
     const [, user, token] = /^\/access\/users\/([^/]+)\/token\/([^/]+)$/.exec(path) ?? [];
-    if (user !== undefined && token !== undefined) makes.tokens.add(`${decodeURIComponent(user)}!${token}`);
+    if (user !== undefined && token !== undefined) created.tokens.add(`${decodeURIComponent(user)}!${token}`);
   }
-  return { ...makes, others };
+  return { ...created, others };
 }
 
-/** A world without what a series makes. */
-export function removeCreatedResources(world: World, makes: CreatedResources): World {
+/** Returns the world without the resources that a series creates. */
+export function removeCreatedResources(world: World, created: CreatedResources): World {
   const clusters = world.clusters.map((cluster) => ({
     ...cluster,
-    guests: cluster.guests.filter((guest) => !makes.guests.has(String(guest.vmid))),
-    users: cluster.users.filter((user) => !makes.users.has(user.id)),
-    tokens: cluster.tokens.filter((token) => !makes.tokens.has(`${token.user}!${token.id}`)),
-    roles: cluster.roles.filter((role) => !makes.roles.has(role.id)),
-    acl: cluster.acl.filter((entry) => !makes.roles.has(entry.role) && !makes.users.has(entry.id)),
-    pools: cluster.pools.filter((pool) => !makes.pools.has(pool.id)),
+    guests: cluster.guests.filter((guest) => !created.guests.has(String(guest.vmid))),
+    users: cluster.users.filter((user) => !created.users.has(user.id)),
+    tokens: cluster.tokens.filter((token) => !created.tokens.has(`${token.user}!${token.id}`)),
+    roles: cluster.roles.filter((role) => !created.roles.has(role.id)),
+    acl: cluster.acl.filter((entry) => !created.roles.has(entry.role) && !created.users.has(entry.id)),
+    pools: cluster.pools.filter((pool) => !created.pools.has(pool.id)),
   }));
   return { clusters };
 }
@@ -58,7 +58,7 @@ function add(names: Set<string>, name: string | undefined): void {
   if (name !== undefined) names.add(name);
 }
 
-/** A parameter of a form or JSON body; `name` may be alternatives. */
+/** Reads a parameter from a form or JSON body. `name` may list alternatives as `a|b`. */
 function readParameter({ body }: RecordedRequest, name: string): string | undefined {
   const value = new RegExp(`(?:^|&|")(?:${name})(?:=|"\\s*:\\s*"?)([^&",}]+)`).exec(body ?? '')?.[1];
   return value === undefined ? undefined : decodeURIComponent(value.trim());

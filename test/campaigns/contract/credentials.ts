@@ -3,7 +3,6 @@ import type { RecordedRequest } from './line-formats.ts';
 const TICKET = /(PVE:[^:\s]+@[^:\s]+:[0-9A-F]{8}::[A-Za-z0-9+/=]+)/i;
 const TOKEN = /^PVEAPIToken[= ]([^!\s]+)!([^=\s]+)=([0-9a-f-]{36})$/i;
 
-/** What a request presents, by its headers. */
 export interface Credentials {
   readonly ticket?: string;
   readonly token?: { user: string; id: string; secret: string };
@@ -19,7 +18,7 @@ export function readCredentials(request: RecordedRequest): Credentials {
   return { ticket, token: { user, id, secret } };
 }
 
-/** Decodes percent signs where they are valid: a ticket may be sent raw, and holds none then. */
+/** Decodes valid percent escapes and leaves the rest, because tickets may be sent unencoded. */
 export function decodeLoosely(text: string): string {
   return text.replaceAll(/(?:%[0-9A-F]{2})+/gi, (escaped) => {
     try {
@@ -31,7 +30,7 @@ export function decodeLoosely(text: string): string {
   });
 }
 
-/** A header of a recorded request, by its name in lower case. */
+/** Returns a header of a recorded request. `name` must be lowercase. */
 export function readHeader({ headers }: RecordedRequest, name: string): string | undefined {
   return Object.entries(headers).find(([key]) => key.toLowerCase() === name)?.[1];
 }

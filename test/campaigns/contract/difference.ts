@@ -1,6 +1,5 @@
 import type { Exchange } from './recording.ts';
 
-/** What kind of thing differs. */
 export type DifferenceKind =
   | 'status'
   | 'reason'
@@ -12,31 +11,30 @@ export type DifferenceKind =
   | 'text'
   | 'value';
 
-/** One difference between a recorded answer and the replayed one. */
+/** A difference between a recorded and a replayed response. */
 export interface Difference {
   readonly kind: DifferenceKind;
-  /** Place in the answer, such as `data[vmid=101].name`. */
+  /** Path within the response, such as `data[vmid=101].name`. */
   readonly where: string;
-  /** What was recorded, ready to print; absent when the replay has something extra. */
+  /** Formatted value from the recording. Absent for `extra`. */
   readonly recorded?: string;
-  /** What the simulator answered, ready to print; absent when something is missing. */
+  /** Formatted value from the simulator. Absent for `missing`. */
   readonly replayed?: string;
 }
 
-/** One difference as the lines of a diff: `-` is the recording, `+` the simulator. */
+/** Formats a difference as diff lines: `-` for the recording and `+` for the simulator. */
 export function formatDifference(difference: Difference): string[] {
   const { kind, where, recorded, replayed } = difference;
-  const old = recorded === undefined ? [] : recorded.split('\n').map((line) => `  - ${line}`);
-  const now = replayed === undefined ? [] : replayed.split('\n').map((line) => `  + ${line}`);
-  return [`  @ ${where} (${kind})`, ...old, ...now];
+  const expected = recorded === undefined ? [] : recorded.split('\n').map((line) => `  - ${line}`);
+  const actual = replayed === undefined ? [] : replayed.split('\n').map((line) => `  + ${line}`);
+  return [`  @ ${where} (${kind})`, ...expected, ...actual];
 }
 
-/** How one exchange went. */
 export interface ExchangeResult {
   readonly exchange: Exchange;
-  /** `outside`: the endpoint is none of those promised, and the simulator answered 501. */
+  /** `outside` means that the endpoint is unsupported and the simulator returned 501. */
   readonly outcome: 'matched' | 'different' | 'outside';
   readonly differences: readonly Difference[];
-  /** The earlier exchange whose difference this one comes from. */
+  /** The earlier exchange that caused the differences. */
   readonly follows?: Exchange;
 }

@@ -12,9 +12,9 @@ const CONTRACT_PASSWORD = 'contract-password';
 type Headers = Readonly<Record<string, string>>;
 
 /**
- * The callers of a series. A ticket or a secret that the recording uses with success but never shows being given was
- * got in an unrecorded login: it is got here in the same way. What the real server refused is sent as it is. Where the
- * recording only names its callers, what they would have sent is put in.
+ * Provides credentials for the requests of a series. If Proxmox accepted a ticket or secret that the
+ * recording never issues, an equivalent is created in the simulator. Rejected credentials are sent unchanged.
+ * If the recording only names the caller, credentials for that caller are added.
  */
 export class Identities {
   readonly #machine: Machine;
@@ -28,7 +28,7 @@ export class Identities {
     this.#accepted = collectAccepted(series);
   }
 
-  /** The request with all that its caller presents, after that was made known to the simulator where it must be. */
+  /** Returns the request with its credentials, registering them in the simulator if necessary. */
   async complete(exchange: Exchange): Promise<RecordedRequest> {
     const { request, caller } = exchange;
     if (caller === undefined) {
@@ -40,7 +40,7 @@ export class Identities {
     return { ...request, body, headers: { ...request.headers, ...describeForm(body), ...presented } };
   }
 
-  /** Logs in and gives the headers of an unrecorded request of this user. */
+  /** Logs in as a user and returns the authentication headers. */
   async login(id: string, address = this.#machine.anyAddress): Promise<Headers> {
     const password = await this.#getPassword(id, address);
     const body = new URLSearchParams({ username: id, password }).toString();
@@ -54,7 +54,7 @@ export class Identities {
   }
 
   async #present(caller: Caller, address: string): Promise<Headers> {
-    if (caller.kind === 'nobody') return {};
+    if (caller.kind === 'anonymous') return {};
     if (caller.kind === 'ticket') {
       const key = `${this.#machine.findCluster(address)} ${caller.user}`;
       const headers = this.#logins.get(key) ?? (await this.login(caller.user, address));
@@ -65,10 +65,10 @@ export class Identities {
     return { Authorization: `PVEAPIToken=${user}!${id}=${await this.#getSecret(caller, address)}` };
   }
 
-  /** The secret of a token, which is made where the cluster at the address does not have it. */
+  /** Returns the secret of a token, creating the token if the cluster does not have it. */
   async #getSecret({ user, id }: { user: string; id: string }, address: string): Promise<string> {
-    const known = this.#machine.token({ user, id }, address)?.secret;
-    if (known !== undefined) return known;
+    const existing = this.#machine.token({ user, id }, address)?.secret;
+    if (existing !== undefined) return existing;
     await this.#getPassword(user, address);
     const secret = '00000000-0000-4000-8000-000000000000';
     const cluster = this.#machine.findCluster(address);
@@ -76,7 +76,7 @@ export class Identities {
     return secret;
   }
 
-  /** Makes what this exchange presents known to the simulator, when the real server knew it. */
+  /** Registers the credentials of an exchange in the simulator if Proxmox accepted them. */
   async #prepare(exchange: Exchange): Promise<void> {
     const { ticket, token } = readCredentials(exchange.request);
     if (ticket !== undefined && this.#accepted.has(ticket)) await this.#prepareTicket(ticket, exchange);
@@ -99,25 +99,25 @@ export class Identities {
 
   async #prepareToken(token: NonNullable<Credentials['token']>): Promise<void> {
     if (this.#translation.getReplayed(token.secret) !== undefined) return;
-    const known = this.#machine.token(token);
-    if (known?.secret !== token.secret) {
-      await this.#machine.control({ do: 'set-token', token: { privsep: false, ...known, ...token } });
+    const existing = this.#machine.token(token);
+    if (existing?.secret !== token.secret) {
+      await this.#machine.control({ do: 'set-token', token: { privsep: false, ...existing, ...token } });
     }
     this.#translation.put(token.secret, token.secret);
   }
 
-  /** Of a user that is not there, or has no password, a new one: then the user is there. */
+  /** Returns a user's password, creating the user or the password if necessary. */
   async #getPassword(id: string, address: string): Promise<string> {
     const user = this.#machine.user(id, address);
     if (user?.password !== undefined) return user.password;
     const cluster = this.#machine.findCluster(address);
-    const given = { ...user, id, password: CONTRACT_PASSWORD };
-    await this.#machine.control({ do: 'set-user', cluster, user: given });
+    const updated = { ...user, id, password: CONTRACT_PASSWORD };
+    await this.#machine.control({ do: 'set-user', cluster, user: updated });
     return CONTRACT_PASSWORD;
   }
 }
 
-/** Tickets and secrets that at least one answer other than 401 proves right. */
+/** Collects the tickets and secrets that received at least one response other than 401. */
 function collectAccepted(series: Series): Set<string> {
   const accepted = new Set<string>();
   for (const exchange of series.exchanges) {
@@ -129,8 +129,8 @@ function collectAccepted(series: Series): Set<string> {
   return accepted;
 }
 
-function readLogin(answer: ComparableResponse): { ticket: string; csrf: string } {
-  const { body } = answer;
+function readLogin(response: ComparableResponse): { ticket: string; csrf: string } {
+  const { body } = response;
   const data = body !== null && typeof body === 'object' && !Array.isArray(body) ? body['data'] : null;
   const login = data !== null && typeof data === 'object' && !Array.isArray(data) ? data : {};
   return { ticket: toText(login?.['ticket']), csrf: toText(login?.['CSRFPreventionToken']) };

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { toText, type Json } from './json.ts';
 
-/** Who asked, where a recording names callers instead of showing what they sent. */
+/** The caller of a request, for recordings that omit authentication headers. */
 export type Caller =
-  | { readonly kind: 'nobody' }
+  | { readonly kind: 'anonymous' }
   /** Logged in with a password: the ticket and its CSRF token are sent. */
   | { readonly kind: 'ticket'; readonly user: string }
   | { readonly kind: 'token'; readonly user: string; readonly id: string };
@@ -21,29 +21,32 @@ const responseSchema = z.object({
   reason: z.string(),
   /** Pairs in their original order; a header may occur twice. */
   headers: z.array(z.tuple([z.string(), z.string()])),
-  /** Parsed JSON, or the text itself where the answer was no JSON. */
+  /** The parsed JSON, or the raw text of a non-JSON response. */
   body: z.json(),
-  /** Only where the answer was no JSON: its exact text, '' for an empty one. */
+  /** The exact text of a non-JSON response, which may be empty. Absent for JSON. */
   raw_body: z.string().optional(),
 });
 
-const placeSchema = z.object({
+const metadataSchema = z.object({
   series: z.string().min(1),
-  /** Version of Proxmox VE that answered. */
+  /** Proxmox VE version of the server. */
   pve: z.string().min(1),
-  /** What was tried. */
+  /** Description of the exchange. */
   note: z.string(),
   /** Address the request was sent to, or the node's name. */
   node: z.string(),
-  /** From opening the connection until the server closed it. */
+  /** Time from opening the connection until the server closed it. */
   seconds: z.number().nonnegative(),
 });
 
-/** A line with the headers that were sent. */
-const sentFormSchema = placeSchema.extend({ request: requestSchema, response: responseSchema });
+/** Line format that includes the request headers. */
+const sentFormSchema = metadataSchema.extend({ request: requestSchema, response: responseSchema });
 
-/** A line that names the caller in place of the headers; bodies are forms, headers of answers an object. */
-const callerFormSchema = placeSchema
+/**
+ * Line format that names the caller instead. Request bodies are form-encoded and response headers are an
+ * object.
+ */
+const callerFormSchema = metadataSchema
   .extend({
     auth: z.string().nullable(),
     request: requestSchema.omit({ headers: true }),
@@ -52,7 +55,7 @@ const callerFormSchema = placeSchema
   .transform(({ auth, request, response, ...place }, context): RecordedLine => {
     const caller = readCaller(auth);
     if (caller === undefined) {
-      context.addIssue({ code: 'custom', path: ['auth'], message: `'${auth}' names no caller` });
+      context.addIssue({ code: 'custom', path: ['auth'], message: `'${auth}' is not a valid caller` });
       return z.NEVER;
     }
     return {
@@ -65,10 +68,10 @@ const callerFormSchema = placeSchema
 
 export type RecordedRequest = z.infer<typeof requestSchema>;
 export type RecordedResponse = z.infer<typeof responseSchema>;
-/** One line of a recording, whatever its form. */
+/** A line of a recording, normalized from either format. */
 export type RecordedLine = z.infer<typeof sentFormSchema> & { readonly caller?: Caller };
 
-/** Reads the value of one line; what is wrong with it as a text when it is no recorded exchange. */
+/** Validates a parsed line. Returns an error message if it is not a recorded exchange. */
 export function readLine(value: unknown): RecordedLine | string {
   const namesCaller = typeof value === 'object' && value !== null && 'auth' in value;
   const parsed = (namesCaller ? callerFormSchema : sentFormSchema).safeParse(value);
@@ -78,23 +81,23 @@ export function readLine(value: unknown): RecordedLine | string {
   return `${first?.path.join('.') ?? ''}: ${first?.message}${rest}`;
 }
 
-/** `root@pam ticket`, `user@realm!token`; nothing, `none` or `-` for nobody. */
+/** Parses `root@pam ticket` or `user@realm!token`. An empty value, `none` or `-` means anonymous. */
 function readCaller(auth: string | null): Caller | undefined {
-  if (auth === null || /^(?:|-|none)$/.test(auth)) return { kind: 'nobody' };
+  if (auth === null || /^(?:|-|none)$/.test(auth)) return { kind: 'anonymous' };
   const [, user, id, isTicket] = /^([^\s!]+@[^\s!@]+)(?:!([^\s!=]+)|( ticket))$/.exec(auth) ?? [];
   if (user === undefined) return undefined;
   if (id !== undefined) return { kind: 'token', user, id };
   return isTicket === undefined ? undefined : { kind: 'ticket', user };
 }
 
-/** The headers that go with a body of parameters. */
+/** Returns the headers for a form-encoded body. */
 export function describeForm(body: string | null): Record<string, string> {
   if (body === null) return {};
   const length = { 'Content-Length': String(Buffer.byteLength(body)) };
   return body === '' ? length : { 'Content-Type': 'application/x-www-form-urlencoded', ...length };
 }
 
-/** An answer without the content type of JSON is a text, or empty. */
+/** Sets `raw_body` if the content type is not JSON. */
 function withRawBody(response: RecordedResponse): RecordedResponse {
   const isJson = response.headers.some(
     ([name, value]) => name.toLowerCase() === 'content-type' && value.startsWith('application/json'),

@@ -14,33 +14,32 @@ import type { ComparableResponse } from './compare.ts';
 import type { Json } from './json.ts';
 import type { RecordedRequest } from './line-formats.ts';
 
-/** What a replay needs of a simulator. */
+/** The simulator methods that a replay uses. */
 export type Simulated = Pick<Simulator, 'handle' | 'control' | 'snapshot' | 'close'>;
 
-/** What a machine is built from. */
 export interface MachineOptions {
   readonly world: WorldInput;
-  /** Epoch milliseconds that its clock starts at. */
+  /** Initial clock time in epoch milliseconds. */
   readonly start: number;
-  /** Which node listens at an address of the recording. */
+  /** Maps addresses in the recording to node names. */
   readonly addresses: Readonly<Record<string, string>>;
 }
 
-/** A request under way. */
+/** A request in flight. */
 export interface Sent {
   readonly pending: Promise<ComparableResponse>;
-  /** Undefined until it is there. */
+  /** Undefined until the response arrives. */
   response: ComparableResponse | undefined;
 }
 
-/** Builds a simulator with the world of the options. */
+/** Creates a deterministic simulator for a replay. */
 export function startMachine(options: MachineOptions): Machine {
   const clock = new ManualClock(options.start);
   const simulator = createSimulator({ world: options.world, clock, random: seededRandom(1) });
   return new Machine(simulator, clock, options.addresses);
 }
 
-/** A simulated installation in the place of a recorded one. Its time passes only while something is waited for. */
+/** The simulated counterpart of a recorded installation. Its clock advances only while the caller waits. */
 export class Machine {
   readonly #clock: ManualClock;
   readonly #simulator: Simulated;
@@ -56,54 +55,54 @@ export class Machine {
     return this.#clock.now();
   }
 
-  /** Lets time pass, in milliseconds. */
+  /** Advances the clock. */
   async pause(ms: number): Promise<void> {
     if (ms > 0) await this.#clock.advance(ms);
   }
 
-  /** Sends a request to the node at this address and waits for its answer, however long that takes there. */
+  /** Sends a request to a node and waits for the response, without a timeout. */
   async send(request: RecordedRequest, address: string): Promise<ComparableResponse> {
     return drive(this.#clock, this.#handle(request, address));
   }
 
-  /** Sends a request and waits for its answer so many milliseconds at most: it may come later. */
-  async sendFor(patience: number, request: RecordedRequest, address: string): Promise<Sent> {
+  /** Sends a request and waits up to the given number of milliseconds. The response may arrive later. */
+  async sendFor(timeoutMs: number, request: RecordedRequest, address: string): Promise<Sent> {
     const sent: Sent = { pending: this.#handle(request, address), response: undefined };
     const end = new AbortController();
-    await drive(this.#clock, Promise.race([recordResponse(sent), this.#clock.sleep(patience, end.signal)]));
+    await drive(this.#clock, Promise.race([recordResponse(sent), this.#clock.sleep(timeoutMs, end.signal)]));
     end.abort();
     return sent;
   }
 
-  /** Waits for an answer that had not come in time. */
+  /** Waits for a late response. */
   async receive({ pending }: Sent): Promise<ComparableResponse> {
     return drive(this.#clock, pending);
   }
 
-  /** Sends requests at the given moments, in milliseconds from now, without waiting for one before the next. */
+  /** Sends requests concurrently, each `at` milliseconds from now. */
   async sendTogether(
     requests: readonly { request: RecordedRequest; address: string; at: number }[],
   ): Promise<ComparableResponse[]> {
-    const answers = requests.map(async ({ request, address, at }) => {
+    const responses = requests.map(async ({ request, address, at }) => {
       await this.#clock.sleep(at);
       return this.#handle(request, address);
     });
-    return drive(this.#clock, Promise.all(answers));
+    return drive(this.#clock, Promise.all(responses));
   }
 
-  /** Does one step that is no request of a client; the simulator moves the clock itself where the step takes time. */
+  /** Runs a control step. The simulator advances the clock if the step takes time. */
   control(step: ControlStepInput): Promise<ControlReport> {
     if (step.do !== 'wait-task' && step.do !== 'kill-worker') return this.#simulator.control(step);
     const [, node = ''] = step.upid.split(':');
     return this.#simulator.control({ cluster: this.findCluster(node), ...step });
   }
 
-  /** The id of the cluster that answers at an address or has a node of this name. */
+  /** Returns the ID of the cluster that has a node with this address or name. */
   findCluster(address: string): string {
     return this.#clusterAt(address).id;
   }
 
-  /** A user of the cluster that answers at the address. */
+  /** Finds a user in the cluster at the address. */
   user(id: string, address = this.anyAddress): WorldUser | undefined {
     return this.#clusterAt(address).users.find((user) => user.id === id);
   }
@@ -112,12 +111,12 @@ export class Machine {
     return this.#clusterAt(address).tokens.find((token) => token.user === user && token.id === id);
   }
 
-  /** Finished tasks of all nodes. */
+  /** Lists the finished tasks of all nodes. */
   tasks(): WorldTask[] {
     return this.#simulator.snapshot().clusters.flatMap(({ tasks }) => tasks);
   }
 
-  /** The address that a client uses when it does not matter which node it talks to. */
+  /** Default address for requests that any node can handle. */
   get anyAddress(): string {
     return Object.keys(this.#addresses)[0] ?? '';
   }
@@ -131,7 +130,7 @@ export class Machine {
     const name = this.#addresses[address] ?? address;
     const cluster =
       clusters.find(({ nodes }) => nodes.some((node) => [node.name, node.ip].includes(name))) ?? clusters[0];
-    if (cluster === undefined) throw new TypeError('The simulator gave a world without a cluster');
+    if (cluster === undefined) throw new TypeError("The simulator's world has no cluster");
     return cluster;
   }
 
@@ -139,7 +138,7 @@ export class Machine {
     const headers = Object.entries(request.headers).map(([name, value]) => [name.toLowerCase(), value]);
     const { id: cluster, nodes } = this.#clusterAt(address);
     try {
-      const answer = await this.#simulator.handle({
+      const response = await this.#simulator.handle({
         cluster,
         // A recording may name nodes in place of addresses.
         node: this.#addresses[address] ?? nodes.find(({ name }) => name === address)?.name,
@@ -148,10 +147,10 @@ export class Machine {
         headers: Object.fromEntries(headers),
         body: request.body ?? undefined,
       });
-      return parseResponse(answer);
+      return parseResponse(response);
     } catch (error) {
-      // A simulator that breaks is a difference in this exchange, not the end of the run.
-      return { status: 0, reason: `no answer: ${describeError(error)}`, headers: [], body: '', json: false };
+      // Report a simulator crash as a difference and continue the run.
+      return { status: 0, reason: `no response: ${describeError(error)}`, headers: [], body: '', json: false };
     }
   }
 }
@@ -160,19 +159,19 @@ async function recordResponse(sent: Sent): Promise<void> {
   sent.response = await sent.pending;
 }
 
-function parseResponse(answer: {
+function parseResponse(response: {
   status: number;
   reason: string;
   headers: readonly (readonly [string, string])[];
   body: string;
 }): ComparableResponse {
-  const type = answer.headers.find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? '';
-  if (!type.startsWith('application/json')) return { ...answer, json: false };
-  const body: Json = JSON.parse(answer.body);
-  return { ...answer, body, json: true };
+  const type = response.headers.find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? '';
+  if (!type.startsWith('application/json')) return { ...response, json: false };
+  const body: Json = JSON.parse(response.body);
+  return { ...response, body, json: true };
 }
 
-/** The same sequence in each run (mulberry32), so that a difference can be looked at again. */
+/** Creates a seeded random generator (mulberry32), so that differences are reproducible. */
 function seededRandom(seed: number): () => number {
   let state = seed;
   return () => {

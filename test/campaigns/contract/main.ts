@@ -6,11 +6,14 @@ import { runContract } from './run.ts';
 
 const USAGE = `Usage: npm run -s contract -- <file.jsonl> [--setup <file>] [--pve <version>] [--values]
 
-  --setup   setup file for these recordings (docs/simulator.md tells its form)
+  --setup   setup file for these recordings (see docs/development/simulator.md)
   --pve     only the exchanges of this version of Proxmox VE, such as 8.4.21
-  --values  compare values as well, not only keys, JSON types and texts`;
+  --values  compare values as well, not only keys, JSON types and messages`;
 
-/** Runs the contract and prints it; the exit code is 0 when each version matches enough, 1 when not, 2 for bad usage. */
+/**
+ * Runs the contract check. Returns exit code 0 if every version meets the threshold, 1 if not, and 2 for a
+ * usage error.
+ */
 async function main(): Promise<number> {
   const { values, positionals } = parseArgs({
     allowPositionals: true,

@@ -22,21 +22,21 @@ describe('maskText', () => {
     expect(maskText(text)).toBe(masked);
   });
 
-  it('keeps the path that a refusal is about', () => {
+  it('preserves the ACL path in a permission error', () => {
     expect(maskText('Permission check failed (/storage/local, Datastore.AllocateSpace)')).not.toBe(
       maskText('Permission check failed (/vms/local, Datastore.AllocateSpace)'),
     );
   });
 
-  it('gives one text for all numbers', () => {
+  it('masks all numbers identically', () => {
     fc.assert(
-      fc.property(fc.nat(), fc.nat(), (one, other) => {
-        expect(maskText(`VM ${one} is locked`)).toBe(maskText(`VM ${other} is locked`));
+      fc.property(fc.nat(), fc.nat(), (item, other) => {
+        expect(maskText(`VM ${item} is locked`)).toBe(maskText(`VM ${other} is locked`));
       }),
     );
   });
 
-  it('is done once: a masked text stays as it is', () => {
+  it('is idempotent', () => {
     fc.assert(
       fc.property(fc.string(), (text) => {
         expect(maskText(maskText(text))).toBe(maskText(text));
@@ -46,7 +46,7 @@ describe('maskText', () => {
 });
 
 describe('maskLog', () => {
-  it('counts lines that only repeat once, and keeps the order', () => {
+  it('collapses repeated lines and preserves their order', () => {
     const lines = [
       'transferred 1.0 GiB of 2.0 GiB (50.00%)',
       'transferred 2.0 GiB of 2.0 GiB (100.00%)',
@@ -55,14 +55,14 @@ describe('maskLog', () => {
     expect(maskLog(lines)).toEqual(['transferred <size> of <size> (<n>%)', 'TASK OK']);
   });
 
-  it('takes what was written over each other for lines', () => {
+  it('treats carriage returns as line breaks', () => {
     const written = '\r5 bytes copied, 1 s\r9 bytes copied, 2 s';
     expect(maskLog([written, 'TASK OK'])).toEqual(maskLog(['', '7 bytes copied, 1 s', 'TASK OK']));
   });
 
-  it('does not mind the order of keys in JSON within a line', () => {
-    const [one, other] = [`'{"cmd":"quit","cleanup":1}' failed`, `'{"cleanup":1,"cmd":"quit"}' failed`];
-    expect(maskLog([one])).toEqual(maskLog([other]));
-    expect(maskLog([one])).not.toEqual(maskLog([one.replace('quit', 'config')]));
+  it('ignores the key order of JSON embedded in a line', () => {
+    const [item, other] = [`'{"cmd":"quit","cleanup":1}' failed`, `'{"cleanup":1,"cmd":"quit"}' failed`];
+    expect(maskLog([item])).toEqual(maskLog([other]));
+    expect(maskLog([item])).not.toEqual(maskLog([item.replace('quit', 'config')]));
   });
 });

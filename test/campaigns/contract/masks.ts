@@ -1,35 +1,35 @@
 import { z } from 'zod';
 
-/** One rule: what varies from run to run, and the word that stands for it. */
+/** A pattern for values that vary between runs, and its placeholder. */
 interface Mask {
   readonly pattern: RegExp;
-  readonly word: string;
+  readonly placeholder: string;
 }
 
-/** Roots of file system paths. Permission paths such as /vms/100 are part of the meaning and stay. */
+/** Roots of file system paths. ACL paths such as /vms/100 are significant and are not masked. */
 const ROOTS = 'var|mnt|etc|usr|run|dev|tmp|root|home|opt|rpool|srv';
 
-/** In order: the longer and more telling first, bare numbers last. */
+/** Applied in order, most specific first. */
 const MASKS: readonly Mask[] = [
-  { pattern: /UPID:[^:\s]+:[0-9A-Fa-f]{8}:[0-9A-Fa-f]{8,9}:[0-9A-Fa-f]{8}:/g, word: 'UPID:<id>:' },
-  { pattern: /\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/gi, word: '<uuid>' },
-  { pattern: /\b[0-9a-f]{2}(?::[0-9a-f]{2}){5,}\b/gi, word: '<mac>' },
-  { pattern: /\b[0-9a-f]{40}\b/gi, word: '<digest>' },
-  { pattern: /\b\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d\b/g, word: '<time>' },
-  { pattern: /\b\d\d:\d\d:\d\d\b/g, word: '<time>' },
-  { pattern: new RegExp(`(?<![\\w/])/(?:${ROOTS})(?:/[\\w.+@%-]+)+`, 'g'), word: '<path>' },
-  { pattern: /\b\d+(?:\.\d+)? (?:[KMGT]i?B|B)\b/g, word: '<size>' },
-  { pattern: /\b\d+[wdhms](?: \d+[dhms])*\b/g, word: '<duration>' },
-  { pattern: /\d+(?:\.\d+)?/g, word: '<n>' },
+  { pattern: /UPID:[^:\s]+:[0-9A-Fa-f]{8}:[0-9A-Fa-f]{8,9}:[0-9A-Fa-f]{8}:/g, placeholder: 'UPID:<id>:' },
+  { pattern: /\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/gi, placeholder: '<uuid>' },
+  { pattern: /\b[0-9a-f]{2}(?::[0-9a-f]{2}){5,}\b/gi, placeholder: '<mac>' },
+  { pattern: /\b[0-9a-f]{40}\b/gi, placeholder: '<digest>' },
+  { pattern: /\b\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d\b/g, placeholder: '<time>' },
+  { pattern: /\b\d\d:\d\d:\d\d\b/g, placeholder: '<time>' },
+  { pattern: new RegExp(`(?<![\\w/])/(?:${ROOTS})(?:/[\\w.+@%-]+)+`, 'g'), placeholder: '<path>' },
+  { pattern: /\b\d+(?:\.\d+)? (?:[KMGT]i?B|B)\b/g, placeholder: '<size>' },
+  { pattern: /\b\d+[wdhms](?: \d+[dhms])*\b/g, placeholder: '<duration>' },
+  { pattern: /\d+(?:\.\d+)?/g, placeholder: '<n>' },
 ];
 
-/** An object as JSON within a text, in quotation marks: the order of its keys means nothing. */
+/** A quoted JSON object within a message. Its key order is arbitrary. */
 const QUOTED_OBJECT = /'\{".*?"[^']*\}'/gs;
 
-/** A text with numbers, paths and times replaced by words, so that only its wording is compared. */
+/** Replaces numbers, paths and times with placeholders, so that only the wording is compared. */
 export function maskText(text: string): string {
   const ordered = text.replaceAll(QUOTED_OBJECT, sortKeys);
-  return MASKS.reduce((masked, { pattern, word }) => masked.replaceAll(pattern, word), ordered).trimEnd();
+  return MASKS.reduce((masked, { pattern, placeholder }) => masked.replaceAll(pattern, placeholder), ordered).trimEnd();
 }
 
 function sortKeys(quoted: string): string {
@@ -43,8 +43,8 @@ function sortKeys(quoted: string): string {
 }
 
 /**
- * A task log's lines masked; lines that only repeat (progress, waiting for a lock) count once, also where a program
- * wrote them over each other.
+ * Masks a task log and collapses repeated lines, such as progress and lock waits. Carriage returns count as
+ * line breaks.
  */
 export function maskLog(lines: readonly string[]): string[] {
   const masked = lines.flatMap((line) => line.split('\r')).map(maskText);

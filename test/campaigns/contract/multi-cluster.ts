@@ -10,56 +10,56 @@ import type { SeriesSetup, Setup, Step } from './setup.ts';
 import { buildWorld } from './world.ts';
 
 /**
- * Plans a series in which guests go from one installation to another: all of them are there at once. Each starts as a
- * setup of its version says; steps that name exchanges which this series does not have are left out.
+ * Plans a series with remote migrations by simulating all its clusters together. Each cluster starts from a
+ * setup for its version. Steps that refer to exchanges outside this series are skipped.
  */
-export function planMultiCluster(series: Series, book: SetupCatalog): SeriesPlan {
+export function planMultiCluster(series: Series, catalog: SetupCatalog): SeriesPlan {
   const versions = [...new Set(series.exchanges.map(({ pve }) => pve))];
-  const parts = versions.map((pve) => planPart(series, pve, book));
-  const found = [...parts.flatMap(({ world }) => world.clusters), ...findTargets(series, parts, book)];
+  const parts = versions.map((pve) => planPart(series, pve, catalog));
+  const found = [...parts.flatMap(({ world }) => world.clusters), ...findTargets(series, parts, catalog)];
   const clusters = found.map((cluster) => prepare(cluster, series));
-  const own = book.all.flatMap((setup) => setup.series[series.name] ?? []);
-  const known = own.length > 0 ? own : book.all.flatMap(listRemote);
+  const own = catalog.all.flatMap((setup) => setup.series[series.name] ?? []);
+  const existing = own.length > 0 ? own : catalog.all.flatMap(listRemote);
   return {
     series,
-    steps: positionKnownSteps(series, known, clusters),
+    steps: positionKnownSteps(series, existing, clusters),
     world: { clusters },
     addresses: Object.assign({}, ...parts.map(({ addresses }) => addresses)),
   };
 }
 
-function planPart(series: Series, pve: string, book: SetupCatalog): Pick<SeriesPlan, 'world' | 'addresses'> {
+function planPart(series: Series, pve: string, catalog: SetupCatalog): Pick<SeriesPlan, 'world' | 'addresses'> {
   const part = { ...series, pve, exchanges: series.exchanges.filter((exchange) => exchange.pve === pve) };
-  const setup = book.listFor(pve).find((candidate) => Object.hasOwn(candidate.series, series.name));
+  const setup = catalog.listFor(pve).find((candidate) => Object.hasOwn(candidate.series, series.name));
   const own = setup?.series[series.name];
-  if (setup === undefined || own === undefined) return planSeries(part, book);
-  const world = buildWorld(book.pickLayers(setup, own.start));
+  if (setup === undefined || own === undefined) return planSeries(part, catalog);
+  const world = buildWorld(catalog.pickLayers(setup, own.start));
   return {
     world: removeCreatedResources(world, findCreatedResources(part)),
-    addresses: book.findAddresses(setup),
+    addresses: catalog.findAddresses(setup),
   };
 }
 
-/** Installations that guests are sent to and that nobody asks anything. */
+/** Finds migration targets that receive no direct requests in the recording. */
 function findTargets(
   series: Series,
   parts: readonly { readonly world: World }[],
-  book: SetupCatalog,
+  catalog: SetupCatalog,
 ): WorldCluster[] {
-  const there = parts.flatMap(({ world }) =>
+  const existing = parts.flatMap(({ world }) =>
     world.clusters.flatMap(({ nodes }) => nodes.map(({ ip }) => ip)),
   );
   const hosts = new Set(series.exchanges.flatMap(({ request }) => readEndpoint(request)?.host ?? []));
-  const missing = hosts.difference(new Set(there));
-  return book.all
+  const missing = hosts.difference(new Set(existing));
+  return catalog.all
     .filter((setup) => listRemote(setup).length > 0)
-    .flatMap((setup) => buildWorld(book.pickLayers(setup, setup.base)).clusters)
+    .flatMap((setup) => buildWorld(catalog.pickLayers(setup, setup.base)).clusters)
     .filter(({ nodes }) => nodes.some(({ ip }) => missing.has(ip)));
 }
 
 /**
- * An installation as the series begins: without the guests that are sent there. A fingerprint that the real server
- * accepted is that of its certificate. It is called like its first node.
+ * Builds the initial state of a cluster, without the guests that the series migrates to it. Nodes get the
+ * certificate fingerprints that Proxmox accepted. The cluster is named after its first node.
  */
 function prepare(cluster: WorldCluster, series: Series): WorldCluster {
   const { exchanges } = series;
@@ -85,7 +85,7 @@ function positionKnownSteps(
   setups: readonly SeriesSetup[],
   clusters: readonly WorldCluster[],
 ): PositionedSteps {
-  const place = (when: 'before' | 'after'): Map<number, readonly Step[]> => {
+  const resolveSteps = (when: 'before' | 'after'): Map<number, readonly Step[]> => {
     const placed = new Map<number, readonly Step[]>();
     for (const [note, steps] of setups.flatMap((setup) => Object.entries(setup[when]))) {
       const index = findPosition(series, note);
@@ -93,19 +93,19 @@ function positionKnownSteps(
     }
     return placed;
   };
-  const before = place('before');
+  const before = resolveSteps('before');
   for (const [index, steps] of buildPrivilegeSteps(series, clusters))
     before.set(index, [...(before.get(index) ?? []), ...steps]);
-  return { before, after: place('after'), bursts: [] };
+  return { before, after: resolveSteps('after'), bursts: [] };
 }
 
-/** A guest that came to the installation at an address while a series was recorded. */
+/** A guest that was migrated to a host during the recording. */
 export interface Arrival {
   readonly host: string;
   readonly vmid: number;
 }
 
-/** Guests that a series sends to another installation, unless they were asked about there before. */
+/** Lists successfully migrated guests, except those that the series queried on the target beforehand. */
 function listArrivals({ exchanges }: Series): Arrival[] {
   return exchanges.flatMap((exchange) => {
     const { request, response, index } = exchange;
@@ -114,10 +114,10 @@ function listArrivals({ exchanges }: Series): Arrival[] {
     if (endpoint === undefined || upid === undefined || !taskSucceeded(exchanges, upid)) return [];
     const source = /\/(?:qemu|lxc)\/(\d+)\//.exec(request.path)?.[1];
     const vmid = new URLSearchParams(request.body ?? '').get('target-vmid') ?? source;
-    const wasThere = exchanges
+    const existed = exchanges
       .slice(0, index)
       .some(({ request: { path }, pve }) => pve !== exchange.pve && path.includes(`/${vmid}/`));
-    return wasThere ? [] : [{ host: endpoint.host, vmid: Number(vmid) }];
+    return existed ? [] : [{ host: endpoint.host, vmid: Number(vmid) }];
   });
 }
 
@@ -128,13 +128,13 @@ function taskSucceeded(exchanges: readonly Exchange[], upid: string): boolean {
   );
 }
 
-/** The role that a setup may begin with, and that the notes change. */
+/** The role whose privileges are set by exchange notes. A setup may define its initial privileges. */
 const ROLE = 'Noted';
 
 /**
- * Notes such as `target rights: Sys.Audit VM.Allocate` tell what the token of the endpoint could do at the target from
- * then on: it gets these rights before the exchange. `none` takes all of them, `without …` those that follow, which may
- * be written short (`CDROM`).
+ * Converts notes such as `target rights: Sys.Audit VM.Allocate` into steps that set the privileges of the
+ * migration token before the exchange. `none` revokes all privileges. `without …` revokes the listed ones,
+ * which may be abbreviated (`CDROM`).
  */
 function buildPrivilegeSteps({ exchanges }: Series, clusters: readonly WorldCluster[]): Map<number, Step[]> {
   const steps = new Map<number, Step[]>();
@@ -144,10 +144,10 @@ function buildPrivilegeSteps({ exchanges }: Series, clusters: readonly WorldClus
     const endpoint = readEndpoint(request);
     const target = clusters.find(({ nodes }) => nodes.some(({ ip }) => ip === endpoint?.host));
     if (noted === undefined || endpoint?.token === undefined || target === undefined) continue;
-    const words = noted.split(/[\s,]+/);
+    const names = noted.split(/[\s,]+/);
     held = noted.startsWith('without')
-      ? held.filter((privilege) => !words.some((word) => `.${privilege}`.endsWith(`.${word}`)))
-      : words.filter((word) => word.includes('.'));
+      ? held.filter((privilege) => !names.some((word) => `.${privilege}`.endsWith(`.${word}`)))
+      : names.filter((word) => word.includes('.'));
     const [cluster, id] = [target.id, endpoint.token.user];
     steps.set(index, [
       { do: 'set-role', cluster, role: { id: ROLE, privileges: held } },

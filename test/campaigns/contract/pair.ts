@@ -1,24 +1,23 @@
 import type { Json } from './json.ts';
 
-/** Gives the recorded name for a name in the replay: `key` is the property that holds it. */
+/** Maps a replayed identifier to the recorded one. `key` is the property that contains it. */
 export type ReadName = (key: string, value: string | number) => string | number;
 
-/** Two elements of two lists that stand for the same thing. */
+/** Corresponding elements of the recorded and the replayed list. */
 export interface Pair {
-  /** What names the pair, such as `vmid=101`. */
+  /** Identifies the pair, such as `vmid=101`. */
   readonly label: string;
   readonly recorded: Json;
   readonly replayed: Json;
 }
 
-/** How the elements of two lists belong together. */
 export interface Pairing {
   readonly pairs: readonly Pair[];
   readonly missing: readonly Json[];
   readonly extra: readonly Json[];
 }
 
-/** Properties by which elements are told apart, the most exact first. */
+/** Properties that identify an element, most specific first. */
 const KEYS = [
   'upid',
   'id',
@@ -34,7 +33,7 @@ const KEYS = [
   'subdir',
 ];
 
-/** Pairs the elements of two lists whose order means nothing: by name where they have one, otherwise by shape. */
+/** Pairs the elements of two unordered lists by identifier or, if there is none, by shape. */
 export function pairElements(
   recorded: readonly Json[],
   replayed: readonly Json[],
@@ -46,15 +45,15 @@ export function pairElements(
   const groupOfReplayed = (element: Json) => labelRead(element, key, readName);
   const byName = pairBy(recorded, replayed, { groupOf: label, groupOfReplayed, label });
   if (key !== 'upid') return byName;
-  // Tasks of unrecorded steps have UPIDs that nobody could map: what they did tells them apart.
+  // The UPIDs of tasks from unrecorded steps cannot be mapped. Pair those tasks by type, ID and user.
   const rest = pairBy(byName.missing, byName.extra, { groupOf: getTaskKey, label: getTaskKey });
   return { pairs: [...byName.pairs, ...rest.pairs], missing: rest.missing, extra: rest.extra };
 }
 
 interface Grouping {
-  /** Elements of one group may be paired. */
+  /** Only elements of the same group are paired. */
   readonly groupOf: (element: Json) => string;
-  /** The same for the second list, where it differs. */
+  /** Overrides `groupOf` for the replayed list. */
   readonly groupOfReplayed?: (element: Json) => string;
   readonly label: (element: Json) => string;
 }
@@ -76,7 +75,7 @@ function pairBy(recorded: readonly Json[], replayed: readonly Json[], grouping: 
   return { pairs, missing, extra: [...waiting.values()].flat() };
 }
 
-/** Whether every element has this property and no two have the same value. An empty list fits every key. */
+/** Returns whether every element has a unique value for the property. True for an empty list. */
 function isKey(key: string, list: readonly Json[]): boolean {
   const names = list.map((element) => getName(element, key));
   return names.every((name) => name !== undefined) && new Set(names).size === names.length;
@@ -93,12 +92,11 @@ function labelRead(element: Json, key: string, readName: ReadName | undefined): 
   return `${key}=${String(name === undefined || readName === undefined ? name : readName(key, name))}`;
 }
 
-/** What a task was: type, id and user, as text. */
 function getTaskKey(element: Json): string {
   return ['type', 'id', 'user'].map((key) => `${key}=${String(getName(element, key))}`).join(' ');
 }
 
-/** The keys and JSON types of a value, as text: two values of one shape have the same. */
+/** Serializes the keys and JSON types of a value, so that equal shapes give equal strings. */
 function getShape(value: Json): string {
   if (value === null) return 'null';
   if (Array.isArray(value)) return `[${[...new Set(value.map(getShape))].sort().join('|')}]`;
@@ -107,7 +105,7 @@ function getShape(value: Json): string {
   return `{${keys.map((key) => `${key}:${getShape(value[key] ?? null)}`).join(',')}}`;
 }
 
-/** A value shortened for a diff. */
+/** Serializes and truncates a value for a diff. */
 export function describeElement(value: Json): string {
   const text = JSON.stringify(value);
   return text.length > 160 ? `${text.slice(0, 157)}…` : text;

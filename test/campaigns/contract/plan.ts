@@ -1,7 +1,7 @@
 import type { WorldCluster } from '../../../src/simulator/world/schema.ts';
 import { findCreatedResources, removeCreatedResources, type CreatedResources } from './created-resources.ts';
 import { readCredentials } from './credentials.ts';
-import { isAlike, positionSteps, type PositionedSteps } from './positions.ts';
+import { canReuseSteps, positionSteps, type PositionedSteps } from './positions.ts';
 import type { Exchange, Series } from './recording.ts';
 import type { ReplayPlan } from './replay.ts';
 import type { SetupCatalog } from './setup-catalog.ts';
@@ -9,52 +9,52 @@ import type { SeriesSetup, Setup } from './setup.ts';
 import { findBursts } from './timeline.ts';
 import { buildWorld, guessSetup } from './world.ts';
 
-/** What a series is replayed with, as far as setups decide it. */
+/** The part of a replay plan that setups determine. */
 export type SeriesPlan = Pick<ReplayPlan, 'series' | 'steps' | 'world' | 'addresses'>;
 
-/** Plans a series: with the setup of its version that names it, else with a guess. The first setup counts. */
-export function planSeries(series: Series, book: SetupCatalog): SeriesPlan {
-  const setup = book.listFor(series.pve).find((candidate) => Object.hasOwn(candidate.series, series.name));
+/** Plans a series from the first setup of its version that lists it, or infers a plan if none does. */
+export function planSeries(series: Series, catalog: SetupCatalog): SeriesPlan {
+  const setup = catalog.listFor(series.pve).find((candidate) => Object.hasOwn(candidate.series, series.name));
   const own = setup?.series[series.name];
-  if (setup === undefined || own === undefined) return guessPlan(series, book);
-  const world = buildWorld(book.pickLayers(setup, own.start));
-  return { series, steps: positionSteps(own, series), world, addresses: book.findAddresses(setup) };
+  if (setup === undefined || own === undefined) return guessPlan(series, catalog);
+  const world = buildWorld(catalog.pickLayers(setup, own.start));
+  return { series, steps: positionSteps(own, series), world, addresses: catalog.findAddresses(setup) };
 }
 
 /**
- * A series that no setup names. When the same was tried in one that is known, its steps are taken, and its start if it
- * is of the same installation. Else it starts with as many layers as have the guests it uses without making them. What
- * the series makes itself is never there at the start.
+ * Infers a plan for an unlisted series. If a listed series has matching notes, reuses its steps and, for the
+ * same installation, its initial state. Otherwise selects enough layers to provide the guests that the series
+ * needs. Resources that the series creates are removed from the initial state.
  */
-function guessPlan(series: Series, book: SetupCatalog): SeriesPlan {
-  const makes = findCreatedResources(series);
-  const setup = chooseSetup(series, makes, book);
-  const sibling = findAlike(series, [setup]);
-  const start = sibling?.start ?? chooseLayers(setup, makes, book);
-  const world = removeCreatedResources(buildWorld(book.pickLayers(setup, start)), makes);
-  const alike = sibling ?? findAlike(series, book.all);
-  const steps = alike === undefined ? showBursts(series) : positionSteps(alike, series);
-  return { series, steps, world, addresses: book.findAddresses(setup) };
+function guessPlan(series: Series, catalog: SetupCatalog): SeriesPlan {
+  const created = findCreatedResources(series);
+  const setup = chooseSetup(series, created, catalog);
+  const sibling = findSimilarSetup(series, [setup]);
+  const start = sibling?.start ?? chooseLayers(setup, created, catalog);
+  const world = removeCreatedResources(buildWorld(catalog.pickLayers(setup, start)), created);
+  const similar = sibling ?? findSimilarSetup(series, catalog.all);
+  const steps = similar === undefined ? inferBurstSteps(series) : positionSteps(similar, series);
+  return { series, steps, world, addresses: catalog.findAddresses(setup) };
 }
 
-/** The setup of the version in which the most of the guests and callers that the series takes for given are there. */
-function chooseSetup(series: Series, makes: CreatedResources, book: SetupCatalog): Setup {
-  const candidates = book.listFor(series.pve).filter(({ base }) => base.length > 0);
-  const users = new Set(series.exchanges.flatMap((exchange) => nameUser(exchange) ?? []));
+/** Chooses the setup that provides the most of the guests and users that the series needs. */
+function chooseSetup(series: Series, created: CreatedResources, catalog: SetupCatalog): Setup {
+  const candidates = catalog.listFor(series.pve).filter(({ base }) => base.length > 0);
+  const users = new Set(series.exchanges.flatMap((exchange) => getUser(exchange) ?? []));
   const missing = candidates.map((setup) => {
-    const { guests, users: known } = listContents(setup, [...setup.base, ...setup.later], book);
-    return makes.others.difference(guests).size + users.difference(makes.users).difference(known).size;
+    const { guests, users: existing } = listContents(setup, [...setup.base, ...setup.later], catalog);
+    return created.others.difference(guests).size + users.difference(created.users).difference(existing).size;
   });
   return candidates[missing.indexOf(Math.min(...missing))] ?? guessSetup(series);
 }
 
-/** The names of the layers that a series with these guests needs: the base, and of the later ones as few as do. */
-function chooseLayers(setup: Setup, { others }: CreatedResources, book: SetupCatalog): string[] {
+/** Chooses the base layers plus the fewest later layers that provide the required guests. */
+function chooseLayers(setup: Setup, { others }: CreatedResources, catalog: SetupCatalog): string[] {
   const choices = [...setup.later.keys(), setup.later.length].map((count) => [
     ...setup.base,
     ...setup.later.slice(0, count),
   ]);
-  const missing = choices.map((names) => others.difference(listContents(setup, names, book).guests).size);
+  const missing = choices.map((names) => others.difference(listContents(setup, names, catalog).guests).size);
   return choices[missing.indexOf(Math.min(...missing))] ?? setup.base;
 }
 
@@ -63,8 +63,8 @@ interface Contents {
   readonly users: ReadonlySet<string>;
 }
 
-function listContents(setup: Setup, names: readonly string[], book: SetupCatalog): Contents {
-  const { clusters } = buildWorld(book.pickLayers(setup, names));
+function listContents(setup: Setup, names: readonly string[], catalog: SetupCatalog): Contents {
+  const { clusters } = buildWorld(catalog.pickLayers(setup, names));
   const list = (read: (cluster: WorldCluster) => string[]): ReadonlySet<string> =>
     new Set(clusters.flatMap(read));
   return {
@@ -73,18 +73,18 @@ function listContents(setup: Setup, names: readonly string[], book: SetupCatalog
   };
 }
 
-function nameUser({ caller, request }: Exchange): string | undefined {
-  if (caller !== undefined) return caller.kind === 'nobody' ? undefined : caller.user;
+function getUser({ caller, request }: Exchange): string | undefined {
+  if (caller !== undefined) return caller.kind === 'anonymous' ? undefined : caller.user;
   const { ticket, token } = readCredentials(request);
   return token?.user ?? ticket?.split(':')[1];
 }
 
-function findAlike(series: Series, setups: readonly Setup[]): SeriesSetup | undefined {
-  return setups.flatMap((setup) => Object.values(setup.series)).find((known) => isAlike(known, series));
+function findSimilarSetup(series: Series, setups: readonly Setup[]): SeriesSetup | undefined {
+  return setups.flatMap((setup) => Object.values(setup.series)).find((existing) => canReuseSteps(existing, series));
 }
 
-/** No steps but the bursts that the recording itself shows. */
-function showBursts(series: Series): PositionedSteps {
+/** Returns only the bursts detected in the recording, without other steps. */
+function inferBurstSteps(series: Series): PositionedSteps {
   const bursts = findBursts(series).map(([first, last]) => ({ first, last, winners: [] }));
   return { before: new Map(), after: new Map(), bursts };
 }

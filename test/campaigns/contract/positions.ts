@@ -1,55 +1,59 @@
 import type { Series } from './recording.ts';
 import { SetupError, type ExchangeRef, type SeriesSetup, type Step } from './setup.ts';
 
-/** Requests that were sent at the same time, by position. */
+/** Positions of requests that were sent concurrently. */
 export interface PositionedBurst {
   readonly first: number;
   readonly last: number;
   readonly winners: readonly number[];
 }
 
-/** The unrecorded steps of a series, each at the position of an exchange. */
+/** The unrecorded steps of a series, keyed by exchange position. */
 export interface PositionedSteps {
   readonly before: ReadonlyMap<number, readonly Step[]>;
   readonly after: ReadonlyMap<number, readonly Step[]>;
   readonly bursts: readonly PositionedBurst[];
 }
 
-/** The position of the exchange that a setup names; undefined when the series has none. */
-export function findPosition(series: Series, place: ExchangeRef): number | undefined {
-  if (typeof place === 'number') return place < series.exchanges.length ? place : undefined;
-  const index = series.exchanges.findIndex((exchange) => exchange.note === place);
+/** Resolves an exchange reference to a position, or undefined if the series has no such exchange. */
+export function findPosition(series: Series, ref: ExchangeRef): number | undefined {
+  if (typeof ref === 'number') return ref < series.exchanges.length ? ref : undefined;
+  const index = series.exchanges.findIndex((exchange) => exchange.note === ref);
   return index < 0 ? undefined : index;
 }
 
-/** Finds the exchanges that a setup names in a series; a SetupError names one that is not there. */
+/**
+ * Resolves all exchange references of a setup.
+ *
+ * @throws {SetupError} `SETUP_PLACE` if an exchange does not exist.
+ */
 export function positionSteps(setup: SeriesSetup, series: Series): PositionedSteps {
-  const place = (name: ExchangeRef): number => {
+  const resolve = (name: ExchangeRef): number => {
     const index = findPosition(series, name);
     if (index !== undefined) return index;
     throw new SetupError('SETUP_PLACE', `Series ${series.name} has no exchange ${JSON.stringify(name)}`);
   };
-  const placeAll = (steps: SeriesSetup['before']) =>
-    new Map(Object.entries(steps).map(([key, list]) => [place(readKey(key)), list]));
+  const resolveAll = (steps: SeriesSetup['before']) =>
+    new Map(Object.entries(steps).map(([key, list]) => [resolve(readKey(key)), list]));
   const bursts = setup.together.map(({ exchanges: [first, last], winners }) => ({
-    first: place(first),
-    last: place(last),
-    winners: winners.map(place),
+    first: resolve(first),
+    last: resolve(last),
+    winners: winners.map(resolve),
   }));
-  return { before: placeAll(setup.before), after: placeAll(setup.after), bursts };
+  return { before: resolveAll(setup.before), after: resolveAll(setup.after), bursts };
 }
 
 /**
- * Whether the steps of a setup can be those of another series: it names exchanges by their notes alone, and the series
- * has all of them, because the same was tried there.
+ * Returns whether a setup's steps can be reused for a series: they must refer to exchanges only by notes that
+ * the series also has.
  */
-export function isAlike(setup: SeriesSetup, series: Series): boolean {
+export function canReuseSteps(setup: SeriesSetup, series: Series): boolean {
   const bursts = setup.together.flatMap(({ exchanges, winners }) => [...exchanges, ...winners]);
   const keys = [...Object.keys(setup.before), ...Object.keys(setup.after)].map(readKey);
-  const places = [...keys, ...bursts].filter((place) => place !== 0);
+  const refs = [...keys, ...bursts].filter((ref) => ref !== 0);
   return (
-    places.length > 0 &&
-    places.every((place) => typeof place === 'string' && findPosition(series, place) !== undefined)
+    refs.length > 0 &&
+    refs.every((ref) => typeof ref === 'string' && findPosition(series, ref) !== undefined)
   );
 }
 

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { formatSummary, formatResult } from './report.ts';
 import { runContract, type ContractRun } from './run.ts';
 
-describe('the contract with what was recorded later', () => {
+describe('simulator contract with recorded-2.jsonl', () => {
   const warnings: string[] = [];
   let run: ContractRun = { results: [], unread: [] };
 
@@ -12,7 +12,7 @@ describe('the contract with what was recorded later', () => {
     run = await runContract({ file, warn: (message) => warnings.push(message) });
   });
 
-  it('is kept in every exchange of both versions', () => {
+  it('matches every exchange of both versions', () => {
     const different = run.results.filter((result) => result.outcome !== 'matched');
     expect(different.map(formatResult)).toEqual([]);
     expect(formatSummary(run)).toEqual([
@@ -22,7 +22,7 @@ describe('the contract with what was recorded later', () => {
     ]);
   });
 
-  it('needs no step that fails, and no line to be left out', () => {
+  it('has no failed setup steps or unreadable lines', () => {
     expect([warnings, run.unread]).toEqual([[], []]);
   });
 });

@@ -7,7 +7,7 @@ import { runContract, type ContractRun } from './run.ts';
 
 const file = join(import.meta.dirname, '../../data/recorded-remote.jsonl');
 
-describe('the contract with guests that go to another installation', () => {
+describe('simulator contract for remote migration', () => {
   const warnings: string[] = [];
   let run: ContractRun = { results: [], unread: [] };
 
@@ -15,9 +15,9 @@ describe('the contract with guests that go to another installation', () => {
     run = await runContract({ file, warn: (message) => warnings.push(message) });
   });
 
-  it('is kept in every exchange but where the real server drew lots', () => {
+  it('matches every exchange except one nondeterministic error', () => {
     const different = run.results.filter((result) => result.outcome !== 'matched');
-    // Two rights were missing: a hash without order decides which of them the server names.
+    // Two privileges were missing. Perl's hash order determines which one Proxmox reports.
     expect(different.map(({ exchange }) => exchange.note)).toEqual([
       'target rights: Sys.Audit Sys.Incoming VM.Allocate Datastore.AllocateSpace: task log',
     ]);
@@ -28,11 +28,11 @@ describe('the contract with guests that go to another installation', () => {
     ]);
   });
 
-  it('needs no step that fails, and no line to be left out', () => {
+  it('has no failed setup steps or unreadable lines', () => {
     expect([warnings, run.unread]).toEqual([[], []]);
   });
 
-  it('is kept in a part that no setup knows, too', async () => {
+  it('matches an excerpt that no setup lists', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'contract-'));
     try {
       const lines = (await readFile(file, 'utf8')).split('\n').slice(83, 98);

@@ -33,11 +33,11 @@ describe('parseRecording', () => {
     ]);
   });
 
-  it('keeps two versions of one series apart', () => {
+  it('splits a series by Proxmox version', () => {
     expect(parseRecording([line('a'), line('a', { pve: '9.2.11' })].join('\n')).series).toHaveLength(2);
   });
 
-  it('keeps them together where one installation sends guests to the other', () => {
+  it('does not split a series that contains a remote migration', () => {
     const request = { method: 'POST', path: '/nodes/pve1/qemu/100/remote_migrate', headers: {}, body: '' };
     const lines = [line('a', { request }), line('a', { pve: '9.2.11' }), line('b', { pve: '9.2.11' })];
     const { series } = parseRecording(lines.join('\n'));
@@ -47,22 +47,22 @@ describe('parseRecording', () => {
     ]);
   });
 
-  it('sets lines of another form aside, and says what is wrong with each', () => {
+  it('skips invalid lines and reports an error for each', () => {
     const { series, unread } = parseRecording([line('a'), '{', line('a', { seconds: 'long' })].join('\n'));
     expect(series).toHaveLength(1);
     expect(unread).toEqual([
-      { row: 2, fault: expect.stringMatching(/^is not JSON: /) },
-      { row: 3, fault: expect.stringMatching(/^is not a recorded exchange: .*seconds/) },
+      { row: 2, error: expect.stringMatching(/^is not JSON: /) },
+      { row: 3, error: expect.stringMatching(/^is not a recorded exchange: .*seconds/) },
     ]);
   });
 
-  it('says what is wrong with a file that holds nothing else', async () => {
+  it('rejects a file without valid lines and reports the first error', async () => {
     await expect(readRecording(import.meta.filename)).rejects.toThrow(
       /No line of .*recording\.test\.ts is a recorded exchange: line 1 is not JSON/,
     );
   });
 
-  it('says which file cannot be read', async () => {
+  it('rejects an unreadable file', async () => {
     await expect(readRecording('/nowhere.jsonl')).rejects.toThrow(RecordingError);
   });
 });
@@ -91,13 +91,13 @@ describe('a line that names its caller', () => {
     ['root@pam ticket', { kind: 'ticket', user: 'root@pam' }],
     ['root@pam!full', { kind: 'token', user: 'root@pam', id: 'full' }],
     ['jane@example.com@entra!hub', { kind: 'token', user: 'jane@example.com@entra', id: 'hub' }],
-    [null, { kind: 'nobody' }],
-    ['none', { kind: 'nobody' }],
+    [null, { kind: 'anonymous' }],
+    ['none', { kind: 'anonymous' }],
   ])('%s', (auth, caller) => {
     expect(read(named(auth))?.caller).toEqual(caller);
   });
 
-  it('has the headers of a form, and those of the answer as pairs', () => {
+  it('adds form headers to the request and converts response headers to pairs', () => {
     const exchange = read(named('root@pam ticket'));
     expect(exchange?.request.headers).toEqual({
       'Content-Type': 'application/x-www-form-urlencoded',
@@ -106,20 +106,20 @@ describe('a line that names its caller', () => {
     expect(exchange?.response.headers).toEqual([['Content-Type', 'application/json;charset=UTF-8']]);
   });
 
-  it('may have got an answer that is no JSON', () => {
-    const refused = { status: 401, reason: 'No ticket', headers: {}, body: null };
-    expect(read(named('root@pam!full', { response: refused }))?.response).toMatchObject({ raw_body: '' });
+  it('accepts a non-JSON response', () => {
+    const rejected = { status: 401, reason: 'No ticket', headers: {}, body: null };
+    expect(read(named('root@pam!full', { response: rejected }))?.response).toMatchObject({ raw_body: '' });
   });
 
-  it('must name one that can be understood', () => {
+  it('rejects an invalid caller', () => {
     const { unread } = parseRecording(named('the administrator'));
     expect(unread).toEqual([
-      { row: 1, fault: expect.stringContaining("'the administrator' names no caller") },
+      { row: 1, error: expect.stringContaining("'the administrator' is not a valid caller") },
     ]);
   });
 });
 
-describe('isPromised', () => {
+describe('isSupported', () => {
   it.each([
     ['GET', '/api2/json/cluster/resources?type=vm', true],
     ['GET', '/api2/json/nodes/pve1/qemu/', true],
@@ -128,13 +128,13 @@ describe('isPromised', () => {
     ['PUT', '/api2/json/nodes/pve1/qemu/102/resize', false],
     ['POST', '/api2/json/nodes/pve1/qemu/102/snapshot', false],
     ['POST', '/api2/json/cluster/resources', false],
-  ])('%s %s: %s', (method, path, promised) => {
-    expect(isSupported({ method, path })).toBe(promised);
+  ])('%s %s: %s', (method, path, supported) => {
+    expect(isSupported({ method, path })).toBe(supported);
   });
 });
 
 describe('UPIDs', () => {
-  it('are read from answers and, decoded, from requests', () => {
+  it('are extracted from response bodies and encoded request paths', () => {
     expect(announcedUpid({ data: upid('00037FD3') })).toBe(upid('00037FD3'));
     expect(announcedUpid({ data: null })).toBeUndefined();
     expect(requestedUpid(`/api2/json/nodes/pve1/tasks/${encodeURIComponent(upid('00037FD3'))}/log`)).toBe(
@@ -144,7 +144,7 @@ describe('UPIDs', () => {
     expect(requestedUpid('/api2/json/nodes/pve1/tasks/%zz/status')).toBeUndefined();
   });
 
-  it('tell when a worker was started', () => {
+  it('provide the start time of the worker', () => {
     expect(readUpidTimes(upid('00000064'))).toEqual({
       node: 'pve1',
       sinceBoot: 1000,
@@ -163,11 +163,11 @@ describe('Timeline', () => {
       .join('\n'),
   ).series;
 
-  it('starts a series at the first time that it tells', () => {
+  it('starts a series at its first timestamp', () => {
     expect(series && readStart(series)).toBe(0x6b035940 * 1000);
   });
 
-  it('keeps the pauses between workers, and never goes back', () => {
+  it('preserves the intervals between workers and never returns a negative pause', () => {
     const timeline = new Timeline();
     const pauses = series?.exchanges.map((exchange, index) =>
       timeline.pauseBefore(exchange, 5000 + index * 100),
@@ -177,7 +177,7 @@ describe('Timeline', () => {
 });
 
 describe('findBursts', () => {
-  it('finds the requests of the recording that were sent at the same time, and no others', async () => {
+  it('finds exactly the concurrent requests in the recording', async () => {
     const recording = await readRecording(join(import.meta.dirname, '../../data/recorded.jsonl'));
     const found = recording.series.map((series) => [series.name, findBursts(series)]);
     expect(Object.fromEntries(found)).toMatchObject({

@@ -3,35 +3,37 @@ import { HubError, describeError } from '../../../src/lib/hub-error.ts';
 import { readLine, type RecordedLine } from './line-formats.ts';
 import { isRemote } from './remote-endpoint.ts';
 
-/** One recorded exchange, with `index`, its position within its series, counted from 0. */
+/** A recorded exchange with its zero-based position in the series. */
 export type Exchange = RecordedLine & { readonly index: number };
 
 /** The exchanges of one series in the order of the file. */
 export interface Series {
   readonly name: string;
-  /** The version that was asked first. There are others only where guests went from one installation to another. */
+  /** Version of the first exchange. Only series with remote migrations contain other versions. */
   readonly pve: string;
   readonly exchanges: readonly Exchange[];
 }
 
-/** A line that is no recorded exchange. */
+/** A line that could not be parsed. */
 export interface UnreadLine {
-  /** Counted from 1. */
+  /** One-based line number. */
   readonly row: number;
-  readonly fault: string;
+  readonly error: string;
 }
 
-/** What a file of recorded exchanges holds. */
 export interface Recording {
-  /** By installation and series, both in the order of the file. */
+  /** Grouped by version and series name, in file order. */
   readonly series: readonly Series[];
   readonly unread: readonly UnreadLine[];
 }
 
-/** A recording that cannot be read; the message names the file and what is wrong with it. */
 export class RecordingError extends HubError {}
 
-/** Reads a file of recorded exchanges, one JSON object a line. A RecordingError when it holds none at all. */
+/**
+ * Reads recorded exchanges from a JSON Lines file.
+ *
+ * @throws {RecordingError} If the file is unreadable or has no valid line.
+ */
 export async function readRecording(path: string): Promise<Recording> {
   const text = await readFile(path, 'utf8').catch((cause: unknown) => {
     throw new RecordingError('RECORDING_UNREADABLE', `Cannot read ${path}: ${describeError(cause)}`, {
@@ -45,25 +47,25 @@ export async function readRecording(path: string): Promise<Recording> {
   throw new RecordingError('RECORDING_EMPTY', `No line of ${path} is a recorded exchange: ${reason}`);
 }
 
-/** `line 3 is not JSON: …`. */
-export function describeUnread({ row, fault }: UnreadLine): string {
-  return `line ${row} ${fault}`;
+/** Formats a parse error, such as `line 3 is not JSON: …`. */
+export function describeUnread({ row, error }: UnreadLine): string {
+  return `line ${row} ${error}`;
 }
 
-/** Parses recorded exchanges; lines of another form are set aside. */
+/** Parses recorded exchanges and collects invalid lines separately. */
 export function parseRecording(text: string): Recording {
   const lines: RecordedLine[] = [];
   const unread: UnreadLine[] = [];
-  for (const [place, line] of text.split('\n').entries()) {
+  for (const [position, line] of text.split('\n').entries()) {
     if (line.trim() === '') continue;
     const exchange = parseLine(line);
-    if (typeof exchange === 'string') unread.push({ row: place + 1, fault: exchange });
+    if (typeof exchange === 'string') unread.push({ row: position + 1, error: exchange });
     else lines.push(exchange);
   }
   return { series: groupLines(lines), unread };
 }
 
-/** Two installations have a series each, unless one of them sends guests to the other. */
+/** Groups lines by version and series. A series with remote migrations is not split by version. */
 function groupLines(lines: readonly RecordedLine[]): Series[] {
   const joint = new Set(lines.filter(({ request }) => isRemote(request)).map(({ series }) => series));
   const groups = new Map<string, { name: string; pve: string; exchanges: Exchange[] }>();

@@ -25,8 +25,8 @@ interface Sent {
   readonly at: number;
 }
 
-/** A simulator that answers from a function, and notes what it was asked and told. */
-function fakeSimulator(answer: (sent: Sent) => { status?: number; body: Json; after?: number }) {
+/** Creates a fake simulator that responds through a callback and records requests and control steps. */
+function fakeSimulator(respond: (sent: Sent) => { status?: number; body: Json; after?: number }) {
   const sent: Sent[] = [];
   const clock = new ManualClock();
   const steps: ControlStepInput[] = [];
@@ -37,7 +37,7 @@ function fakeSimulator(answer: (sent: Sent) => { status?: number; body: Json; af
     handle: async (request) => {
       const noted = { ...request, headers: request.headers ?? {}, at: clock.now() };
       sent.push(noted);
-      const { status = 200, body, after = 0 } = answer(noted);
+      const { status = 200, body, after = 0 } = respond(noted);
       await clock.sleep(after);
       const headers: [string, string][] = [['Content-Type', 'application/json;charset=UTF-8']];
       return { status, reason: status === 200 ? 'OK' : 'no', headers, body: JSON.stringify(body) };
@@ -49,14 +49,14 @@ function fakeSimulator(answer: (sent: Sent) => { status?: number; body: Json; af
     snapshot: () => ({ clusters: world.clusters.map((cluster) => ({ ...cluster, tasks: finished })) }),
     close: async () => undefined,
   };
-  const finished = [2, 1].map((pid, place) => ({
+  const finished = [2, 1].map((pid, position) => ({
     upid: ownUpid(pid),
     node: 'pve1',
     type: 'qmclone',
     id: '9000',
     user: 'root@pam',
     startTime: 1,
-    endTime: 10 + place,
+    endTime: 10 + position,
     exitStatus: pid === 2 ? 'OK' : 'no',
     log: [],
   }));
@@ -115,7 +115,7 @@ const statusOf = (upid: string): Partial<Exchange['request']> => ({
 });
 
 describe('replaySeries', () => {
-  it('sends its own ticket where the recording shows the one it was given', async () => {
+  it("replaces a recorded ticket with the simulator's ticket", async () => {
     const login = { ticket: recordedTicket, CSRFPreventionToken: `${HEX}:recorded-recorded-recorded` };
     const cookie = `PVEAuthCookie=${encodeURIComponent(recordedTicket)}`;
     const plan = createPlan([
@@ -130,11 +130,11 @@ describe('replaySeries', () => {
     expect(fake.sent[1]?.headers['cookie']).toBe(`PVEAuthCookie=${encodeURIComponent(ownTicket)}`);
   });
 
-  it('logs in for a ticket that was accepted without being shown, and leaves a refused one alone', async () => {
-    const refused = { Cookie: `PVEAuthCookie=PVE:root@pam:${HEX}::AAAA` };
+  it('logs in for an accepted ticket from an unrecorded login, and sends a rejected ticket unchanged', async () => {
+    const rejected = { Cookie: `PVEAuthCookie=PVE:root@pam:${HEX}::AAAA` };
     const plan = createPlan([
       { request: { headers: { Cookie: `PVEAuthCookie=${recordedTicket}` } }, data: {} },
-      { request: { headers: refused }, status: 401, data: null },
+      { request: { headers: rejected }, status: 401, data: null },
     ]);
     const fake = fakeSimulator(({ path, headers }): { status?: number; body: Json } => {
       if (path.endsWith('ticket')) return { body: { data: { ticket: ownTicket, CSRFPreventionToken: 'c' } } };
@@ -147,20 +147,20 @@ describe('replaySeries', () => {
     expect(fake.sent.map((sent) => sent.headers['cookie'])).toEqual([
       undefined,
       `PVEAuthCookie=${ownTicket}`,
-      refused.Cookie,
+      rejected.Cookie,
     ]);
   });
 
-  it('makes a token known that was accepted without being shown, with the recorded secret', async () => {
+  it('registers an accepted token with its recorded secret', async () => {
     const secret = '489c1856-7db6-431e-bf20-86f883136f04';
-    const refused = '00000000-0000-0000-0000-000000000000';
+    const rejected = '00000000-0000-0000-0000-000000000000';
     const present = (value: string) => ({ headers: { Authorization: `PVEAPIToken=root@pam!t=${value}` } });
     const plan = createPlan([
       { request: present(secret), data: {} },
-      { request: present(refused), status: 401, data: null },
+      { request: present(rejected), status: 401, data: null },
     ]);
     const fake = fakeSimulator(({ headers }) =>
-      headers['authorization']?.includes(refused)
+      headers['authorization']?.includes(rejected)
         ? { status: 401, body: { data: null } }
         : { body: { data: {} } },
     );
@@ -171,13 +171,13 @@ describe('replaySeries', () => {
     ]);
   });
 
-  it('presents what a named caller has: the ticket of a login, the secret of its token, a new one where there is none', async () => {
+  it('authenticates named callers by ticket or token, and creates missing tokens', async () => {
     const ticket: Caller = { kind: 'ticket', user: 'root@pam' };
     const plan = createPlan([
       { request: clone(101), data: null, caller: ticket },
       { request: clone(102), data: null, caller: ticket },
       { request: {}, data: null, caller: { kind: 'token', user: 'new@pve', id: 't' } },
-      { request: {}, data: null, caller: { kind: 'nobody' } },
+      { request: {}, data: null, caller: { kind: 'anonymous' } },
     ]);
     const fake = fakeSimulator(({ path }) => ({
       body: { data: path.endsWith('ticket') ? { ticket: ownTicket, CSRFPreventionToken: 'csrf' } : null },
@@ -195,7 +195,7 @@ describe('replaySeries', () => {
     expect(fake.steps.map((step) => step.do)).toEqual(['set-user', 'set-token']);
   });
 
-  it('sends the rest in time although one answer is slow, and judges that one when it comes', async () => {
+  it('continues past a slow response and compares it when it arrives', async () => {
     const plan = createPlan([
       { request: clone(101), data: 'late' },
       { request: {}, data: null },
@@ -214,7 +214,7 @@ describe('replaySeries', () => {
     expect((last?.at ?? 0) - (first?.at ?? 0)).toBeLessThan(2000);
   });
 
-  it('waits for a slow answer whose task is asked about', async () => {
+  it('waits for a slow response before querying its task', async () => {
     const plan = createPlan([
       { request: clone(101), data: recordedUpid(1) },
       { request: statusOf(recordedUpid(1)), data: {} },
@@ -227,7 +227,7 @@ describe('replaySeries', () => {
     expect(fake.sent[1]?.path).toContain(encodeURIComponent(ownUpid(1)));
   });
 
-  it('waits for a task before its final status, and asks for its own UPID', async () => {
+  it('waits for a task to finish and queries its final status with the replayed UPID', async () => {
     const plan = createPlan([
       { request: clone(101), data: recordedUpid(1) },
       { note: 'try : final task status', request: statusOf(recordedUpid(1)), data: {} },
@@ -238,7 +238,7 @@ describe('replaySeries', () => {
     expect(fake.sent[1]?.path).toContain(encodeURIComponent(ownUpid(1)));
   });
 
-  it('counts what is not promised and answered 501 as outside, with the questions about its task', async () => {
+  it('counts unsupported endpoints and their task queries as out of scope', async () => {
     const resize = { method: 'PUT', path: '/api2/json/nodes/pve1/qemu/102/resize' };
     const plan = createPlan([
       { request: resize, data: recordedUpid(1) },
@@ -250,7 +250,7 @@ describe('replaySeries', () => {
     expect(results.map((result) => result.outcome)).toEqual(['outside', 'outside', 'different']);
   });
 
-  it('does the steps of the setup at their places, and goes on when one fails', async () => {
+  it('runs setup steps at their positions and continues after a failure', async () => {
     const warnings: string[] = [];
     const plan = createPlan(
       [
@@ -271,7 +271,7 @@ describe('replaySeries', () => {
     expect(warnings).toHaveLength(1);
   });
 
-  it('pairs the winner of a race with the winner of its own race', async () => {
+  it('maps the recorded winner of a race to the replayed winner', async () => {
     const plan = createPlan(
       [
         { request: clone(101), data: recordedUpid(1) },

@@ -13,7 +13,6 @@ import { runSteps, type StepContext } from './steps.ts';
 import { readStart, Timeline } from './timeline.ts';
 import { Translation } from './translation.ts';
 
-/** All that one series is replayed with. */
 export interface ReplayPlan {
   readonly series: Series;
   readonly steps: PositionedSteps;
@@ -21,11 +20,11 @@ export interface ReplayPlan {
   readonly addresses: Readonly<Record<string, string>>;
   /** Compares values as well; see `BodyOptions.values`. */
   readonly values?: boolean;
-  /** Told what could not be done beside the exchanges. */
+  /** Called when a setup step fails. */
   readonly warn: (message: string) => void;
 }
 
-/** Replays a series against a fresh simulator, and compares answer by answer. */
+/** Replays a series against a fresh simulator and compares each response. */
 export async function replaySeries(plan: ReplayPlan, start = startMachine): Promise<ExchangeResult[]> {
   const { world, addresses, series } = plan;
   const machine = start({ world, addresses, start: readStart(series) });
@@ -40,9 +39,9 @@ class Replay {
   readonly #plan: ReplayPlan;
   readonly #context: StepContext;
   readonly #timeline = new Timeline();
-  /** Tasks of exchanges outside the scope: what asks for them is outside as well. */
+  /** UPIDs from out-of-scope exchanges. Queries about these tasks are also out of scope. */
   readonly #outside = new Set<string>();
-  /** Requests whose answers were not there in time: the rest does not wait for them. */
+  /** Requests with late responses, which the replay does not wait for. */
   readonly #late = new Map<Exchange, Sent>();
   readonly #results = new Map<Exchange, ExchangeResult>();
 
@@ -84,19 +83,19 @@ class Replay {
     }
     const request = await identities.complete(exchange);
     await machine.pause(this.#timeline.pauseBefore(exchange, machine.now()));
-    const began = machine.now();
+    const startedAt = machine.now();
     const taken = exchange.seconds * 1000;
     const sent = await machine.sendFor(
       taken + RESPONSE_GRACE_MS,
       translation.translate(request),
       exchange.node,
     );
-    await machine.pause(taken - (machine.now() - began));
+    await machine.pause(taken - (machine.now() - startedAt));
     if (sent.response === undefined) this.#late.set(exchange, sent);
     else this.#evaluate(exchange, sent.response);
   }
 
-  /** Judges what has arrived meanwhile, and waits for the answer that announces this task, which is asked about now. */
+  /** Compares the late responses that have arrived, and waits for the response that returns `upid`. */
   async #collectLate(upid: string | undefined): Promise<void> {
     for (const [exchange, { response }] of this.#late) {
       const isNeeded = upid !== undefined && announcedUpid(exchange.response.body) === upid;
@@ -112,22 +111,22 @@ class Replay {
   }
 
   /**
-   * Requests sent at the same time. A node has three daemons that work on requests, so each begins when that of the
-   * third before it was answered.
+   * Replays concurrent requests. A node has three API workers, so request n starts when request n - 3 has
+   * finished.
    */
   async #replayBurst(group: readonly Exchange[]): Promise<void> {
     const { machine, translation, identities } = this.#context;
     const completed: RecordedRequest[] = [];
     for (const exchange of group) completed.push(await identities.complete(exchange));
-    const requests = group.map((exchange, place) => ({
-      request: translation.translate(completed[place] ?? exchange.request),
+    const requests = group.map((exchange, position) => ({
+      request: translation.translate(completed[position] ?? exchange.request),
       address: exchange.node,
-      at: (group[place - DAEMONS]?.seconds ?? 0) * 1000,
+      at: (group[position - DAEMONS]?.seconds ?? 0) * 1000,
     }));
-    const answers = await machine.sendTogether(requests);
+    const responses = await machine.sendTogether(requests);
     const matched = matchResponses(
       group.map((exchange) => readRecorded(exchange.response)),
-      answers,
+      responses,
     );
     for (const [index, exchange] of group.entries()) this.#evaluate(exchange, matched[index] ?? noResponse);
   }
@@ -152,15 +151,15 @@ class Replay {
   }
 }
 
-/** How many requests a node works on at the same time. */
+/** Number of requests that a node handles concurrently. */
 const DAEMONS = 3;
 
-/** Milliseconds that an answer may come later than the recorded one before the next request is sent all the same. */
+/** Time beyond the recorded duration to wait for a response before sending the next request. */
 const RESPONSE_GRACE_MS = 1000;
 
-const noResponse: ComparableResponse = { status: 0, reason: 'no answer', headers: [], body: '', json: false };
+const noResponse: ComparableResponse = { status: 0, reason: 'no response', headers: [], body: '', json: false };
 
-/** Outside is what was never promised and is not served, although the real server served it. */
+/** Returns whether Proxmox served an endpoint that the simulator neither claims to support nor implements. */
 function isOutside(exchange: Exchange, response: ComparableResponse): boolean {
   return !isSupported(exchange.request) && response.status === 501 && exchange.response.status !== 501;
 }

@@ -19,16 +19,16 @@ function results(pve: string, matched: number, different: number): ExchangeResul
   }));
 }
 
-describe('the end of a run', () => {
-  const old = results('8.4.21', 96, 4);
-  const young = results('9.2.11', 400, 1);
+describe('contract summary', () => {
+  const pve8 = results('8.4.21', 96, 4);
+  const pve9 = results('9.2.11', 400, 1);
 
-  it('is one line, or one a version and one for all', () => {
-    expect(formatSummary({ results: young, unread: [] })).toEqual([
+  it('prints a total, plus one line per version if there are several', () => {
+    expect(formatSummary({ results: pve9, unread: [] })).toEqual([
       'CONTRACT matched=400 total=401 outside=0 ratio=0.9975',
     ]);
     expect(
-      formatSummary({ results: [...old, ...young], unread: [{ row: 3, fault: 'is not JSON' }] }),
+      formatSummary({ results: [...pve8, ...pve9], unread: [{ row: 3, error: 'is not JSON' }] }),
     ).toEqual([
       'CONTRACT pve=8.4.21 matched=96 total=100 outside=0 ratio=0.9600',
       'CONTRACT pve=9.2.11 matched=400 total=401 outside=0 ratio=0.9975',
@@ -36,12 +36,12 @@ describe('the end of a run', () => {
     ]);
   });
 
-  it('is good only when each version is', () => {
-    expect([...countVersions([...old, ...young]).keys()]).toEqual(['8.4.21', '9.2.11']);
-    expect([meetsThreshold(young), meetsThreshold([...old, ...young])]).toEqual([true, false]);
+  it('passes only if every version meets the threshold', () => {
+    expect([...countVersions([...pve8, ...pve9]).keys()]).toEqual(['8.4.21', '9.2.11']);
+    expect([meetsThreshold(pve9), meetsThreshold([...pve8, ...pve9])]).toEqual([true, false]);
   });
 
-  it('counts what follows from something else', () => {
+  it('reports differences caused by an earlier exchange', () => {
     const [first, second] = results('8.4.21', 0, 2);
     if (first === undefined || second === undefined) throw new TypeError('no results');
     const following = { ...second, follows: first.exchange };

@@ -2,10 +2,9 @@ import { formatDifference, type ExchangeResult } from './difference.ts';
 import type { Exchange } from './recording.ts';
 import type { ContractRun } from './run.ts';
 
-/** The share of exchanges that must match. */
+/** Fraction of exchanges that must match. */
 export const REQUIRED_RATIO = 0.97;
 
-/** How many exchanges matched, of those in scope. */
 export interface Score {
   readonly matched: number;
   /** Exchanges in scope, matched or not. */
@@ -15,7 +14,6 @@ export interface Score {
   readonly ratio: number;
 }
 
-/** Counts results. */
 export function countScore(results: readonly ExchangeResult[]): Score {
   const matched = results.filter((result) => result.outcome === 'matched').length;
   const outside = results.filter((result) => result.outcome === 'outside').length;
@@ -23,18 +21,18 @@ export function countScore(results: readonly ExchangeResult[]): Score {
   return { matched, total, outside, ratio: total === 0 ? 1 : matched / total };
 }
 
-/** The scores of each version of Proxmox VE, in the order of the results. */
+/** Computes the score of each Proxmox VE version, in result order. */
 export function countVersions(results: readonly ExchangeResult[]): Map<string, Score> {
   const versions = Map.groupBy(results, ({ exchange }) => exchange.pve);
   return new Map([...versions].map(([pve, own]) => [pve, countScore(own)]));
 }
 
-/** Whether enough exchanges match, in each version. */
+/** Returns whether every version reaches the required ratio. */
 export function meetsThreshold(results: readonly ExchangeResult[]): boolean {
   return [...countVersions(results).values()].every(({ ratio }) => ratio >= REQUIRED_RATIO);
 }
 
-/** The last lines of a run: one a version where there are several, then all together. */
+/** Formats the result lines: one per version if there are several, then the total. */
 export function formatSummary({ results, unread }: ContractRun): string[] {
   const versions = [...countVersions(results)];
   const each = versions.map(([pve, score]) => `CONTRACT pve=${pve} ${formatScore(score)}`);
@@ -42,13 +40,16 @@ export function formatSummary({ results, unread }: ContractRun): string[] {
   return [...(each.length > 1 ? each : []), `CONTRACT ${formatScore(countScore(results))}${left}`];
 }
 
-/** `matched=578 total=579 …`. The ratio is cut off after four digits, never rounded up. */
+/** Formats a score as `matched=578 total=579 …`. The ratio is rounded down to four decimals. */
 export function formatScore(score: Score): string {
   const ratio = (Math.floor(score.ratio * 10_000) / 10_000).toFixed(4);
   return `matched=${score.matched} total=${score.total} outside=${score.outside} ratio=${ratio}`;
 }
 
-/** How many differences there are, and how many of them only follow from others; undefined when there are none. */
+/**
+ * Summarizes how many exchanges differ and how many of those have an earlier cause. Returns undefined if none
+ * differ.
+ */
 export function describeDifferent(results: readonly ExchangeResult[]): string | undefined {
   const different = results.filter((result) => result.outcome === 'different');
   const following = different.filter((result) => result.follows !== undefined).length;
@@ -57,7 +58,7 @@ export function describeDifferent(results: readonly ExchangeResult[]): string | 
     : `${different.length} exchanges differ, ${following} of them because of an earlier one`;
 }
 
-/** One result that differs: its place, note and request, what it follows from, then a diff. */
+/** Formats a differing result: its position, note, request, cause and diff. */
 export function formatResult({ exchange, differences, follows }: ExchangeResult): string {
   const { note, request, pve } = exchange;
   const path = request.path.length > 120 ? `${request.path.slice(0, 117)}…` : request.path;

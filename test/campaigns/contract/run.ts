@@ -9,47 +9,45 @@ import { replaySeries } from './replay.ts';
 import { SetupCatalog } from './setup-catalog.ts';
 import { readSetups, type Setup } from './setup.ts';
 
-/** What a contract run is about. */
 export interface ContractOptions {
   /** File of recorded exchanges. */
   readonly file: string;
-  /** A setup file; for what it does not name those of the repository are chosen by version and series. */
+  /** Setup file that takes precedence over the built-in setups. */
   readonly setup?: string;
   /** Only the exchanges of this version of Proxmox VE. */
   readonly pve?: string;
-  /** Compares values as well, except arbitrary ones. */
+  /** Also compares values, except nondeterministic ones. */
   readonly values?: boolean;
-  /** Told about steps of a setup that failed; default: nobody. */
+  /** Called when a setup step fails. */
   readonly warn?: (message: string) => void;
 }
 
 const SETUPS = join(import.meta.dirname, 'setups');
 
-/** What came of a run. */
 export interface ContractRun {
   readonly results: readonly ExchangeResult[];
-  /** Lines of the file that are no recorded exchanges. */
+  /** Lines that could not be parsed. */
   readonly unread: readonly UnreadLine[];
 }
 
-/** Replays a file of recorded exchanges against the simulator; series by series, each from its own start. */
+/** Replays each series of a recording against a fresh simulator. */
 export async function runContract(options: ContractOptions): Promise<ContractRun> {
   const { series: recorded, unread } = await readRecording(options.file);
-  const given = options.setup === undefined ? [] : await readSetups(options.setup);
-  const book = new SetupCatalog([...given, ...(await readOwnSetups())]);
+  const provided = options.setup === undefined ? [] : await readSetups(options.setup);
+  const catalog = new SetupCatalog([...provided, ...(await readOwnSetups())]);
   const isWanted = ({ pve }: Exchange): boolean => options.pve === undefined || pve === options.pve;
   const wanted = recorded.filter((series) => series.exchanges.some(isWanted));
   const results: ExchangeResult[] = [];
   for (const series of wanted) {
     const warn = (message: string) => options.warn?.(`${series.name}: ${message}`);
     const plan = series.exchanges.some(({ request }) => isRemote(request)) ? planMultiCluster : planSeries;
-    const replayed = await replaySeries({ ...plan(series, book), values: options.values, warn });
+    const replayed = await replaySeries({ ...plan(series, catalog), values: options.values, warn });
     results.push(...replayed.filter(({ exchange }) => isWanted(exchange)));
   }
   return { results, unread };
 }
 
-/** Reads the setups that belong to the repository. */
+/** Reads the built-in setups. */
 export async function readOwnSetups(): Promise<Setup[]> {
   const names = (await readdir(SETUPS)).filter((name) => name.endsWith('.yaml')).sort();
   const setups = await Promise.all(names.map((name) => readSetups(join(SETUPS, name))));

@@ -1,7 +1,7 @@
 import type { Json } from './json.ts';
 import type { RecordedRequest } from './line-formats.ts';
 
-/** Endpoints that the simulator promises, as `METHOD path`; `*` stands for one segment. */
+/** Endpoints that the simulator must support, as `METHOD path`. `*` matches one segment. */
 const SUPPORTED: readonly string[] = [
   'GET /',
   'GET|POST /access/ticket',
@@ -51,7 +51,6 @@ const PATTERNS = SUPPORTED.map((entry) => {
   return { methods: methods.split('|'), segments: split(path) };
 });
 
-/** Whether the simulator promises to serve this method and path. */
 export function isSupported(request: Pick<RecordedRequest, 'method' | 'path'>): boolean {
   const [, ...segments] = split((request.path.split('?')[0] ?? '').replace(/^\/api2/, ''));
   return PATTERNS.some(
@@ -62,14 +61,14 @@ export function isSupported(request: Pick<RecordedRequest, 'method' | 'path'>): 
   );
 }
 
-/** A worker that an answer announced: its UPID is the whole `data`. */
+/** Returns the UPID from a response that started a task. */
 export function announcedUpid(body: Json): string | undefined {
   if (body === null || typeof body !== 'object' || Array.isArray(body)) return undefined;
   const { data } = body;
   return typeof data === 'string' && data.startsWith('UPID:') ? data : undefined;
 }
 
-/** The UPID that a request for a task names, decoded. */
+/** Returns the decoded UPID from the path of a task request. */
 export function requestedUpid(path: string): string | undefined {
   const segment = /\/tasks\/([^/?]+)/.exec(path)?.[1];
   if (segment === undefined) return undefined;

@@ -1,10 +1,10 @@
 import { SetupError, type Layer, type Setup } from './setup.ts';
 
-/** All setups of a run. A part that one of them lacks is taken from another one. */
+/** The setups of a run. A setup inherits missing layers and addresses from the others. */
 export class SetupCatalog {
   readonly #setups: readonly Setup[];
 
-  /** What stands first is preferred. */
+  /** Earlier setups take precedence. */
   constructor(setups: readonly Setup[]) {
     this.#setups = setups;
   }
@@ -13,44 +13,43 @@ export class SetupCatalog {
     return this.#setups;
   }
 
-  /** The setups for recordings of this version. */
   listFor(pve: string): Setup[] {
     return this.#setups.filter((setup) => setup.pve === pve);
   }
 
-  /** The layers of these names, in this order, as the setup means them. */
+  /** Resolves layer names relative to a setup, in the given order. */
   pickLayers(setup: Setup, names: readonly string[]): Layer[] {
     return names.map((name) => {
       const layer = setup.layers[name] ?? this.#findElsewhere(setup, name);
       if (layer !== undefined) return layer;
       throw new SetupError(
         'SETUP_LAYER',
-        `There is no layer '${name}': write it under layers, or use another name (${this.#listNames(setup)})`,
+        `There is no layer '${name}'. Define it under layers, or use one of: ${this.#listNames(setup)}`,
       );
     });
   }
 
-  /** Which node listens at an address of the recording. */
+  /** Returns the map from recorded addresses to node names. */
   findAddresses(setup: Setup): Setup['addresses'] {
-    const known = [setup, ...this.listFor(setup.pve)].map((one) => one.addresses);
-    return known.find((addresses) => Object.keys(addresses).length > 0) ?? {};
+    const existing = [setup, ...this.listFor(setup.pve)].map((item) => item.addresses);
+    return existing.find((addresses) => Object.keys(addresses).length > 0) ?? {};
   }
 
   #findElsewhere(setup: Setup, name: string): Layer | undefined {
     const [of, layer] = name.split('/', 2);
-    // Those of the same version first: files of several versions may have one name.
+    // Prefer the same version, because setups for different versions can share a file name.
     const others = [...this.listFor(setup.pve), ...this.#setups];
     if (layer !== undefined)
-      return others.find((one) => one.name === of && layer in one.layers)?.layers[layer];
-    return this.listFor(setup.pve).find((one) => name in one.layers)?.layers[name];
+      return others.find((item) => item.name === of && layer in item.layers)?.layers[layer];
+    return this.listFor(setup.pve).find((item) => name in item.layers)?.layers[name];
   }
 
   #listNames(setup: Setup): string {
     const own = Object.keys(setup.layers);
-    const others = this.listFor(setup.pve).filter((one) => one !== setup);
+    const others = this.listFor(setup.pve).filter((item) => item !== setup);
     return [
       ...own,
-      ...others.flatMap((one) => Object.keys(one.layers).map((name) => `${one.name}/${name}`)),
+      ...others.flatMap((item) => Object.keys(item.layers).map((name) => `${item.name}/${name}`)),
     ].join(', ');
   }
 }

@@ -19,7 +19,7 @@ layers:
   more: { guests: [{ vmid: 103, node: pve1 }] }
 `;
 
-const withSeries = (known: string) => text.replace('{ start: [machine, guests] }', known);
+const withSeries = (existing: string) => text.replace('{ start: [machine, guests] }', existing);
 
 function parseOne(source: string): Setup {
   const [setup] = parseSetups(source, 'x.yaml');
@@ -67,28 +67,28 @@ describe('parseSetups', () => {
   });
 
   it.each([
-    ['no YAML', 'a: [', /x\.yaml is not YAML/],
+    ['invalid YAML', 'a: [', /x\.yaml is not YAML/],
     ['an unknown key', `${text}\nsurprise: 1`, /surprise/],
     ['an unknown step', withSeries('{ start: [machine], after: { 3: [{ jump: 1 }] } }'), /after/],
-    ['a step that would give an answer', withSeries('{ start: [machine], answers: {} }'), /answers/],
-  ])('refuses %s and says where', (_, broken, message) => {
+    ['predefined responses', withSeries('{ start: [machine], responses: {} }'), /responses/],
+  ])('rejects %s and reports the location', (_, broken, message) => {
     expect(() => parseSetups(broken, 'x.yaml')).toThrow(message);
     expect(() => parseSetups(broken, 'x.yaml')).toThrow(SetupError);
   });
 
-  it('says which file cannot be read', async () => {
+  it('reports the path of an unreadable file', async () => {
     await expect(readSetups('/nowhere/setup.yaml')).rejects.toThrow('/nowhere/setup.yaml');
   });
 });
 
 describe('buildWorld', () => {
-  it('lays layers one over the other: adds, replaces, removes', () => {
+  it('lets later layers add, replace and remove entries', () => {
     const [cluster] = buildWorld(pickLayers(parseOne(text), ['machine', 'guests'])).clusters;
     expect(cluster?.users).toMatchObject([{ id: 'a@pve', comment: 'new' }]);
     expect(cluster?.guests).toMatchObject([{ vmid: 101 }]);
   });
 
-  it('reads of a task what its UPID tells', () => {
+  it('derives task fields from the UPID', () => {
     const upid = 'UPID:pve1:00000146:00037FD3:6B035940:qmcreate:9000:root@pam:';
     const task = { upid, seconds: 2, exitStatus: 'OK' };
     const [cluster] = buildWorld([{ name: null, nodes: [{ name: 'pve1' }], tasks: [task] }]).clusters;
@@ -97,17 +97,17 @@ describe('buildWorld', () => {
     ]);
   });
 
-  it('names a layer that does not exist, and what is wrong with a world', () => {
+  it('rejects an unknown layer and an invalid world', () => {
     expect(() => pickLayers(parseOne(text), ['nosuch'])).toThrow("no layer 'nosuch'");
     expect(() => buildWorld([{ name: null, nodes: [] }])).toThrow('nodes');
   });
 });
 
-describe('placeSteps', () => {
-  it('finds exchanges by position and by note, and names one that is not there', () => {
+describe('positionSteps', () => {
+  it('resolves exchanges by position or note, and rejects unknown references', () => {
     const series = createSeries('known', {});
-    const steps = (known: string) => {
-      const setup = parseOne(withSeries(known)).series['known'];
+    const steps = (existing: string) => {
+      const setup = parseOne(withSeries(existing)).series['known'];
       return setup && positionSteps(setup, series);
     };
     expect(steps('{ start: [machine], after: { try: [{ pause: 1 }] } }')?.after.get(0)).toEqual([
@@ -119,51 +119,51 @@ describe('placeSteps', () => {
   });
 });
 
-describe('SetupBook', () => {
+describe('SetupCatalog', () => {
   const parse = (source: string, name: string): Setup => {
     const [setup] = parseSetups(source, `${name}.yaml`);
     if (setup === undefined) throw new TypeError('no setup');
     return setup;
   };
-  const known = parse(text, 'known');
+  const existing = parse(text, 'known');
   const plan = (start: string, ...others: readonly Setup[]) => {
     const mine = parse(`pve: 8.4.21\nseries: { mine: { start: ${start} } }`, 'mine');
     return planSeries(createSeries('mine', {}), new SetupCatalog([mine, ...others]));
   };
   const vmids = (series: ReturnType<typeof plan>) => series.world.clusters[0]?.guests.map(({ vmid }) => vmid);
 
-  it('finds what a setup lacks in the others of its version: layers and addresses', () => {
-    const planned = plan('[machine, more]', known);
+  it('inherits layers and addresses from other setups of the same version', () => {
+    const planned = plan('[machine, more]', existing);
     expect(vmids(planned)).toEqual([103]);
     expect(planned.addresses).toEqual({ '127.0.0.1': 'pve1' });
   });
 
-  it('finds a layer of any setup by the name of its file', () => {
+  it('resolves a layer name that is qualified by a file name', () => {
     const other = parse(text.replaceAll('8.4.21', '9.2.11').replaceAll('103', '104'), 'other');
-    expect(vmids(plan('[machine, other/more]', other, known))).toEqual([104]);
+    expect(vmids(plan('[machine, other/more]', other, existing))).toEqual([104]);
     expect(() => plan('[machine, more]', other)).toThrow("no layer 'machine'");
-    expect(() => plan('[nowhere/machine]', known)).toThrow(/no layer 'nowhere\/machine'.*known\/machine/);
+    expect(() => plan('[nowhere/machine]', existing)).toThrow(/no layer 'nowhere\/machine'.*known\/machine/);
   });
 });
 
 describe('planSeries', () => {
   const setup = parseOne(text);
 
-  it('guesses with the setup that has the callers and guests which a series takes for given', () => {
+  it('chooses the setup that has the users and guests that an unlisted series needs', () => {
     const hub = { user: 'hub@pve', id: 't', secret: '489c1856-7db6-431e-bf20-86f883136f04' };
     const authorization = `PVEAPIToken=${hub.user}!${hub.id}=${hub.secret}`;
     const series = createSeries('other', { headers: { Authorization: authorization } });
-    const fitting = parseOne(
+    const matching = parseOne(
       text.replaceAll('a@pve', 'hub@pve').replace('addresses: { 127.0.0.1', 'addresses: { 127.0.0.9'),
     );
-    expect(planSeries(series, new SetupCatalog([setup, fitting])).addresses).toEqual({ '127.0.0.9': 'pve1' });
+    expect(planSeries(series, new SetupCatalog([setup, matching])).addresses).toEqual({ '127.0.0.9': 'pve1' });
   });
 
   it('uses the setup that names the series', () => {
     expect(guestsOf(createSeries('known', {}), [setup])).toEqual([101]);
   });
 
-  it('starts an unknown series with as many layers as have the guests that it did not make', () => {
+  it('selects enough layers to provide the guests of an unlisted series', () => {
     expect(guestsOf(createSeries('other', {}), [setup])).toEqual([101]);
     const later = { path: '/api2/json/nodes/pve1/qemu/103/config' };
     expect(guestsOf(createSeries('other', later), [setup])).toEqual([101, 103]);
@@ -171,7 +171,7 @@ describe('planSeries', () => {
     expect(guestsOf(createSeries('other', creates), [setup])).toEqual([]);
   });
 
-  it('takes what an unknown series makes itself out of its start', () => {
+  it('removes resources that an unlisted series creates from its initial state', () => {
     const clones = { method: 'POST', path: '/api2/json/nodes/pve1/qemu/9000/clone', body: '{"newid": 101}' };
     expect(guestsOf(createSeries('other', clones), [setup])).toEqual([]);
     const users = { method: 'POST', path: '/api2/json/access/users', body: 'userid=a%40pve&password=p' };
@@ -179,16 +179,16 @@ describe('planSeries', () => {
     expect(cluster?.users.map((user) => user.id)).toEqual(['b@pve']);
   });
 
-  it('uses the steps of a series in which the same was tried', () => {
-    const alike = parseOne(withSeries('{ start: [machine], after: { try: [{ pause: 7 }] } }'));
-    expect(planSeries(createSeries('other', {}), new SetupCatalog([alike])).steps.after.get(0)).toEqual([
+  it('reuses the steps of a series with matching notes', () => {
+    const similar = parseOne(withSeries('{ start: [machine], after: { try: [{ pause: 7 }] } }'));
+    expect(planSeries(createSeries('other', {}), new SetupCatalog([similar])).steps.after.get(0)).toEqual([
       { pause: 7 },
     ]);
     const unlike = parseOne(withSeries('{ start: [machine], after: { else: [{ pause: 7 }] } }'));
     expect(planSeries(createSeries('other', {}), new SetupCatalog([unlike])).steps.after.size).toBe(0);
   });
 
-  it('guesses the nodes of an installation that nobody described', () => {
+  it('infers the nodes for a version that has no setup', () => {
     const series = createSeries('other', {}, '7.4-17');
     expect(guessSetup(series).addresses).toEqual({ '127.0.0.1': 'alpha' });
     expect(planSeries(series, new SetupCatalog([setup])).world.clusters).toMatchObject([
@@ -196,11 +196,11 @@ describe('planSeries', () => {
     ]);
   });
 
-  it('finds a world for every series of the setups in the repository', async () => {
-    const book = new SetupCatalog(await readOwnSetups());
-    for (const own of book.all) {
+  it('builds a world for every series of the built-in setups', async () => {
+    const catalog = new SetupCatalog(await readOwnSetups());
+    for (const own of catalog.all) {
       for (const { start } of [...Object.values(own.series), { start: [...own.base, ...own.later] }]) {
-        expect(buildWorld(book.pickLayers(own, start)).clusters).toHaveLength(1);
+        expect(buildWorld(catalog.pickLayers(own, start)).clusters).toHaveLength(1);
       }
     }
   });

@@ -5,90 +5,90 @@ import { z } from 'zod';
 import { HubError, describeError } from '../../../src/lib/hub-error.ts';
 import { controlStepSchema } from '../../../src/simulator/control/schema.ts';
 
-/** An exchange: its position within its series, counted from 0, or its note (the first exchange that has it). */
-const placeSchema = z.union([z.int().nonnegative(), z.string().min(1)]);
+/**
+ * Reference to an exchange: a zero-based position, or a note, which selects the first exchange that has it.
+ */
+const exchangeRefSchema = z.union([z.int().nonnegative(), z.string().min(1)]);
 
 const stepSchema = z.union([
-  /** So many seconds pass. */
+  /** Advances the clock by this many seconds. */
   z.strictObject({ pause: z.number().nonnegative() }),
-  /** Waits until the task that this exchange announced has ended. */
-  z.strictObject({ wait: placeSchema }),
-  /** Kills (-9) the worker that this exchange announced. */
-  z.strictObject({ kill: placeSchema }),
-  /** A request that is not in the recording; `user` (default root@pam) logs in for it, and its task is waited for. */
+  /** Waits for the task that this exchange started. */
+  z.strictObject({ wait: exchangeRefSchema }),
+  /** Sends SIGKILL to the worker that this exchange started. */
+  z.strictObject({ kill: exchangeRefSchema }),
+  /** Sends an unrecorded request as `user` and waits for its task. */
   z.strictObject({
     request: z.strictObject({
       method: z.enum(['GET', 'POST', 'PUT', 'DELETE']),
-      /** Below /api2/json, such as `/nodes/pve1/qemu`. */
+      /** Relative to /api2/json, such as `/nodes/pve1/qemu`. */
       path: z.string().startsWith('/'),
       body: z.string().optional(),
       user: z.string().default('root@pam'),
     }),
   }),
-  /** Anything that the simulator can be told (see src/simulator/control/schema.ts). */
+  /** Any simulator control step (see src/simulator/control/schema.ts). */
   controlStepSchema,
 ]);
 
-/** Steps by exchange; a key of digits is a position, any other a note. */
+/** Steps by exchange. A numeric key is a position, and any other key is a note. */
 const stepsSchema = z.record(z.string().min(1), z.array(stepSchema));
 
 const burstSchema = z.strictObject({
-  /** First and last exchange that were sent at the same time. */
-  exchanges: z.tuple([placeSchema, placeSchema]),
+  /** First and last of the concurrent exchanges. */
+  exchanges: z.tuple([exchangeRefSchema, exchangeRefSchema]),
   /**
-   * Where chance decided: the exchanges whose tasks ended well, in the order in which they ended. Nothing of it is
-   * told to the simulator: it only says which of its own winners stands for which recorded one.
+   * The exchanges whose tasks won a race, in order of completion. Used only to map recorded winners to
+   * replayed winners; the simulator never sees it.
    */
-  winners: z.array(placeSchema).default([]),
+  winners: z.array(exchangeRefSchema).default([]),
 });
 
 const seriesSchema = z.strictObject({
   /**
-   * Layers that make the world at the start, laid one over the other. One that this setup lacks is looked for in others
-   * of its version; `<setup>/<layer>` names one of a setup, by its file without the ending.
+   * Layers of the initial world, merged in order. A missing layer is looked up in other setups of the same
+   * version. `<setup>/<layer>` selects a setup by its file name without the extension.
    */
   start: z.array(z.string()).min(1),
   /** Unrecorded steps just before an exchange is sent. */
   before: stepsSchema.default({}),
-  /** Unrecorded steps after an exchange was answered. */
+  /** Unrecorded steps after the response arrives. */
   after: stepsSchema.default({}),
   together: z.array(burstSchema).default([]),
 });
 
-/** Part of a cluster of a world file: single values replace, entries of lists are added or replace their namesakes. */
+/** A partial cluster of a world file. Scalars override earlier layers, and list entries are merged by ID. */
 const layerSchema = z.record(z.string(), z.json());
 
 const setupSchema = z.strictObject({
   description: z.string().optional(),
   /** The version of the recordings that this setup is for. */
   pve: z.string(),
-  /** Which node listens at an address of the recording; default: those of another setup of the version. */
+  /** Maps recorded addresses to node names. Defaults to the map of another setup of the same version. */
   addresses: z.record(z.string(), z.string()).default({}),
-  /** Whatever is written once and used in several places, by YAML anchors. */
+  /** Definitions of YAML anchors. */
   parts: z.json().optional(),
   layers: z.record(z.string(), layerSchema).default({}),
-  /** Layers that a series which is not named below starts with at least; without any, none is guessed with this setup. */
+  /** Layers that every unlisted series starts with. If empty, this setup is not used for unlisted series. */
   base: z.array(z.string()).default([]),
-  /** Layers that came later, in their order: such a series gets as many as have the guests that it did not make. */
+  /** Further layers in chronological order. An unlisted series gets as many as it needs for its guests. */
   later: z.array(z.string()).default([]),
   series: z.record(z.string(), seriesSchema).default({}),
 });
 
-export type ExchangeRef = z.output<typeof placeSchema>;
+export type ExchangeRef = z.output<typeof exchangeRefSchema>;
 export type Step = z.output<typeof stepSchema>;
 export type Layer = z.output<typeof layerSchema>;
-/** How one series is replayed. */
 export type SeriesSetup = z.output<typeof seriesSchema>;
-/** One installation: what it was like at the start of each series, and what was done beside the recorded requests. */
+/** The initial state and unrecorded steps of each series of one installation. */
 export type Setup = z.output<typeof setupSchema> & {
-  /** Name of the file without its ending. */
+  /** File name without the extension. */
   readonly name: string;
 };
 
-/** A setup that cannot be used; the message names the place and what is wrong with it. */
 export class SetupError extends HubError {}
 
-/** Reads and checks a setup file (YAML or JSON): one installation a document. */
+/** Reads and validates a YAML or JSON setup file, which has one document per installation. */
 export async function readSetups(path: string): Promise<Setup[]> {
   const text = await readFile(path, 'utf8').catch((cause: unknown) => {
     throw new SetupError('SETUP_UNREADABLE', `Cannot read the setup ${path}: ${describeError(cause)}`, {
@@ -98,11 +98,11 @@ export async function readSetups(path: string): Promise<Setup[]> {
   return parseSetups(text, path);
 }
 
-/** Checks the text of a setup file; `origin` names it in errors. */
+/** Parses and validates a setup file. `origin` is its path, for error messages. */
 export function parseSetups(text: string, origin: string): Setup[] {
   return parseAllDocuments(text, { merge: true }).map((document) => {
-    const [fault] = document.errors;
-    if (fault !== undefined) throw new SetupError('SETUP_SYNTAX', `${origin} is not YAML: ${fault.message}`);
+    const [error] = document.errors;
+    if (error !== undefined) throw new SetupError('SETUP_SYNTAX', `${origin} is not YAML: ${error.message}`);
     const parsed = setupSchema.safeParse(document.toJS());
     if (parsed.success) return { ...parsed.data, name: basename(origin, extname(origin)) };
     throw new SetupError('SETUP_INVALID', `${origin}:\n${z.prettifyError(parsed.error)}`);

@@ -8,18 +8,17 @@ import { announcedUpid } from './scope.ts';
 import { SetupError, type ExchangeRef, type Step } from './setup.ts';
 import type { Translation } from './translation.ts';
 
-/** What unrecorded steps work on. */
 export interface StepContext {
   readonly machine: Machine;
   readonly translation: Translation;
   readonly identities: Identities;
-  /** Steps name tasks by the exchanges of the series that announced them. */
+  /** Steps refer to a task by the exchange that started it. */
   readonly series: Series;
-  /** Told when a step could not be done: the run goes on, and shows in the exchanges what came of it. */
+  /** Called when a step fails. The replay continues. */
   readonly warn: (message: string) => void;
 }
 
-/** Does unrecorded steps, one after the other. */
+/** Runs unrecorded steps sequentially. */
 export async function runSteps(steps: readonly Step[], context: StepContext): Promise<void> {
   for (const step of steps) {
     try {
@@ -38,13 +37,16 @@ async function runStep(step: Step, context: StepContext): Promise<void> {
   else await context.machine.control(step);
 }
 
-/** When the replay announced no such task, there is nothing to do: the exchange itself shows the difference. */
+/**
+ * Waits for or kills a task. Does nothing if the replay did not start it, because that exchange already
+ * reports a difference.
+ */
 async function actOnTask(
   action: 'wait-task' | 'kill-worker',
-  place: ExchangeRef,
+  ref: ExchangeRef,
   context: StepContext,
 ): Promise<void> {
-  const index = findPosition(context.series, place) ?? -1;
+  const index = findPosition(context.series, ref) ?? -1;
   const recorded = announcedUpid(context.series.exchanges[index]?.response.body ?? null);
   const upid = recorded === undefined ? undefined : context.translation.getReplayed(recorded);
   if (upid !== undefined) await context.machine.control({ do: action, upid });
@@ -58,9 +60,9 @@ async function runRequest(step: RequestStep, context: StepContext): Promise<void
   const address = /^\/nodes\/([^/]+)/.exec(step.path)?.[1] ?? machine.anyAddress;
   const headers = { ...(await identities.login(step.user, address)), ...describeForm(body) };
   const request = { method: step.method, path: `/api2/json${step.path}`, headers, body };
-  const answer = await machine.send(translation.translate(request), address);
-  if (answer.status !== 200)
-    throw new SetupError('SETUP_REQUEST', `it was answered ${answer.status} ${answer.reason}`);
-  const upid = announcedUpid(answer.body);
+  const response = await machine.send(translation.translate(request), address);
+  if (response.status !== 200)
+    throw new SetupError('SETUP_REQUEST', `the request returned ${response.status} ${response.reason}`);
+  const upid = announcedUpid(response.body);
   if (upid !== undefined) await machine.control({ do: 'wait-task', upid });
 }

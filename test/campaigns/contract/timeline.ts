@@ -1,25 +1,25 @@
 import type { Exchange, Series } from './recording.ts';
 import { announcedUpid } from './scope.ts';
 
-/** The times that a UPID holds. */
+/** Timestamps encoded in a UPID. */
 interface UpidTimes {
   readonly node: string;
-  /** When the worker was started, in milliseconds since the node was; exact to 10 ms. */
+  /** Start of the worker in milliseconds since the node booted, with 10 ms resolution. */
   readonly sinceBoot: number;
-  /** Epoch milliseconds, exact to a second. */
+  /** Epoch milliseconds, with one-second resolution. */
   readonly startedAt: number;
 }
 
 const UPID = /^UPID:([^:]+):[0-9A-F]{8}:([0-9A-F]{8,9}):([0-9A-F]{8}):/i;
 
-/** Reads the times of a UPID; undefined when the text is none. */
+/** Parses the timestamps of a UPID. Returns undefined for any other string. */
 export function readUpidTimes(upid: string): UpidTimes | undefined {
   const [, node, ticks, seconds] = UPID.exec(upid) ?? [];
   if (node === undefined || ticks === undefined || seconds === undefined) return undefined;
   return { node, sinceBoot: Number.parseInt(ticks, 16) * 10, startedAt: Number.parseInt(seconds, 16) * 1000 };
 }
 
-/** When a series began, epoch milliseconds: the first time that a ticket or a UPID in it tells. */
+/** Returns the start of a series in epoch milliseconds, from its first ticket or UPID. */
 export function readStart(series: Series): number {
   for (const { request, response } of series.exchanges) {
     const text = `${request.headers['Cookie'] ?? ''} ${JSON.stringify(response.body)}`;
@@ -32,13 +32,13 @@ export function readStart(series: Series): number {
 }
 
 /**
- * When recorded requests were sent. Answers carry no time of their own, but the UPIDs among them do: the pauses
- * between them are kept in the replay, also those that no setup names.
+ * Reproduces the timing of recorded requests. Responses have no timestamps, so the intervals are derived from
+ * UPIDs.
  */
 export class Timeline {
   readonly #starts = new Map<string, { recorded: number; replayed: number }>();
 
-  /** Milliseconds to wait before this exchange is sent at `now`, so that it comes as late as it did. */
+  /** Returns the milliseconds to wait from `now` to send the exchange at its recorded offset. */
   pauseBefore(exchange: Exchange, now: number): number {
     const times = readUpidTimes(announcedUpid(exchange.response.body) ?? '');
     if (times === undefined) return 0;
@@ -53,8 +53,8 @@ export class Timeline {
 }
 
 /**
- * The bursts of a series that no setup describes: runs of equal requests whose workers were started so soon after one
- * another that they cannot have been sent in turn. First and last position of each.
+ * Detects consecutive requests to one endpoint whose workers started too close together to be sequential.
+ * Returns the first and last position of each burst.
  */
 export function findBursts(series: Series): [number, number][] {
   const bursts: [number, number][] = [];
@@ -74,6 +74,6 @@ function overlaps(before: Exchange | undefined, exchange: Exchange): boolean {
     readUpidTimes(announcedUpid(response.body) ?? ''),
   );
   if (first === undefined || second === undefined || first.node !== second.node) return false;
-  // One after the other, a worker starts about `seconds` after the one before; a new connection alone takes 10 ms.
+  // Sequential workers start about `seconds` apart. Opening a connection alone takes 10 ms.
   return second.sinceBoot - first.sinceBoot < Math.max(10, exchange.seconds * 750);
 }

@@ -15,7 +15,7 @@ const upid = (pid: number, user = 'root@pam') =>
   `UPID:pve1:${pid.toString(16).toUpperCase().padStart(8, '0')}:00037FD3:6B035940:qmclone:9000:${user}:`;
 
 describe('Translation', () => {
-  it('learns what stands at the same place, and only what is made anew', () => {
+  it('maps only generated values at matching paths', () => {
     const translation = new Translation();
     const digest = 'a'.repeat(40);
     translation.learn(
@@ -31,7 +31,7 @@ describe('Translation', () => {
     ['raw', (text) => text],
     ['percent-encoded', encodeURIComponent],
     ['percent-encoded with exclamation marks', (text) => encodeURIComponent(text).replaceAll('!', '%21')],
-  ])('finds a UPID that is %s in the path', (_, encode) => {
+  ])('replaces a UPID that is %s in the path', (_, encode) => {
     const translation = new Translation();
     translation.put(upid(1, 'root@pam!full'), upid(2, 'root@pam!full'));
     const path = (text: string) => `/api2/json/nodes/pve1/tasks/${encode(text)}/status`;
@@ -39,7 +39,7 @@ describe('Translation', () => {
     expect(translated.path).toBe(path(upid(2, 'root@pam!full')));
   });
 
-  it('keeps a right Content-Length right and a wrong one wrong', () => {
+  it('updates a correct Content-Length and preserves an incorrect one', () => {
     const translation = new Translation();
     translation.put('6B035940:abcdefghijklmnopqrstuvwxyz', '6B035940:short');
     const body = 'password=6B035940:abcdefghijklmnopqrstuvwxyz';
@@ -49,7 +49,7 @@ describe('Translation', () => {
     expect(send(3).headers['Content-Length']).toBe('3');
   });
 
-  it('puts the guest that won in the place of the recorded winner, both ways', () => {
+  it('maps the VMID of a race winner in both directions', () => {
     const translation = new Translation();
     translation.putGuest('302', '301');
     const translated = translation.translate(
@@ -64,7 +64,7 @@ describe('Translation', () => {
     expect(translation.readName('vmid', 9000)).toBe(9000);
   });
 
-  it('changes nothing that it has not learnt', () => {
+  it('leaves unmapped values unchanged', () => {
     const translation = new Translation();
     translation.put(upid(1), upid(2));
     fc.assert(

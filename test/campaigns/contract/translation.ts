@@ -4,7 +4,7 @@ import { pairElements } from './pair.ts';
 
 const UPID = /^UPID:[^:\s]+:[0-9A-F]{8}:[0-9A-F]{8,9}:[0-9A-F]{8}:/i;
 
-/** Other texts that are made anew in each run, and must be put in place of the recorded ones. */
+/** Other values that are generated in each run: tickets, CSRF tokens, secrets and digests. */
 const GENERATED_VALUES: readonly RegExp[] = [
   /^PVE:[^:\s]+:[0-9A-F]{8}::/i,
   /^[0-9A-F]{8}:[A-Za-z0-9+/=]{20,}$/i,
@@ -12,28 +12,26 @@ const GENERATED_VALUES: readonly RegExp[] = [
   /^[0-9a-f]{40}$/i,
 ];
 
-/** A guest in a path or a parameter. */
 const GUEST_IN_PATH = /(\/qemu\/|\bqemu%2F)(\d+)\b/gi;
 const GUEST_IN_PARAMETER = /\b(vmid|newid)=(\d+)\b/g;
 
 /**
- * What names in the recording are in the replay: tickets, CSRF tokens, secrets, UPIDs and digests, learnt from pairs
- * of answers, and guests that won a race which another one won in the recording.
+ * Maps recorded identifiers to replayed ones. Tickets, CSRF tokens, secrets, UPIDs and digests are learned
+ * from response pairs. VMIDs are mapped if a different guest wins a race in the replay.
  */
 export class Translation {
   readonly #replayed = new Map<string, string>();
-  /** Each recorded text, in every way it may be encoded, with what takes its place. */
+  /** Replacement for each encoding of each recorded value. */
   readonly #replacements = new Map<string, string>();
   readonly #recorded = new Map<string, string>();
   readonly #guests = new Map<string, string>();
   readonly #guestsBack = new Map<string, string>();
 
-  /** The replay's text for a recorded one; undefined when it was never learnt. */
   getReplayed(recorded: string): string | undefined {
     return this.#replayed.get(recorded);
   }
 
-  /** Notes that the recorded text is this one in the replay. The latest pair counts. */
+  /** Maps a recorded value to a replayed value, replacing any earlier mapping. */
   put(recorded: string, replayed: string): void {
     this.#replayed.set(recorded, replayed);
     for (const encode of [String, encodeURIComponent, encodeStrictly]) {
@@ -42,13 +40,13 @@ export class Translation {
     this.#recorded.set(replayed, recorded);
   }
 
-  /** Notes that what became of the recorded guest became of this guest in the replay. */
+  /** Maps a recorded VMID to the VMID that had the same outcome in the replay. */
   putGuest(recorded: string, replayed: string): void {
     this.#guests.set(recorded, replayed);
     this.#guestsBack.set(replayed, recorded);
   }
 
-  /** Learns every text made anew that stands at the same place of both bodies. */
+  /** Maps all generated values that appear at the same path in both bodies. */
   learn(recorded: Json, replayed: Json): void {
     if (typeof recorded === 'string' && typeof replayed === 'string') this.#learnText(recorded, replayed);
     else if (Array.isArray(recorded) && Array.isArray(replayed)) {
@@ -59,7 +57,7 @@ export class Translation {
     }
   }
 
-  /** The recorded name for a name in the replay, for pairing lists. */
+  /** Maps a replayed identifier back to the recorded one, for pairing list elements. */
   readonly readName = (key: string, value: string | number): string | number => {
     if (key === 'vmid') return Number(this.#guestsBack.get(String(value)) ?? value);
     const text = String(value);
@@ -68,7 +66,7 @@ export class Translation {
     return this.#recorded.get(text) ?? value;
   };
 
-  /** The request as it must be sent in the replay. */
+  /** Replaces the recorded identifiers in a request. */
   translate(request: RecordedRequest): RecordedRequest {
     const body = request.body === null ? null : this.#translateText(this.#translateGuests(request.body));
     const headers = Object.entries(request.headers).map(([name, value]) => [
@@ -88,20 +86,20 @@ export class Translation {
     if (GENERATED_VALUES.some((pattern) => pattern.test(recorded) && pattern.test(replayed)))
       this.put(recorded, replayed);
     if (!UPID.test(recorded) || !UPID.test(replayed)) return this.#learnQuoted(recorded, replayed);
-    // The answer that announced a task tells which it is; a list of tasks may only add others.
+    // The response that started a task is authoritative. Task lists may only add mappings.
     if (!this.#replayed.has(recorded) && !this.#recorded.has(replayed)) this.put(recorded, replayed);
   }
 
-  /** A line of a log may name a task of another node. */
+  /** Maps a UPID that is quoted in a log line, such as a task on another node. */
   #learnQuoted(recorded: string, replayed: string): void {
-    const [old, now] = [recorded, replayed].map((text) => /'(UPID:[^']+)'/.exec(text)?.[1]);
-    if (old !== undefined && now !== undefined) this.#learnText(old, now);
+    const [from, to] = [recorded, replayed].map((text) => /'(UPID:[^']+)'/.exec(text)?.[1]);
+    if (from !== undefined && to !== undefined) this.#learnText(from, to);
   }
 
   #translateText(text: string): string {
     let translated = text;
-    for (const [old, now] of this.#replacements) {
-      if (translated.includes(old)) translated = translated.replaceAll(old, () => now);
+    for (const [from, to] of this.#replacements) {
+      if (translated.includes(from)) translated = translated.replaceAll(from, () => to);
     }
     return translated;
   }
@@ -115,7 +113,7 @@ export class Translation {
   }
 }
 
-/** A replaced text may have another length: a right Content-Length stays right, a wrong one stays wrong. */
+/** Updates Content-Length after replacements, unless it was already wrong in the recording. */
 function withLength(translated: RecordedRequest, recorded: RecordedRequest): RecordedRequest {
   const name = Object.keys(recorded.headers).find((key) => key.toLowerCase() === 'content-length');
   if (name === undefined || recorded.body === null || translated.body === null) return translated;

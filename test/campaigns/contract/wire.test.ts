@@ -9,7 +9,7 @@ import { readRecording, type Exchange } from './recording.ts';
 import { readOwnSetups } from './run.ts';
 import { SetupCatalog } from './setup-catalog.ts';
 
-/** A hundred times faster than the machine's: the 3 s that a 401 takes are 30 ms. */
+/** Shortens sleeps by a factor of 100, so that the 3 s delay of a 401 takes 30 ms. */
 const fastClock: Clock = {
   now: () => systemClock.now(),
   sleep: (ms, signal) => systemClock.sleep(ms / 100, signal),
@@ -18,7 +18,7 @@ const fastClock: Clock = {
 const { series: recording } = await readRecording(join(import.meta.dirname, '../../data/recorded.jsonl'));
 const setups = new SetupCatalog(await readOwnSetups());
 
-describe.each(['rec1', 'rec1-pve9'])('refusals over the wire as recorded in %s', (name) => {
+describe.each(['rec1', 'rec1-pve9'])('error responses over HTTPS match series %s', (name) => {
   const series = recording.find((candidate) => candidate.name === name);
   const exchanges = (series?.exchanges ?? []).filter(isStandaloneError);
   let simulator: Simulator;
@@ -26,32 +26,32 @@ describe.each(['rec1', 'rec1-pve9'])('refusals over the wire as recorded in %s',
 
   beforeAll(async () => {
     if (series === undefined) throw new TypeError(`The recording has no series ${name}`);
-    // The tokens and users that the series makes on its way are there from the start.
+    // Start with the tokens and users that the full series would create.
     const { world } = planSeries({ ...series, name: 'refusals', exchanges }, setups);
     simulator = createSimulator({ world, clock: fastClock, random: Math.random });
     const [first] = await simulator.listen({ host: '127.0.0.1', port: 0 });
-    if (first === undefined) throw new TypeError('The simulator does not listen');
+    if (first === undefined) throw new TypeError('The simulator has no listening address');
     address = first;
   });
 
   afterAll(() => simulator.close());
 
-  it('has some', () => {
+  it('has more than ten recorded errors to compare', () => {
     expect(exchanges.length).toBeGreaterThan(10);
   });
 
   it.each(exchanges.map((exchange) => [exchange.note, exchange] as const))('%s', async (_, exchange) => {
-    const answer = await sendOver(address, exchange);
-    expect(compareResponses(readRecorded(exchange.response), answer, {})).toEqual([]);
+    const response = await sendOver(address, exchange);
+    expect(compareResponses(readRecorded(exchange.response), response, {})).toEqual([]);
   });
 });
 
-/** Refusals that need no ticket from the same series. */
+/** Selects error responses to requests that need no ticket. */
 function isStandaloneError({ request, response }: Exchange): boolean {
   return response.status >= 400 && !('Cookie' in request.headers);
 }
 
-/** Sends a recorded request as it was sent: its own connection, its own headers, nothing added. */
+/** Sends a request on a new connection with the recorded headers. */
 function sendOver(address: SimulatorAddress, { request }: Exchange): Promise<ComparableResponse> {
   return new Promise((resolve, reject) => {
     const outgoing = send(

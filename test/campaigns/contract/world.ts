@@ -4,7 +4,7 @@ import type { Json } from './json.ts';
 import type { Series } from './recording.ts';
 import { SetupError, type Layer, type Setup } from './setup.ts';
 
-/** What tells the entries of a world's list apart; lists that are not named here are only added to. */
+/** Keys that identify the entries of each list. Other lists are concatenated. */
 const IDENTITIES: Record<string, readonly string[]> = {
   nodes: ['name'],
   storages: ['id'],
@@ -20,7 +20,10 @@ const IDENTITIES: Record<string, readonly string[]> = {
 
 type Entry = { [key: string]: Json };
 
-/** A world of one cluster from layers, lowest first. An entry with `gone: true` removes its namesake. */
+/**
+ * Merges layers, in order, into a single-cluster world. An entry with `gone: true` removes the entry with the
+ * same ID.
+ */
 export function buildWorld(layers: readonly Layer[]): World {
   const cluster: Entry = {};
   for (const layer of layers) {
@@ -32,10 +35,10 @@ export function buildWorld(layers: readonly Layer[]): World {
   const world = { clusters: [{ id: 'recorded', ...cluster }] };
   const checked = worldSchema.safeParse(world);
   if (checked.success) return checked.data;
-  throw new SetupError('SETUP_WORLD', `The layers make no world:\n${z.prettifyError(checked.error)}`);
+  throw new SetupError('SETUP_WORLD', `The merged layers are not a valid world:\n${z.prettifyError(checked.error)}`);
 }
 
-/** A task may be written as its UPID, which tells all but how long it took (`seconds`) and how it ended. */
+/** Derives the fields of a task from its UPID. A setup only needs to add `seconds` and the exit status. */
 function completeTask(task: Json): Json {
   if (!isEntry(task) || typeof task['upid'] !== 'string') return task;
   const { upid, seconds = 0, ...rest } = task;
@@ -61,7 +64,7 @@ function isEntry(value: Json): value is Entry {
   return value !== null && typeof value === 'object' && !Array.isArray(value);
 }
 
-/** A setup for an installation that nobody described: its nodes as the recording names them, nothing on them. */
+/** Infers a setup with empty nodes from the recording, for a version that has no setup file. */
 export function guessSetup(series: Series): Setup {
   const addresses = [...new Set(series.exchanges.map((exchange) => exchange.node))].sort();
   const paths = series.exchanges.map(

@@ -11,8 +11,8 @@ const mebibyte = 1024 ** 2;
 const silent = { info: () => undefined, warn: () => undefined };
 
 /**
- * Two classes with similar names from one original on two nodes. The first is deployed, and one student's machine is made
- * anew; the second is deployed and deleted again. Somebody asks for it as long as it is not there.
+ * Builds a scenario with two similarly named classes from one original on two nodes. The first class is
+ * deployed and one student VM is reset. The second is deployed and then deleted.
  */
 export function classesScenario({ shared = false }: { shared?: boolean } = {}): Scenario {
   const world = buildWorld({
@@ -32,7 +32,7 @@ export function classesScenario({ shared = false }: { shared?: boolean } = {}): 
   };
 }
 
-/** What is still to be done, one thing after the other. What is refused now is asked for again in the next pass. */
+/** Submits the remaining operations in order. A rejected operation is retried in the next round. */
 async function submitPendingWork(server: LabServer, { random }: Pick<Laboratory, 'random'>): Promise<void> {
   const service = createClassService({ ...server, random, logger: silent });
   try {
@@ -56,8 +56,8 @@ async function submitPendingWork(server: LabServer, { random }: Pick<Laboratory,
   }
 }
 
-async function finish({ replicator }: LabServer, asked: Promise<ClassResult>): Promise<void> {
-  const { run } = await asked;
+async function finish({ replicator }: LabServer, pending: Promise<ClassResult>): Promise<void> {
+  const { run } = await pending;
   if (run !== undefined) await replicator.finished(run.id);
 }
 

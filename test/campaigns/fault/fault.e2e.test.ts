@@ -9,10 +9,10 @@ import { runTwoServers } from './support/run-two-servers.ts';
 
 const nothing = { duplicates: 0, orphans: 0, lost: 0, foreignDeleted: 0 };
 
-test('a server that is killed anywhere, with every fifth answer faulty, leaves nothing behind', async () => {
+test('replication converges without leftovers after a crash while 20% of responses fail', async () => {
   const plan = await planRuns({ scenario: 'replication', runs: 330, seed: 11, share: 0.2 });
   const inProcess = plan.runs.filter(({ kind }) => kind === 'in-process');
-  // A tenth of the places; `npm run fault` takes all of them.
+  // Test every tenth kill point. `npm run fault` tests all of them.
   const chosen = inProcess.filter((_, index) => index % 10 === 0);
   const reports: RunReport[] = [];
   for (const run of chosen) reports.push(await executePlannedRun(run));
@@ -21,7 +21,7 @@ test('a server that is killed anywhere, with every fifth answer faulty, leaves n
   expect(sumReports(reports)).toMatchObject({ converged: chosen.length, ...nothing });
 }, 300_000);
 
-test('a process that gets SIGKILL is succeeded by another one', async () => {
+test('a new server process finishes the work of one killed by SIGKILL', async () => {
   const common = { kind: 'process', scenario: 'replication', share: 0.1 } as const;
   const reports = await Promise.all([
     executePlannedRun({ ...common, seed: 1, killAfterMs: 900 }),
@@ -32,27 +32,27 @@ test('a process that gets SIGKILL is succeeded by another one', async () => {
   );
 }, 300_000);
 
-test('two servers on one store and one cluster make nothing twice', async () => {
+test('two servers that share a database and a cluster create no duplicates', async () => {
   for (let seed = 1; seed <= 8; seed += 1) {
-    const { books, clean } = await runTwoServers({ scenario: findScenario('replication'), seed });
-    expect({ seed, clean, books }).toMatchObject({ clean: true });
+    const { violations, clean } = await runTwoServers({ scenario: findScenario('replication'), seed });
+    expect({ seed, clean, violations }).toMatchObject({ clean: true });
   }
 }, 300_000);
 
-test('what goes from cluster to cluster arrives once, whatever breaks on the way', async () => {
-  // `npm run fault -- --links` takes all places, and all ways in which a transfer breaks.
+test('a link transfers each template exactly once despite crashes and broken transfers', async () => {
+  // `npm run fault -- --links` covers all kill points and transfer failures.
   const { runs } = await planLinks({ runs: 8, seed: 5, share: 0.2 });
   const reports: RunReport[] = [];
   const chosen = runs.slice(0, 4);
   for (const run of chosen) reports.push(await executePlannedRun(run));
   expect(reports.filter(({ clean }) => !clean)).toEqual([]);
-  expect(sumReports(reports)).toMatchObject({ converged: chosen.length, unnamed: 0, ...nothing });
+  expect(sumReports(reports)).toMatchObject({ converged: chosen.length, unreported: 0, ...nothing });
 }, 300_000);
 
-test('what a clone is made of by name is there, whenever a server dies', async () => {
-  // The first weeks of a quarter; `npm run fault -- --families` plays all of it.
+test('resolveTemplate returns only valid templates across server crashes', async () => {
+  // Simulate three weeks. `npm run fault -- --families` simulates the whole quarter.
   const killAt = [{ point: 150 }, { point: 400 }, { point: 700 }];
-  const { books, died } = await runFamilies({ seed: 3, weeks: killAt.length, killAt });
-  expect(books).toEqual(emptyViolations());
-  expect(died).not.toContain('not killed');
+  const { violations, killedAt } = await runFamilies({ seed: 3, weeks: killAt.length, killAt });
+  expect(violations).toEqual(emptyViolations());
+  expect(killedAt).not.toContain('not killed');
 }, 300_000);

@@ -1,4 +1,7 @@
-/** `npm run -s fault -- --runs 500 --seed S`: kills the server at any of its awaits, and looks what became of its work. */
+/**
+ * `npm run -s fault -- --runs 500 --seed S`: kills the server at its await sites and checks that its work is
+ * recovered.
+ */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { createRandom } from '../../features/replication/support/random.ts';
@@ -16,13 +19,13 @@ const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] 
        npm run -s fault -- --links [--runs 300] [--seed 1] [--share 0.2]
        npm run -s fault -- --server [--kills 100] [--seed 1]
        npm run -s fault -- --servers 3 [--runs 100] [--seed 1]
-  --server: kills whole servers while clients write, and looks whether anything is lost that was answered as done.
-  --servers: lets so many share clusters on one PostgreSQL, kills, suspends or ends one, and looks who takes over.
-  --families: plays quarters of weekly builds, and looks whether any answer of resolveTemplate was not so.
-  --links: brings templates from cluster to cluster while servers die and transfers break.
-  --two-servers: instead of killing one server, lets two work on one store and one cluster.
-  --verbose prints a line for each run.
-  --only executes one run of the plan again: the index that a failing run was printed with.`;
+--server       kill servers while clients write, and check that acknowledged writes survive
+--servers N    run N servers on one PostgreSQL database, disrupt one, and measure the takeover
+--families     simulate 13 weeks of builds, and check every result of resolveTemplate
+--links        replicate between clusters while servers crash and transfers fail
+--two-servers  run two stalling servers on one database and cluster, instead of killing one
+--verbose      print a line for each run
+--only INDEX   repeat a single run, using the index from its failure report`;
 
 const { values } = parseArgs({
   options: {
@@ -83,7 +86,7 @@ printLine(
   `scenario ${values.families ? 'families' : values.links ? 'links' : names.join(' and ')}, seed ${seed}: ${chosen.length} runs, ${processes} of them killed processes`,
 );
 printLine(
-  `${plan.sites.length} places at which the product waits, a server is killed at ${covered} of them on purpose`,
+  `${covered} of ${plan.sites.length} await sites are targeted by a kill`,
 );
 
 const reports: RunReport[] = [];
@@ -92,12 +95,12 @@ const sum = sumReports(reports);
 const lost = sum.lost + sum.forgotten;
 if (values.families)
   printLine(
-    `FAMILIES runs=${sum.runs} wrong_answers=${sum.wrongAnswers} lost=${lost} foreign_deleted=${sum.foreignDeleted}`,
+    `FAMILIES runs=${sum.runs} wrong_answers=${sum.wrongResolutions} lost=${lost} foreign_deleted=${sum.foreignDeleted}`,
   );
 else if (values.links)
   printLine(
     `LINKS runs=${sum.runs} converged=${sum.converged} duplicates=${sum.duplicates} ` +
-      `orphans=${sum.orphans + lost} unnamed_leftovers=${sum.unnamed} foreign_deleted=${sum.foreignDeleted}`,
+      `orphans=${sum.orphans + lost} unnamed_leftovers=${sum.unreported} foreign_deleted=${sum.foreignDeleted}`,
   );
 else
   printLine(
@@ -110,18 +113,18 @@ process.exitCode = sum.clean === sum.runs ? 0 : 1;
 function report(run: PlannedRun, result: RunReport): void {
   reports.push(result);
   if (values.verbose)
-    printLine(`run ${plan.runs.indexOf(run)}: passes=${result.passes} died: ${describeRun(result)}`);
+    printLine(`run ${plan.runs.indexOf(run)}: passes=${result.passes} killed at: ${describeRun(result)}`);
   if (!result.clean) {
     printLine(`FAILED run ${plan.runs.indexOf(run)} of seed ${seed}: ${JSON.stringify(run)}`);
     printLine(
-      `  died: ${describeRun(result)}; after ${result.passes} passes: ${JSON.stringify(result.books)}, ${result.repeated} bytes copied again`,
+      `  killed at: ${describeRun(result)}; after ${result.passes} passes: ${JSON.stringify(result.violations)}, ${result.repeated} bytes copied again`,
     );
     if (result.error !== undefined) printLine(`  ${result.error}`);
   }
   if (reports.length % 50 === 0) printLine(`${reports.length} runs done`);
 }
 
-/** Answers the exit code. */
+/** Runs the SIGKILL campaign and returns the exit code. */
 async function reportServerKills(wanted: number): Promise<number> {
   if (!(Number.isInteger(wanted) && wanted > 0)) fail(usage);
   const { kills, killedStarts, integrity, lost, acknowledged, copies } = await killServers({
@@ -130,27 +133,27 @@ async function reportServerKills(wanted: number): Promise<number> {
     log: printLine,
   });
   printLine(
-    `${acknowledged} writes answered as done, ${copies} copies made, ${killedStarts} more killed at start`,
+    `${acknowledged} writes acknowledged, ${copies} copies completed, ${killedStarts} additional kills during startup`,
   );
   printLine(`SERVER kills=${kills} integrity=${integrity} lost_acks=${lost.length}`);
   return integrity === kills && lost.length === 0 ? 0 : 1;
 }
 
-/** Answers the exit code. */
+/** Runs the multi-server campaign and returns the exit code. */
 async function reportMultiServer(servers: number): Promise<number> {
   if (!(Number.isInteger(servers) && servers > 1)) fail(usage);
-  const [line, isWell] = await runMultiServerCampaign({
+  const [line, passed] = await runMultiServerCampaign({
     runs: runs ?? 1,
     servers,
     seed: seed ?? 1,
     log: printLine,
   });
   printLine(line);
-  return isWell ? 0 : 1;
+  return passed ? 0 : 1;
 }
 
-function describeRun({ died, troubles }: RunReport): string {
-  return [died.join(', then '), ...troubles.map((name) => `trouble: ${name}`)].join('; ');
+function describeRun({ killedAt, notes }: RunReport): string {
+  return [killedAt.join(', then '), ...notes.map((name) => `interference: ${name}`)].join('; ');
 }
 
 function printLine(line: string): void {

@@ -1,4 +1,4 @@
-/** A process that executes planned runs for `main.ts`, one after the other. */
+/** Worker process that executes planned runs for `main.ts`. */
 import { executePlannedRun } from './support/execute-run.ts';
 import type { PlannedRun } from './support/plan-runs.ts';
 

@@ -8,8 +8,8 @@ import type { Scenario } from './support/scenario.ts';
 const mebibyte = 1024 ** 2;
 
 /**
- * One template on local storage and one on shared storage, two nodes, and machines of others, one of which bears a
- * replica's name.
+ * Builds a two-node scenario with one local and one shared template. One of the unmanaged VMs has the name of
+ * a replica.
  */
 export function replicationScenario(): Scenario {
   const impostor = machine(201, 'pve2', 'template-9000-replica');
@@ -18,9 +18,9 @@ export function replicationScenario(): Scenario {
     name: 'replication',
     world: buildWorld({ nodes: 2, local: 1, shared: 1, bytes: 40 * mebibyte, cloudinit: true, foreign }),
     submit: async ({ replicator }) => {
-      const wishes = await findInjectedRejections(replicator);
+      const requests = await findInjectedRejections(replicator);
       const runs = await replicator.request({ trigger: 'COMMAND' });
-      for (const wish of wishes) runs.push(...(await replicator.request({ ...wish, trigger: 'COMMAND' })));
+      for (const request of requests) runs.push(...(await replicator.request({ ...request, trigger: 'COMMAND' })));
       for (const { id } of runs) await replicator.finished(id);
     },
     audit,
@@ -28,14 +28,14 @@ export function replicationScenario(): Scenario {
 }
 
 /**
- * What was refused in words that the spoiler had made up: nothing was wrong, so nothing changes, and somebody has to ask
- * for another try. What people's troubles have refused is tried again without that.
+ * Finds placements that injected errors have blocked. They need an explicit retry, because nothing in the
+ * cluster will change. Placements blocked by user interference must recover automatically.
  */
 async function findInjectedRejections(replicator: LabServer['replicator']): Promise<RetryRequest[]> {
-  const [answer] = await replicator.plan({ clusterId });
-  const refused = (answer?.lines ?? []).filter(({ reasonCode }) => reasonCode === 'REFUSED_BEFORE');
-  return refused
-    .filter(({ reason = '' }) => injectedErrors.some((lie) => reason.includes(lie)))
+  const [plan] = await replicator.plan({ clusterId });
+  const rejected = (plan?.lines ?? []).filter(({ reasonCode }) => reasonCode === 'PREVIOUSLY_REJECTED');
+  return rejected
+    .filter(({ reason = '' }) => injectedErrors.some((message) => reason.includes(message)))
     .map(({ sourceVmid, targetNode }) => ({ vmids: [sourceVmid], nodes: [targetNode], retry: true }));
 }
 

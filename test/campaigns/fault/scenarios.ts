@@ -2,7 +2,7 @@ import { classesScenario } from './classes-scenario.ts';
 import { replicationScenario } from './replication-scenario.ts';
 import type { Scenario } from './support/scenario.ts';
 
-/** Scenarios by the name that is given to other processes. */
+/** Scenarios by name, so that child processes can look them up. */
 export const scenarios: Readonly<Record<string, () => Scenario>> = {
   replication: replicationScenario,
   classes: () => classesScenario(),
@@ -12,5 +12,5 @@ export const scenarios: Readonly<Record<string, () => Scenario>> = {
 export function findScenario(name: string): Scenario {
   const build = scenarios[name];
   if (build !== undefined) return build();
-  throw new Error(`no scenario "${name}"; there are: ${Object.keys(scenarios).join(', ')}`);
+  throw new Error(`Unknown scenario "${name}". Use one of: ${Object.keys(scenarios).join(', ')}`);
 }

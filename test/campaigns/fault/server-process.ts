@@ -1,6 +1,6 @@
 /**
- * A server of its own process, to be killed. Started by `run-process.ts` with its options as JSON; says `settled` when it
- * has come to rest, asks again on `ask`, ends in order on `stop`.
+ * Server process that `run-process.ts` starts, with JSON options, and kills. It sends `settled` when idle,
+ * resubmits the scenario on `submit`, and shuts down gracefully on `stop`.
  */
 import { z } from 'zod';
 import { createJobServices } from '../../../src/app/job-services.ts';
@@ -25,7 +25,6 @@ const optionsSchema = z.object({
   speed: z.number(),
 });
 
-/** What `run-process.ts` gives to a server. */
 export type ServerProcessOptions = z.input<typeof optionsSchema>;
 
 interface InjectedFault {
@@ -33,12 +32,13 @@ interface InjectedFault {
   body?: string | undefined;
 }
 
-/** What a server tells `run-process.ts`: that it has come to rest, or which request a fault has struck. */
-export type ServerMessage = 'settled' | { struck: InjectedFault };
+/** IPC message to `run-process.ts`: the server is idle, or a fault was injected into a request. */
+export type ServerMessage = 'settled' | { injected: InjectedFault };
 
 const options = optionsSchema.parse(JSON.parse(process.argv[2] ?? '{}'));
 const { host, port, seed, share, speed } = options;
-// Real time on a busy machine is short on a clock that goes so fast: limits and leases are wider, pauses shorter.
+// The fast clock magnifies real delays on a loaded host. Use longer timeouts and leases, and a shorter
+// backoff.
 const timeouts = { connectMs: 120_000, responseMs: 300_000 };
 const intervals = { runMs: 0, leaseMs: 240_000, backOffMaxMs: 45_000 };
 const scenario = findScenario(options.scenario);
@@ -46,13 +46,13 @@ const clock = createScaledClock(speed);
 const random = createRandom(seed);
 const connection = { clusterId, host, port, user, password, tls: { mode: 'insecure' } as const };
 const https = createHttpsTransport({ connection, clock, connectMs: 5_000, maxSockets: 5 });
-const onStrike = (struck: InjectedFault): void => void process.send?.({ struck } satisfies ServerMessage);
+const onFault = (injected: InjectedFault): void => void process.send?.({ injected } satisfies ServerMessage);
 const injector = createFaultInjector({
   random,
   share,
   cluster: clusterId,
   control: controlSimulator,
-  onStrike,
+  onFault,
 });
 const transport = injector.wrap(https.transport);
 const clients = new Map([
@@ -71,7 +71,7 @@ await scenario.submit(server, { random });
 process.send?.('settled');
 
 async function handleMessage(message: unknown): Promise<void> {
-  if (message === 'ask') {
+  if (message === 'submit') {
     await scenario.submit(server, { random });
     process.send?.('settled');
   }
@@ -83,7 +83,7 @@ async function handleMessage(message: unknown): Promise<void> {
   }
 }
 
-/** Faults of tasks are arranged with the simulator, whose process is another one. */
+/** Sends a control step to the simulator in the parent process. */
 async function controlSimulator(step: object): Promise<unknown> {
   const body = JSON.stringify(step);
   const headers = { 'content-type': 'application/json', 'content-length': String(Buffer.byteLength(body)) };

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { runFuzz } from './run-fuzz.ts';
 
 test(
-  '2,000 generated requests: no fault of the server, and an answer to each',
+  'responds to 2,000 generated requests without a server error',
   { timeout: 120_000 },
   async () => {
     const findings: string[] = [];
@@ -13,7 +13,7 @@ test(
       log: (line) => findings.push(line),
     });
     expect(report, findings.join('\n')).toMatchObject({ errors5xx: 0, unanswered: 0 });
-    const { 200: answered = 0, 400: refused = 0, 404: unknown = 0 } = report.statuses;
-    expect(Math.min(answered, refused, unknown)).toBeGreaterThan(50);
+    const { 200: completed = 0, 400: rejected = 0, 404: unknown = 0 } = report.statuses;
+    expect(Math.min(completed, rejected, unknown)).toBeGreaterThan(50);
   },
 );

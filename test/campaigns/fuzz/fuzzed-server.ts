@@ -4,20 +4,19 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import manifest from '../../../package.json' with { type: 'json' };
 
-/** The process that is fuzzed. */
 export interface FuzzedServer {
   readonly url: string;
-  /** Collects garbage, and answers what the process then needs, bytes. */
+  /** Runs garbage collection and returns the memory use. */
   measure(): Promise<Memory>;
-  /** Ends it. @throws {Error} when it had died before. */
+  /** Stops the server. Throws if it has already exited. */
   stop(): Promise<void>;
 }
 
 const memory = z.object({ rss: z.number(), heapUsed: z.number() });
-/** Memory of a process, bytes. */
+/** Memory use in bytes. */
 export type Memory = z.output<typeof memory>;
 
-/** Starts the server as a process of its own. */
+/** Starts the server in a child process. */
 export async function startFuzzedServer(): Promise<FuzzedServer> {
   const child = fork(join(import.meta.dirname, 'server.ts'), {
     execArgv: [...manifest.config.nodeFlags.split(' '), '--expose-gc'],
@@ -27,27 +26,27 @@ export async function startFuzzedServer(): Promise<FuzzedServer> {
   return {
     url,
     measure: async () => {
-      const heard = nextMessage(child);
+      const pending = nextMessage(child);
       child.send('measure');
-      return memory.parse(await heard);
+      return memory.parse(await pending);
     },
     stop: async () => {
-      if (child.exitCode !== null) throw new Error(`the server had ended with ${child.exitCode}`);
+      if (child.exitCode !== null) throw new Error(`The server had already exited with code ${child.exitCode}`);
       child.send('stop');
       await once(child, 'exit');
     },
   };
 }
 
-/** The next message of a process; fails when it ends instead. */
+/** Waits for the next IPC message. Rejects if the process exits first. */
 async function nextMessage(child: ChildProcess): Promise<unknown> {
-  const heard = new AbortController();
-  const { signal } = heard;
+  const pending = new AbortController();
+  const { signal } = pending;
   const [message]: unknown[] = await Promise.race([
     once(child, 'message', { signal }),
     once(child, 'exit', { signal }).then(([code]: unknown[]) => {
-      throw new Error(`the server ended with ${String(code)}`);
+      throw new Error(`The server exited with code ${String(code)}`);
     }),
-  ]).finally(() => heard.abort());
+  ]).finally(() => pending.abort());
   return message;
 }

@@ -1,15 +1,15 @@
 /**
- * `npm run -s fuzz:api [-- --requests n --seed s]`: sends generated GraphQL documents and REST requests to a server over
- * HTTP. Fails on a fault of the server, an answer after the time limit, or memory that grows.
+ * `npm run -s fuzz:api [-- --requests n --seed s]`: sends generated GraphQL and REST requests to a server.
+ * Fails on a server error, a timeout or memory growth.
  */
 import { parseArgs } from 'node:util';
 import { parseCount } from '../../support/parse-count.ts';
 import { runFuzz } from './run-fuzz.ts';
 
-/** How much the memory of the server may grow after warm-up. */
+/** Maximum relative memory growth after warm-up. */
 const allowedGrowth = 0.05;
 
-/** Requests after which caches are full and code is compiled. */
+/** Number of requests needed to fill the caches and warm up the JIT compiler. */
 const minWarmUp = 10_000;
 
 const { values } = parseArgs({
@@ -29,7 +29,7 @@ const report = await runFuzz({
   log: (line) => process.stdout.write(`${line}\n`),
 });
 process.stdout.write(
-  `answers by status: ${JSON.stringify(report.statuses)}; unanswered: ${report.unanswered}\n`,
+  `responses by status: ${JSON.stringify(report.statuses)}; no response: ${report.unanswered}\n`,
 );
 const { errors5xx, unanswered, rssGrowth } = report;
 process.stdout.write(`FUZZ requests=${requests} errors5xx=${errors5xx} rss_growth=${rssGrowth.toFixed(3)}\n`);

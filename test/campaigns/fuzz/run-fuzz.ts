@@ -10,45 +10,43 @@ import { createGraphqlRequests } from './generate/graphql-request.ts';
 import { generateRestRequest } from './generate/rest-request.ts';
 import { sendRequest, type FuzzResponse } from './send-request.ts';
 
-/** What is sent. */
 export interface FuzzOptions {
   readonly requests: number;
   /** The same seed sends the same requests. */
   readonly seed: number;
-  /** Requests before memory is measured for the first time: caches fill, code is compiled. */
+  /** Number of requests to send before the baseline memory measurement. */
   readonly warmUp: number;
-  /** Hears of each finding, and how far it is. */
+  /** Receives findings and the memory summary. */
   readonly log?: (line: string) => void;
 }
 
-/** What came of it. */
 export interface FuzzReport {
   readonly requests: number;
-  /** Faults of the server, those that GraphQL masks in an answer of status 200 among them. */
+  /** Server errors, including masked GraphQL errors with HTTP status 200. */
   readonly errors5xx: number;
-  /** Requests that got no answer within the time limit, or none at all. */
+  /** Requests that timed out or lost their connection. */
   readonly unanswered: number;
-  /** Memory of the server after all requests, over that after warm-up, less one. */
+  /** Relative growth of resident memory since warm-up. */
   readonly rssGrowth: number;
-  /** How many answers had which status. */
+  /** Number of responses by HTTP status. */
   readonly statuses: Readonly<Record<string, number>>;
 }
 
-/** Requests under way at the same time. */
+/** Number of concurrent requests. */
 const parallel = 32;
-/** The server looks at its clock every half second, and is busy with others: what takes longer than this is late. */
+/** Includes a margin, because the server is under load and checks its deadlines only periodically. */
 const timeoutMs = timeLimits.query + 2000;
 
-/** Sends generated requests to a server process of its own. */
+/** Starts a server process and sends it generated requests. */
 export async function runFuzz({ requests, seed, warmUp, log }: FuzzOptions): Promise<FuzzReport> {
   const server = await startFuzzedServer();
   const agent = new Agent({ keepAlive: true, maxSockets: parallel });
   const count = createCount(log);
-  const shoot = (from: number, to: number) => sendAll({ server, agent, seed, from, to, count });
+  const sendBatch = (from: number, to: number) => sendAll({ server, agent, seed, from, to, count });
   try {
-    await shoot(-warmUp, 0);
+    await sendBatch(-warmUp, 0);
     const before = await server.measure();
-    await shoot(0, requests);
+    await sendBatch(0, requests);
     const after = await server.measure();
     log?.(`memory: ${describeBytes(before)} after warm-up, ${describeBytes(after)} at the end`);
     return { requests, rssGrowth: after.rss / before.rss - 1, ...count.read() };
@@ -72,14 +70,14 @@ interface BatchOptions {
 }
 
 async function sendAll({ server, agent, seed, from, to, count }: BatchOptions): Promise<void> {
-  const make = createRequests();
+  const generate = createRequests();
   let next = from;
   async function work(): Promise<void> {
     while (next < to) {
       const index = next;
       next += 1;
-      // Each request follows from the seed and its own number, so that one of them can be sent again alone.
-      const request = make(createChoice(Math.imul(seed, 1_000_003) + index));
+      // Each request depends only on the seed and its index, so it can be reproduced alone.
+      const request = generate(createChoice(Math.imul(seed, 1_000_003) + index));
       try {
         count.add(index, request, await sendRequest(request, { url: server.url, agent, timeoutMs }));
       } catch (error) {
@@ -90,15 +88,15 @@ async function sendAll({ server, agent, seed, from, to, count }: BatchOptions): 
   await Promise.all(Array.from({ length: parallel }, work));
 }
 
-/** Makes any request, of GraphQL or REST. */
+/** Returns a generator of mixed GraphQL and REST requests. */
 function createRequests(): (choice: Choice) => FuzzRequest {
   const file = join(import.meta.dirname, '..', '..', '..', 'schema.graphql');
-  const makeGraphql = createGraphqlRequests(buildSchema(readFileSync(file, 'utf8')));
-  return (choice) => (choice.chance(0.7) ? makeGraphql(choice) : generateRestRequest(choice));
+  const generateGraphql = createGraphqlRequests(buildSchema(readFileSync(file, 'utf8')));
+  return (choice) => (choice.chance(0.7) ? generateGraphql(choice) : generateRestRequest(choice));
 }
 
 interface Count {
-  add(index: number, request: FuzzRequest, answer: FuzzResponse): void;
+  add(index: number, request: FuzzRequest, response: FuzzResponse): void;
   miss(index: number, request: FuzzRequest, error: unknown): void;
   read(): Pick<FuzzReport, 'errors5xx' | 'unanswered' | 'statuses'>;
 }
@@ -107,9 +105,9 @@ function createCount(log: FuzzOptions['log']): Count {
   const statuses: Record<string, number> = {};
   let errors5xx = 0;
   let unanswered = 0;
-  const show = (index: number, { kind, method, path, body }: FuzzRequest, what: string) =>
+  const show = (index: number, { kind, method, path, body }: FuzzRequest, message: string) =>
     log?.(
-      `${index} ${kind} ${method} ${path.slice(0, 300)} ${body?.toString('utf8').slice(0, 2000) ?? ''}: ${what}`,
+      `${index} ${kind} ${method} ${path.slice(0, 300)} ${body?.toString('utf8').slice(0, 2000) ?? ''}: ${message}`,
     );
   return {
     add: (index, request, { status, body }) => {

@@ -1,27 +1,24 @@
 import { request as sendHttp, type Agent, type IncomingMessage } from 'node:http';
 import type { FuzzRequest } from './generate/fuzz-request.ts';
 
-/** What came back. */
 export interface FuzzResponse {
   readonly status: number;
   readonly body: string;
 }
 
-/** Where and how requests are sent. */
 export interface SendOptions {
   readonly url: string;
   readonly agent: Agent;
-  /** After that, the request is given up, milliseconds. */
   readonly timeoutMs: number;
 }
 
-/** A subscription may last for ever: this long is enough to see that it was started, milliseconds. */
+/** Subscriptions never end, so read them only long enough to see that they started. */
 const streamTimeoutMs = 50;
 
 /**
- * Sends a request and reads its answer.
+ * Sends a request and reads the response.
  *
- * @throws {Error} when none came, or it took too long.
+ * @throws {Error} If the connection fails or the request times out.
  */
 export function sendRequest(
   { method, path, headers, body }: FuzzRequest,
@@ -31,14 +28,14 @@ export function sendRequest(
   return new Promise((resolve, reject) => {
     const length = body ? { 'content-length': String(body.length) } : {};
     const sent = sendHttp({ hostname, port, agent, method, path, headers: { ...headers, ...length } });
-    const tooLong = setTimeout(() => sent.destroy(new Error('no answer in time')), timeoutMs);
+    const tooLong = setTimeout(() => sent.destroy(new Error('The request timed out')), timeoutMs);
     sent.once('error', (error) => {
       clearTimeout(tooLong);
       reject(error);
     });
     sent.once('response', (response) => {
-      const answer = readResponse(response).finally(() => clearTimeout(tooLong));
-      resolve(answer.then((text) => ({ status: response.statusCode ?? 0, body: text })));
+      const content = readResponse(response).finally(() => clearTimeout(tooLong));
+      resolve(content.then((text) => ({ status: response.statusCode ?? 0, body: text })));
     });
     sent.end(body);
   });

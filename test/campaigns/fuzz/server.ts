@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 /**
- * The server that is fuzzed, as a process of its own: the sample database, no Proxmox, and a cache that is small enough
- * to be full after warm-up. It tells its address once it listens, and the memory that it needs whenever it is asked.
+ * Server process for fuzzing. It uses the sample database, no Proxmox, and a cache small enough to fill
+ * during warm-up. It sends its URL to the parent once it listens, and reports its memory use on request.
  */
 import { setImmediate } from 'node:timers/promises';
 import { createClassService } from '../../../src/features/classes/service.ts';
@@ -49,7 +49,7 @@ process.send?.({ url });
 process.on('message', (message) => void (message === 'measure' ? measure() : stop()));
 
 async function measure(): Promise<void> {
-  for (let turn = 0; turn < 4; turn += 1) {
+  for (let iteration = 0; iteration < 4; iteration += 1) {
     await gc?.({ execution: 'async', type: 'major', flavor: 'last-resort' });
     await setImmediate();
   }

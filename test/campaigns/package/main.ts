@@ -1,6 +1,6 @@
 /**
- * Makes the package and installs it as people do, into an empty prefix with the Node that runs this script, and runs
- * it: `npm run -s package:check` (minutes; a part of `.ci/run`, not of `npm test`). Says `PACKAGE ok` in the end.
+ * `npm run -s package:check`: builds the package, installs it into an empty prefix and runs it. Prints
+ * `PACKAGE ok` on success. This takes minutes, so it is part of `.ci/run` but not of `npm test`.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
@@ -12,8 +12,8 @@ const root = join(import.meta.dirname, '..', '..', '..');
 const folder = mkdtempSync(join(tmpdir(), 'hub-package-'));
 const prefix = join(folder, 'prefix');
 const installed = join(prefix, 'lib', 'node_modules', 'template-hub');
-/** This Node first, since the system's may be too old, and none of the checkout's tools. */
-const outside = [
+/** PATH without the checkout's tools. The current Node comes first, because the system's may be too old. */
+const searchPath = [
   dirname(process.execPath),
   ...(process.env['PATH'] ?? '').split(delimiter).filter((path) => !path.includes('node_modules')),
 ].join(delimiter);
@@ -46,22 +46,22 @@ function check(): void {
   run(process.execPath, ['--input-type=module', '--eval', library], join(prefix, 'lib'));
 }
 
-/** One better-sqlite3, and no tool that is for building only. */
+/** Checks that the package has no build tools and only one copy of better-sqlite3. */
 function checkDependencyTree(): void {
   const absent = ['prisma', '@prisma/dev', 'typescript', 'vitest', 'elkjs'].map(
     (name) => `node_modules/${name}`,
   );
   for (const name of [...absent, 'node_modules/@prisma/adapter-better-sqlite3/node_modules', 'test', 'bench'])
-    if (existsSync(join(installed, name))) fail(`${name} is shipped`);
+    if (existsSync(join(installed, name))) fail(`The package must not contain ${name}`);
 }
 
 function tryDemo(): void {
   const program = join(prefix, 'bin', 'template-hub');
-  const place = join(folder, 'demo');
-  mkdirSync(place);
-  const demo = ['demo', '--exit-when-settled', '--json', '--port', '0', '--folder', place];
+  const dataDir = join(folder, 'demo');
+  mkdirSync(dataDir);
+  const demo = ['demo', '--exit-when-settled', '--json', '--port', '0', '--data-dir', dataDir];
   const settled = settledSchema.parse(JSON.parse(run(program, demo, folder)));
-  const database = `file:${join(place, 'template-hub.db')}`;
+  const database = `file:${join(dataDir, 'template-hub.db')}`;
   const stats = statsSchema.parse(
     JSON.parse(run(program, ['stats', '--json', '--database', database], folder)),
   );
@@ -69,10 +69,10 @@ function tryDemo(): void {
     fail(`demo and stats disagree: ${JSON.stringify({ settled, stats })}`);
 }
 
-function run(command: string, words: readonly string[], cwd: string): string {
+function run(command: string, args: readonly string[], cwd: string): string {
   const { HOME = folder, NODE_EXTRA_CA_CERTS } = process.env;
-  const environment = { PATH: outside, HOME, ...(NODE_EXTRA_CA_CERTS && { NODE_EXTRA_CA_CERTS }) };
-  const { status, stdout, stderr, error } = spawnSync(command, words, {
+  const environment = { PATH: searchPath, HOME, ...(NODE_EXTRA_CA_CERTS && { NODE_EXTRA_CA_CERTS }) };
+  const { status, stdout, stderr, error } = spawnSync(command, args, {
     cwd,
     env: environment,
     encoding: 'utf8',
@@ -80,7 +80,7 @@ function run(command: string, words: readonly string[], cwd: string): string {
     killSignal: 'SIGKILL',
   });
   if (status === 0) return stdout;
-  return fail(`${command} ${words.join(' ')}: ${error?.message ?? status}\n${stdout}${stderr}`);
+  return fail(`${command} ${args.join(' ')}: ${error?.message ?? status}\n${stdout}${stderr}`);
 }
 
 function fail(reason: string): never {

@@ -8,8 +8,8 @@ import { Secret } from '../../../src/config/secret.ts';
 const apiToken = new Secret('secret-token');
 const { signal } = new AbortController();
 
-async function withServer(answer: RequestListener, work: (url: string) => Promise<void>): Promise<void> {
-  const server = createServer(answer).listen(0, '127.0.0.1');
+async function withServer(handler: RequestListener, work: (url: string) => Promise<void>): Promise<void> {
+  const server = createServer(handler).listen(0, '127.0.0.1');
   await once(server, 'listening');
   try {
     const address = server.address();
@@ -21,9 +21,9 @@ async function withServer(answer: RequestListener, work: (url: string) => Promis
   }
 }
 
-describe('a token', () => {
+describe('the API token', () => {
   it.each(['http://hub.example', 'hub.example:8080', 'http://10.0.0.1:8080/graphql'])(
-    'is not sent to %s in the clear',
+    'is not sent unencrypted to %s',
     (url) => {
       expect(() => connectRemoteApi({ url, apiToken, signal })).toThrow(
         expect.objectContaining({
@@ -35,24 +35,24 @@ describe('a token', () => {
   );
 
   it.each([
-    ['to this machine', { url: 'http://127.0.0.1:8080' }],
-    ['to this machine by its IPv6 address', { url: 'http://[::1]:8080' }],
-    ['to this machine by its name', { url: 'localhost:8080' }],
-    ['by HTTPS', { url: 'https://hub.example' }],
-    ['where somebody says that the way is safe', { url: 'http://hub.example', plainHttp: true }],
-  ])('is sent %s', (_what, options) => {
+    ['to the IPv4 loopback address', { url: 'http://127.0.0.1:8080' }],
+    ['to the IPv6 loopback address', { url: 'http://[::1]:8080' }],
+    ['to localhost', { url: 'localhost:8080' }],
+    ['over HTTPS', { url: 'https://hub.example' }],
+    ['over HTTP with --plain-http', { url: 'http://hub.example', plainHttp: true }],
+  ])('is sent %s', (_name, options) => {
     expect(connectRemoteApi({ ...options, apiToken, signal })).toBeDefined();
   });
 
-  it('is not needed where none is sent', () => {
+  it('can be omitted to connect to a remote host over HTTP', () => {
     expect(connectRemoteApi({ url: 'http://hub.example', signal })).toBeDefined();
   });
 
-  it('does not follow a redirect', async () => {
-    const asked: (string | undefined)[] = [];
+  it('is not forwarded to a redirect target', async () => {
+    const requested: (string | undefined)[] = [];
     await withServer(
       ({ url }, response) => {
-        asked.push(url);
+        requested.push(url);
         response.writeHead(307, { location: 'http://127.0.0.1:9/elsewhere' }).end();
       },
       async (url) => {
@@ -63,16 +63,16 @@ describe('a token', () => {
         });
       },
     );
-    expect(asked).toEqual(['/graphql']);
+    expect(requested).toEqual(['/graphql']);
   });
 });
 
-it('says how a server is to be named that speaks no HTTPS', async () => {
+it('suggests an http:// URL if the server does not support HTTPS', async () => {
   await withServer(
     (_request, response) => response.end(),
     async (url) => {
       const api = connectRemoteApi({ url: url.replace('http:', 'https:'), signal });
-      await expect(api.request(graphql('{ __typename }'), {})).rejects.toThrow('give an http:// address');
+      await expect(api.request(graphql('{ __typename }'), {})).rejects.toThrow('Use an http:// URL');
     },
   );
 });
@@ -82,7 +82,7 @@ it.each(['{}', '[]', '{"data":null}'])('rejects the response %s, which has no da
     (_request, response) => response.end(body),
     async (url) => {
       const request = connectRemoteApi({ url, signal }).request(graphql('{ __typename }'), {});
-      await expect(request).rejects.toMatchObject({ code: 'SERVER_ANSWER' });
+      await expect(request).rejects.toMatchObject({ code: 'INVALID_RESPONSE' });
     },
   );
 });

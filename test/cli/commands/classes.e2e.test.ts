@@ -1,25 +1,25 @@
-/** `hub class …` and the control of runs, through a running server on simulated clusters, all as the real binary. */
+/** Class and run control commands, tested against a running server with simulated clusters. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../support.ts';
-import { typeOnTerminal } from '../terminal.ts';
+import { runOnTerminal } from '../terminal.ts';
 
-const place = createTempFolder();
+const temp = createTempFolder();
 const processes: RunningHub[] = [];
 let url = '';
 
 beforeAll(async () => {
-  const words = '--world classroom --speed 50 --write-clusters clusters.json --json'.split(' ');
-  const simulator = startHub(['simulator', ...words], place);
+  const args = '--world classroom --speed 50 --write-clusters clusters.json --json'.split(' ');
+  const simulator = startHub(['simulator', ...args], temp);
   processes.push(simulator);
   await simulator.waitFor(/^\{"addresses"/);
   const server = startHub(['serve', '--port', '0', '--json'], {
-    ...place,
+    ...temp,
     environment: { REPLICATE_AT_START: 'false' },
   });
   processes.push(server);
   url = (await server.waitFor(/^\{"url":"(.*)"\}$/))[1] ?? '';
-  await runHubInProcess(['scan', '--server', url], place);
+  await runHubInProcess(['scan', '--server', url], temp);
 });
 
 afterAll(async () => {
@@ -27,28 +27,28 @@ afterAll(async () => {
     running.kill();
     expect((await running.ended).code).toBe(0);
   }
-  place.remove();
+  temp.remove();
 });
 
-function hub(...words: string[]) {
-  return runHubInProcess([...words, '--server', url], place);
+function hub(...args: string[]) {
+  return runHubInProcess([...args, '--server', url], temp);
 }
 
-/** The command on a terminal, with what a person types. */
-function onTerminal(...words: string[]) {
-  return (typed: string) => typeOnTerminal(words, { ...place, typed });
+/** Returns a function that runs the command in a terminal and responds to its prompt. */
+function onTerminal(...args: string[]) {
+  return (typed: string) => runOnTerminal(args, { ...temp, typed });
 }
 
-async function askJson(...words: string[]): Promise<unknown> {
-  const { code, stdout, stderr } = await hub(...words, '--json');
+async function runJson(...args: string[]): Promise<unknown> {
+  const { code, stdout, stderr } = await hub(...args, '--json');
   if (code !== 0) throw new Error(stderr);
   return JSON.parse(stdout);
 }
 
 describe('hub class', { timeout: 60_000 }, () => {
-  it('books a class', async () => {
-    const words = 'class create Rust --cluster classroom --source 9000 --students 2 --teacher ada'.split(' ');
-    expect(await askJson(...words)).toMatchObject({
+  it('creates a draft class', async () => {
+    const args = 'class create Rust --cluster classroom --source 9000 --students 2 --teacher ada'.split(' ');
+    expect(await runJson(...args)).toMatchObject({
       databaseId: 1,
       name: 'Rust',
       teacher: 'ada',
@@ -57,78 +57,78 @@ describe('hub class', { timeout: 60_000 }, () => {
     });
   });
 
-  it('says first what would be made', async () => {
+  it('prints the deployment plan with --dry-run and creates no VMs', async () => {
     const { code, stdout } = await hub('class', 'deploy', '1', '--dry-run');
     expect(code).toBe(0);
-    expect(stdout).toMatch(/^ {2}make +base Rust-base-room1 on room1 \(full copy, 16\.0 GiB\)$/m);
-    expect(stdout).toMatch(/^ {2}make +student Rust-1 on room\d \(linked clone\)$/m);
-    expect(await askJson('class', 'show', '1')).toMatchObject({ machines: [] });
+    expect(stdout).toMatch(/^ {2}create +base Rust-base-room1 on room1 \(full clone, 16\.0 GiB\)$/m);
+    expect(stdout).toMatch(/^ {2}create +student Rust-1 on room\d \(linked clone\)$/m);
+    expect(await runJson('class', 'show', '1')).toMatchObject({ machines: [] });
   });
 
-  it('makes it, showing each step', async () => {
+  it('deploys a class and prints each step', async () => {
     const { code, stdout } = await hub('class', 'deploy', '1');
     expect(code).toBe(0);
     expect(stdout).toMatch(/^done +100% {2}Rust-base-room1/m);
     expect(stdout).toMatch(/^student +1 +Rust-1 +\d+ +room\d +present/m);
   });
 
-  it('adds students, and replaces one machine', async () => {
-    expect(await askJson('class', 'add-students', '1', '1')).toMatchObject({ run: { outcome: 'SUCCEEDED' } });
+  it('adds a student and resets a single student VM', async () => {
+    expect(await runJson('class', 'add-students', '1', '1')).toMatchObject({ run: { outcome: 'SUCCEEDED' } });
     const before = await readStudents();
     expect(before.map((student) => student.number)).toEqual([1, 2, 3]);
-    const reset = await askJson('class', 'reset', '1', '2', '--yes');
-    expect(reset).toMatchObject({ plan: { make: [{ number: 2 }], remove: [{ vmid: before[1]?.vmid }] } });
+    const reset = await runJson('class', 'reset', '1', '2', '--yes');
+    expect(reset).toMatchObject({ plan: { create: [{ number: 2 }], remove: [{ vmid: before[1]?.vmid }] } });
     const after = await readStudents();
     expect(after[1]?.vmid).not.toBe(before[1]?.vmid);
     expect([after[0], after[2]]).toEqual([before[0], before[2]]);
   });
 
-  it('removes nothing that nobody has confirmed', async () => {
-    for (const words of [
+  it('requires confirmation to delete or reset VMs', async () => {
+    for (const args of [
       ['delete', '1'],
       ['reset', '1', '2'],
     ]) {
-      const { code, stdout, stderr } = await hub('class', ...words);
+      const { code, stdout, stderr } = await hub('class', ...args);
       expect([code, stdout]).toEqual([2, '']);
-      expect(stderr).toMatch(/^This would .* class Rust\. Nobody can be asked here: add --yes/);
+      expect(stderr).toMatch(/^This would .* class Rust\. Cannot prompt .* Pass --yes/);
     }
     expect((await hub('class', 'delete', '1', '--dry-run')).code).toBe(0);
     expect(await readStudents()).toHaveLength(3);
   });
 
-  it('asks on a terminal for the name of the class, or of the student', async () => {
+  it('prompts for the class or student VM name in a terminal', async () => {
     const wrong = await onTerminal('class', 'reset', '1', '2', '--server', url)('Rust-3');
-    expect(wrong).toContain('Type its name (Rust) to go on: ');
-    expect(wrong).toContain('That is not its name; nothing was done.');
+    expect(wrong).toContain('Type "Rust" to confirm: ');
+    expect(wrong).toContain('The name does not match. Nothing was changed.');
     const before = await readStudents();
     expect(await onTerminal('class', 'reset', '1', '2', '--server', url)('Rust-2')).toContain('Rust-2');
     expect((await readStudents())[1]?.vmid).not.toBe(before[1]?.vmid);
   });
 
-  it('removes what it made, and nothing else', async () => {
-    expect(await askJson('class', 'delete', '1', '--yes')).toMatchObject({
+  it('deletes only the guests created for the class', async () => {
+    expect(await runJson('class', 'delete', '1', '--yes')).toMatchObject({
       class: { state: 'DELETED' },
       run: { outcome: 'SUCCEEDED' },
     });
-    expect(await askJson('stats')).toMatchObject({ originalTemplates: 2, classTemplates: 0 });
+    expect(await runJson('stats')).toMatchObject({ originalTemplates: 2, classTemplates: 0 });
   });
 
-  it('refuses what makes no sense, with the API’s words', async () => {
+  it('reports an unknown class ID', async () => {
     const { code, stderr } = await hub('class', 'deploy', '99', '--json');
     expect(code).toBe(1);
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'CLASS_NOT_FOUND' } });
-    expect((await hub('class', 'show', '99')).stderr).toBe('there is no class 99\n');
+    expect((await hub('class', 'show', '99')).stderr).toBe('Class 99 not found. See: hub class list\n');
   });
 });
 
 describe('hub replicate cancel and retry', { timeout: 60_000 }, () => {
-  it('stop a run, and do the rest of it later', async () => {
+  it('retry completes a cancelled run', async () => {
     const runs = z.array(z.looseObject({ databaseId: z.int() }));
-    const [run] = runs.parse(await askJson('replicate', 'run', '--vmid', '9001', '--no-wait'));
+    const [run] = runs.parse(await runJson('replicate', 'run', '--vmid', '9001', '--no-wait'));
     const runId = String(run?.databaseId);
-    expect(await askJson('replicate', 'cancel', runId)).toMatchObject([{ databaseId: run?.databaseId }]);
+    expect(await runJson('replicate', 'cancel', runId)).toMatchObject([{ databaseId: run?.databaseId }]);
     await expect
-      .poll(() => askJson('replicate', 'status', runId), { timeout: 20_000 })
+      .poll(() => runJson('replicate', 'status', runId), { timeout: 20_000 })
       .toMatchObject({
         status: 'FINISHED',
         outcome: 'CANCELLED',
@@ -137,7 +137,7 @@ describe('hub replicate cancel and retry', { timeout: 60_000 }, () => {
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(stdout).toMatch(/^done +100% {2}databases-replica/m);
     expect((await hub('replicate', 'plan', '--vmid', '9001')).stdout).toBe(
-      'classroom: everything is in place\n',
+      'classroom: everything is synced\n',
     );
   });
 });
@@ -148,7 +148,7 @@ async function readStudents() {
       z.looseObject({ role: z.string(), number: z.int().nullable(), vmid: z.int().nullable() }),
     ),
   });
-  const { machines } = schema.parse(await askJson('class', 'show', '1'));
+  const { machines } = schema.parse(await runJson('class', 'show', '1'));
   return machines
     .filter((machine) => machine.role === 'STUDENT')
     .sort((a, b) => (a.number ?? 0) - (b.number ?? 0));

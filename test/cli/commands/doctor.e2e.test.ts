@@ -1,14 +1,14 @@
-/** `hub doctor`, `cluster probe` and `cluster pin` on clusters whose account lacks rights. */
+/** `hub doctor`, `cluster probe` and `cluster pin` with an account that lacks privileges. */
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../support.ts';
 
-const place = createTempFolder();
+const temp = createTempFolder();
 let simulator: RunningHub;
 
-/** One node; the account may not use bridges; its only storage for images is thick LVM. */
+/** A single node whose only image storage is thick LVM. The account is not allowed to use bridges. */
 const world = {
   clusters: [
     {
@@ -31,37 +31,37 @@ const entriesSchema = z.array(
 );
 
 function readEntries() {
-  return entriesSchema.parse(JSON.parse(readFileSync(join(place.folder, 'clusters.json'), 'utf8')));
+  return entriesSchema.parse(JSON.parse(readFileSync(join(temp.folder, 'clusters.json'), 'utf8')));
 }
 
 function writeEntries(change: Record<string, unknown>): void {
   const entries = readEntries().map((entry) => ({ ...entry, ...change }));
-  writeFileSync(join(place.folder, 'clusters.json'), JSON.stringify(entries));
+  writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify(entries));
 }
 
-function hub(...words: string[]) {
-  return runHubInProcess(words, place);
+function hub(...args: string[]) {
+  return runHubInProcess(args, temp);
 }
 
 beforeAll(async () => {
-  writeFileSync(join(place.folder, 'world.json'), JSON.stringify(world));
-  simulator = startHub(['simulator', '--world', 'world.json', '--write-clusters', 'clusters.json'], place);
+  writeFileSync(join(temp.folder, 'world.json'), JSON.stringify(world));
+  simulator = startHub(['simulator', '--world', 'world.json', '--write-clusters', 'clusters.json'], temp);
   await simulator.waitFor(/^lab {2}https:/);
 });
 
 afterAll(async () => {
   simulator.kill();
   await simulator.ended;
-  place.remove();
+  temp.remove();
 });
 
 describe('hub doctor', () => {
-  it('names the missing right and its commands, and the storage that cannot hold bases', async () => {
+  it('reports a missing privilege with its fix, and a storage without linked clone support', async () => {
     const { code, stdout, stderr } = await hub('doctor');
     expect(code).toBe(1);
     expect(stderr).toBe('1 of the checks failed\n');
-    expect(stdout).toMatch(/^✗ {2}rights +SDN\.Use missing on \/sdn\/zones\/localnetwork and below/m);
-    expect(stdout).toMatch(/^! {2}storages +thick \(lvm\) cannot hold the bases of linked clones/m);
+    expect(stdout).toMatch(/^✗ {2}privileges +SDN\.Use missing on \/sdn\/zones\/localnetwork and below/m);
+    expect(stdout).toMatch(/^! {2}storages +thick \(lvm\) does not support linked clones/m);
     expect(stdout).toMatch(/^✓ {2}time /m);
     expect(stdout).toMatch(/^✓ {2}certificate +valid until \d{4}-\d\d-\d\d$/m);
     expect(stdout).toMatch(
@@ -69,7 +69,7 @@ describe('hub doctor', () => {
     );
   });
 
-  it('finds nothing once the commands were followed', async () => {
+  it('passes once the missing privilege is granted', async () => {
     const [entry] = readEntries();
     const step = {
       do: 'set-acl',
@@ -83,41 +83,41 @@ describe('hub doctor', () => {
       {
         clusterId: 'lab',
         checks: expect.arrayContaining([
-          { level: 'ok', subject: 'rights', message: 'every right that replication needs is there' },
+          { level: 'ok', subject: 'privileges', message: 'all privileges required for replication are granted' },
         ]),
       },
     ]);
   });
 });
 
-describe('hub doctor and a policy that was set here', () => {
-  it('judges by that one, not by the clusters file', async () => {
-    const here = async (...words: string[]) => runHubInProcess(words, place);
-    await here('scan');
-    expect((await here('replicate', 'policy', 'set', 'lab', 'vmidRange={first: 100, last: 103}')).code).toBe(
+describe('hub doctor with a stored policy', () => {
+  it('checks the stored policy instead of the clusters file', async () => {
+    const run = async (...args: string[]) => runHubInProcess(args, temp);
+    await run('scan');
+    expect((await run('replicate', 'policy', 'set', 'lab', 'vmidRange={first: 100, last: 103}')).code).toBe(
       0,
     );
-    expect((await here('doctor')).stdout).toMatch(/^. {2}vmids +.*VMIDs 100 to 103/m);
-    expect((await here('replicate', 'policy', 'reset', 'lab')).code).toBe(0);
-    expect((await here('doctor')).stdout).not.toMatch(/VMIDs 100 to 103/);
+    expect((await run('doctor')).stdout).toMatch(/^. {2}vmids +.*VMIDs 100 to 103/m);
+    expect((await run('replicate', 'policy', 'reset', 'lab')).code).toBe(0);
+    expect((await run('doctor')).stdout).not.toMatch(/VMIDs 100 to 103/);
   });
 });
 
-describe('hub doctor on the files of this machine', () => {
-  it('warns of a clusters file that every user can read, with the command that closes it', async () => {
-    const file = join(place.folder, 'clusters.json');
-    chmodSync(place.folder, 0o755);
+describe('hub doctor file checks', () => {
+  it('warns about a world-readable clusters file and suggests chmod', async () => {
+    const file = join(temp.folder, 'clusters.json');
+    chmodSync(temp.folder, 0o755);
     chmodSync(file, 0o644);
     const { stdout } = await hub('doctor');
     chmodSync(file, 0o600);
-    expect(stdout).toMatch(/^! {2}files .*every user of this/m);
+    expect(stdout).toMatch(/^! {2}files .*readable by all/m);
     expect(stdout).toContain(`  chmod 600 ${file}\n`);
-    expect((await hub('doctor')).stdout).not.toMatch(/every user of this|chmod/);
+    expect((await hub('doctor')).stdout).not.toMatch(/readable by all|chmod/);
   });
 });
 
 describe('hub cluster pin', () => {
-  it('writes the fingerprint into the clusters file, and leaves the rest', async () => {
+  it('saves the fingerprint in the clusters file and preserves other keys', async () => {
     const before = readEntries();
     const pinned = before[0]?.fingerprint ?? '';
     writeEntries({ fingerprint: undefined, verify_ssl: false, comment: 'ours' });
@@ -127,25 +127,25 @@ describe('hub cluster pin', () => {
     expect(JSON.parse(stdout)).toEqual({
       clusterId: 'lab',
       fingerprint: pinned,
-      file: join(place.folder, 'clusters.json'),
+      file: join(temp.folder, 'clusters.json'),
     });
     expect(readEntries()).toEqual([{ ...before[0], verify_ssl: false, comment: 'ours' }]);
   });
 
-  it('refuses a certificate that is not the expected or the pinned one', async () => {
+  it('rejects a certificate that does not match the expected or pinned fingerprint', async () => {
     const expected = await hub('cluster', 'pin', 'lab', '--expect', 'ab'.repeat(32), '--json');
     expect(expected.code).toBe(1);
     expect(JSON.parse(expected.stderr)).toMatchObject({ error: { code: 'FINGERPRINT_MISMATCH' } });
     writeEntries({ fingerprint: 'ab'.repeat(32) });
     const changed = await hub('cluster', 'pin', 'lab');
     expect(changed.code).toBe(1);
-    expect(changed.stderr).toMatch(/If it was renewed: hub cluster pin lab --replace/);
+    expect(changed.stderr).toMatch(/If it was renewed, run: hub cluster pin lab --replace/);
     expect((await hub('cluster', 'pin', 'lab', '--replace')).code).toBe(0);
   });
 });
 
 describe('hub cluster probe', () => {
-  it('shows certificate, version, nodes and storages of a configured cluster', async () => {
+  it('shows the certificate, version, nodes and storages of a configured cluster', async () => {
     const { code, stdout } = await hub('cluster', 'probe', 'lab', '--json');
     expect(code).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({
@@ -157,7 +157,7 @@ describe('hub cluster probe', () => {
     });
   });
 
-  it('shows only the certificate of a host that is not configured, and how to pin it', async () => {
+  it('shows only the certificate and pinning instructions for an unconfigured host', async () => {
     const { code, stdout } = await hub(
       'cluster',
       'probe',
@@ -170,14 +170,14 @@ describe('hub cluster probe', () => {
     expect(stdout).not.toContain('version');
   });
 
-  it('says so when nobody answers there', async () => {
+  it('reports a connection failure', async () => {
     const { code, stderr } = await hub('cluster', 'probe', '127.0.0.1', '--pve-port', '1', '--json');
     expect(code).toBe(1);
     expect(JSON.parse(stderr)).toMatchObject({ error: { message: expect.stringContaining('ECONNREFUSED') } });
   });
 });
 
-/** One step of the simulator's own control, which listens beside the API. */
+/** Sends one step to the simulator's control endpoint. */
 async function control(port: number, step: object): Promise<void> {
   const { request } = await import('node:https');
   const options = {
@@ -188,11 +188,11 @@ async function control(port: number, step: object): Promise<void> {
     rejectUnauthorized: false,
   };
   await new Promise<void>((resolve, reject) => {
-    const sent = request(options, (answer) => {
-      answer
+    const sent = request(options, (response) => {
+      response
         .resume()
         .on('end', () =>
-          answer.statusCode === 200 ? resolve() : reject(new Error(`control: ${answer.statusCode}`)),
+          response.statusCode === 200 ? resolve() : reject(new Error(`control: ${response.statusCode}`)),
         );
     });
     sent.once('error', reject);

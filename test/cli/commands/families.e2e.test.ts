@@ -1,11 +1,10 @@
-/** A family of the clusters file, from a scan to the VMID that a script clones. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
 import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../support.ts';
 
-const place = createTempFolder();
+const temp = createTempFolder();
 const user = 'hub@pve';
 const secret = '00000000-0000-4000-8000-000000000001';
 const world = {
@@ -29,8 +28,8 @@ const world = {
 let simulator: RunningHub;
 
 beforeAll(async () => {
-  writeFileSync(join(place.folder, 'world.json'), JSON.stringify(world));
-  simulator = startHub(['simulator', '--world', 'world.json', '--json'], place);
+  writeFileSync(join(temp.folder, 'world.json'), JSON.stringify(world));
+  simulator = startHub(['simulator', '--world', 'world.json', '--json'], temp);
   const [line] = await simulator.waitFor(/^\{"addresses":.*$/);
   const schema = z.object({ addresses: z.array(z.object({ url: z.string(), fingerprint: z.string() })) });
   const [address] = schema.parse(JSON.parse(line)).addresses;
@@ -39,34 +38,34 @@ beforeAll(async () => {
   const version = { pattern: 'debian-(?<version>.+)' };
   const families = [{ name: 'debian', originals: { names: ['debian-*'] }, version }];
   const clusters = [{ ...cluster, fingerprint: address?.fingerprint }];
-  writeFileSync(join(place.folder, 'clusters.json'), JSON.stringify({ clusters, families }));
+  writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify({ clusters, families }));
 });
 afterAll(async () => {
   simulator.kill();
   await simulator.ended;
-  place.remove();
+  temp.remove();
 });
 
-const hub = (...words: string[]) => runHubInProcess(words, place);
+const hub = (...args: string[]) => runHubInProcess(args, temp);
 
-test('after a scan its newest version is what is cloned, and a promotion is followed', async () => {
+test('template resolve returns the latest version by default and follows promotions', async () => {
   expect((await hub('scan')).code).toBe(0);
   const resolve = (name: string) => hub('template', 'resolve', name, '--node', 'pve1');
   expect(await resolve('debian')).toMatchObject({ code: 0, stdout: '9002\n' });
   expect(await resolve('debian@stable')).toMatchObject({ code: 1, stdout: '' });
   const moved = await hub('family', 'promote', 'debian', '12.1', 'stable', '--reason', 'tested');
-  expect(moved).toMatchObject({ code: 0, stdout: 'debian@stable is 12.1.\n' });
+  expect(moved).toMatchObject({ code: 0, stdout: 'debian@stable now points to 12.1.\n' });
   expect(await resolve('debian@stable')).toMatchObject({ code: 0, stdout: '9001\n' });
   expect((await hub('family', 'show', 'debian')).stdout).toMatch(/12\.10 .*latest[^]*12\.1 .*stable/);
   expect(await hub('family', 'remove', 'debian')).toMatchObject({ code: 1, stdout: '' });
 });
 
-test('a family made by hand is shown before it is stored', async () => {
+test('previews, saves and removes a family', async () => {
   const originals = { names: ['alpine-*'] };
   const family = { name: 'alpine', originals, version: { from: 'CREATED' }, removeOriginals: true };
-  writeFileSync(join(place.folder, 'alpine.json'), JSON.stringify(family));
+  writeFileSync(join(temp.folder, 'alpine.json'), JSON.stringify(family));
   expect((await hub('family', 'save', 'alpine.json', '--dry-run')).stdout).toMatch(
-    /9003[^]*Originals [^]* are removed[^]*Nothing was stored/,
+    /9003[^]*Originals [^]* will be removed[^]*Nothing was saved/,
   );
   expect((await hub('family', 'list')).stdout).not.toContain('alpine');
   expect((await hub('family', 'save', 'alpine.json')).code).toBe(0);

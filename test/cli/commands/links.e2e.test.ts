@@ -1,4 +1,3 @@
-/** A link of the clusters file over HTTPS, from the first look to what the API says of the copy. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -10,7 +9,7 @@ import { createSilentLogger } from '../../../src/telemetry/logger.ts';
 import { createScaledClock } from '../../support/scaled-clock.ts';
 import { createTempFolder, runHubInProcess } from '../support.ts';
 
-const place = createTempFolder();
+const temp = createTempFolder();
 const clock = createScaledClock(40);
 const hubToken = 'hub@pve!hub=00000000-0000-4000-8000-0000000000a1';
 const linkToken = 'link@pve!north=00000000-0000-4000-8000-0000000000b2';
@@ -24,31 +23,31 @@ beforeAll(async () => {
   });
   const templates = { include: { names: ['debian-12'] } };
   const link = { from: 'north', to: 'south', token: linkToken, templates, storage: 'vault', bridge: 'lan' };
-  writeFileSync(join(place.folder, 'clusters.json'), JSON.stringify({ clusters, links: [link] }));
+  writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify({ clusters, links: [link] }));
 });
 afterAll(async () => {
   await simulator.close();
-  place.remove();
+  temp.remove();
 });
 
-const hub = (...words: string[]) => runHubInProcess(words, { ...place, clock });
+const hub = (...args: string[]) => runHubInProcess(args, { ...temp, clock });
 
-test('a template goes over a link, and is told by commands, GraphQL and REST', async () => {
+test('transfers a template over a link and reports the copy through the CLI, GraphQL and REST', async () => {
   const check = await hub('link', 'check');
   expect(check).toMatchObject({ code: 0, stderr: '' });
-  expect(check.stdout).toMatch(/north → south[^]*\(south1\) can be entered/);
-  expect((await hub('link', 'plan')).stdout).toMatch(/1 to send, .*[^]*9000 +debian-12 +wanted/i);
+  expect(check.stdout).toMatch(/north → south[^]*\(south1\) is accessible/);
+  expect((await hub('link', 'plan')).stdout).toMatch(/1 to transfer, .*[^]*9000 +debian-12 +planned/i);
   expect((await hub('link', 'plan', '--to', 'nowhere')).code).toBe(1);
-  expect((await hub('doctor')).stdout).toContain('to south: nothing keeps templates from going there');
+  expect((await hub('doctor')).stdout).toContain('to south: no problems found');
   expect(await hub('replicate', 'run', '--cluster', 'north', '--vmid', '9000')).toMatchObject({ code: 0 });
-  expect((await hub('link', 'plan')).stdout).toContain('everything is in place');
+  expect((await hub('link', 'plan')).stdout).toContain('everything is synced');
   expect((await hub('link', 'list')).stdout).toMatch(/north +south .* 1 +0/);
 
-  const config = loadConfig({ environment: { PORT: '0' }, folder: place.folder });
+  const config = loadConfig({ environment: { PORT: '0' }, folder: temp.folder });
   const server = await createTemplateHub({
     config: { ...config, replicateAtStart: false },
     logger: createSilentLogger(),
-    folder: place.folder,
+    folder: temp.folder,
     clock,
   });
   try {
@@ -58,7 +57,7 @@ test('a template goes over a link, and is told by commands, GraphQL and REST', a
       expect.objectContaining({ source_vmid: 9000, source_cluster_id: 'north', is_replica: false }),
     );
     expect(rows).toContainEqual(expect.not.objectContaining({ source_cluster_id: expect.anything() }));
-    const ask = async (query: string): Promise<unknown> => {
+    const request = async (query: string): Promise<unknown> => {
       const headers = { 'content-type': 'application/json' };
       const response = await fetch(`${url}/graphql`, {
         method: 'POST',
@@ -68,11 +67,11 @@ test('a template goes over a link, and is told by commands, GraphQL and REST', a
       return response.json();
     };
     const copies = 'copies { vmid sourceCluster { clusterId } source { vmid } }';
-    expect(await ask(`{ links { ${copies} leftovers { vmid } } }`)).toMatchObject({
+    expect(await request(`{ links { ${copies} leftovers { vmid } } }`)).toMatchObject({
       data: { links: [{ copies: [{ sourceCluster: { clusterId: 'north' }, source: null }], leftovers: [] }] },
     });
     expect(
-      await ask(
+      await request(
         '{ nodeDistribution(vmid: 9000) { clusterId otherClusters nodes { vmid } remoteCopies { name clusterId } } }',
       ),
     ).toEqual({
@@ -87,34 +86,34 @@ test('a template goes over a link, and is told by commands, GraphQL and REST', a
     });
 
     const change = (rules: string, more = '') =>
-      ask(`mutation { setLinkRules(input: { fromClusterId: "north", toClusterId: "south", rules: ${rules} ${more} }) {
-        link { atOnce storedAt quietHours { from } } plan { lines { sourceVmid state } } userErrors { field } } }`);
+      request(`mutation { setLinkRules(input: { fromClusterId: "north", toClusterId: "south", rules: ${rules} ${more} }) {
+        link { concurrency storedAt quietHours { from } } plan { lines { sourceVmid state } } userErrors { field } } }`);
     const names = 'storage: [{ source: "*", target: "vault" }], bridge: [{ source: "*", target: "lan" }]';
     expect(await change(`{ ${names} }`, 'dryRun: true')).toMatchObject({
       data: {
         setLinkRules: {
-          link: { atOnce: 2, storedAt: null },
-          plan: { lines: expect.arrayContaining([{ sourceVmid: 9001, state: 'WANTED' }]) },
+          link: { concurrency: 2, storedAt: null },
+          plan: { lines: expect.arrayContaining([{ sourceVmid: 9001, state: 'PLANNED' }]) },
           userErrors: [],
         },
       },
     });
-    expect(await change('{ atOnce: 0, schedule: "never" }')).toMatchObject({
+    expect(await change('{ concurrency: 0, schedule: "never" }')).toMatchObject({
       data: {
         setLinkRules: {
           link: null,
-          userErrors: [{ field: ['input', 'rules', 'atOnce'] }, { field: ['input', 'rules', 'schedule'] }],
+          userErrors: [{ field: ['input', 'rules', 'concurrency'] }, { field: ['input', 'rules', 'schedule'] }],
         },
       },
     });
     const quiet = 'quietHours: [{ from: "06:00", to: "20:00" }]';
-    expect(await change(`{ ${names}, atOnce: 3, ${quiet} }`)).toMatchObject({
-      data: { setLinkRules: { link: { atOnce: 3, quietHours: [{ from: '06:00' }] }, plan: null } },
+    expect(await change(`{ ${names}, concurrency: 3, ${quiet} }`)).toMatchObject({
+      data: { setLinkRules: { link: { concurrency: 3, quietHours: [{ from: '06:00' }] }, plan: null } },
     });
     const reset =
-      'mutation { resetLinkRules(input: { fromClusterId: "north", toClusterId: "south" }) { link { atOnce storedAt } } }';
-    expect(await ask(reset)).toEqual({
-      data: { resetLinkRules: { link: { atOnce: 2, storedAt: null } } },
+      'mutation { resetLinkRules(input: { fromClusterId: "north", toClusterId: "south" }) { link { concurrency storedAt } } }';
+    expect(await request(reset)).toEqual({
+      data: { resetLinkRules: { link: { concurrency: 2, storedAt: null } } },
     });
   } finally {
     await server.stop();

@@ -23,28 +23,28 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-const hub = (...words: string[]) => runHubInProcess(words, { folder });
-const withToken = (token: string, ...words: string[]) =>
-  runHubInProcess([...words, '--server', url], { folder, environment: { API_TOKEN: token } });
+const hub = (...args: string[]) => runHubInProcess(args, { folder });
+const withToken = (token: string, ...args: string[]) =>
+  runHubInProcess([...args, '--server', url], { folder, environment: { API_TOKEN: token } });
 
-const shown = z.object({ databaseId: z.int(), token: z.string().regex(/^thub_\d+_[\da-f]{64}$/) });
+const tokenSchema = z.object({ databaseId: z.int(), token: z.string().regex(/^thub_\d+_[\da-f]{64}$/) });
 
-it('the start of a server without a token says so, with the command that closes it', async () => {
-  await server.waitFor(/There is no token: .*hub token create <name> --role admin/);
+it('warns at startup that authentication is disabled and explains how to enable it', async () => {
+  await server.waitFor(/Authentication is disabled.*hub token create <name> --role admin/);
 });
 
 it(
-  'tokens are made, listed, rotated and revoked on the store, and hold at a running server',
+  'creating, rotating and revoking tokens takes effect on a running server',
   { timeout: 90_000 },
   async () => {
-    expect((await hub('token', 'list')).stdout).toMatch(/^There are no tokens. Make one: hub token create/);
+    expect((await hub('token', 'list')).stdout).toMatch(/^No tokens found\. Create one with: hub token create/);
     expect((await hub('stats', '--server', url)).code).toBe(0);
-    const made = await hub('token', 'create', 'me', '--role', 'admin', '--expires', '30d', '--json');
-    const { token } = shown.parse(JSON.parse(made.stdout));
+    const created = await hub('token', 'create', 'me', '--role', 'admin', '--expires', '30d', '--json');
+    const { token } = tokenSchema.parse(JSON.parse(created.stdout));
     const closed = await hub('stats', '--server', url, '--json');
     expect(JSON.parse(closed.stderr)).toMatchObject({ error: { code: 'UNAUTHENTICATED' } });
-    expect(closed.stderr).toContain('this server asks for a token');
-    expect((await withToken(`${token}0`, 'stats')).stderr).toContain('none of its tokens');
+    expect(closed.stderr).toContain('Authentication required');
+    expect((await withToken(`${token}0`, 'stats')).stderr).toContain('Invalid token');
     expect((await withToken(token, 'stats')).code).toBe(0);
 
     const viewer = await withToken(
@@ -56,20 +56,20 @@ it(
       'lab',
       '--json',
     );
-    const given = shown.parse(JSON.parse(viewer.stdout));
-    const refused = await withToken(given.token, 'token', 'list', '--json');
-    expect(JSON.parse(refused.stderr)).toMatchObject({ error: { code: 'FORBIDDEN' } });
-    expect((await withToken(given.token, 'stats')).code).toBe(0);
+    const viewerToken = tokenSchema.parse(JSON.parse(viewer.stdout));
+    const rejected = await withToken(viewerToken.token, 'token', 'list', '--json');
+    expect(JSON.parse(rejected.stderr)).toMatchObject({ error: { code: 'FORBIDDEN' } });
+    expect((await withToken(viewerToken.token, 'stats')).code).toBe(0);
 
-    const rotated = await hub('token', 'rotate', String(given.databaseId), '--json');
-    expect((await withToken(given.token, 'stats')).code).toBe(1);
-    const again = shown.parse(JSON.parse(rotated.stdout));
-    expect((await withToken(again.token, 'stats')).code).toBe(0);
-    const revoked = await hub('token', 'revoke', String(given.databaseId));
+    const rotated = await hub('token', 'rotate', String(viewerToken.databaseId), '--json');
+    expect((await withToken(viewerToken.token, 'stats')).code).toBe(1);
+    const rotatedToken = tokenSchema.parse(JSON.parse(rotated.stdout));
+    expect((await withToken(rotatedToken.token, 'stats')).code).toBe(0);
+    const revoked = await hub('token', 'revoke', String(viewerToken.databaseId));
     expect(revoked.stdout).toBe(
-      `Token ${given.databaseId} is revoked; what is watched with it ends within 5 s.\n`,
+      `Revoked token ${viewerToken.databaseId}. Its subscriptions will close within 5 seconds.\n`,
     );
-    expect((await withToken(again.token, 'stats')).code).toBe(1);
+    expect((await withToken(rotatedToken.token, 'stats')).code).toBe(1);
 
     const list = (await hub('token', 'list')).stdout;
     expect(list).toMatch(/1 +me +admin +all +active/);
@@ -79,27 +79,27 @@ it(
   },
 );
 
-it('hub audit tells who did what, by a command on the store and over HTTP', async () => {
-  const audit = (await hub('audit', '--what', 'createToken')).stdout;
+it('hub audit lists actions from both local commands and HTTP requests', async () => {
+  const audit = (await hub('audit', '--action', 'createToken')).stdout;
   expect(audit).toMatch(/me +127\.0\.0\.1 +createToken +done/);
   expect(audit).toMatch(/command line +– +createToken +done/);
   for (const line of audit.split('\n')) expect(line.length).toBeLessThanOrEqual(80);
-  expect((await hub('audit', '--outcome', 'refused')).stdout).toMatch(/unknown .*POST \/graphql/);
+  expect((await hub('audit', '--outcome', 'denied')).stdout).toMatch(/unknown .*POST \/graphql/);
 });
 
-it('a new token fits a terminal of 80 columns', async () => {
+it('token create output fits in 80 columns', async () => {
   const { stdout } = await hub('token', 'create', 'grafana');
   expect(stdout).toMatch(/grafana +viewer +all +active/);
-  expect(stdout).toMatch(/^Its text, shown this once:\nthub_\d+_[\da-f]{64}\n/m);
+  expect(stdout).toMatch(/^Token \(shown only once\):\nthub_\d+_[\da-f]{64}\n/m);
   for (const line of stdout.split('\n')) expect(line.length).toBeLessThanOrEqual(80);
 });
 
 it.each([
-  [['token', 'create', 'x', '--role', 'king'], 2, /must be viewer, operator or admin/],
-  [['token', 'create', 'x', '--cluster', 'lba'], 1, /There is no cluster "lba"; did you mean "lab"\?/],
-  [['token', 'revoke', '4711'], 1, /There is no token 4711/],
-])('hub %j says what is wrong', async (words, code, message) => {
-  const outcome = await hub(...words);
+  [['token', 'create', 'x', '--role', 'king'], 2, /Expected viewer, operator or admin/],
+  [['token', 'create', 'x', '--cluster', 'lba'], 1, /Unknown cluster "lba"; did you mean "lab"\?/],
+  [['token', 'revoke', '4711'], 1, /Token 4711 does not exist/],
+])('hub %j reports the invalid argument', async (args, code, message) => {
+  const outcome = await hub(...args);
   expect(outcome.code).toBe(code);
   expect(outcome.stderr).toMatch(message);
 });

@@ -9,7 +9,7 @@ it.each([
   [1536n * 1024n ** 2n, '1.5 GiB'],
   [123 * 1024 ** 2, '123 MiB'],
   [4n * 1024n ** 4n, '4.0 TiB'],
-])('writes %s bytes as %s', (bytes, text) => {
+])('formats %s bytes as %s', (bytes, text) => {
   expect(formatBytes(bytes)).toBe(text);
 });
 
@@ -19,11 +19,11 @@ it.each([
   [65, '1m 5s'],
   [3600, '1h'],
   [7805, '2h 10m'],
-])('writes %d seconds as %s', (seconds, text) => {
+])('formats %d seconds as %s', (seconds, text) => {
   expect(formatSeconds(seconds)).toBe(text);
 });
 
-it('tells done, rate and time left, as far as they are known', () => {
+it('includes progress, rate and remaining time when available', () => {
   const mebibyte = 1024n ** 2n;
   const half = { done: 50n * mebibyte, total: 100n * mebibyte };
   expect(formatTransfer({ ...half, bytesPerSecond: 5 * 1024 ** 2 })).toBe(
@@ -34,7 +34,7 @@ it('tells done, rate and time left, as far as they are known', () => {
   expect(formatTransfer({ done: 0n, total: 0n })).toBe('');
 });
 
-it('never writes a size of more than 12 characters', () => {
+it('formats every size in at most 12 characters', () => {
   fc.assert(
     fc.property(fc.bigInt({ min: 0n, max: 1024n ** 6n - 1n }), (bytes) => {
       expect(formatBytes(bytes)).toMatch(/^[\d.]{1,6} ([KMGTPE]i)?B$/);

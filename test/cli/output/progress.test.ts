@@ -30,7 +30,7 @@ function capture(isTTY: boolean, columns = 80) {
 
 const escape = '\u001B';
 
-/** What stands on the terminal in the end, and every line that was drawn on the way. */
+/** Replays terminal output and returns the final screen and every line that was drawn. */
 function screen(written: string): { shown: string[]; drawn: string[] } {
   const shown: string[] = [];
   const drawn: string[] = [];
@@ -44,8 +44,8 @@ function screen(written: string): { shown: string[]; drawn: string[] } {
   return { shown, drawn };
 }
 
-describe('elsewhere than on a terminal', () => {
-  it('a step is a plain line at each phase and quarter, and no more', () => {
+describe('without a terminal', () => {
+  it('prints one line per phase change and per 25% of progress', () => {
     const { view, read } = capture(false);
     view.show(step({ phase: 'PLANNED' }));
     for (const percent of [0, 1, 24, 25, 49, 60]) {
@@ -64,13 +64,13 @@ describe('elsewhere than on a terminal', () => {
     );
   });
 
-  it('a failure says why', () => {
+  it('prints the error message of a failed step', () => {
     const { view, read } = capture(false);
     view.show(step({ phase: 'FAILED', percent: 10, errorMessage: 'no space left' }));
     expect(read()).toBe('failed       10%  debian-replica → pve2  (no space left)\n');
   });
 
-  it('of several steps has a line for all together at each quarter, with the time left', () => {
+  it('prints overall progress and remaining time at every 25%', () => {
     const { view, read } = capture(false);
     const half = { percent: 50, bytesDone: 4n * gibibyte, bytesPerSecond: 1024 ** 3 };
     for (const id of [1, 2, 3]) view.show(step({ id, phase: 'PLANNED' }));
@@ -91,7 +91,7 @@ describe('on a terminal', () => {
     expect(read()).toMatch(/^cloning .*\n$/);
   });
 
-  it('a step is a bar with bytes, rate and time left, above one for all together', async () => {
+  it('draws a progress bar for each active step and for the total', async () => {
     const { clock, view, read } = capture(true);
     view.show(step({ id: 2, phase: 'PLANNED' }));
     view.show(step({ percent: 25, bytesDone: 2n * gibibyte, bytesPerSecond: 205 * 1024 ** 2 }));
@@ -102,7 +102,7 @@ describe('on a terminal', () => {
     ]);
   });
 
-  it('what has ended becomes a line, drawn even when the view ends at once', () => {
+  it('prints finished steps even if the view closes immediately', () => {
     const { view, read } = capture(true);
     view.show(step());
     view.show(step({ phase: 'DONE', percent: 100 }));
@@ -114,13 +114,13 @@ describe('on a terminal', () => {
     ]);
   });
 
-  it('no line is wider than the terminal, and names are shown without what it would obey', async () => {
+  it('fits lines to the terminal width and strips escape sequences from names', async () => {
     const name = `\u001B[2J${'windows-server-2022-datacenter-'.repeat(3)}replica`;
     for (const columns of [40, 60, 80, 120]) {
       const { clock, view, read } = capture(true, columns);
       const errorMessage = columns === 60 ? 'the storage is full and it is tried again soon'.repeat(3) : null;
       const far = { percent: 99, bytesDone: 7n * gibibyte, bytesPerSecond: 999 * 1024 ** 2 };
-      view.show(step({ name, phase: 'TAKING_BACK', errorMessage, ...far }));
+      view.show(step({ name, phase: 'ROLLING_BACK', errorMessage, ...far }));
       await clock.advance(100);
       const { drawn } = screen(read());
       expect(drawn).toHaveLength(2);

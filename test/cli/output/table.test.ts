@@ -15,8 +15,8 @@ function sortCharacters(text: string): string {
   return text.replaceAll(/\s/g, '').split('').sort().join('');
 }
 
-describe('a table', () => {
-  it('has numbers to the right, moments seen from now, and no column without a value', () => {
+describe('renderTable', () => {
+  it('right-aligns numbers, shows relative times and omits empty columns', () => {
     const rows = [
       [100, 'debian', null, new Date(now - 300_000), true],
       [9000, 'alpine', '', null, false],
@@ -28,11 +28,11 @@ describe('a table', () => {
     ]);
   });
 
-  it('without rows is nothing', () => {
+  it('renders nothing if there are no rows', () => {
     expect(render(['vmid'], [])).toEqual([]);
   });
 
-  it('wraps texts into the width of the terminal, breaking long words', () => {
+  it('wraps cells to the terminal width and breaks long names', () => {
     const rows = [
       [1, 'windows-2022-datacenter-core', 'no space is left on the storage'],
       [2, 'alpine', 'fine'],
@@ -45,7 +45,7 @@ describe('a table', () => {
     ]);
   });
 
-  it('becomes a line for each value where it cannot fit', () => {
+  it('prints one value per line if the columns do not fit', () => {
     const rows = [
       [1, 'alpine', 'beta'],
       [2, 'debian', 'alpha'],
@@ -61,7 +61,7 @@ describe('a table', () => {
     ]);
   });
 
-  it('shows names of other systems without what a terminal obeys, in colours too', () => {
+  it('strips control sequences from plain and styled cells', () => {
     const lines = render(
       ['name', 'state'],
       [['\u001B[31mevil\u001B[0m\r\nname', styled('red', '\u001B[2Jbad')]],
@@ -69,14 +69,14 @@ describe('a table', () => {
     expect(lines).toEqual(['NAME       STATE', 'evil name  bad']);
   });
 
-  it('loses nothing of a text that begins with a space', () => {
+  it('does not truncate a cell that starts with a space', () => {
     for (let width = 28; width <= 42; width += 1) {
       const lines = render(['name', 'reason'], [[' abcdefghijklm', ' 0123456789abcd 0123456789']], width);
       expect(lines.join('')).not.toContain('…');
     }
   });
 
-  it('is never wider than the terminal and loses no character', () => {
+  it('never exceeds the terminal width or drops characters', () => {
     const text = fc.stringMatching(/^[a-z0-9中文./ -]{1,70}$/);
     fc.assert(
       fc.property(
@@ -85,8 +85,8 @@ describe('a table', () => {
         (rows, width) => {
           const lines = render(['name', 'reason', 'vmid'], rows, width);
           for (const line of lines) expect(stringWidth(line)).toBeLessThanOrEqual(width);
-          const given = `NAMEREASONVMID${rows.flat().join('')}`;
-          expect(sortCharacters(lines.join('')).replaceAll('–', '')).toBe(sortCharacters(given));
+          const input = `NAMEREASONVMID${rows.flat().join('')}`;
+          expect(sortCharacters(lines.join('')).replaceAll('–', '')).toBe(sortCharacters(input));
         },
       ),
     );

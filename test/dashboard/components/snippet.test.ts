@@ -8,10 +8,12 @@ test.each([
   [getConnectionHint('ECONNREFUSED', 'lab'), 'hub cluster probe lab'],
   [getCredentialsHint('lab'), 'hub doctor --cluster lab'],
   [
-    'Run 4 of lab is under way: one run a cluster at a time; see: hub replicate status 4',
+    'Run 4 is already in progress on lab; see: hub replicate status 4',
     'hub replicate status 4',
   ],
+  ['Run "hub doctor --cluster lab" for details', 'hub doctor --cluster lab'],
+  ['Run hub cluster pin lab. Then restart the server.', 'hub cluster pin lab'],
   ['the node lab3 is offline', undefined],
-])('of %s', (message, command) => {
+])('extracts the suggested command, if any, from "%s"', (message, command) => {
   expect(findCommand(message ?? '')).toBe(command);
 });

@@ -11,7 +11,7 @@ function read(...parts: Uint8Array<ArrayBuffer>[]) {
   return Array.fromAsync(readEvents(stream));
 }
 
-test('events are read however they are cut, and comments passed over', async () => {
+test('parses events across chunk boundaries and ignores comments', async () => {
   const bytes = new TextEncoder().encode(
     ':\n\nevent: next\ndata: {"name":"é"}\n\n:\n\nevent: complete\ndata:\n\n',
   );

@@ -12,34 +12,34 @@ import { findWorld, readWorld, type World } from '../../../src/simulator/world/s
 import { createSilentLogger } from '../../../src/telemetry/logger.ts';
 import { openBrowser } from '../../browser/open-browser.ts';
 
-/** A whole Template Hub on simulated clusters, and a browser that looks at it. */
+/** A Template Hub server with simulated clusters and a browser. */
 export interface Dashboard {
   readonly url: string;
   readonly simulator: StartedSimulator['simulator'];
   hub(): TemplateHub;
-  /** How many times faster time passes in the simulated clusters from now on. */
+  /** Sets the speed multiplier of the simulator clock. */
   speedUp(speed: number): void;
-  /** Opens a page in a tab of its own browser profile. */
+  /** Opens a page in a new browser context. */
   open(path: string, options?: BrowserContextOptions): Promise<Page>;
-  /** Ends the server and starts it again at the same address, on the same database. */
+  /** Restarts the server with the same port and database. `pause` runs while the server is down. */
   restart(pause?: () => Promise<void>): Promise<void>;
-  /** What pages did that they must not do: requests to others, breaches of their policy, errors. */
+  /** External requests, CSP violations and uncaught errors from all opened pages. */
   readonly violations: string[];
   close(): Promise<void>;
 }
 
 export interface DashboardOptions {
-  /** A world of the simulator, or its name. Default: demo. */
+  /** A simulator world or its name. Defaults to `demo`. */
   readonly world?: World | string;
   readonly speed?: number;
   readonly config?: Partial<Config>;
 }
 
-/** Starts it; copies begin at once unless `config` says otherwise. */
+/** Starts the simulator, server and browser. By default, replication starts immediately. */
 export async function openDashboard(options: DashboardOptions = {}): Promise<Dashboard> {
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-dashboard-'));
-  const { world: told = 'demo' } = options;
-  const world = typeof told === 'string' ? await readWorld(findWorld(told)) : told;
+  const { world: worldOrName = 'demo' } = options;
+  const world = typeof worldOrName === 'string' ? await readWorld(findWorld(worldOrName)) : worldOrName;
   const clock = createScaledClock(systemClock, options.speed ?? 50);
   const running = await startSimulator({ world, host: '127.0.0.1', port: 0, clock });
   const config: Config = {

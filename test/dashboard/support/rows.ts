@@ -9,10 +9,10 @@ import type {
 
 const moment = '2026-12-18T10:00:00.000Z';
 
-/** A replication of the cluster lab that is under way, unless told otherwise. */
-export function createRun(part: Partial<RunRow> = {}): RunRow {
+/** Creates a run. Defaults to an active replication on cluster `lab`. */
+export function createRun(overrides: Partial<RunRow> = {}): RunRow {
   return {
-    id: `run-${part.databaseId ?? 1}`,
+    id: `run-${overrides.databaseId ?? 1}`,
     databaseId: 1,
     kind: 'REPLICATION',
     clusterId: 'lab',
@@ -34,14 +34,14 @@ export function createRun(part: Partial<RunRow> = {}): RunRow {
     errorCode: null,
     errorMessage: null,
     waitingFor: null,
-    ...part,
+    ...overrides,
   };
 }
 
-/** A replica that is being cloned by the first run, unless told otherwise. */
-export function createStep(part: Partial<StepRow> = {}): StepRow {
+/** Creates a step. Defaults to a replica being cloned by run 1. */
+export function createStep(overrides: Partial<StepRow> = {}): StepRow {
   return {
-    id: `step-${part.databaseId ?? 1}`,
+    id: `step-${overrides.databaseId ?? 1}`,
     databaseId: 1,
     kind: 'REPLICA',
     phase: 'CLONING',
@@ -53,7 +53,7 @@ export function createStep(part: Partial<StepRow> = {}): StepRow {
     remoteClusterId: null,
     remoteNode: null,
     targetStorage: null,
-    way: 'SHARED_TARGET',
+    method: 'SHARED_TARGET',
     attempts: 1,
     percent: 0,
     bytesDone: 0,
@@ -67,16 +67,16 @@ export function createStep(part: Partial<StepRow> = {}): StepRow {
     errorMessage: null,
     upid: null,
     run: { id: 'run-1', databaseId: 1 },
-    ...part,
+    ...overrides,
   };
 }
 
-/** A cluster that answers, with the given states of its nodes. */
+/** Creates an online cluster with the given node states. */
 export function createCluster(
-  part: Partial<Omit<ClusterRow, 'nodes'>> = {},
+  overrides: Partial<Omit<ClusterRow, 'nodes'>> = {},
   nodes: Readonly<Record<string, ClusterRow['nodes'][number]['state']>> = { lab1: 'ONLINE', lab2: 'ONLINE' },
 ): ClusterRow {
-  const clusterId = part.clusterId ?? 'lab';
+  const clusterId = overrides.clusterId ?? 'lab';
   return {
     id: `cluster-${clusterId}`,
     clusterId,
@@ -94,18 +94,18 @@ export function createCluster(
     lastErrorMessage: null,
     templateCount: 1,
     nodes: Object.entries(nodes).map(([name, state]) => ({ id: name, name, state })),
-    ...part,
+    ...overrides,
   };
 }
 
-/** An original that is on every node that is given, unless told otherwise. */
+/** Creates an original. Placements default to `PRESENT`. */
 export function createOriginal(
-  part: { readonly vmid: number },
-  places: readonly (Partial<Placement> & Pick<Placement, 'node'>)[] = [],
+  overrides: { readonly vmid: number },
+  placements: readonly (Partial<Placement> & Pick<Placement, 'node'>)[] = [],
 ): TemplateRow {
   return {
-    id: `template-${part.vmid}`,
-    databaseId: part.vmid,
+    id: `template-${overrides.vmid}`,
+    databaseId: overrides.vmid,
     name: 'debian-12',
     clusterId: 'lab',
     node: 'lab1',
@@ -118,21 +118,21 @@ export function createOriginal(
     osType: 'l26',
     storages: [],
     diskBytes: 0,
-    placements: places.map((place) => ({
+    placements: placements.map((placement) => ({
       status: 'PRESENT',
       original: false,
       vmid: null,
       reason: null,
       reasonCode: null,
       step: null,
-      ...place,
+      ...placement,
     })),
-    ...part,
+    ...overrides,
   };
 }
 
-/** News with nothing but what is given. */
-export function createActivity(part: Partial<Activity> = {}): Activity {
+/** Creates an activity event that is empty except for the given fields. */
+export function createActivity(overrides: Partial<Activity> = {}): Activity {
   return {
     cursor: '1',
     complete: true,
@@ -144,6 +144,6 @@ export function createActivity(part: Partial<Activity> = {}): Activity {
     runs: [],
     steps: [],
     changes: [],
-    ...part,
+    ...overrides,
   };
 }

@@ -5,17 +5,17 @@ import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { createProxmoxClient } from '../../../src/proxmox/client.ts';
 import { drive } from '../../../src/simulator/drive.ts';
 
-/** A cluster that answers with `status` so many times, and then as it should. */
+/** Creates a retrying client whose first `failures` requests fail with `status`. */
 function open(failures: number, status = 500) {
   const clock = new ManualClock();
-  let asked = 0;
+  let attempts = 0;
   const client = createProxmoxClient({
     connection: { clusterId: 'lab', host: 'pve1', token: 'u@pve!hub=s', tls: { mode: 'system' } },
     clock,
     random: () => 0.5,
     transport: async () => {
-      asked += 1;
-      if (asked > failures) return { status: 200, reason: 'OK', body: '{"data":7}' };
+      attempts += 1;
+      if (attempts > failures) return { status: 200, reason: 'OK', body: '{"data":7}' };
       return {
         status,
         reason: 'malformed JSON string at /usr/share/perl5/PVE/RPCEnvironment.pm line 9.',
@@ -23,29 +23,29 @@ function open(failures: number, status = 500) {
       };
     },
   });
-  const patient = createRetryingClient(client);
+  const retrying = createRetryingClient(client);
   const call = (method: 'GET' | 'POST') =>
-    patient.call({ method, path: '/cluster/nextid', schema: z.number() });
-  return { ask: (method: 'GET' | 'POST' = 'GET') => drive(clock, call(method)), asked: () => asked };
+    retrying.call({ method, path: '/cluster/nextid', schema: z.number() });
+  return { send: (method: 'GET' | 'POST' = 'GET') => drive(clock, call(method)), attempts: () => attempts };
 }
 
-describe('createPatientClient', () => {
-  it('asks again when an answer failed in passing', async () => {
-    const { ask, asked } = open(3);
-    expect(await ask()).toBe(7);
-    expect(asked()).toBe(4);
+describe('createRetryingClient', () => {
+  it('retries a read after a transient failure', async () => {
+    const { send, attempts } = open(3);
+    expect(await send()).toBe(7);
+    expect(attempts()).toBe(4);
   });
 
-  it('gives up in the end', async () => {
-    await expect(open(99).ask()).rejects.toMatchObject({ code: 'SERVER_ERROR' });
+  it('gives up if the failure persists', async () => {
+    await expect(open(99).send()).rejects.toMatchObject({ code: 'SERVER_ERROR' });
   });
 
-  it('does not ask twice for a change, nor where the answer would be the same', async () => {
+  it('does not retry writes or permanent errors', async () => {
     const change = open(1);
-    await expect(change.ask('POST')).rejects.toMatchObject({ code: 'SERVER_ERROR' });
-    expect(change.asked()).toBe(1);
+    await expect(change.send('POST')).rejects.toMatchObject({ code: 'SERVER_ERROR' });
+    expect(change.attempts()).toBe(1);
     const forbidden = open(1, 403);
-    await expect(forbidden.ask()).rejects.toMatchObject({ code: 'FORBIDDEN' });
-    expect(forbidden.asked()).toBe(1);
+    await expect(forbidden.send()).rejects.toMatchObject({ code: 'FORBIDDEN' });
+    expect(forbidden.attempts()).toBe(1);
   });
 });

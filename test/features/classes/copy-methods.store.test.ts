@@ -23,8 +23,8 @@ function listVolumes(vmid: number | null) {
   return volumes.filter((volume) => volume.vmid === vmid).map(({ volid }) => volid);
 }
 
-describe('bases come to their nodes', () => {
-  it('from replicas of the original that are there already, without a migration', async () => {
+describe('class base creation', () => {
+  it('clones local replicas of the original without a migration', async () => {
     classroom = await openClassroom({ nodes: 3 });
     const [replication] = await classroom.drive(classroom.replicator.request({ trigger: 'COMMAND' }));
     await classroom.drive(classroom.replicator.finished(replication?.id ?? 0));
@@ -34,7 +34,7 @@ describe('bases come to their nodes', () => {
     expect(counts()).toMatchObject({ fullClones: 2 + 3, migrations: 2, linkedClones: 4 });
   });
 
-  it('by migration to the nodes that were asked for', async () => {
+  it('migrates bases to the requested nodes', async () => {
     classroom = await openClassroom({ nodes: 3 });
     const id = await deploy({ nodes: ['pve2', 'pve3'] });
     const machines = await classroom.store.prisma.classMachine.findMany({
@@ -48,7 +48,7 @@ describe('bases come to their nodes', () => {
     expect(bases.map(({ node }) => node)).toEqual(['pve2', 'pve3']);
   });
 
-  it('onto another storage, where the original lies on one that cannot link', async () => {
+  it('uses the class storage if the source storage does not support linked clones', async () => {
     classroom = await openClassroom({ storage: 'thick', nodes: 2 });
     const id = await deploy({ storage: 'thin' });
     expect(counts()).toMatchObject({ linkedClones: 4 });
@@ -59,7 +59,7 @@ describe('bases come to their nodes', () => {
   });
 });
 
-describe('the general policy', () => {
+describe('the default replication policy', () => {
   it('neither replicates bases nor counts them as replicas', async () => {
     classroom = await openClassroom({ storage: 'nas', nodes: 3 });
     const id = await deploy({ nodes: ['pve1', 'pve2', 'pve3'] });
@@ -76,23 +76,23 @@ describe('the general policy', () => {
   });
 });
 
-describe('machines of other kinds', () => {
-  it('are containers, where the original is one', async () => {
+describe('class deployment options', () => {
+  it('deploys and deletes containers if the original is a container', async () => {
     classroom = await openClassroom({ storage: 'thin', nodes: 2 });
     const disks = [{ key: 'rootfs', storage: 'thin', size: 2 ** 30, data: 2 ** 27, format: 'raw' as const }];
     const guest = { vmid: 9200, type: 'lxc' as const, node: 'pve1', name: 'ct', template: true, disks };
     await classroom.simulator.control({ do: 'add-guest', guest });
     await classroom.drive(classroom.replicator.scan(clusterId));
     const classId = await deploy({ sourceVmid: 9200, students: 5 });
-    const made = classroom.guests().filter(({ vmid }) => vmid >= 10_000);
-    expect(made).toHaveLength(2 + 1 + 5);
-    expect(made.every(({ type, lock }) => type === 'lxc' && lock === undefined)).toBe(true);
+    const created = classroom.guests().filter(({ vmid }) => vmid >= 10_000);
+    expect(created).toHaveLength(2 + 1 + 5);
+    expect(created.every(({ type, lock }) => type === 'lxc' && lock === undefined)).toBe(true);
     const removal = classroom.classes.deleteClass({ classId, confirm: 'Linux', trigger: 'COMMAND' });
     expect(await classroom.finish(removal)).toMatchObject({ outcome: 'SUCCEEDED' });
     expect(classroom.guests().some(({ vmid }) => vmid >= 10_000)).toBe(false);
   });
 
-  it('run from the start, where that was asked for', async () => {
+  it('starts the student VMs if requested', async () => {
     classroom = await openClassroom({ nodes: 1 });
     await deploy({ students: 2, start: true });
     const running = classroom.guests().filter((guest) => guest.running);

@@ -17,23 +17,23 @@ function deploy(classId: number, change: { allowFullClones?: boolean; idempotenc
   return classroom.classes.deployClass({ classId, trigger: 'MUTATION', ...change });
 }
 
-async function captureRejection(asked: Promise<unknown>): Promise<string> {
+async function captureRejection(request: Promise<unknown>): Promise<string> {
   const error: unknown = await classroom.drive(
-    asked.then(
-      () => 'it was done',
+    request.then(
+      () => 'unexpected success',
       (thrown: unknown) => thrown,
     ),
   );
   return typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : String(error);
 }
 
-describe('on storage that cannot make linked clones', () => {
-  it('says so before it starts, and makes full clones when that is allowed', async () => {
+describe('storage without linked clone support', () => {
+  it('rejects the deployment unless full clones are allowed', async () => {
     classroom = await openClassroom({ storage: 'thick', nodes: 2 });
     const { id } = await create();
     const before = classroom.simulator.state().clusters[0]?.tasks.length;
     await expect(classroom.drive(deploy(id))).rejects.toThrow(
-      /thick \(lvm\) cannot make linked clones.*allowFullClones/,
+      /thick \(lvm\) does not support linked clones.*allowFullClones/,
     );
     expect(classroom.simulator.state().clusters[0]?.tasks.length).toBe(before);
     expect(await classroom.store.prisma.classMachine.count()).toBe(0);
@@ -46,15 +46,15 @@ describe('on storage that cannot make linked clones', () => {
   });
 });
 
-describe('what is refused, and nothing was begun', () => {
+describe('class request validation', () => {
   it.each([
-    ['a name of nothing', { name: ' ' }, 'INVALID_INPUT'],
-    ['a pattern without a number', { namePattern: '<class>' }, 'INVALID_INPUT'],
-    ['a cluster that is not there', { clusterId: 'moon' }, 'CLUSTER_NOT_FOUND'],
-    ['an original that is not there', { sourceVmid: 4711 }, 'SOURCE_NOT_FOUND'],
-    ['a machine as original', { sourceVmid: unmanagedVmid }, 'SOURCE_NOT_FOUND'],
-    ['a range the wrong way round', { vmids: { first: 300, last: 200 } }, 'INVALID_INPUT'],
-  ])('%s', async (_what, change, code) => {
+    ['a blank name', { name: ' ' }, 'INVALID_INPUT'],
+    ['a name pattern without a student number', { namePattern: '<class>' }, 'INVALID_INPUT'],
+    ['an unknown cluster', { clusterId: 'moon' }, 'CLUSTER_NOT_FOUND'],
+    ['an unknown original', { sourceVmid: 4711 }, 'SOURCE_NOT_FOUND'],
+    ['a source that is not a template', { sourceVmid: unmanagedVmid }, 'SOURCE_NOT_FOUND'],
+    ['a reversed VMID range', { vmids: { first: 300, last: 200 } }, 'INVALID_INPUT'],
+  ])('rejects %s', async (_title, change, code) => {
     classroom = await openClassroom({ nodes: 1 });
     expect(
       await captureRejection(
@@ -63,7 +63,7 @@ describe('what is refused, and nothing was begun', () => {
     ).toBe(code);
   });
 
-  it('pools, nodes and ranges that do not fit', async () => {
+  it('rejects an unknown pool, storage or node and a VMID range that is too small', async () => {
     classroom = await openClassroom({ nodes: 2 });
     const cases = [
       [{ pool: 'no-pool' }, 'POOL_NOT_FOUND'],
@@ -75,11 +75,11 @@ describe('what is refused, and nothing was begun', () => {
       expect(await captureRejection(deploy(id))).toBe(code);
     }
     expect(await captureRejection(create({ nodes: ['pve1', 'pve9'] }))).toBe('NO_NODE');
-    await expect(create({ nodes: ['attic'] })).rejects.toThrow(/no node "attic"; there are pve1, pve2$/);
+    await expect(create({ nodes: ['attic'] })).rejects.toThrow(/no node "attic"; available nodes: pve1, pve2$/);
     expect(classroom.simulator.state().clusters[0]?.counts.clones).toBe(0);
   });
 
-  it('a range that another class has, and a base of a class as original', async () => {
+  it('rejects an overlapping VMID range and a class base as the source', async () => {
     classroom = await openClassroom({ nodes: 1 });
     const { id } = await create({ vmids: { first: 500, last: 520 } });
     expect(await captureRejection(create({ vmids: { first: 510, last: 530 } }))).toBe('VMID_RANGE_TAKEN');
@@ -88,7 +88,7 @@ describe('what is refused, and nothing was begun', () => {
     expect(await captureRejection(create({ sourceVmid: base.vmid }))).toBe('CLASS_TEMPLATE_AS_SOURCE');
   });
 
-  it('a machine that there is not, and a template, for somebody to keep', async () => {
+  it('rejects attaching an unknown guest or a template', async () => {
     classroom = await openClassroom({ nodes: 1 });
     const { id: classId } = await create();
     expect(await captureRejection(classroom.classes.attachMachine({ classId, vmid: 4711 }))).toBe(
@@ -101,11 +101,11 @@ describe('what is refused, and nothing was begun', () => {
       await classroom.drive(classroom.classes.attachMachine({ classId, vmid: unmanagedVmid })),
     ).toMatchObject({
       number: 1,
-      madeHere: false,
+      managed: false,
     });
   });
 
-  it('a cluster that cannot be reached or has no quorum', async () => {
+  it('rejects a deployment if the cluster is unreachable or has no quorum', async () => {
     classroom = await openClassroom({ nodes: 2 });
     const { id } = await create();
     await classroom.simulator.control({ do: 'fault-on', fault: { kind: 'no-quorum' } });
@@ -117,7 +117,7 @@ describe('what is refused, and nothing was begun', () => {
     expect(await captureRejection(deploy(id))).toBe('CLUSTER_UNREACHABLE');
   });
 
-  it('a deletion of many guests that does not name the class', async () => {
+  it('requires the class name as confirmation before deleting many guests', async () => {
     classroom = await openClassroom({ nodes: 1 });
     const { id } = await create({ students: 5 });
     await classroom.finish(deploy(id));
@@ -129,11 +129,11 @@ describe('what is refused, and nothing was begun', () => {
     expect(await classroom.finish(remove('Linux'))).toMatchObject({ outcome: 'SUCCEEDED' });
   });
 
-  it('a second request while the first is under way; the same key answers the same run', async () => {
+  it('rejects a second request during a run unless it has the same idempotency key', async () => {
     classroom = await openClassroom({ nodes: 2 });
     const { id } = await create();
-    const asked = deploy(id, { idempotencyKey: 'monday' });
-    const { run } = await classroom.drive(asked);
+    const request = deploy(id, { idempotencyKey: 'monday' });
+    const { run } = await classroom.drive(request);
     expect(
       await captureRejection(classroom.classes.addStudents({ classId: id, count: 1, trigger: 'MUTATION' })),
     ).toBe('CLASS_BUSY');
@@ -143,7 +143,7 @@ describe('what is refused, and nothing was begun', () => {
     expect(await classroom.store.prisma.replicationRun.count()).toBe(1);
   });
 
-  it('one of two requests at the same moment', async () => {
+  it('accepts only one of two concurrent deployments', async () => {
     classroom = await openClassroom({ nodes: 2 });
     const { id } = await create();
     const both = await classroom.drive(Promise.allSettled([deploy(id), deploy(id)]));
@@ -153,7 +153,7 @@ describe('what is refused, and nothing was begun', () => {
     expect(classroom.simulator.state().clusters[0]?.counts.linkedClones).toBe(3);
   });
 
-  it('classes that are not there, deleted or imported', async () => {
+  it('rejects deploying an unknown, deleted or imported class', async () => {
     classroom = await openClassroom({ nodes: 1 });
     expect(await captureRejection(deploy(99))).toBe('CLASS_NOT_FOUND');
     const { id } = await create();

@@ -1,4 +1,4 @@
-/** What decides about a class, as it is read from the store and from Proxmox. */
+/** Tests loading the class planner's input from the database and Proxmox. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { findManagedBaseVmids, readBases } from '../../../src/features/classes/bases.ts';
 import { findClass, findDeployableClass } from '../../../src/features/classes/context.ts';
@@ -12,7 +12,7 @@ import { createTestClient } from '../../proxmox/support/recorded.ts';
 let store: Store;
 let remove: () => Promise<void>;
 const clusterId = 'lab';
-/** PostgreSQL gives the next class the first free number from 1 on, whatever number this one was given. */
+/** High enough not to collide with PostgreSQL's ID sequence, which ignores explicit IDs. */
 const createdClassId = 5000;
 
 beforeAll(async () => {
@@ -51,19 +51,19 @@ it.each([
   [102, 'SOURCE_NOT_FOUND'],
   [103, 'CLASS_TEMPLATE_AS_SOURCE'],
   [900, 'SOURCE_NOT_FOUND'],
-])('template %i as an original: %s', async (vmid, code) => {
+])('validates template %i as a class source (error: %s)', async (vmid, code) => {
   const found = findOriginal(store.prisma, { clusterId, vmid });
   if (code === undefined) expect(await found).toMatchObject({ vmid, node: 'pve1' });
   else await expect(found).rejects.toMatchObject({ code, field: ['sourceVmid'] });
 });
 
-it('bases are those that are there and have a node; made ones are known by their steps', async () => {
+it('loads only present bases with a node, and treats bases without a step as unmanaged', async () => {
   const bases = await readBases(store.prisma, { id: createdClassId, clusterId });
   expect(bases.map(({ vmid }) => vmid)).toEqual([103]);
   expect(await findManagedBaseVmids(store.prisma, createdClassId)).toEqual(new Set());
 });
 
-describe('an original', () => {
+describe('loading the class source', () => {
   const config = {
     digest: 'd',
     memory: 512,
@@ -80,7 +80,7 @@ describe('an original', () => {
       return { status: 200, reason: 'OK', body: JSON.stringify({ data }) };
     }).client;
 
-  it('is what its configuration says, with the replicas of the same generation', async () => {
+  it('reads the configuration and the replicas of the current generation', async () => {
     const read = () => readSource(store.prisma, connect(config), { clusterId, vmid: 100 });
     const { generation } = await read();
     const current = { where: { vmid: { in: [106, 108] } }, data: { sourceGeneration: generation } };
@@ -126,9 +126,9 @@ describe('an original', () => {
     });
   });
 
-  it('is stood in for by a base, whose generation says nothing', async () => {
+  it('falls back to a base and leaves the generation unknown', async () => {
     const [base] = await readBases(store.prisma, { id: createdClassId, clusterId });
-    if (!base) throw new Error('there is no base');
+    if (!base) throw new Error('expected a class base');
     const mixed = { digest: 'd', scsi0: 'thin:base-1-disk-0', scsi1: 'thin:vm-1-disk-1' };
     expect(await readFallbackSource(connect(mixed), base)).toMatchObject({
       vmid: 103,
@@ -142,7 +142,7 @@ describe('an original', () => {
   });
 });
 
-it('nodes have their own storages, usable where all is well with them', async () => {
+it('marks a storage as usable only if it is active, enabled and accepts the guest type', async () => {
   const { prisma } = store;
   const storage = {
     clusterId,
@@ -187,26 +187,26 @@ it('nodes have their own storages, usable where all is well with them', async ()
     [],
   ]);
   expect(nodes[0]?.storages[0]?.available).toBe(7);
-  const [ofContainers] = await readNodes(prisma, clusterId, 'lxc');
-  expect(ofContainers?.storages.filter(({ usable }) => usable).map(({ name }) => name)).toEqual(['d']);
+  const [containerNode] = await readNodes(prisma, clusterId, 'lxc');
+  expect(containerNode?.storages.filter(({ usable }) => usable).map(({ name }) => name)).toEqual(['d']);
 });
 
-describe('a class', () => {
-  const whole = { clusterId, sourceVmid: 100, vmidFirst: 900, vmidLast: 999 };
+describe('class lookup', () => {
+  const complete = { clusterId, sourceVmid: 100, vmidFirst: 900, vmidLast: 999 };
 
   it.each([
-    [whole, undefined],
-    [{ ...whole, state: 'DELETED' }, 'CLASS_DELETED'],
-    [{ ...whole, state: 'DELETING' }, 'CLASS_DELETED'],
-    ...Object.keys(whole).map((key) => [{ ...whole, [key]: null }, 'CLASS_NOT_DEPLOYED'] as const),
-  ] as const)('with %j can have machines, or is refused: %s', async (more, code) => {
+    [complete, undefined],
+    [{ ...complete, state: 'DELETED' }, 'CLASS_DELETED'],
+    [{ ...complete, state: 'DELETING' }, 'CLASS_DELETED'],
+    ...Object.keys(complete).map((key) => [{ ...complete, [key]: null }, 'CLASS_NOT_DEPLOYED'] as const),
+  ] as const)('checks whether a class with %j is deployable (error: %s)', async (more, code) => {
     const { id } = await store.prisma.class.create({ data: { name: 'Linux', ...more } });
     const found = findDeployableClass(store.prisma, id);
-    if (code === undefined) expect(await found).toMatchObject(whole);
+    if (code === undefined) expect(await found).toMatchObject(complete);
     else await expect(found).rejects.toMatchObject({ code });
   });
 
-  it('that there is not is told of', async () => {
+  it('throws CLASS_NOT_FOUND for an unknown class', async () => {
     await expect(findClass(store.prisma, 4711)).rejects.toMatchObject({ code: 'CLASS_NOT_FOUND' });
   });
 });

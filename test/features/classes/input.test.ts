@@ -13,7 +13,7 @@ const baseInput = { classId: 1, trigger: 'MUTATION' } as const;
 
 it.each([
   [
-    'a new class',
+    'createClass',
     createClassSchema,
     { name: 'Linux', clusterId: 'lab', sourceVmid: 100 },
     {
@@ -26,17 +26,17 @@ it.each([
       allowFullClones: false,
     },
   ],
-  ['a deployment', deployClassSchema, baseInput, { dryRun: false }],
-  ['more students', addStudentsSchema, { ...baseInput, count: 1 }, { dryRun: false }],
-  ['a reset', resetStudentSchema, { ...baseInput, numbers: [1] }, { dryRun: false, refreshBase: false }],
-  ['a deletion', deleteClassSchema, baseInput, { dryRun: false }],
+  ['deployClass', deployClassSchema, baseInput, { dryRun: false }],
+  ['addStudents', addStudentsSchema, { ...baseInput, count: 1 }, { dryRun: false }],
+  ['resetStudent', resetStudentSchema, { ...baseInput, numbers: [1] }, { dryRun: false, refreshBase: false }],
+  ['deleteClass', deleteClassSchema, baseInput, { dryRun: false }],
   [
-    'a registration',
+    'registerClassTemplate',
     registerClassTemplateSchema,
     { classId: 1, clusterId: 'lab', vmid: 300, sourceVmid: 100, node: 'pve1' },
     { writeMarker: false, dryRun: false },
   ],
-  ['a machine that is attached', attachMachineSchema, { classId: 1, vmid: 300 }, { role: 'STUDENT' }],
-])('%s has what is not said by default', (_what, schema, input, defaults) => {
+  ['attachMachine', attachMachineSchema, { classId: 1, vmid: 300 }, { role: 'STUDENT' }],
+])('applies the input defaults of %s', (_title, schema, input, defaults) => {
   expect(schema.parse(input)).toEqual({ ...input, ...defaults });
 });

@@ -1,4 +1,4 @@
-/** The books of guests that are to go, and who may be one of them. */
+/** Tests pending removal records and the search for untracked guests. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { recordFailedRemovals } from '../../../src/features/classes/handlers/class-run.ts';
 import {
@@ -37,7 +37,7 @@ const addMachine = (more: object = {}) =>
       state: 'PRESENT',
       vmid: 200,
       node: 'pve1',
-      madeHere: true,
+      managed: true,
       ...more,
     },
   });
@@ -58,7 +58,7 @@ async function addStep(runId: number, more: object = {}): Promise<void> {
       classId,
       kind: 'REMOVE',
       phase: 'FAILED',
-      way: 'REMOVE',
+      method: 'REMOVE',
       vmid: 200,
       ...step,
       ...more,
@@ -66,12 +66,12 @@ async function addStep(runId: number, more: object = {}): Promise<void> {
   });
 }
 
-const readLeftovers = () => store.prisma.looseGuest.findMany({ orderBy: { vmid: 'asc' } });
+const readLeftovers = () => store.prisma.leftoverGuest.findMany({ orderBy: { vmid: 'asc' } });
 
-it('a machine that was made is booked as its row has it, without a name by its id', async () => {
+it('converts a class VM to a pending removal, using the VMID if it has no name', async () => {
   await addMachine({ node: null, baseVmid: 100 });
   const [machine] = await store.prisma.classMachine.findMany();
-  if (!machine) throw new TypeError('there is one');
+  if (!machine) throw new TypeError('expected a class VM');
   const guest = { clusterId, vmid: 200, kind: 'LXC', role: 'STUDENT', classId, baseVmid: 100, number: null };
   expect(toPendingRemoval(machine, 'LXC')).toEqual({ ...guest, node: '', name: '200' });
   expect(toPendingRemoval({ ...machine, node: 'pve1', name: 'x' }, 'LXC')).toEqual({
@@ -83,19 +83,19 @@ it('a machine that was made is booked as its row has it, without a name by its i
   expect(toPendingRemoval({ ...machine, clusterId: null }, 'QEMU')).toBeUndefined();
 });
 
-describe('a guest that could not be removed', () => {
+describe('failed removals', () => {
   it.each<[RunRow['kind'], object, number, number]>([
     ['CLASS_DELETE', {}, 1, 0],
     ['CLASS_RESET', {}, 0, 1],
     ['CLASS_DELETE', { phase: 'DONE' }, 0, 1],
     ['CLASS_DELETE', { kind: 'CLASS_STUDENT' }, 0, 1],
     ['CLASS_DELETE', { classId: null }, 0, 1],
-  ])('by %s with a step of %j: %i in the books, %i machines', async (kind, step, leaving, machines) => {
+  ])('a %s run with step %j leaves %i leftover records and %i class VMs', async (kind, step, pending, machines) => {
     await addMachine();
     const run = await addRun(kind);
     await addStep(run.id, step);
     await recordFailedRemovals(store.prisma, run, now);
-    expect(await readLeftovers()).toHaveLength(leaving);
+    expect(await readLeftovers()).toHaveLength(pending);
     expect(await store.prisma.classMachine.count()).toBe(machines);
   });
 
@@ -103,29 +103,29 @@ describe('a guest that could not be removed', () => {
     ['CLASS_DELETE', 1, 1],
     ['CLASS_RESET', 1, 0],
     ['CLASS_RESET', 0, 1],
-  ])('as a base by %s with %i machines on it: %i in the books', async (kind, machines, leaving) => {
+  ])('a %s run that fails to remove a base with %i linked clones leaves %i leftover records', async (kind, machines, pending) => {
     if (machines > 0) await addMachine({ vmid: 201, baseVmid: 200 });
     const run = await addRun(kind);
     await addStep(run.id, { errorCode: 'LOCKED', errorMessage: 'it is locked' });
     await recordFailedRemovals(store.prisma, run, now);
-    const booked = { role: 'BASE', reasonCode: 'LOCKED', reason: 'it is locked' };
-    expect(await readLeftovers()).toMatchObject(Array.from({ length: leaving }, () => booked));
+    const expected = { role: 'BASE', reasonCode: 'LOCKED', reason: 'it is locked' };
+    expect(await readLeftovers()).toMatchObject(Array.from({ length: pending }, () => expected));
   });
 
-  it('and stays has the reason in the books', async () => {
+  it('records and clears the reason that blocks a removal', async () => {
     const guest = { clusterId, vmid: 200, kind: 'QEMU', node: 'pve1', name: 'x', number: 1 } as const;
     await markForRemoval(store.prisma, { ...guest, baseVmid: null, role: 'STUDENT', classId }, new Date(0));
     const keep = [{ vmid: 200, reason: 'PROTECTED', message: 'it is protected' }];
     await recordRemovalBlockers(store, clusterId, { keep, now });
-    const told = { reasonCode: 'PROTECTED', reason: 'it is protected', lookedAt: now };
-    expect(await readLeftovers()).toMatchObject([told]);
+    const reported = { reasonCode: 'PROTECTED', reason: 'it is protected', lastCheckedAt: now };
+    expect(await readLeftovers()).toMatchObject([reported]);
     await recordRemovalBlockers(store, clusterId, { keep: [], now: new Date(2000) });
-    expect(await readLeftovers()).toMatchObject([told]);
+    expect(await readLeftovers()).toMatchObject([reported]);
     await recordRemovalBlocker(store.prisma, { clusterId, vmid: 200 }, { reason: undefined, now });
     expect(await readLeftovers()).toMatchObject([{ reasonCode: null, reason: null }]);
   });
 
-  it('and is in the books already has a new reason there, and is let go when it is not ours', async () => {
+  it('updates the reason of an existing record, and deletes it if the guest is unmanaged', async () => {
     const guest = {
       clusterId,
       vmid: 200,
@@ -140,15 +140,15 @@ describe('a guest that could not be removed', () => {
     await addStep(run.id);
     await recordFailedRemovals(store.prisma, run, now);
     expect(await readLeftovers()).toMatchObject([
-      { role: 'STUDENT', reasonCode: 'TASK_FAILED', lookedAt: now },
+      { role: 'STUDENT', reasonCode: 'TASK_FAILED', lastCheckedAt: now },
     ]);
-    await addStep(run.id, { errorCode: 'NOT_OURS' });
+    await addStep(run.id, { errorCode: 'NOT_MANAGED' });
     await recordFailedRemovals(store.prisma, run, now);
     expect(await readLeftovers()).toEqual([]);
   });
 });
 
-describe('a guest that no row names', () => {
+describe('findCandidates', () => {
   const guest = (vmid: number, more: Partial<ObservedGuest> = {}): ObservedGuest => ({
     vmid,
     kind: 'qemu',
@@ -166,19 +166,19 @@ describe('a guest that no row names', () => {
     return found.map(({ vmid }) => vmid);
   };
 
-  it('may be ours in the range of a class, or in the hundred of a base', async () => {
+  it('includes guests in a class range or in the block of 100 VMIDs around a base', async () => {
     const vmids = [499, 500, 599, 600, 699, 700, 799, 800, 850];
     expect(await find(...vmids.map((vmid) => guest(vmid)))).toEqual([500, 599, 700, 799]);
   });
 
-  it('may be ours when a step made it', async () => {
+  it('includes guests whose VMID was created by a step', async () => {
     const { id } = await addRun('CLASS_DEPLOY');
     await addStep(id, { kind: 'CLASS_STUDENT', phase: 'DONE', vmid: 300 });
     await addStep(id, { phase: 'DONE', vmid: 301 });
     expect(await find(guest(300), guest(301), guest(302))).toEqual([300]);
   });
 
-  it('is looked at where it can be read and is no template', async () => {
+  it('skips templates and guests on offline nodes', async () => {
     const rows = [
       guest(500, { node: 'pve2' }),
       guest(501, { template: true }),
@@ -187,7 +187,7 @@ describe('a guest that no row names', () => {
     expect(await find(...rows)).toEqual([502]);
   });
 
-  it('is none once a row stands for it', async () => {
+  it('skips guests that are already tracked', async () => {
     await addMachine({ vmid: 500 });
     await addMachine({ vmid: 501, state: 'MISSING' });
     expect(await find(guest(500), guest(501))).toEqual([501]);

@@ -26,7 +26,7 @@ function remove({ id, name }: ClassRow, dryRun = false) {
   return classroom.classes.deleteClass({ classId: id, confirm: name, dryRun, trigger: 'MUTATION' });
 }
 
-/** Everything that stands in the simulator's books about guests and their volumes. */
+/** Returns all guests and volumes in the simulator. */
 function readRecords() {
   const { guests = [], volumes = [] } = classroom.simulator.state().clusters[0] ?? {};
   return { guests, volumes };
@@ -51,29 +51,29 @@ async function readState({ id }: ClassRow): Promise<string> {
   return (await classroom.store.prisma.class.findUniqueOrThrow({ where: { id } })).state;
 }
 
-describe('two classes of one original with similar names', () => {
-  it('do not touch each other; deleting one leaves the other and the original as they were', async () => {
+describe('two classes with the same original and similar names', () => {
+  it('deleting one class leaves the other class and the original unchanged', async () => {
     const before = readRecords();
-    const one = await open('Linux', 4);
+    const firstClass = await open('Linux', 4);
     const vmids = new Set(readRecords().guests.map(({ vmid }) => vmid));
-    const books = readRecordsFor(vmids);
-    const other = await open('Linux 1', 4);
-    expect(readRecordsFor(vmids)).toEqual(books);
-    const { plan } = await classroom.drive(remove(other, true));
+    const records = readRecordsFor(vmids);
+    const secondClass = await open('Linux 1', 4);
+    expect(readRecordsFor(vmids)).toEqual(records);
+    const { plan } = await classroom.drive(remove(secondClass, true));
     expect(plan.remove.some(({ vmid }) => vmids.has(vmid))).toBe(false);
-    await classroom.finish(remove(other));
-    expect(readRecords()).toEqual(books);
-    expect([await readState(one), await readState(other)]).toEqual(['READY', 'DELETED']);
-    await classroom.finish(remove(one));
+    await classroom.finish(remove(secondClass));
+    expect(readRecords()).toEqual(records);
+    expect([await readState(firstClass), await readState(secondClass)]).toEqual(['READY', 'DELETED']);
+    await classroom.finish(remove(firstClass));
     expect(readRecords()).toEqual(before);
     expect(await classroom.store.prisma.classMachine.count()).toBe(0);
     expect(await classroom.store.prisma.template.count({ where: { isClassTemplate: true } })).toBe(0);
   });
 
-  it('have ranges of ids of their own', async () => {
-    const [one, other] = [await open('Linux', 2), await open('linux', 2)];
-    expect(one.vmidLast).toBeLessThan(other.vmidFirst ?? 0);
-    for (const { id, vmidFirst, vmidLast } of [one, other]) {
+  it('each class gets a separate VMID range', async () => {
+    const [firstClass, secondClass] = [await open('Linux', 2), await open('linux', 2)];
+    expect(firstClass.vmidLast).toBeLessThan(secondClass.vmidFirst ?? 0);
+    for (const { id, vmidFirst, vmidLast } of [firstClass, secondClass]) {
       const machines = await classroom.store.prisma.classMachine.findMany({ where: { classId: id } });
       for (const { vmid } of machines) {
         expect(vmid).toBeGreaterThanOrEqual(vmidFirst ?? 0);
@@ -83,8 +83,8 @@ describe('two classes of one original with similar names', () => {
   });
 });
 
-describe('the machines of a class', () => {
-  it('carry the marker of the class, begin with the snapshot, and do not start with their node', async () => {
+describe('class deployment', () => {
+  it('creates VMs with the class marker, the initial snapshot and no start at boot', async () => {
     const found = await open('Linux', 3);
     const machines = classroom
       .guests()
@@ -97,12 +97,12 @@ describe('the machines of a class', () => {
     ).toBe(true);
   });
 
-  it('are asked for once: the same again makes nothing, and a lost one is made again', async () => {
+  it('is idempotent and recreates only missing VMs', async () => {
     const found = await open('Linux', 3);
     const again = await classroom.drive(
       classroom.classes.deployClass({ classId: found.id, trigger: 'MUTATION' }),
     );
-    expect(again.plan.make).toEqual([]);
+    expect(again.plan.create).toEqual([]);
     expect(again.run).toBeUndefined();
     const [, lost] = await listStudents(found);
     await classroom.simulator.control({ do: 'remove-guest', vmid: lost?.vmid ?? 0 });
@@ -117,7 +117,7 @@ describe('the machines of a class', () => {
     ]);
   });
 
-  it('become more, evenly', async () => {
+  it('spreads added students evenly across nodes', async () => {
     const found = await open('Linux', 4);
     await classroom.finish(
       classroom.classes.addStudents({ classId: found.id, count: 5, trigger: 'COMMAND' }),
@@ -130,17 +130,17 @@ describe('the machines of a class', () => {
 });
 
 describe('resetStudent', () => {
-  it('replaces one machine by a fresh linked clone, also when it runs, and leaves the others', async () => {
+  it('replaces a running VM with a new linked clone and leaves the others unchanged', async () => {
     const found = await open('Linux', 3);
     const [first, second] = await listStudents(found);
     await classroom.simulator.control({ do: 'set-guest', vmid: first?.vmid ?? 0, running: true });
     const others = new Set(classroom.guests().flatMap(({ vmid }) => (vmid === first?.vmid ? [] : [vmid])));
-    const books = readRecordsFor(others);
+    const records = readRecordsFor(others);
     const run = await classroom.finish(
       classroom.classes.resetStudent({ classId: found.id, numbers: [1], trigger: 'MUTATION' }),
     );
     expect(run).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 2 });
-    expect(readRecordsFor(others)).toEqual(books);
+    expect(readRecordsFor(others)).toEqual(records);
     const [fresh, same] = await listStudents(found);
     expect(same).toEqual(second);
     expect(fresh).toMatchObject({
@@ -153,7 +153,7 @@ describe('resetStudent', () => {
     expect(await readState(found)).toBe('READY');
   });
 
-  it('keeps the old machine when the new one cannot be made', async () => {
+  it('keeps the old VM if the new one cannot be created', async () => {
     const found = await open('Linux', 1);
     const [old] = await listStudents(found);
     const fault = { kind: 'task-fails', type: 'qmclone', message: 'clone failed: out of luck' } as const;
@@ -167,19 +167,19 @@ describe('resetStudent', () => {
     expect(await readState(found)).toBe('READY');
   });
 
-  it('rolls out a new generation of the base, and the old base goes with its last machine', async () => {
+  it('rolls out a new base and removes the old base with its last linked clone', async () => {
     const found = await open('Linux', 2);
     const nodes = new Set((await listStudents(found)).map(({ node }) => node));
     const uuid = 'uuid=00000000-0000-4000-8000-ffffffffffff';
     await classroom.simulator.control({ do: 'set-guest', vmid: original, config: { smbios1: uuid } });
     for (const number of [1, 2]) {
-      const asked = classroom.classes.resetStudent({
+      const request = classroom.classes.resetStudent({
         classId: found.id,
         numbers: [number],
         refreshBase: true,
         trigger: 'MUTATION',
       });
-      expect((await classroom.finish(asked)).outcome).toBe('SUCCEEDED');
+      expect((await classroom.finish(request)).outcome).toBe('SUCCEEDED');
     }
     const bases = await classroom.store.prisma.template.findMany({ where: { classId: found.id } });
     expect(bases).toHaveLength(nodes.size);
@@ -192,8 +192,8 @@ describe('resetStudent', () => {
   });
 });
 
-describe('what a run left half made', () => {
-  it('is taken back by the next one, once an administrator has taken off the lock', async () => {
+describe('incomplete guests', () => {
+  it('the next run rolls back the step after an administrator removes the locked guest', async () => {
     const found = await open('Linux', 1);
     const fault = { kind: 'worker-killed', type: 'qmclone', afterMs: 10, times: 1 } as const;
     await classroom.simulator.control({ do: 'fault-on', fault });
@@ -202,7 +202,7 @@ describe('what a run left half made', () => {
     expect(await readState(found)).toBe('DEGRADED');
     const again = { classId: found.id, trigger: 'MUTATION' } as const;
     const { plan } = await classroom.drive(classroom.classes.deployClass({ ...again, dryRun: true }));
-    const [left] = plan.takeBack;
+    const [left] = plan.rollBack;
     expect(left?.message).toContain(`qm unlock ${left?.vmid}`);
     await classroom.simulator.control({ do: 'remove-guest', vmid: left?.vmid ?? 0 });
     expect(await classroom.finish(classroom.classes.deployClass(again))).toMatchObject({
@@ -211,12 +211,12 @@ describe('what a run left half made', () => {
     });
     expect(await readState(found)).toBe('READY');
     const { plan: after } = await classroom.drive(classroom.classes.deployClass({ ...again, dryRun: true }));
-    expect(after).toMatchObject({ make: [], takeBack: [] });
+    expect(after).toMatchObject({ create: [], rollBack: [] });
   });
 });
 
-describe('a class whose original is gone', () => {
-  it('goes on with its bases, and needs the original only for new ones', async () => {
+describe('a class whose original was deleted', () => {
+  it('can still reset and add students from its existing bases', async () => {
     const found = await open('Linux', 3);
     await classroom.simulator.control({ do: 'remove-guest', vmid: original });
     const reset = classroom.classes.resetStudent({ classId: found.id, numbers: [2], trigger: 'MUTATION' });
@@ -230,12 +230,12 @@ describe('a class whose original is gone', () => {
 });
 
 describe('deleteClass', () => {
-  it('leaves what an administrator attached, and the base that a stranger hangs on', async () => {
+  it('keeps attached guests and bases with unmanaged linked clones', async () => {
     const found = await open('Linux', 3);
     const attached = await classroom.drive(
       classroom.classes.attachMachine({ classId: found.id, vmid: unmanagedVmid, assignedTo: 'eve' }),
     );
-    expect(attached).toMatchObject({ vmid: unmanagedVmid, madeHere: false, number: 4 });
+    expect(attached).toMatchObject({ vmid: unmanagedVmid, managed: false, number: 4 });
     const [base] = await classroom.store.prisma.template.findMany({
       where: { classId: found.id },
       orderBy: { vmid: 'asc' },
@@ -245,7 +245,7 @@ describe('deleteClass', () => {
     await classroom.drive(waitForTask(classroom.client, { upid }));
     const { plan } = await classroom.drive(remove(found, true));
     expect(plan.keep).toEqual([
-      expect.objectContaining({ vmid: unmanagedVmid, reason: 'NOT_MADE_HERE' }),
+      expect.objectContaining({ vmid: unmanagedVmid, reason: 'NOT_MANAGED' }),
       expect.objectContaining({ vmid: base?.vmid, reason: 'STILL_IN_USE' }),
     ]);
     await classroom.finish(remove(found));
@@ -259,9 +259,9 @@ describe('deleteClass', () => {
   });
 
   it.each([
-    ['a guest that took the id of a student', { description: 'mine now' }],
-    ['a machine that somebody made a template of', { template: '1' }],
-  ])('leaves %s', async (_what, config) => {
+    ['a guest that reuses the VMID of a student VM', { description: 'mine now' }],
+    ['a student VM that was converted to a template', { template: '1' }],
+  ])('keeps %s', async (_title, config) => {
     const found = await open('Linux', 2);
     const [first] = await listStudents(found);
     await classroom.simulator.control({
@@ -271,13 +271,13 @@ describe('deleteClass', () => {
     });
     const { plan } = await classroom.drive(remove(found, true));
     expect(plan.keep).toContainEqual(
-      expect.objectContaining({ vmid: first?.vmid, reason: 'NOT_OURS_ANY_MORE' }),
+      expect.objectContaining({ vmid: first?.vmid, reason: 'NO_LONGER_MANAGED' }),
     );
     await classroom.finish(remove(found));
     expect(classroom.guests().some(({ vmid }) => vmid === first?.vmid)).toBe(true);
   });
 
-  it('of a class without machines needs no run', async () => {
+  it('deletes an empty class without a run', async () => {
     const created = await classroom.drive(
       classroom.classes.createClass({ name: 'Empty', clusterId, sourceVmid: original }),
     );

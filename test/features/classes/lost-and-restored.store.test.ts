@@ -1,4 +1,4 @@
-/** Machines that people destroy, restore and attach: what is deleted is what a row stands for, and nothing else. */
+/** Tests that only managed guests are deleted after users destroy, restore or attach VMs. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { clusterId, original, unmanagedVmid } from './support/class-world.ts';
 import { openClassroom, type Classroom } from './support/classroom.ts';
@@ -25,7 +25,7 @@ afterEach(() => classroom.close());
 const reset = (number: number) =>
   classroom.finish(classroom.classes.resetStudent({ classId, numbers: [number], trigger: 'MUTATION' }));
 const deploy = () => classroom.classes.deployClass({ classId, trigger: 'MUTATION' });
-/** Rows are brought up to date by it. */
+/** Refreshes the class rows through a dry run. */
 const refresh = () =>
   classroom.drive(classroom.classes.deployClass({ classId, dryRun: true, trigger: 'MUTATION' }));
 const destroy = (vmid: number) => classroom.simulator.control({ do: 'remove-guest', vmid });
@@ -56,15 +56,15 @@ async function deleteClass() {
   return classroom.store.prisma.class.findUniqueOrThrow({ where: { id: classId } });
 }
 
-/** Puts a guest into Proxmox as its backup has it. */
+/** Simulates restoring a guest from a backup. */
 async function restore(vmid: number, description: string): Promise<void> {
   const guest = { vmid, node: 'pve1', name: 'Linux-2', config: { description, memory: '1024' } };
   await classroom.simulator.control({ do: 'add-guest', guest });
   await classroom.drive(classroom.replicator.scan(clusterId));
 }
 
-describe('the id of a machine that somebody destroyed', () => {
-  it('is the machine’s that was made with it: nobody else’s is removed by a reset', async () => {
+describe('the VMID of a destroyed student VM', () => {
+  it('can be reused for another student, whose VM survives a reset of the previous owner', async () => {
     const lost = await findVmid(1);
     await destroy(lost);
     await reset(2);
@@ -82,10 +82,10 @@ describe('the id of a machine that somebody destroyed', () => {
     expect(classroom.guests().map(({ vmid }) => vmid)).toEqual([original, unmanagedVmid]);
   });
 
-  it('is told apart by the marker where two rows name it', async () => {
+  it('is resolved by the lineage marker if two rows share it', async () => {
     const [lost, second] = [await findVmid(1), await findVmid(2)];
     await destroy(lost);
-    // As earlier versions left it.
+    // Earlier versions could leave two rows with the same VMID.
     await classroom.store.prisma.classMachine.updateMany({
       where: { classId, number: 1 },
       data: { vmid: second, state: 'PRESENT' },
@@ -96,7 +96,7 @@ describe('the id of a machine that somebody destroyed', () => {
     expect((await deleteClass()).state).toBe('DELETED');
   });
 
-  it('is not the student’s when a guest of somebody else’s takes it', async () => {
+  it('is released if an unmanaged guest reuses it', async () => {
     const lost = await findVmid(1);
     await destroy(lost);
     await refresh();
@@ -107,23 +107,23 @@ describe('the id of a machine that somebody destroyed', () => {
     expect(guestExists(lost)).toBe(true);
   });
 
-  it('is the student’s again when the machine is restored', async () => {
+  it('is reassigned to the student when the VM is restored', async () => {
     const lost = await findVmid(2);
     const description = classroom.guests().find(({ vmid }) => vmid === lost)?.config['description'] ?? '';
     await destroy(lost);
     await refresh();
     expect(await students()).toMatchObject([{}, { vmid: lost, state: 'MISSING' }, {}]);
     await restore(lost, description);
-    expect((await classroom.drive(deploy())).plan.make).toEqual([]);
+    expect((await classroom.drive(deploy())).plan.create).toEqual([]);
     expect(await students()).toMatchObject([{}, { vmid: lost, state: 'PRESENT' }, {}]);
   });
 });
 
-describe('a machine that an administrator restored from its backup', () => {
+describe('a VM restored from a backup after a reset', () => {
   const descriptionOf = (vmid: number) =>
     classroom.guests().find((guest) => guest.vmid === vmid)?.config['description'] ?? '';
 
-  it('stays, after a reset and after its class was deleted, and that is told', async () => {
+  it('is reported and survives replication runs and class deletion', async () => {
     const old = await findVmid(2);
     const description = descriptionOf(old);
     await reset(2);
@@ -133,17 +133,17 @@ describe('a machine that an administrator restored from its backup', () => {
     expect((await deleteClass()).state).toBe('DELETED');
     await runReplication();
     expect(guestExists(old)).toBe(true);
-    const { looseGuest, templateChange } = classroom.store.prisma;
-    expect(await looseGuest.findMany()).toMatchObject([
-      { vmid: old, state: 'UNKNOWN', reason: expect.stringContaining('was removed here and is back') },
+    const { leftoverGuest, templateChange } = classroom.store.prisma;
+    expect(await leftoverGuest.findMany()).toMatchObject([
+      { vmid: old, state: 'UNKNOWN', reason: expect.stringContaining('reappeared after') },
     ]);
-    expect(await templateChange.findMany({ where: { kind: 'FOUND' } })).toMatchObject([
-      { vmid: old, detail: expect.stringContaining('was removed here and is back') },
+    expect(await templateChange.findMany({ where: { kind: 'UNTRACKED_FOUND' } })).toMatchObject([
+      { vmid: old, detail: expect.stringContaining('reappeared after') },
     ]);
   });
 });
 
-describe('a guest that somebody attached to a class', () => {
+describe('attaching a guest', () => {
   const attach = (vmid: number) => classroom.drive(classroom.classes.attachMachine({ classId, vmid }));
   const protect = (vmid: number, protection: '0' | '1') =>
     classroom.simulator.control({ do: 'set-guest', vmid, config: { protection } });
@@ -152,24 +152,24 @@ describe('a guest that somebody attached to a class', () => {
     const old = await findVmid(2);
     await protect(old, '1');
     await reset(2);
-    expect(await classroom.store.prisma.looseGuest.findMany()).toMatchObject([
-      { vmid: old, state: 'LEAVING' },
+    expect(await classroom.store.prisma.leftoverGuest.findMany()).toMatchObject([
+      { vmid: old, state: 'PENDING_REMOVAL' },
     ]);
     return old;
   }
 
-  it('is not to go any more, whatever became of it before', async () => {
+  it('cancels the pending removal of the guest', async () => {
     const old = await resetProtected();
     await attach(old);
     await protect(old, '0');
     await runReplication();
     expect(guestExists(old)).toBe(true);
-    expect(await classroom.store.prisma.looseGuest.count()).toBe(0);
+    expect(await classroom.store.prisma.leftoverGuest.count()).toBe(0);
     await deleteClass();
     expect(guestExists(old)).toBe(true);
   });
 
-  it('was a student’s machine before that, and kept its base', async () => {
+  it('keeps a protected former student VM and its base even before it is attached', async () => {
     const old = await resetProtected();
     const { plan } = await classroom.drive(
       classroom.classes.deleteClass({ classId, dryRun: true, trigger: 'MUTATION' }),
@@ -180,7 +180,7 @@ describe('a guest that somebody attached to a class', () => {
     ]);
   });
 
-  it('must be there, and is booked where it is', async () => {
+  it('requires an existing guest and records its node and name', async () => {
     const [guest] = classroom.guests().filter(({ vmid }) => vmid === unmanagedVmid);
     await expect(attach(4711)).rejects.toMatchObject({ code: 'GUEST_NOT_FOUND', field: ['vmid'] });
     expect(await attach(unmanagedVmid)).toMatchObject({
@@ -190,7 +190,7 @@ describe('a guest that somebody attached to a class', () => {
     });
   });
 
-  it('is not removed by a run that was begun before', async () => {
+  it('protects the guest when an earlier removal run is retried', async () => {
     const old = await resetProtected();
     const failed = await classroom.store.prisma.replicationStep.findFirstOrThrow({
       where: { kind: 'REMOVE', phase: 'FAILED', vmid: old },
@@ -200,10 +200,10 @@ describe('a guest that somebody attached to a class', () => {
     const again = await classroom.drive(classroom.replicator.retry(failed.runId, 'MUTATION'));
     await classroom.drive(classroom.replicator.finished(again.id));
     expect(guestExists(old)).toBe(true);
-    expect(await classroom.store.prisma.looseGuest.count()).toBe(0);
+    expect(await classroom.store.prisma.leftoverGuest.count()).toBe(0);
   });
 
-  it('is refused while it is being removed', async () => {
+  it('is rejected while the guest is being removed', async () => {
     const old = await findVmid(3);
     const step = await classroom.store.prisma.replicationStep.findFirstOrThrow();
     await classroom.store.prisma.classMachine.deleteMany({ where: { vmid: old } });
@@ -214,19 +214,19 @@ describe('a guest that somebody attached to a class', () => {
     await expect(attach(old)).rejects.toMatchObject({ code: 'CLASS_BUSY', field: ['vmid'] });
   });
 
-  it('leaves its place to one machine of ours when it is gone', async () => {
+  it('replaces a destroyed attached student VM with exactly one managed VM', async () => {
     await attach(unmanagedVmid);
     await destroy(unmanagedVmid);
     await classroom.finish(classroom.classes.addStudents({ classId, count: 1, trigger: 'MUTATION' }));
     const five = await students();
-    expect(five.map(({ number, state, madeHere }) => [number, state, madeHere])).toEqual(
+    expect(five.map(({ number, state, managed }) => [number, state, managed])).toEqual(
       [1, 2, 3, 4, 5].map((number) => [number, 'PRESENT', true]),
     );
-    expect((await classroom.drive(deploy())).plan.make).toEqual([]);
+    expect((await classroom.drive(deploy())).plan.create).toEqual([]);
     expect(await students()).toEqual(five);
   });
 
-  it('leaves its place to one machine of ours when it is gone, the teacher’s, too', async () => {
+  it('replaces a destroyed attached teacher VM with exactly one managed VM', async () => {
     await classroom.drive(classroom.classes.attachMachine({ classId, vmid: unmanagedVmid, role: 'TEACHER' }));
     await destroy(unmanagedVmid);
     const { settings } = await classroom.store.prisma.class.findUniqueOrThrow({ where: { id: classId } });
@@ -236,7 +236,7 @@ describe('a guest that somebody attached to a class', () => {
     });
     await classroom.finish(deploy());
     const teachers = await classroom.store.prisma.classMachine.findMany({ where: { role: 'TEACHER' } });
-    expect(teachers).toMatchObject([{ state: 'PRESENT', madeHere: true }]);
-    expect((await classroom.drive(deploy())).plan.make).toEqual([]);
+    expect(teachers).toMatchObject([{ state: 'PRESENT', managed: true }]);
+    expect((await classroom.drive(deploy())).plan.create).toEqual([]);
   });
 });

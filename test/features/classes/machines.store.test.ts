@@ -15,12 +15,12 @@ const classId = 5;
 const vmid = 200;
 
 it.each([
-  ['was found here and has its name', { madeHere: false }, { name: 'linux-1' }, true],
-  ['was found here and has another name', { madeHere: false }, { name: 'web' }, false],
-  ['was made here and says so', { madeHere: true }, { name: 'linux-1', markedClass: classId }, true],
-  ['was made here, and says nothing', { madeHere: true }, { name: 'linux-1' }, false],
-  ['was made here, and is of another class', { madeHere: true }, { name: 'linux-1', markedClass: 6 }, false],
-])('a machine that %s', async (_what, { madeHere }, guest, expected) => {
-  const machine = { classId, vmid, name: 'linux-1', madeHere };
+  ['accepts an unmanaged VM with the recorded name', { managed: false }, { name: 'linux-1' }, true],
+  ['rejects an unmanaged VM with another name', { managed: false }, { name: 'web' }, false],
+  ['accepts a managed VM with its class marker', { managed: true }, { name: 'linux-1', markedClass: classId }, true],
+  ['rejects a managed VM without a marker', { managed: true }, { name: 'linux-1' }, false],
+  ['rejects a managed VM with the marker of another class', { managed: true }, { name: 'linux-1', markedClass: 6 }, false],
+])('isSameGuest %s', async (_title, { managed }, guest, expected) => {
+  const machine = { classId, vmid, name: 'linux-1', managed };
   expect(await isSameGuest(store.prisma, connectToStudent(guest), machine)).toBe(expected);
 });

@@ -13,7 +13,7 @@ const student: MachineRow = {
   name: 'linux-3',
   state: 'PRESENT',
   baseVmid: 200,
-  madeHere: true,
+  managed: true,
   assignedTo: null,
   assignedAt: null,
   generation: 0,
@@ -24,23 +24,23 @@ const student: MachineRow = {
 };
 
 it.each<[string, Partial<MachineRow>, object | undefined]>([
-  ['is one', {}, { number: 3, vmid: 300, node: 'pve1', name: 'linux-3', baseVmid: 200, madeHere: true }],
-  ['without a name is called by its id', { name: null }, { name: '300' }],
-  ['of which no base is known may hang on any', { baseVmid: null }, { baseVmid: undefined }],
-  ['that nobody has seen since it was imported is there', { state: 'IMPORTED' }, { number: 3 }],
-  ['that is to be made is not there', { state: 'PLANNED' }, undefined],
-  ['that is gone is not there', { state: 'MISSING' }, undefined],
-  ['without an id is not there', { vmid: null }, undefined],
-  ['without a node is not there', { node: null }, undefined],
-  ['without a number is none', { number: null }, undefined],
-  ['that is the teacher’s is none', { role: 'TEACHER' }, undefined],
-])('a student’s machine %s', (_what, change, expected) => {
+  ['includes a present student VM', {}, { number: 3, vmid: 300, node: 'pve1', name: 'linux-3', baseVmid: 200, managed: true }],
+  ['uses the VMID if the VM has no name', { name: null }, { name: '300' }],
+  ['includes a VM whose base is unknown', { baseVmid: null }, { baseVmid: undefined }],
+  ['includes an imported VM that has not been scanned', { state: 'IMPORTED' }, { number: 3 }],
+  ['omits a planned VM', { state: 'PLANNED' }, undefined],
+  ['omits a missing VM', { state: 'MISSING' }, undefined],
+  ['omits a VM without a VMID', { vmid: null }, undefined],
+  ['omits a VM without a node', { node: null }, undefined],
+  ['omits a VM without a student number', { number: null }, undefined],
+  ['omits the teacher VM', { role: 'TEACHER' }, undefined],
+])('listStudents %s', (_title, change, expected) => {
   const [found] = listStudents([{ ...student, ...change }]);
   if (expected === undefined) expect(found).toBeUndefined();
   else expect(found).toMatchObject(expected);
 });
 
-it('a teacher’s machine is there unless it is gone or still to be made', () => {
+it('hasTeacher ignores teacher VMs that are missing or not yet created', () => {
   const teacher: MachineRow = { ...student, role: 'TEACHER', number: null };
   expect(hasTeacher([student, teacher])).toBe(true);
   expect(hasTeacher([student])).toBe(false);

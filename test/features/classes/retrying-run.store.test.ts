@@ -17,7 +17,7 @@ async function readStatus(runId: number): Promise<string> {
   return (await classroom.store.prisma.replicationRun.findUniqueOrThrow({ where: { id: runId } })).status;
 }
 
-/** Starting a machine fails in a way that a pause may heal. */
+/** A transient failure when starting a VM. */
 const noStart = {
   kind: 'refuse',
   method: 'POST',
@@ -26,47 +26,47 @@ const noStart = {
   reason: "can't lock file '/var/lock/qemu-server/lock-10003.conf' - got timeout",
 } as const;
 
-describe('a run that tries the same again and again', () => {
-  it("does not hold up another class's deployment, and goes on afterwards", async () => {
+describe('a run that keeps retrying a step', () => {
+  it("does not block another class's deployment and resumes afterwards", async () => {
     classroom = await openClassroom({ nodes: 1 });
     await classroom.simulator.control({ do: 'fault-on', fault: noStart });
-    const stubborn = await deploy('Stubborn', { start: true });
+    const retrying = await deploy('Stubborn', { start: true });
     const other = await deploy('Other');
     expect(await classroom.drive(classroom.replicator.finished(other))).toMatchObject({
       outcome: 'SUCCEEDED',
     });
-    expect(await readStatus(stubborn)).not.toBe('FINISHED');
+    expect(await readStatus(retrying)).not.toBe('FINISHED');
     await classroom.simulator.control({ do: 'fault-off' });
-    expect(await classroom.drive(classroom.replicator.finished(stubborn))).toMatchObject({
+    expect(await classroom.drive(classroom.replicator.finished(retrying))).toMatchObject({
       outcome: 'SUCCEEDED',
     });
   });
 
-  it('lets others pass also while its other steps wait for the one that is tried again', async () => {
+  it('does not block other runs while its remaining steps wait for the retry', async () => {
     classroom = await openClassroom({ nodes: 1 });
     const locked = { ...noStart, path: `qemu/${original}/clone`, reason: 'VM is locked (backup)' };
     const { fault } = await classroom.simulator.control({ do: 'fault-on', fault: locked });
-    const stubborn = await deploy('Stubborn');
+    const retrying = await deploy('Stubborn');
     const removal = { kind: 'REMOVAL', clusterId, trigger: 'MUTATION', steps: [] } as const;
     const other = await classroom.drive(classroom.replicator.submit(removal));
     expect(await classroom.drive(classroom.replicator.finished(other.id))).toMatchObject({
       outcome: 'SUCCEEDED',
     });
-    expect(await readStatus(stubborn)).not.toBe('FINISHED');
+    expect(await readStatus(retrying)).not.toBe('FINISHED');
     await classroom.simulator.control({ do: 'fault-off', id: fault });
-    expect(await classroom.drive(classroom.replicator.finished(stubborn))).toMatchObject({
+    expect(await classroom.drive(classroom.replicator.finished(retrying))).toMatchObject({
       outcome: 'SUCCEEDED',
     });
   });
 
-  it('is cancelled at once, although it pauses', async () => {
+  it('can be cancelled during the retry backoff', async () => {
     classroom = await openClassroom({ nodes: 1 });
     await classroom.simulator.control({ do: 'fault-on', fault: noStart });
-    const stubborn = await deploy('Stubborn', { start: true });
+    const retrying = await deploy('Stubborn', { start: true });
     const other = await deploy('Other');
     await classroom.drive(classroom.replicator.finished(other));
-    await classroom.drive(classroom.replicator.cancel(stubborn));
-    expect(await classroom.drive(classroom.replicator.finished(stubborn))).toMatchObject({
+    await classroom.drive(classroom.replicator.cancel(retrying));
+    expect(await classroom.drive(classroom.replicator.finished(retrying))).toMatchObject({
       outcome: 'CANCELLED',
     });
   });

@@ -1,4 +1,3 @@
-/** What a class is, by what the store has of it. */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { syncMachines } from '../../../src/features/classes/machines.ts';
 import type { MachineRow } from '../../../src/features/classes/model.ts';
@@ -22,7 +21,7 @@ beforeEach(async () => {
   classId = id;
 });
 
-type Machine = Partial<Pick<MachineRow, 'clusterId' | 'state' | 'vmid' | 'node' | 'madeHere'>>;
+type Machine = Partial<Pick<MachineRow, 'clusterId' | 'state' | 'vmid' | 'node' | 'managed'>>;
 
 async function addMachine(more: Machine): Promise<void> {
   const plain = {
@@ -31,7 +30,7 @@ async function addMachine(more: Machine): Promise<void> {
     state: 'PRESENT',
     vmid: 200,
     node: 'pve1',
-    madeHere: true,
+    managed: true,
   } as const;
   await store.prisma.classMachine.create({ data: { ...plain, ...more, classId } });
 }
@@ -49,27 +48,27 @@ async function addLeftover(): Promise<void> {
     node: 'pve1',
     name: 'old',
     since: new Date(0),
-    lookedAt: new Date(0),
+    lastCheckedAt: new Date(0),
   };
-  await store.prisma.looseGuest.create({
-    data: { ...guest, kind: 'QEMU', role: 'STUDENT', state: 'LEAVING', classId },
+  await store.prisma.leftoverGuest.create({
+    data: { ...guest, kind: 'QEMU', role: 'STUDENT', state: 'PENDING_REMOVAL', classId },
   });
 }
 
 const computeState = () => computeClassState(store.prisma, classId);
 
-describe('a class that is to have its machines', () => {
+describe('the state of an active class', () => {
   it.each<[string, Machine]>([
     ['READY', {}],
     ['DEGRADED', { state: 'PLANNED' }],
     ['DEGRADED', { state: 'MISSING' }],
-  ])('is %s with a machine of %j', async (state, machine) => {
+  ])('is %s with VM %j', async (state, machine) => {
     await addMachine({});
     await addMachine(machine);
     expect(await computeState()).toBe(state);
   });
 
-  it('is DEGRADED while something of it is to go, and nothing while a run is under way', async () => {
+  it('is DEGRADED while a removal is pending, and is not computed during a run', async () => {
     await addLeftover();
     expect(await computeState()).toBe('DEGRADED');
     await addRun('CLASS_DEPLOY', 'RUNNING');
@@ -78,19 +77,19 @@ describe('a class that is to have its machines', () => {
   });
 });
 
-describe('a class that is to be deleted', () => {
+describe('the state of a class after deletion', () => {
   it.each<[string, Machine]>([
     ['DEGRADED', {}],
     ['DELETED', { state: 'MISSING' }],
-    ['DELETED', { madeHere: false }],
-  ])('is %s with a machine of %j', async (state, machine) => {
+    ['DELETED', { managed: false }],
+  ])('is %s with VM %j', async (state, machine) => {
     await addMachine(machine);
     await addRun('CLASS_DEPLOY');
     await addRun('CLASS_DELETE');
     expect(await computeState()).toBe(state);
   });
 
-  it('stays so after later runs, and is DEGRADED while something is to go', async () => {
+  it('stays DELETED after later runs, but is DEGRADED while a removal is pending', async () => {
     await store.prisma.class.update({ where: { id: classId }, data: { state: 'DELETED' } });
     await addRun('CLASS_DEPLOY');
     expect(await computeState()).toBe('DELETED');
@@ -99,11 +98,11 @@ describe('a class that is to be deleted', () => {
   });
 });
 
-describe('a machine after a look at the cluster', () => {
+describe('syncMachines', () => {
   const guests = [{ type: 'qemu', vmid: 200, node: 'pve2', status: 'running' }];
 
-  /** Ids from 900 on are free. */
-  async function look(machine: Machine) {
+  /** Syncs a VM against a cluster in which VMIDs from 900 are free. */
+  async function inspect(machine: Machine) {
     await addMachine(machine);
     const { client } = createTestClient(async ({ path }) => {
       const vmid = Number(/vmid=(\d+)/.exec(path)?.[1]);
@@ -123,14 +122,14 @@ describe('a machine after a look at the cluster', () => {
   }
 
   it.each<[string, Machine, string, string | null]>([
-    ['is where it was', { node: 'pve2' }, 'PRESENT', 'pve2'],
-    ['has moved', {}, 'PRESENT', 'pve2'],
-    ['is back', { node: 'pve2', state: 'MISSING' }, 'PRESENT', 'pve2'],
-    ['is gone when its id is free', { vmid: 900 }, 'MISSING', 'pve1'],
-    ['is not gone when its id is taken', { vmid: 201 }, 'PRESENT', 'pve1'],
-    ['is yet to be made', { vmid: null, state: 'PLANNED', node: null }, 'PLANNED', null],
-    ['is of no cluster', { clusterId: null }, 'PRESENT', 'pve1'],
+    ['keeps an unchanged VM', { node: 'pve2' }, 'PRESENT', 'pve2'],
+    ['updates the node of a migrated VM', {}, 'PRESENT', 'pve2'],
+    ['marks a reappeared VM as present', { node: 'pve2', state: 'MISSING' }, 'PRESENT', 'pve2'],
+    ['marks a VM as missing if its VMID is free', { vmid: 900 }, 'MISSING', 'pve1'],
+    ['keeps an unlisted VM if its VMID is in use', { vmid: 201 }, 'PRESENT', 'pve1'],
+    ['ignores a planned VM', { vmid: null, state: 'PLANNED', node: null }, 'PLANNED', null],
+    ['ignores a VM without a cluster', { clusterId: null }, 'PRESENT', 'pve1'],
   ])('%s', async (_, machine, state, node) => {
-    expect(await look(machine)).toEqual([state, node]);
+    expect(await inspect(machine)).toEqual([state, node]);
   });
 });

@@ -26,17 +26,17 @@ async function openClass(): Promise<{ lab: Classroom; classId: number; vmid: num
 }
 
 function readLeftovers(lab: Classroom) {
-  return lab.store.prisma.looseGuest.findMany({ orderBy: { vmid: 'asc' } });
+  return lab.store.prisma.leftoverGuest.findMany({ orderBy: { vmid: 'asc' } });
 }
 
 function changes(lab: Classroom) {
-  return lab.store.prisma.templateChange.findMany({ where: { kind: 'FOUND' } });
+  return lab.store.prisma.templateChange.findMany({ where: { kind: 'UNTRACKED_FOUND' } });
 }
 
-describe('a scan that finds a marked guest that no row names', () => {
-  it('books it as leaving where its class has another machine, and the next pass removes it', async () => {
+describe('a scan that finds an untracked guest with a lineage marker', () => {
+  it('marks a replaced VM for removal by the next run', async () => {
     const { lab, classId, vmid } = await openClass();
-    // As earlier versions left it behind a reset: the row was written over by the new machine.
+    // Earlier versions overwrote the row on reset and lost track of the old VM.
     await lab.finish(lab.classes.resetStudent({ classId, numbers: [1], trigger: 'MUTATION' }));
     const machine = await lab.store.prisma.classMachine.findFirstOrThrow({ where: { role: 'STUDENT' } });
     const fresh = lab.guests().find((guest) => guest.vmid === machine.vmid);
@@ -46,10 +46,10 @@ describe('a scan that finds a marked guest that no row names', () => {
     });
     await lab.drive(lab.replicator.scan(clusterId));
     expect(await readLeftovers(lab)).toMatchObject([
-      { vmid: fresh?.vmid, role: 'STUDENT', state: 'LEAVING', classId, halfMade: false },
+      { vmid: fresh?.vmid, role: 'STUDENT', state: 'PENDING_REMOVAL', classId, halfMade: false },
     ]);
     expect(await changes(lab)).toMatchObject([
-      { vmid: fresh?.vmid, detail: expect.stringContaining('leaving') },
+      { vmid: fresh?.vmid, detail: expect.stringContaining('marked for removal') },
     ]);
     await lab.drive(lab.replicator.scan(clusterId));
     expect(await changes(lab)).toHaveLength(1);
@@ -59,7 +59,7 @@ describe('a scan that finds a marked guest that no row names', () => {
     expect(await readLeftovers(lab)).toEqual([]);
   });
 
-  it('books it again as the machine that its class lacks', async () => {
+  it('adopts a VM that is missing from its class', async () => {
     const { lab, classId, vmid } = await openClass();
     await lab.store.prisma.classMachine.updateMany({
       where: { classId, role: 'STUDENT' },
@@ -67,16 +67,28 @@ describe('a scan that finds a marked guest that no row names', () => {
     });
     await lab.drive(lab.replicator.scan(clusterId));
     const machine = await lab.store.prisma.classMachine.findFirstOrThrow({ where: { role: 'STUDENT' } });
-    expect(machine).toMatchObject({ vmid, state: 'PRESENT', madeHere: true, baseVmid: expect.any(Number) });
+    expect(machine).toMatchObject({ vmid, state: 'PRESENT', managed: true, baseVmid: expect.any(Number) });
     expect(await readLeftovers(lab)).toEqual([]);
-    expect(await changes(lab)).toMatchObject([{ vmid, detail: expect.stringContaining('booked again') }]);
+    expect(await changes(lab)).toMatchObject([{ vmid, detail: expect.stringContaining('adopted') }]);
   });
 
-  it('only tells of one whose token this database does not know, and lets go of it when it is gone', async () => {
+  it('eventually finds a guest listed after more unmarked guests than one scan inspects', async () => {
+    const { lab, classId } = await openClass();
+    const vmid = 10_070;
+    for (let unmarked = vmid - 60; unmarked < vmid; unmarked += 1)
+      await lab.simulator.control({ do: 'add-guest', guest: { vmid: unmarked, node: 'pve1', name: 'web' } });
+    const lineage = { vmid, source: 10_000, generation: '0'.repeat(16), classId, token: 'unknown' };
+    const config = { description: formatMarker({ kind: 'student', ...lineage }) };
+    await lab.simulator.control({ do: 'add-guest', guest: { vmid, node: 'pve1', name: 'Linux-7', config } });
+    for (let scan = 0; scan < 4; scan += 1) await lab.drive(lab.replicator.scan(clusterId));
+    expect(await readLeftovers(lab)).toMatchObject([{ vmid, state: 'UNKNOWN' }]);
+  });
+
+  it('only reports a guest with an unknown token, until the guest is deleted', async () => {
     const { lab, classId } = await openClass();
     const vmid = 10_050;
     const lineage = { vmid, source: 10_000, generation: '0'.repeat(16), classId, token: 'of-another-hub' };
-    const guest = lab.guests().find((one) => one.vmid === unmanagedVmid);
+    const guest = lab.guests().find((item) => item.vmid === unmanagedVmid);
     await lab.simulator.control({
       do: 'add-guest',
       guest: {
@@ -88,22 +100,22 @@ describe('a scan that finds a marked guest that no row names', () => {
     });
     await lab.drive(lab.replicator.scan(clusterId));
     expect(await readLeftovers(lab)).toMatchObject([{ vmid, state: 'UNKNOWN', classId: null }]);
-    for (const asked of [
+    for (const request of [
       lab.classes.deployClass({ classId, trigger: 'MUTATION' }),
       lab.classes.deleteClass({ classId, trigger: 'MUTATION' }),
     ]) {
-      const { run } = await lab.drive(asked);
+      const { run } = await lab.drive(request);
       if (run) await lab.drive(lab.replicator.finished(run.id));
     }
-    expect(lab.guests().some((one) => one.vmid === vmid)).toBe(true);
+    expect(lab.guests().some((item) => item.vmid === vmid)).toBe(true);
     await lab.simulator.control({ do: 'remove-guest', vmid });
     await lab.drive(lab.replicator.scan(clusterId));
     expect(await readLeftovers(lab)).toEqual([]);
   });
 });
 
-describe('judgeFound', () => {
-  it('lets nothing go that this database has not made', () => {
+describe('decideUntrackedGuestAction', () => {
+  it('only reports guests of unknown origin and adopts only complete VMs of active classes', () => {
     const guest: fc.Arbitrary<UntrackedGuest> = fc.record({
       marker: fc.constant({ kind: 'student', vmid: 10_001, source: 10_000, generation: '0', token: 't' }),
       step: fc.option(
@@ -128,13 +140,13 @@ describe('judgeFound', () => {
       ),
     });
     fc.assert(
-      fc.property(guest, (given) => {
-        const verdict = decideUntrackedGuestAction(given);
-        if (given.step === undefined || given.found === undefined) expect(verdict).toBe('REPORT');
-        if (verdict !== 'ADOPT') return;
-        expect(given.step?.phase).toBe('DONE');
-        expect(given.slot?.vmid === null || given.slot?.state === 'MISSING').toBe(true);
-        expect(given.found?.state).not.toMatch(/DELET/);
+      fc.property(guest, (inputs) => {
+        const decision = decideUntrackedGuestAction(inputs);
+        if (inputs.step === undefined || inputs.found === undefined) expect(decision).toBe('REPORT');
+        if (decision !== 'ADOPT') return;
+        expect(inputs.step?.phase).toBe('DONE');
+        expect(inputs.slot?.vmid === null || inputs.slot?.state === 'MISSING').toBe(true);
+        expect(inputs.found?.state).not.toMatch(/DELET/);
       }),
     );
   });

@@ -10,21 +10,21 @@ const found = { id: 5, state: 'READY' } as const;
 const slot = { vmid: null, state: 'PLANNED' } as const;
 
 it.each<[string, string, Partial<UntrackedGuest>]>([
-  ['ADOPT', 'the machine that its class lacks', {}],
-  ['ADOPT', 'a teacher’s', { step: { ...step, kind: 'CLASS_TEACHER' } }],
-  ['ADOPT', 'in place of one that is gone', { slot: { vmid: 102, state: 'MISSING' } }],
-  ['REMOVE', 'another has its place', { slot: { vmid: 102, state: 'PRESENT' } }],
-  ['REMOVE', 'it has no place', { slot: undefined }],
-  ['REMOVE', 'it was never finished', { step: { ...step, phase: 'FAILED' } }],
-  ['REMOVE', 'its class is deleted', { found: { id: 5, state: 'DELETED' } }],
-  ['REMOVE', 'its class is being deleted', { found: { id: 5, state: 'DELETING' } }],
-  ['REMOVE', 'a base', { step: { ...step, kind: 'CLASS_BASE' } }],
-  ['RETURNED', 'it was removed', { removed: true, slot: { vmid: 102, state: 'PRESENT' } }],
-  ['RETURNED', 'it was removed with its class', { removed: true, found: { id: 5, state: 'DELETED' } }],
-  ['ADOPT', 'it was removed, and its class lacks it', { removed: true }],
-  ['REPORT', 'nobody here made it', { step: undefined }],
-  ['REPORT', 'its class is not known', { found: undefined }],
-  ['REPORT', 'it was made for no class', { step: { ...step, kind: 'REPLICA' } }],
-])('%s: %s', (verdict, _, more) => {
-  expect(decideUntrackedGuestAction({ marker, step, found, slot, ...more })).toBe(verdict);
+  ['ADOPT', 'the class lacks this student VM', {}],
+  ['ADOPT', 'the class lacks this teacher VM', { step: { ...step, kind: 'CLASS_TEACHER' } }],
+  ['ADOPT', 'the assigned VM is missing', { slot: { vmid: 102, state: 'MISSING' } }],
+  ['REMOVE', 'another VM replaced the guest', { slot: { vmid: 102, state: 'PRESENT' } }],
+  ['REMOVE', 'the class has no row for the guest', { slot: undefined }],
+  ['REMOVE', 'the creation step failed', { step: { ...step, phase: 'FAILED' } }],
+  ['REMOVE', 'the class is deleted', { found: { id: 5, state: 'DELETED' } }],
+  ['REMOVE', 'the class is being deleted', { found: { id: 5, state: 'DELETING' } }],
+  ['REMOVE', 'the guest is a base', { step: { ...step, kind: 'CLASS_BASE' } }],
+  ['REAPPEARED', 'the guest was removed earlier', { removed: true, slot: { vmid: 102, state: 'PRESENT' } }],
+  ['REAPPEARED', 'the guest was removed with its class', { removed: true, found: { id: 5, state: 'DELETED' } }],
+  ['ADOPT', 'the guest was removed but its class lacks a VM', { removed: true }],
+  ['REPORT', 'no known step created the guest', { step: undefined }],
+  ['REPORT', 'the class is unknown', { found: undefined }],
+  ['REPORT', 'the guest was not created for a class', { step: { ...step, kind: 'REPLICA' } }],
+])('returns %s if %s', (decision, _, more) => {
+  expect(decideUntrackedGuestAction({ marker, step, found, slot, ...more })).toBe(decision);
 });

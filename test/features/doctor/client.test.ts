@@ -1,4 +1,4 @@
-/** What `hub doctor` finds of one cluster under two entries, without asking a store. */
+/** Tests duplicate cluster detection in `hub doctor` without a database. */
 import { expect, it } from 'vitest';
 import type { ClusterConfig } from '../../../src/config/config.ts';
 import { Secret } from '../../../src/config/secret.ts';
@@ -9,11 +9,11 @@ import { startSimulator } from '../../../src/simulator/simulator.ts';
 import { startTcpProxy } from '../../campaigns/fault/multi-server/tcp-proxy.ts';
 import { buildWorld, password, user } from '../replication/support/small-world.ts';
 
-it('the second entry of one cluster fails with the words that mend it, the first does not', async () => {
+it('fails only the second entry of a duplicate cluster and explains the fix', async () => {
   const { addresses, close } = await startSimulator({ world: buildWorld({ nodes: 1 }) });
-  const road = await startTcpProxy(addresses[0]?.port ?? 0);
+  const proxy = await startTcpProxy(addresses[0]?.port ?? 0);
   const tools = { clock: systemClock, random: Math.random };
-  const clusters = [addresses[0]?.port ?? 0, road.port].map((port, index): ClusterConfig => {
+  const clusters = [addresses[0]?.port ?? 0, proxy.port].map((port, index): ClusterConfig => {
     const id = `entry-${index}`;
     const account = { user, password: new Secret(password) };
     return { id, name: id, host: '127.0.0.1', port, ...account, tls: { mode: 'insecure' } };
@@ -31,10 +31,10 @@ it('the second entry of one cluster fails with the words that mend it, the first
       level: 'fail',
       subject: 'connection',
       message: expect.stringContaining(
-        'it is the same cluster as "entry-0". Put both addresses into one entry',
+        'points to the same cluster as "entry-0". Put both addresses into one entry',
       ),
     },
   ]);
-  await road.die();
+  await proxy.die();
   await close();
 });

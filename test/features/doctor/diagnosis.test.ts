@@ -1,4 +1,4 @@
-/** The commands that `hub doctor` gives, run literally on the simulator: they add what is missing and take nothing. */
+/** Runs the commands suggested by `hub doctor` against the simulator. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
@@ -36,8 +36,8 @@ const readmeRole = {
   ],
 };
 
-/** A cluster in which jane has a token, john another role of the name that doctor would give, and a group has rights. */
-function makeWorld(changes: Partial<Cluster>): Cluster {
+/** Builds a cluster with user jane, her tokens and group, and an unrelated user john. */
+function buildCluster(changes: Partial<Cluster>): Cluster {
   return createCluster({
     users: [{ id: 'root@pam', password: 'secret' }, { id: user, groups: ['admins'] }, { id: 'john@pve' }],
     groups: [{ id: 'admins' }],
@@ -54,22 +54,22 @@ function makeWorld(changes: Partial<Cluster>): Cluster {
 const identities = [user, tokenId, `${user}!other`, 'john@pve'];
 const permissionsSchema = z.record(z.string(), z.record(z.string(), z.number()));
 
-/** Everybody's rights everywhere, as `who path privilege`; those that hold below have a star. */
-async function listRights(lab: Lab): Promise<Set<string>> {
+/** Lists all privileges as `identity path privilege`. An asterisk marks those that propagate. */
+async function listPrivileges(lab: Lab): Promise<Set<string>> {
   const found = new Set<string>();
-  for (const who of identities) {
-    const { data } = await lab.call('GET', `/access/permissions?${new URLSearchParams({ userid: who })}`);
+  for (const identity of identities) {
+    const { data } = await lab.call('GET', `/access/permissions?${new URLSearchParams({ userid: identity })}`);
     for (const [path, held] of Object.entries(permissionsSchema.parse(data))) {
       for (const [name, below] of Object.entries(held)) {
-        found.add(`${who} ${path} ${name}`);
-        if (below) found.add(`${who} ${path} ${name}*`);
+        found.add(`${identity} ${path} ${name}`);
+        if (below) found.add(`${identity} ${path} ${name}*`);
       }
     }
   }
   return found;
 }
 
-function examine(lab: Lab, replication: object = {}) {
+function diagnose(lab: Lab, replication: object = {}) {
   const tls = { mode: 'system' } as const;
   const cluster = {
     id: 'lab',
@@ -90,13 +90,13 @@ function examine(lab: Lab, replication: object = {}) {
   return drive(lab.clock, diagnoseCluster(cluster, client));
 }
 
-/** Runs the commands of all checks, as somebody would who copies them from the terminal. */
+/** Runs every suggested `pveum` command verbatim. */
 async function followAdvice(lab: Lab, replication?: object): Promise<number> {
   const send: SendAsRoot = async (method, path, parameters) => {
     const query = method === 'GET' ? `?${new URLSearchParams(parameters)}` : '';
     return lab.call(method, `${path}${query}`, method === 'GET' ? {} : { body: parameters });
   };
-  const checks = await examine(lab, replication);
+  const checks = await diagnose(lab, replication);
   const commands = new Set(checks.flatMap((check) => check.commands ?? []));
   const pveum = [...commands].filter((command) => command.startsWith('pveum'));
   for (const command of pveum) expect(await runShell(command, send), command).toMatchObject({ code: 0 });
@@ -104,19 +104,19 @@ async function followAdvice(lab: Lab, replication?: object): Promise<number> {
 }
 
 async function listFailed(lab: Lab, replication?: object): Promise<string[]> {
-  const checks = await examine(lab, replication);
+  const checks = await diagnose(lab, replication);
   return checks
-    .filter(({ level, subject }) => level === 'fail' && ['rights', 'storages', 'nodes'].includes(subject))
+    .filter(({ level, subject }) => level === 'fail' && ['privileges', 'storages', 'nodes'].includes(subject))
     .map(({ message }) => message);
 }
 
-/** Follows the advice until there is none for what is needed; rights must never become less. */
+/** Runs the suggested commands until no check fails, asserting that no privilege is lost. */
 async function followAll(lab: Lab, replication?: object, rounds = 4): Promise<string[]> {
   for (let round = 0; round < rounds; round += 1) {
-    const before = await listRights(lab);
+    const before = await listPrivileges(lab);
     await followAdvice(lab, replication);
-    const after = await listRights(lab);
-    expect([...before].filter((right) => !after.has(right))).toEqual([]);
+    const after = await listPrivileges(lab);
+    expect([...before].filter((privilege) => !after.has(privilege))).toEqual([]);
     if ((await listFailed(lab, replication)).length === 0) return [];
   }
   return listFailed(lab, replication);
@@ -130,18 +130,18 @@ const grant = (path: string, role: string, more: Partial<Acl> = {}): Acl => ({
 });
 const grantToken = (path: string, role: string): Acl => grant(path, role, { id: tokenId, type: 'token' });
 
-describe('the commands of the doctor, run literally, add what is missing and take nothing', () => {
+describe('the suggested commands grant missing privileges without revoking any', () => {
   it.each<[string, Acl[], Partial<Cluster>?]>([
-    ['from a token without rights, whose user has none', []],
-    ['from a token without rights, whose user has the role', [grant('/', 'TemplateHub')]],
-    ['from a token with the role, whose user has no rights', [grantToken('/', 'TemplateHub')]],
-    ['from a token without rights, whose user is an administrator', [grant('/', 'Administrator')]],
+    ['if neither the token nor its user has privileges', []],
+    ['if only the user has the role', [grant('/', 'TemplateHub')]],
+    ['if only the token has the role', [grantToken('/', 'TemplateHub')]],
+    ['if the token has no privileges and its user is an administrator', [grant('/', 'Administrator')]],
     [
-      'from a token that may see, whose user is an administrator by a group',
+      'if the token is an auditor and its user is in an administrator group',
       [grant('/', 'Administrator', { id: 'admins', type: 'group' }), grantToken('/', 'PVEAuditor')],
     ],
     [
-      'from roles on each area, of which one lacks a right',
+      'if separate roles per path leave one privilege missing',
       [
         grant('/', 'PVEAuditor'),
         grantToken('/', 'PVEAuditor'),
@@ -152,36 +152,36 @@ describe('the commands of the doctor, run literally, add what is missing and tak
       ],
     ],
     [
-      'from a role that does not hold below',
+      'if the role does not propagate',
       [grant('/', 'TemplateHub', { propagate: false }), grantToken('/', 'TemplateHub')],
     ],
     [
-      'where another account lives by a role of the same name that can do more',
+      'if another account uses a different role with the same name',
       [grant('/', 'TemplateHub', { id: 'john@pve' })],
       { roles: [{ id: 'TemplateHub', privileges: ['VM.Console', 'VM.Audit'] }] },
     ],
     [
-      'where the role is there, and of an older version',
+      'if the role was created for an older version',
       [grant('/', 'TemplateHub'), grantToken('/', 'TemplateHub')],
       { roles: [{ id: 'TemplateHub', privileges: ['VM.Audit', 'VM.Clone', 'Sys.Audit'] }] },
     ],
     [
-      'from rights on a pool only',
+      'if the account has privileges on a pool only',
       [grant('/pool/hub', 'TemplateHub'), grantToken('/pool/hub', 'TemplateHub')],
     ],
-  ])('%s', async (_what, acl, changes = {}) => {
-    const lab = new Lab(makeWorld({ roles: [readmeRole], acl, ...changes }));
+  ])('%s', async (_title, acl, changes = {}) => {
+    const lab = new Lab(buildCluster({ roles: [readmeRole], acl, ...changes }));
     expect(await listFailed(lab)).not.toEqual([]);
     expect(await followAll(lab)).toEqual([]);
   });
 
-  it('for an account that makes its copies in a pool: only there, and on the originals', async () => {
+  it('if the policy creates replicas in a pool', async () => {
     const acl = [grant('/pool/hub', 'PVEAuditor'), grantToken('/pool/hub', 'PVEAuditor')];
-    const lab = new Lab(makeWorld({ roles: [readmeRole], acl }));
+    const lab = new Lab(buildCluster({ roles: [readmeRole], acl }));
     expect(await followAll(lab, { pool: 'hub' })).toEqual([]);
   });
 
-  it('from any entries whatever', { timeout: 180_000 }, async () => {
+  it('for arbitrary ACL entries', { timeout: 180_000 }, async () => {
     const roles = [
       'TemplateHub',
       'PVEAuditor',
@@ -206,12 +206,12 @@ describe('the commands of the doctor, run literally, add what is missing and tak
     });
     await fc.assert(
       fc.asyncProperty(fc.array(entry, { maxLength: 6 }), async (entries) => {
-        const acl = entries.map(({ who, ...rest }): Acl => {
-          if (who === 'token') return { ...rest, id: tokenId, type: 'token' };
-          if (who === 'group') return { ...rest, id: 'admins', type: 'group' };
-          return { ...rest, id: who === 'john' ? 'john@pve' : user };
+        const acl = entries.map(({ who: identity, ...rest }): Acl => {
+          if (identity === 'token') return { ...rest, id: tokenId, type: 'token' };
+          if (identity === 'group') return { ...rest, id: 'admins', type: 'group' };
+          return { ...rest, id: identity === 'john' ? 'john@pve' : user };
         });
-        const lab = new Lab(makeWorld({ roles: [readmeRole], acl }));
+        const lab = new Lab(buildCluster({ roles: [readmeRole], acl }));
         expect(await followAll(lab)).toEqual([]);
       }),
       { numRuns: propertyRuns(25) },
@@ -219,10 +219,10 @@ describe('the commands of the doctor, run literally, add what is missing and tak
   });
 });
 
-describe('an odd answer', () => {
-  it('fails the check that needs it, and hides no other', async () => {
+describe('a malformed response', () => {
+  it('does not prevent the other checks from running', async () => {
     const lab = new Lab(
-      makeWorld({ roles: [readmeRole], acl: [grant('/', 'TemplateHub'), grantToken('/', 'TemplateHub')] }),
+      buildCluster({ roles: [readmeRole], acl: [grant('/', 'TemplateHub'), grantToken('/', 'TemplateHub')] }),
     );
     for (const path of [
       '/storage',
@@ -246,8 +246,8 @@ describe('an odd answer', () => {
       const cluster = { id: 'lab', name: 'lab', host: 'pve1', port: 8006, token: new Secret(token), tls };
       const checks = await drive(lab.clock, diagnoseCluster(cluster, client));
       const subjects = new Set(checks.map(({ subject }) => subject));
-      for (const subject of ['connection', 'nodes', 'rights', 'time', 'storages'])
-        expect(subjects, `${subject} with an odd ${path}`).toContain(subject);
+      for (const subject of ['connection', 'nodes', 'privileges', 'time', 'storages'])
+        expect(subjects, `${subject} with a malformed response from ${path}`).toContain(subject);
     }
   });
 });

@@ -24,31 +24,31 @@ afterEach(async () => {
   rmSync(folder, { recursive: true });
 });
 
-test('of links only those are told of whose other end the caller sees, also while others look', async () => {
+test('reports only links whose target the caller may access, even with concurrent callers', async () => {
   const north = { id: 'north', name: 'north', host: '127.0.0.1', port: 1, user: 'root@pam' };
-  const look = { errorCode: null, errorMessage: null, lines: [] };
+  const diagnosis = { errorCode: null, errorMessage: null, lines: [] };
   const doctor = createDoctor({
     store,
-    clusters: [{ ...north, password: new Secret('of the tests'), tls: { mode: 'insecure' } }],
+    clusters: [{ ...north, password: new Secret('test-password'), tls: { mode: 'insecure' } }],
     guard: (client) => client,
     findPolicy: async () => undefined,
     diagnoseLinks: async () =>
       ['south', 'west'].map((toClusterId) => {
-        const entries = [{ address: `entry.${toClusterId}.example:8006`, fault: 'It does not answer' }];
-        return { ...look, toClusterId, entries };
+        const endpoints = [{ address: `entry.${toClusterId}.example:8006`, error: 'No response' }];
+        return { ...diagnosis, toClusterId, endpoints };
       }),
     clock: systemClock,
     random: Math.random,
   });
-  const examineAs = async (clusters: Caller['clusters']): Promise<string[]> => {
-    const caller: Caller = { name: 'somebody', role: 'OPERATOR', clusters, tokenId: null };
+  const diagnoseAs = async (clusters: Caller['clusters']): Promise<string[]> => {
+    const caller: Caller = { name: 'operator', role: 'OPERATOR', clusters, tokenId: null };
     const guarded = guardServices({ ...createStubServices(), doctor }, { caller, store });
     const checks = (await guarded.doctor?.diagnose('north')) ?? [];
     return checks.filter(({ subject }) => subject === 'link').map(({ message }) => message);
   };
-  const south = 'to south: entry.south.example:8006: It does not answer';
-  const west = 'to west: entry.west.example:8006: It does not answer';
-  expect(await Promise.all([examineAs(null), examineAs(['north']), examineAs(['north', 'south'])])).toEqual([
+  const south = 'to south: entry.south.example:8006: No response';
+  const west = 'to west: entry.west.example:8006: No response';
+  expect(await Promise.all([diagnoseAs(null), diagnoseAs(['north']), diagnoseAs(['north', 'south'])])).toEqual([
     [south, west],
     [],
     [south],

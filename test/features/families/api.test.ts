@@ -48,7 +48,7 @@ async function get(path: string, headers: Record<string, string> = {}) {
   return { status: response.status, etag: response.headers.get('etag') ?? '', text: await response.text() };
 }
 
-test('a dry run shows what belongs to a family, and stores nothing', async () => {
+test('a saveFamily dry run lists the members and saves nothing', async () => {
   const { data } = await hub.query(saveDocument, { input: { rules, dryRun: true } });
   expect(data).toEqual({ saveFamily: { members, userErrors: [] } });
   expect(await hub.query('{ families { name } }')).toEqual({ data: { families: [] } });
@@ -57,21 +57,21 @@ test('a dry run shows what belongs to a family, and stores nothing', async () =>
   expect(wrong.data).toEqual({ saveFamily: { members: null, userErrors } });
 });
 
-test('a family has versions, and latest is the newest that is on every node', async () => {
+test('lists versions and points latest to the newest fully replicated one', async () => {
   await hub.query(saveDocument, { input: { rules } });
   const { data } = await hub.query(
-    '{ family(name: "alpine") { isInFile remarks channels { name version } versions { name state originals { vmid } } moves { channel who toVersion } } }',
+    '{ family(name: "alpine") { managedByConfig warnings channels { name version } versions { name state originals { vmid } } moves { channel actor toVersion } } }',
   );
   expect(data).toEqual({
     family: {
-      isInFile: false,
-      remarks: [],
+      managedByConfig: false,
+      warnings: [],
       channels: [{ name: 'latest', version: '1.1' }],
       versions: [
         { name: '1.1', state: 'READY', originals: [{ vmid: 7002 }] },
         { name: '1.0', state: 'REPLICATING', originals: [{ vmid: 7001 }] },
       ],
-      moves: [{ channel: 'latest', who: null, toVersion: '1.1' }],
+      moves: [{ channel: 'latest', actor: null, toVersion: '1.1' }],
     },
   });
 });
@@ -93,17 +93,17 @@ test.each([
   expect(data).toEqual({ resolveTemplate: { ...nothing, ...expected, reason } });
 });
 
-test('a clone has to have a place', async () => {
+test('requires a cluster or node to resolve a template', async () => {
   const { errors } = await hub.query('{ resolveTemplate(family: "alpine") { vmid } }');
   expect(errors?.[0]?.extensions).toMatchObject({ code: 'BAD_USER_INPUT' });
   expect((await get('alpine/channels/latest')).status).toBe(400);
 });
 
-test('the route answers JSON with an ETag, or the VMID alone, and follows a promotion and a revocation', async () => {
+test('the channel route returns JSON or a plain VMID and reflects promotions and revocations', async () => {
   const stable = 'alpine/channels/stable?node=pve2';
   expect(await get(stable)).toMatchObject({
     status: 404,
-    text: expect.stringContaining('neither a channel'),
+    text: expect.stringContaining('no channel or version named stable'),
   });
   const move = (mutation: string) => hub.query(`mutation { ${mutation} { userErrors { code } } }`);
   const promoted = await move(
@@ -135,12 +135,12 @@ test('the route answers JSON with an ETag, or the VMID alone, and follows a prom
   });
 });
 
-test('nobody is sent to a cluster that is no longer in the configuration', async () => {
-  const question =
+test('does not resolve to a cluster that was removed from the configuration', async () => {
+  const document =
     '{ resolveTemplate(family: "alpine", channel: "1.0", clusterId: "cluster1", node: "pve1") { vmid reasonCode } }';
-  const before = await hub.query(question);
+  const before = await hub.query(document);
   expect(before.data).toEqual({ resolveTemplate: { vmid: 7001, reasonCode: null } });
   await hub.store.prisma.cluster.updateMany({ data: { configured: false } });
-  const { data } = await hub.query(question);
+  const { data } = await hub.query(document);
   expect(data).toEqual({ resolveTemplate: { vmid: null, reasonCode: 'NODE_NOT_FOUND' } });
 });

@@ -26,7 +26,7 @@ async function openWithRetiredVersion() {
   };
   await run();
   await createFamilyService(lab).save({ family });
-  expect(await lab.store.prisma.leavingOriginal.count()).toBe(1);
+  expect(await lab.store.prisma.pendingOriginalRemoval.count()).toBe(1);
   return { lab, run, prisma: lab.store.prisma };
 }
 
@@ -39,11 +39,11 @@ test.each([
   await recordConfiguredFamilies(lab, { families: [] });
   await run();
   expect(await prisma.replicationStep.count({ where: { kind: 'REMOVE' } })).toBe(0);
-  expect(await prisma.leavingOriginal.count()).toBe(0);
-  expect((await listVisibleFamilies(lab.store))[0]?.remarks[0]).toContain(reported);
+  expect(await prisma.pendingOriginalRemoval.count()).toBe(0);
+  expect((await listVisibleFamilies(lab.store))[0]?.warnings[0]).toContain(reported);
 
   await createFamilyService(lab).save({ family });
-  expect((await listVisibleFamilies(lab.store))[0]?.remarks).toEqual([]);
+  expect((await listVisibleFamilies(lab.store))[0]?.warnings).toEqual([]);
 });
 
 test('a retired original that is renamed to an invalid version keeps its replica', async () => {
@@ -56,5 +56,5 @@ test('a retired original that is renamed to an invalid version keeps its replica
   await createFamilyService(lab).save({ family });
   await run();
   expect(await prisma.replicationStep.count({ where: { kind: 'REMOVE' } })).toBe(0);
-  expect(await prisma.leavingOriginal.count()).toBe(0);
+  expect(await prisma.pendingOriginalRemoval.count()).toBe(0);
 });

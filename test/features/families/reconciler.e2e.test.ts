@@ -10,7 +10,7 @@ import { openStore, type Store } from '../../../src/store/store.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
 import { startPostgres, type PostgresServer } from '../../support/postgres.ts';
 
-const who = 'anna';
+const actor = 'anna';
 const family = {
   name: 'ubuntu',
   originals: { names: ['ubuntu-*'] },
@@ -76,7 +76,7 @@ describe.each(['sqlite', 'postgresql'])('families in %s', (provider) => {
     };
   };
 
-  it('follows what scans see: new versions, their replicas, and what is gone', async () => {
+  it('updates versions and channels as templates appear, replicate and disappear', async () => {
     await addTemplate(100, 'ubuntu-1');
     await addTemplate(50, 'ubuntu-1', { clusterId: 'office', clusterIp: 'office', node: 'desk' });
     const saved = await service.save({ family });
@@ -96,8 +96,8 @@ describe.each(['sqlite', 'postgresql'])('families in %s', (provider) => {
     await addReplica(201, 200);
     await record();
     await addTemplate(300, 'ubuntu-3', { onSharedStorage: true });
-    const verdict = { clusterId: 'lab', sourceVmid: 300, node: 'pve2', status: 'SHARED' } as const;
-    await store.prisma.planVerdict.create({ data: { ...verdict, reasonCode: 'SHARED_STORAGE', reason: '' } });
+    const decision = { clusterId: 'lab', sourceVmid: 300, node: 'pve2', status: 'SHARED' } as const;
+    await store.prisma.placementDecision.create({ data: { ...decision, reasonCode: 'SHARED_STORAGE', reason: '' } });
     await record();
     expect(await show()).toEqual({
       versions: ['1 RETIRED 100,50', '2 READY 200', '3 READY 300'],
@@ -112,39 +112,39 @@ describe.each(['sqlite', 'postgresql'])('families in %s', (provider) => {
     expect(events.map(({ kind, version }) => `${kind} ${version}`)).toEqual([
       'VERSION_READY 1',
       'CHANNEL_MOVED 1',
-      'VERSION_APPEARED 2',
+      'VERSION_DISCOVERED 2',
       'VERSION_READY 2',
       'CHANNEL_MOVED 2',
-      'VERSION_APPEARED 3',
+      'VERSION_DISCOVERED 3',
       'VERSION_READY 3',
       'CHANNEL_MOVED 3',
       'CHANNEL_MOVED 2',
     ]);
   });
 
-  it('writes nothing where nothing has changed', async () => {
+  it('writes nothing if nothing changed', async () => {
     await addTemplate(100, 'ubuntu-1');
     await addTemplate(101, 'ubuntu-', {});
     await service.save({ family });
     const before = await store.changes.findEnd();
     const rows = await store.prisma.family.findMany();
-    expect(JSON.parse(rows[0]?.remarks ?? '')).toEqual([
-      'ubuntu- (101 in lab) has no version that its pattern finds',
+    expect(JSON.parse(rows[0]?.warnings ?? '')).toEqual([
+      'ubuntu- (101 in lab) has no version because version.pattern does not match',
     ]);
     await record();
     expect(await store.prisma.family.findMany()).toEqual(rows);
     expect(await store.changes.findEnd()).toEqual(before);
   });
 
-  it('writes down since when originals are to go, where the family says so, and forgets it when it does not', async () => {
+  it('schedules and cancels the removal of originals as rules and channels change', async () => {
     for (const version of [1, 2, 3])
       await addTemplate(version * 100, `ubuntu-${version}`, { generation: 'a', onSharedStorage: true });
     await store.prisma.node.deleteMany({ where: { name: 'pve2' } });
     const save = (change: object) => service.save({ family: { ...family, ...change } });
     const list = async () =>
-      (await readPendingOriginals(store.prisma, 'lab')).map(({ vmid, goesAt }) => [
+      (await readPendingOriginals(store.prisma, 'lab')).map(({ vmid, removeAfter }) => [
         vmid,
-        goesAt.getTime() - clock.now(),
+        removeAfter.getTime() - clock.now(),
       ]);
     await save({});
     expect(await list()).toEqual([]);
@@ -165,26 +165,26 @@ describe.each(['sqlite', 'postgresql'])('families in %s', (provider) => {
     expect(await list()).toEqual([]);
     await save(removal);
     expect(await list()).toEqual([[100, 2 * day]]);
-    await service.promote({ family: 'ubuntu', channel: 'old', version: '1', force: true, who });
+    await service.promote({ family: 'ubuntu', channel: 'old', version: '1', force: true, actor });
     expect(await list()).toEqual([]);
   });
 
-  it('moves channels by hand, back again, and never to what was revoked', async () => {
+  it('promotes and rolls back channels, but never to a revoked version', async () => {
     for (const version of [1, 2, 3]) {
       await addTemplate(version * 100, `ubuntu-${version}`);
       await addReplica(version * 100 + 1, version * 100);
     }
     await service.save({ family });
     const promote = (version: string, more = {}) =>
-      service.promote({ family: 'ubuntu', channel: 'stable', version, who, ...more });
-    const rollback = () => service.rollback({ family: 'ubuntu', channel: 'stable', who });
+      service.promote({ family: 'ubuntu', channel: 'stable', version, actor, ...more });
+    const rollback = () => service.rollback({ family: 'ubuntu', channel: 'stable', actor });
     expect(await promote('1', { force: true })).toMatchObject({ from: null, to: '1' });
     await promote('2', { dryRun: true });
     expect((await show()).channels).toEqual(['latest 3', 'stable 1']);
     await promote('2');
     await promote('3', { reason: 'tested' });
 
-    const revoked = await service.revoke({ family: 'ubuntu', version: '3', reason: 'bad key', who });
+    const revoked = await service.revoke({ family: 'ubuntu', version: '3', reason: 'bad key', actor });
     expect(revoked).toMatchObject({ channels: ['stable'], classIds: [] });
     expect((await show()).channels).toEqual(['latest 2', 'stable 3']);
     await expect(promote('3', { force: true })).rejects.toMatchObject({ code: 'VERSION_REVOKED' });
@@ -196,18 +196,18 @@ describe.each(['sqlite', 'postgresql'])('families in %s', (provider) => {
       orderBy: { id: 'asc' },
     });
     expect(
-      moves.map(({ fromVersion, toVersion, who: by, reason }) => [fromVersion, toVersion, by, reason]),
+      moves.map(({ fromVersion, toVersion, actor: by, reason }) => [fromVersion, toVersion, by, reason]),
     ).toEqual([
-      [null, '1', who, null],
-      ['1', '2', who, null],
-      ['2', '3', who, 'tested'],
-      ['3', '2', who, null],
-      ['2', '1', who, null],
+      [null, '1', actor, null],
+      ['1', '2', actor, null],
+      ['2', '3', actor, 'tested'],
+      ['3', '2', actor, null],
+      ['2', '1', actor, null],
     ]);
   });
 
   it.each([{ versions: 1 }, { days: 30 }])(
-    'has a version back that %j had given up when the only newer one is revoked',
+    'restores a version retired by %j when the only newer version is revoked',
     async (keep) => {
       await addTemplate(100, 'ubuntu-1', { generation: 'a', state: 'PRESENT' });
       await addReplica(101, 100);
@@ -218,32 +218,32 @@ describe.each(['sqlite', 'postgresql'])('families in %s', (provider) => {
       await record();
       await record();
       expect(await readPendingOriginals(store.prisma, 'lab')).toMatchObject([{ vmid: 100 }]);
-      await service.revoke({ family: 'ubuntu', version: '2', reason: 'bad key', who });
+      await service.revoke({ family: 'ubuntu', version: '2', reason: 'bad key', actor });
       expect((await show()).channels).toEqual(['latest 1']);
       expect((await readPendingOriginals(store.prisma, 'lab')).map(({ vmid }) => vmid)).not.toContain(100);
     },
   );
 
-  it('refuses with words', async () => {
+  it('rejects invalid requests with a code and an explanation', async () => {
     await addTemplate(100, 'ubuntu-1');
     await service.save({ family });
-    const move = { family: 'ubuntu', channel: 'stable', version: '1', who };
-    const refusals = [
-      [() => service.promote(move), 'VERSION_NOT_READY', /to move stable anyway, force it/],
-      [() => service.promote({ ...move, channel: 'latest' }), 'CHANNEL_MOVES_ITSELF', /by itself/],
-      [() => service.promote({ ...move, channel: 'a b' }), 'INVALID_INPUT', /A channel must be/],
+    const move = { family: 'ubuntu', channel: 'stable', version: '1', actor };
+    const cases = [
+      [() => service.promote(move), 'VERSION_NOT_READY', /force option to move stable/],
+      [() => service.promote({ ...move, channel: 'latest' }), 'CHANNEL_READ_ONLY', /automatically/],
+      [() => service.promote({ ...move, channel: 'a b' }), 'INVALID_INPUT', /The channel name must/],
       [() => service.promote({ ...move, family: 'ubunto' }), 'FAMILY_NOT_FOUND', /did you mean "ubuntu"/],
       [() => service.promote({ ...move, version: '7' }), 'VERSION_NOT_FOUND', /no version 7/],
       [() => service.rollback(move), 'CHANNEL_NOT_FOUND', /no channel stable/],
-      [() => service.revoke({ ...move, reason: ' ' }), 'INVALID_INPUT', /Say why/],
+      [() => service.revoke({ ...move, reason: ' ' }), 'INVALID_INPUT', /reason is required/],
       [
         () => service.save({ family: { ...family, keep: { versions: 0 } } }),
         'INVALID_INPUT',
         /keep.versions/,
       ],
-      [() => service.remove({ name: 'debian' }), 'FAMILY_NOT_FOUND', /no family debian/],
+      [() => service.remove({ name: 'debian' }), 'FAMILY_NOT_FOUND', /debian does not exist/],
     ] as const;
-    for (const [refused, code, message] of refusals)
-      await expect(refused()).rejects.toMatchObject({ code, message: expect.stringMatching(message) });
+    for (const [rejected, code, message] of cases)
+      await expect(rejected()).rejects.toMatchObject({ code, message: expect.stringMatching(message) });
   });
 });

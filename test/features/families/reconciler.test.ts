@@ -17,7 +17,7 @@ beforeEach(async () => {
 });
 afterEach(() => remove());
 
-test('a scan that found nothing new changes nothing, a template does', async () => {
+test('detects a new template but ignores a scan without changes', async () => {
   expect(await isStale()).toBe(false);
   await store.prisma.cluster.update({ where: { id: 'lab' }, data: { lastScanAt: new Date() } });
   expect(await isStale()).toBe(false);
@@ -26,7 +26,7 @@ test('a scan that found nothing new changes nothing, a template does', async () 
   expect(await isStale()).toBe(false);
 });
 
-test('what follows from the time alone does not wait for ever', async () => {
+test('reports a change after ten minutes so that time-based rules apply', async () => {
   await clock.advance(9 * 60_000);
   expect(await isStale()).toBe(false);
   await clock.advance(60_000);

@@ -31,14 +31,14 @@ beforeEach(async () => {
 });
 afterEach(() => laboratory.close());
 
-/** A server that ends when it has come to rest: days pass without one. */
+/** Runs a server until it is idle, then stops it so that the clock can skip days. */
 async function runOnce(): Promise<void> {
   const server = laboratory.boot();
   await laboratory.settle(server);
   await laboratory.drive(server.replicator.stop());
 }
 
-/** A scan and a run, and what families make of it. */
+/** Scans, replicates and reconciles families. */
 async function runReplication(): Promise<void> {
   await runOnce();
   await reconcileFamilies(laboratory);
@@ -55,23 +55,23 @@ const control = (step: ControlStepInput) => laboratory.simulator.control(step);
 
 async function plan() {
   const { replicator } = laboratory.boot();
-  const [answer] = (await laboratory.drive(replicator.plan({}))) ?? [];
+  const [response] = (await laboratory.drive(replicator.plan({}))) ?? [];
   return {
-    remove: answer?.remove.map(({ vmid, why }) => `${vmid} ${why}`),
-    keep: answer?.keep.map(({ vmid, reasonCode, goesAt }) => [vmid, reasonCode, goesAt?.getTime()]),
+    remove: response?.remove.map(({ vmid, cause }) => `${vmid} ${cause}`),
+    keep: response?.keep.map(({ vmid, reasonCode, removeAfter }) => [vmid, reasonCode, removeAfter?.getTime()]),
   };
 }
 
-test('originals of retired versions go after the days of grace, but for what is protected or in use', async () => {
-  const goesAt = laboratory.clock.now() + 7 * day;
+test('removes retired originals after the grace period unless they are protected or in use', async () => {
+  const removeAfter = laboratory.clock.now() + 7 * day;
   await runReplication();
   const { keep, remove } = await plan();
   expect(remove).toEqual([]);
   expect(keep).toEqual([
-    [9000, 'IN_GRACE', expect.any(Number)],
-    [9001, 'IN_GRACE', expect.any(Number)],
+    [9000, 'IN_GRACE_PERIOD', expect.any(Number)],
+    [9001, 'IN_GRACE_PERIOD', expect.any(Number)],
   ]);
-  expect(keep?.[0]?.[2]).toBeGreaterThanOrEqual(goesAt);
+  expect(keep?.[0]?.[2]).toBeGreaterThanOrEqual(removeAfter);
   await cloneLinked(laboratory, laboratory.boot(), 9000);
   await laboratory.clock.advance(6 * day);
   await runReplication();
@@ -87,14 +87,14 @@ test('originals of retired versions go after the days of grace, but for what is 
   const { prisma } = laboratory.store;
   expect(await prisma.auditEvent.findMany()).toMatchObject([
     {
-      who: 'retention',
-      what: 'removeOriginal',
+      actor: 'retention',
+      action: 'removeOriginal',
       outcome: 'DONE',
       input: expect.stringContaining('"vmid":9001'),
     },
   ]);
   const changes = await prisma.templateChange.findMany({ where: { kind: 'REMOVED', vmid: 9001 } });
-  expect(changes).toMatchObject([{ detail: 'The original of 9001, which template has given up' }]);
+  expect(changes).toMatchObject([{ detail: 'Original of retired version 9001 of family template' }]);
 
   await control({ do: 'remove-guest', cluster, vmid: linkedVmid });
   await control({ do: 'set-guest', cluster, vmid: 9000, config: { protection: '1' } });
@@ -105,18 +105,18 @@ test('originals of retired versions go after the days of grace, but for what is 
   expect(listOriginals()).toEqual([9002]);
 });
 
-/** What is another than planned when the removal is about to begin. */
-const surprises: Record<string, () => Promise<unknown>> = {
+/** Changes made between planning and removal. Each key starts with the expected error code. */
+const lateChanges: Record<string, () => Promise<unknown>> = {
   STILL_WANTED: () =>
-    service.promote({ family: 'template', version: '9001', channel: 'stable', force: true, who: 'anna' }),
-  'STILL_WANTED by other rules': () =>
+    service.promote({ family: 'template', version: '9001', channel: 'stable', force: true, actor: 'anna' }),
+  'STILL_WANTED after a selector change': () =>
     service.save({ family: { ...family, originals: { names: ['template-9002'] } } }),
   'STILL_WANTED without removeOriginals': () =>
     service.save({ family: { ...family, removeOriginals: false } }),
-  'STILL_WANTED for longer': () => service.save({ family: { ...family, graceDays: 30 } }),
-  'STILL_WANTED by a tag': () => control({ do: 'set-guest', cluster, vmid: 9001, config: { tags: 'keep' } }),
-  NOT_OURS: () => control({ do: 'set-guest', cluster, vmid: 9001, config: { name: 'mine' } }),
-  'NOT_OURS but built anew': () =>
+  'STILL_WANTED with a longer grace period': () => service.save({ family: { ...family, graceDays: 30 } }),
+  'STILL_WANTED with a keep tag': () => control({ do: 'set-guest', cluster, vmid: 9001, config: { tags: 'keep' } }),
+  NOT_MANAGED: () => control({ do: 'set-guest', cluster, vmid: 9001, config: { name: 'mine' } }),
+  'NOT_MANAGED after a rebuild': () =>
     control({
       do: 'set-guest',
       cluster,
@@ -133,16 +133,16 @@ const surprises: Record<string, () => Promise<unknown>> = {
     laboratory.store.prisma.class.create({ data: { name: 'Linux', clusterId: cluster, sourceVmid: 9001 } }),
 };
 
-test.each(Object.entries(surprises))('at the last moment: %s', async (name, surprise) => {
+test.each(Object.entries(lateChanges))('a change after planning prevents the removal: %s', async (name, applyChange) => {
   await runReplication();
   await laboratory.clock.advance(8 * day);
-  const [leaving] = (await readPendingOriginals(laboratory.store.prisma, cluster)).filter(
+  const [pending] = (await readPendingOriginals(laboratory.store.prisma, cluster)).filter(
     ({ vmid }) => vmid === 9001,
   );
-  if (!leaving) throw new TypeError('9001 is to go');
-  await surprise();
+  if (!pending) throw new TypeError('expected 9001 to be pending removal');
+  await applyChange();
   const { replicator } = laboratory.boot();
-  const { vmid, goesAt: _goesAt, tags: _tags, ...original } = leaving;
+  const { vmid, removeAfter: _removeAfter, tags: _tags, ...original } = pending;
   const step = { vmid, node: 'pve2', name: original.name, sourceVmid: vmid, recipe: { original } };
   const run = await replicator.submit({
     kind: 'REMOVAL',

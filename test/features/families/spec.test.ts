@@ -4,10 +4,10 @@ import { familySchema } from '../../../src/features/families/spec.ts';
 const version = { pattern: 'ubuntu-(?<version>.+)' };
 
 it.each([{ names: ['ubuntu-*'] }, { tags: ['base'] }, { pools: ['golden'] }, { vmids: [100] }])(
-  'a family takes its originals by %j, never all of a cluster',
+  'accepts selector %j but not a cluster filter alone',
   (by) => {
     const parse = (originals: object) => familySchema.safeParse({ name: 'ubuntu', version, originals });
     expect(parse({ ...by, clusters: ['lab'] }).success).toBe(true);
-    expect(parse({ clusters: ['lab'] }).error?.message).toContain('must name originals by');
+    expect(parse({ clusters: ['lab'] }).error?.message).toContain('must select originals by');
   },
 );

@@ -1,4 +1,4 @@
-/** What an import adds to guests that a scan has seen, and a scan to rows that were imported: the same, whichever came first. */
+/** Tests that an import and a scan produce the same result in either order. */
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createTemplateCache } from '../../../src/inventory/scan/cache.ts';
@@ -10,19 +10,19 @@ const tables = `CREATE TABLE templates (id INTEGER PRIMARY KEY, name TEXT, proxm
     is_replica BOOLEAN, source_vmid INTEGER, is_class_template BOOLEAN, class_id INTEGER, created_at DATETIME);
   CREATE TABLE classes (id INTEGER PRIMARY KEY, name TEXT, created_at DATETIME);`;
 
-let bench: Awaited<ReturnType<typeof createImportFixture>>;
+let fixture: Awaited<ReturnType<typeof createImportFixture>>;
 let cluster: FakeCluster;
 
 beforeEach(async () => {
-  bench = await createImportFixture();
+  fixture = await createImportFixture();
   cluster = new FakeCluster();
 });
-afterEach(() => bench.close());
+afterEach(() => fixture.close());
 
 async function importRows(rows: string) {
-  const file = createLegacyDatabase(join(bench.folder, 'legacy.db'), `${tables} ${rows}`);
+  const file = createLegacyDatabase(join(fixture.folder, 'legacy.db'), `${tables} ${rows}`);
   const clusters = [{ id: 'lab', name: 'Lab', host: '10.0.0.1', port: 8006 }];
-  return runImport(bench.store, file, { clusters, clock: cluster.clock });
+  return runImport(fixture.store, file, { clusters, clock: cluster.clock });
 }
 
 async function scan(): Promise<void> {
@@ -34,10 +34,10 @@ async function scan(): Promise<void> {
     client: cluster.client,
     cache: createTemplateCache(),
   };
-  await scanCluster(scanned, { store: bench.store, clock: cluster.clock, maxAgeMs: 0 });
+  await scanCluster(scanned, { store: fixture.store, clock: cluster.clock, maxAgeMs: 0 });
 }
 
-describe.each(['import', 'scan'] as const)('where the %s comes first', (first) => {
+describe.each(['import', 'scan'] as const)('if the %s runs first', (first) => {
   const work = async (rows: string) => {
     if (first === 'scan') await scan();
     const report = await importRows(rows);
@@ -46,26 +46,26 @@ describe.each(['import', 'scan'] as const)('where the %s comes first', (first) =
   };
   const ubuntu = `(1, 'ubuntu', 100, '10.0.0.1', 'pve1', 0, NULL, 0, NULL, '2025-11-20')`;
 
-  it('a VMID that was given to another guest has not the lineage of the old one', async () => {
+  it('a guest that reuses a VMID does not inherit the old lineage', async () => {
     const config = { meta: 'creation-qemu=9.0.2,ctime=1700000001' };
     cluster.guests = [
       fakeTemplate(100, 'pve1', { name: 'ubuntu' }),
       fakeTemplate(101, 'pve2', { name: 'windows', config }),
     ];
-    const { left } = await work(`INSERT INTO templates VALUES ${ubuntu},
+    const { skipped } = await work(`INSERT INTO templates VALUES ${ubuntu},
       (2, 'ubuntu-replica-pve2', 101, '10.0.0.1', 'pve2', 1, 100, 0, NULL, '2025-11-20');`);
-    expect(await bench.store.prisma.template.findMany({ orderBy: { vmid: 'asc' } })).toMatchObject([
+    expect(await fixture.store.prisma.template.findMany({ orderBy: { vmid: 'asc' } })).toMatchObject([
       { vmid: 100, isReplica: false },
       { vmid: 101, name: 'windows', isReplica: false, sourceVmid: null },
     ]);
-    expect(left).toEqual(
+    expect(skipped).toEqual(
       first === 'import'
         ? []
         : [
             {
               table: 'templates',
               id: 2,
-              reason: expect.stringMatching(/^VMID 101 is another guest now, "windows"/),
+              reason: expect.stringMatching(/^VMID 101 now belongs to a different guest, "windows"/),
             },
           ],
     );
@@ -77,18 +77,18 @@ describe.each(['import', 'scan'] as const)('where the %s comes first', (first) =
     await work(`INSERT INTO templates VALUES ${ubuntu},
       (2, '${name}', 101, '10.0.0.1', 'pve2', 1, 100, 0, NULL, '2025-11-20');`);
     const row = { clusterId: 'lab', vmid: 101 };
-    expect(await bench.store.prisma.template.findFirst({ where: row })).toMatchObject({
+    expect(await fixture.store.prisma.template.findFirst({ where: row })).toMatchObject({
       isReplica: true,
       sourceVmid: 100,
     });
   });
 
-  it('the base of an old class belongs to that class, although another one has its old id here', async () => {
+  it('a base stays with its imported class even if the legacy class ID is in use', async () => {
     cluster.guests = [fakeTemplate(101, 'pve2', { name: 'python-basetemplate' })];
-    const { id } = await bench.store.prisma.class.create({ data: { name: 'Rust' } });
+    const { id } = await fixture.store.prisma.class.create({ data: { name: 'Rust' } });
     await work(`INSERT INTO classes VALUES (${id}, 'Python', '2025-11-20');
       INSERT INTO templates VALUES (2, 'python-basetemplate', 101, '10.0.0.1', 'pve2', 0, NULL, 1, ${id}, '2025-11-20');`);
-    const base = await bench.store.prisma.template.findFirst({
+    const base = await fixture.store.prisma.template.findFirst({
       where: { vmid: 101 },
       include: { class: true },
     });

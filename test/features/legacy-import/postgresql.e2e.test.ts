@@ -16,17 +16,17 @@ afterAll(async () => {
   await server?.stop();
 });
 
-it('imports into PostgreSQL what it imports into SQLite, and counts on from there', async () => {
-  const bench = await createImportFixture();
-  const report = await runImport(bench.store, findSample('lab_portal'));
+it('imports the same rows into PostgreSQL as into SQLite and advances the ID sequences', async () => {
+  const fixture = await createImportFixture();
+  const report = await runImport(fixture.store, findSample('lab_portal'));
   expect(await runImport(store, findSample('lab_portal'))).toEqual(report);
   const strip = ({ clusters, templates, classes, machines }: Awaited<ReturnType<typeof dumpStore>>) =>
     [...clusters, ...templates, ...classes, ...machines].map(({ updatedAt: _changed, ...row }) => ({
       ...row,
-      createdAt: 'madeHere' in row || 'vmid' in row ? row.createdAt : undefined,
+      createdAt: 'managed' in row || 'vmid' in row ? row.createdAt : undefined,
     }));
-  expect(strip(await dumpStore(store))).toEqual(strip(await dumpStore(bench.store)));
-  await bench.close();
+  expect(strip(await dumpStore(store))).toEqual(strip(await dumpStore(fixture.store)));
+  await fixture.close();
   expect((await store.prisma.class.create({ data: { name: 'New' } })).id).toBe(4);
   const data = { name: 'new', vmid: 5000, clusterIp: '10.220.12.6', node: 'node-b' };
   expect((await store.prisma.template.create({ data })).id).toBe(999);

@@ -4,17 +4,17 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { dumpStore, findSample, createImportFixture, readRows, runImport, samples } from './support.ts';
 
-let bench: Awaited<ReturnType<typeof createImportFixture>>;
+let fixture: Awaited<ReturnType<typeof createImportFixture>>;
 
 beforeEach(async () => {
-  bench = await createImportFixture();
+  fixture = await createImportFixture();
 });
 
-afterEach(() => bench.close());
+afterEach(() => fixture.close());
 
-/** A copy, because even reading a WAL database in the ordinary way leaves files beside it. */
+/** Copies a sample, because even reading a WAL database creates files next to it. */
 function copySample(name: (typeof samples)[number]): string {
-  const copy = join(bench.folder, `${name}.db`);
+  const copy = join(fixture.folder, `${name}.db`);
   copyFileSync(findSample(name), copy);
   return copy;
 }
@@ -24,9 +24,9 @@ function cutToMilliseconds(text: unknown): string | null {
 }
 
 describe.each(samples)('%s.db', (name) => {
-  it('gives the rows that its own table holds', async () => {
-    await runImport(bench.store, findSample(name));
-    const { templates } = await dumpStore(bench.store);
+  it('imports every template row with its values', async () => {
+    await runImport(fixture.store, findSample(name));
+    const { templates } = await dumpStore(fixture.store);
     const legacy = readRows(copySample(name), 'templates');
     const shown = templates.map((row) => ({
       id: row.id,
@@ -63,39 +63,39 @@ describe.each(samples)('%s.db', (name) => {
     expect(templates.every((row) => row.imported && row.clusterId !== null)).toBe(true);
   });
 
-  it('changes nothing the second time', async () => {
-    const first = await runImport(bench.store, findSample(name));
-    const before = await dumpStore(bench.store);
-    const second = await runImport(bench.store, findSample(name));
-    expect(await dumpStore(bench.store)).toEqual(before);
-    expect(second.taken).toEqual({ clusters: 0, templates: 0, classes: 0, machines: 0 });
-    expect(second.unchanged).toEqual({ ...first.taken, clusters: 2 });
+  it('changes nothing on a second import', async () => {
+    const first = await runImport(fixture.store, findSample(name));
+    const before = await dumpStore(fixture.store);
+    const second = await runImport(fixture.store, findSample(name));
+    expect(await dumpStore(fixture.store)).toEqual(before);
+    expect(second.created).toEqual({ clusters: 0, templates: 0, classes: 0, machines: 0 });
+    expect(second.unchanged).toEqual({ ...first.created, clusters: 2 });
   });
 
-  it('writes nothing on a dry run and reports the same', async () => {
-    const before = await dumpStore(bench.store);
-    const dry = await runImport(bench.store, findSample(name), { dryRun: true });
-    expect(await dumpStore(bench.store)).toEqual(before);
-    expect(await runImport(bench.store, findSample(name))).toEqual({ ...dry, dryRun: false });
+  it('writes nothing in a dry run and returns the same report', async () => {
+    const before = await dumpStore(fixture.store);
+    const dry = await runImport(fixture.store, findSample(name), { dryRun: true });
+    expect(await dumpStore(fixture.store)).toEqual(before);
+    expect(await runImport(fixture.store, findSample(name))).toEqual({ ...dry, dryRun: false });
   });
 
-  it('is left untouched, and so is its folder', async () => {
+  it('leaves the source file and its directory unchanged', async () => {
     const file = findSample(name);
-    const look = () => [
+    const inspect = () => [
       createHash('sha256').update(readFileSync(file)).digest('hex'),
       readdirSync(join(file, '..')),
     ];
-    const before = look();
-    await runImport(bench.store, file);
-    expect(look()).toEqual(before);
+    const before = inspect();
+    await runImport(fixture.store, file);
+    expect(inspect()).toEqual(before);
   });
 });
 
 describe('lab_portal.db', () => {
-  it('brings clusters, classes and machines with it', async () => {
-    const report = await runImport(bench.store, findSample('lab_portal'));
-    expect(report.taken).toEqual({ clusters: 2, templates: 36, classes: 2, machines: 3 });
-    const { clusters, classes, machines } = await dumpStore(bench.store);
+  it('imports clusters, classes and VMs', async () => {
+    const report = await runImport(fixture.store, findSample('lab_portal'));
+    expect(report.created).toEqual({ clusters: 2, templates: 36, classes: 2, machines: 3 });
+    const { clusters, classes, machines } = await dumpStore(fixture.store);
     expect(clusters.map(({ id, host }) => [id, host])).toEqual([
       ['cluster1', '10.220.15.249'],
       ['cluster2', '10.220.12.6'],
@@ -125,64 +125,64 @@ describe('lab_portal.db', () => {
         assignedTo: 'student1',
         macAddress: 'AA:BB:CC:DD:EE:01',
       },
-      { id: 3, role: 'STUDENT', number: 2, vmid: 411, state: 'IMPORTED', madeHere: false },
+      { id: 3, role: 'STUDENT', number: 2, vmid: 411, state: 'IMPORTED', managed: false },
     ]);
   });
 
-  it('says what it left and mended', async () => {
-    const report = await runImport(bench.store, findSample('lab_portal'));
-    expect(report.left).toEqual([
-      { table: 'users', reason: expect.stringMatching(/^3 rows: people and their passwords/) },
+  it('reports skipped and repaired rows', async () => {
+    const report = await runImport(fixture.store, findSample('lab_portal'));
+    expect(report.skipped).toEqual([
+      { table: 'users', reason: expect.stringMatching(/^3 rows: accounts and passwords/) },
     ]);
-    expect(report.mended).toEqual([
-      { table: 'templates', id: 18, reason: 'created_by_id 999 names no user: none was taken' },
+    expect(report.repaired).toEqual([
+      { table: 'templates', id: 18, reason: 'created_by_id 999 refers to an unknown user; set to null' },
     ]);
   });
 
-  it('lets no new row take an id that a dangling reference names', async () => {
-    await runImport(bench.store, findSample('lab_portal'));
-    const made = await bench.store.prisma.class.create({ data: { name: 'New' } });
-    expect(made.id).toBe(4);
+  it('does not reuse IDs that dangling references point to', async () => {
+    await runImport(fixture.store, findSample('lab_portal'));
+    const created = await fixture.store.prisma.class.create({ data: { name: 'New' } });
+    expect(created.id).toBe(4);
     const data = { name: 'new', vmid: 5000, clusterIp: '10.220.12.6', node: 'node-b' };
-    const template = await bench.store.prisma.template.create({ data });
+    const template = await fixture.store.prisma.template.create({ data });
     expect(template.id).toBe(999);
   });
 
-  it('can be imported without knowing its clusters, and learns them later', async () => {
-    const first = await runImport(bench.store, findSample('lab_portal'), { clusters: [] });
-    expect(first.mended.map((note) => note.reason)).toContainEqual(
-      expect.stringMatching(/rows are of 10\.220\.12\.6, which no configured cluster has/),
+  it('imports without configured clusters and assigns them on a later import', async () => {
+    const first = await runImport(fixture.store, findSample('lab_portal'), { clusters: [] });
+    expect(first.repaired.map((note) => note.reason)).toContainEqual(
+      expect.stringMatching(/rows refer to 10\.220\.12\.6, which matches no configured cluster/),
     );
-    const second = await runImport(bench.store, findSample('lab_portal'));
-    expect(second.completed.templates).toBe(36);
-    expect(await bench.store.prisma.template.count({ where: { clusterId: null } })).toBe(0);
+    const second = await runImport(fixture.store, findSample('lab_portal'));
+    expect(second.updated.templates).toBe(36);
+    expect(await fixture.store.prisma.template.count({ where: { clusterId: null } })).toBe(0);
   });
 
-  it('tells a scanned row what it is a replica of', async () => {
+  it('adds lineage to a row created by a scan', async () => {
     const replica = {
       name: 'ubuntu-22.04-template-replica-pve2',
       vmid: 201,
       clusterIp: '10.220.15.249',
       node: 'pve2',
     };
-    const { id } = await bench.store.prisma.template.create({ data: replica });
-    const report = await runImport(bench.store, findSample('lab_portal'));
-    expect(report.completed.templates).toBe(1);
-    const row = await bench.store.prisma.template.findUnique({ where: { id } });
+    const { id } = await fixture.store.prisma.template.create({ data: replica });
+    const report = await runImport(fixture.store, findSample('lab_portal'));
+    expect(report.updated.templates).toBe(1);
+    const row = await fixture.store.prisma.template.findUnique({ where: { id } });
     expect(row).toMatchObject({ isReplica: true, sourceVmid: 111, sourceNode: 'pve1' });
-    expect(await bench.store.prisma.template.count()).toBe(36);
+    expect(await fixture.store.prisma.template.count()).toBe(36);
   });
 });
 
-it('reads specs of later versions as bytes and cores', async () => {
+it('converts the hardware columns of later versions to bytes and cores', async () => {
   const file = copySample('s3_december');
   const { default: Database } = await import('better-sqlite3');
   const database = new Database(file);
   database.exec(`UPDATE templates SET cpu_cores = 4, cpu_sockets = 2, memory_mb = 2048, disk_size_gb = 32.5,
     disk_storage = 'nfs', os_type = 'l26' WHERE id = 1`);
   database.close();
-  await runImport(bench.store, file);
-  expect(await bench.store.prisma.template.findUnique({ where: { id: 1 } })).toMatchObject({
+  await runImport(fixture.store, file);
+  expect(await fixture.store.prisma.template.findUnique({ where: { id: 1 } })).toMatchObject({
     cores: 8,
     memoryBytes: 2_147_483_648n,
     diskBytes: 34_896_609_280n,

@@ -19,7 +19,7 @@ export function findSample(name: (typeof samples)[number]): string {
   return join(import.meta.dirname, '..', '..', 'data', `${name}.db`);
 }
 
-/** A folder with a fresh store, for one test. */
+/** Creates a temporary directory with an empty database. */
 export async function createImportFixture(): Promise<{
   folder: string;
   store: Store;
@@ -37,12 +37,12 @@ export async function createImportFixture(): Promise<{
   };
 }
 
-/** Imports with the sample clusters unless told otherwise. */
+/** Runs an import, by default with the sample clusters. */
 export function runImport(store: Store, file: string, options: Partial<ImportOptions> = {}) {
   return importLegacy({ store, file, clusters: sampleClusters, clock: new ManualClock(), ...options });
 }
 
-/** Writes a database of another shape by SQL. */
+/** Creates a database file from SQL statements. */
 export function createLegacyDatabase(file: string, sql: string): string {
   const database = new Database(file);
   database.exec(sql);
@@ -50,7 +50,7 @@ export function createLegacyDatabase(file: string, sql: string): string {
   return file;
 }
 
-/** Rows of a database file as they are. */
+/** Reads the raw rows of a table. */
 export function readRows(file: string, table: string): Record<string, unknown>[] {
   const database = new Database(file, { readonly: true });
   try {
@@ -60,7 +60,7 @@ export function readRows(file: string, table: string): Record<string, unknown>[]
   }
 }
 
-/** Everything that the store holds of what imports write. */
+/** Returns all rows of the tables that an import writes. */
 export async function dumpStore(store: Store) {
   const orderBy = { id: 'asc' } as const;
   return {

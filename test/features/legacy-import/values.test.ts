@@ -9,7 +9,7 @@ import {
   readText,
 } from '../../../src/features/legacy-import/values.ts';
 
-describe('dates', () => {
+describe('readDate', () => {
   it.each([
     ['2024-01-15 10:30:00.000000', '2024-01-15T10:30:00.000Z'],
     ['2024-01-15 10:30:00', '2024-01-15T10:30:00.000Z'],
@@ -22,13 +22,13 @@ describe('dates', () => {
   });
 
   it.each(['', 'yesterday', '2024-02-30 10:00:00', '2024-01-15', '2024-01-15 25:00:00', null, 5])(
-    'refuses %s',
+    'rejects %s',
     (value) => {
       expect(readDate(value)).toBeUndefined();
     },
   );
 
-  it('reads every date as SQLAlchemy writes it', () => {
+  it('reads any date in the SQLAlchemy format', () => {
     const range = { min: new Date('1970-01-01'), max: new Date('2100-01-01'), noInvalidDate: true };
     fc.assert(
       fc.property(fc.date(range), (date) => {
@@ -62,12 +62,12 @@ it('reads integers of any affinity', () => {
   ]);
 });
 
-it('reads ids that the store can hold', () => {
+it('accepts only positive 32-bit IDs', () => {
   expect([1, '12', 2_147_483_647].map(readId)).toEqual([1, 12, 2_147_483_647]);
   expect([0, -1, 2_147_483_648, null].map(readId)).toEqual([undefined, undefined, undefined, undefined]);
 });
 
-it('reads numbers and texts of any affinity', () => {
+it('reads numbers and strings of any affinity', () => {
   expect([32.5, '32.5', null, ' ', 'x'].map(readNumber)).toEqual([
     32.5,
     32.5,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { listGuests, northToSouth, openSites, pick, readSites } from './support/two-sites.ts';
 
-test('a template with a hook script is not cloned in vain: only root may give a guest one', async () => {
+test('blocks a template with a hook script before cloning it', async () => {
   const world = await readSites();
   for (const guest of world.clusters[0]?.guests ?? [])
     if (guest.vmid === 9000) guest.config = { ...guest.config, hookscript: 'local:snippets/hook.sh' };

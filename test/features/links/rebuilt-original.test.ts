@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { listGuests, northToSouth, openSites, pick } from './support/two-sites.ts';
 
-test('a rebuilt original is sent again, and the target replaces its old copies node by node', async () => {
+test('transfers a rebuilt original again and replaces the old copies on every target node', async () => {
   const open = await openSites({
     policy: { mode: 'ALL_NODES' },
     links: [northToSouth({ templates: pick('debian-12') })],
@@ -35,7 +35,7 @@ test('a rebuilt original is sent again, and the target replaces its old copies n
     await pass();
     const after = copies();
     expect(after.map(({ node }) => node).sort()).toEqual(['south1', 'south2']);
-    expect(after.filter(({ vmid }) => before.some((one) => one.vmid === vmid))).toEqual([]);
+    expect(after.filter(({ vmid }) => before.some((item) => item.vmid === vmid))).toEqual([]);
     expect(open.simulator.state().clusters[1]?.counts.arrivals).toBe(2);
     const [row, ...others] = await open.store.prisma.template.findMany({
       where: { sourceClusterId: 'north', state: { not: 'MISSING' } },

@@ -1,4 +1,4 @@
-/** The roles of docs/links.md and README.md: enough, and not more than is needed. */
+/** Tests that the documented roles are sufficient and that the link role is minimal. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
@@ -15,22 +15,22 @@ afterEach(async () => {
 
 const links = [northToSouth({ templates: pick('debian-12') })];
 
-/** The privileges of a role as a document has them made. */
+/** Reads the privileges of a role from the `pveum` command in a document. */
 async function readRole(file: string, role: string): Promise<string[]> {
   const text = await readFile(join(import.meta.dirname, '..', '..', '..', file), 'utf8');
   const found = new RegExp(`pveum role add ${role} -privs "([^"]+)"`).exec(text)?.[1];
   return found?.split(' ') ?? [];
 }
 
-/** Both sites, where the link's token and the hub have these roles and nothing else. */
-async function buildWorld(ofLink: readonly string[], ofHub: readonly string[]): Promise<WorldInput> {
+/** Builds both clusters, granting the link token and Template Hub only the given privileges. */
+async function buildWorld(linkPrivileges: readonly string[], hubPrivileges: readonly string[]): Promise<WorldInput> {
   const world = await readSites();
   return {
     clusters: world.clusters.map((cluster) => ({
       ...cluster,
       roles: [
-        { id: 'Link', privileges: [...ofLink] },
-        { id: 'Hub', privileges: [...ofHub] },
+        { id: 'Link', privileges: [...linkPrivileges] },
+        { id: 'Hub', privileges: [...hubPrivileges] },
       ],
       acl: [
         { path: '/', id: 'link@pve', role: 'Link' },
@@ -40,20 +40,20 @@ async function buildWorld(ofLink: readonly string[], ofHub: readonly string[]): 
   };
 }
 
-test('the roles of the documents are enough, and each right of the token that is missing is told before a byte is copied', async () => {
-  const ofLink = await readRole('docs/links.md', 'TemplateHubLink');
-  const ofHub = await readRole('README.md', 'TemplateHub');
-  expect(ofLink.length).toBeGreaterThan(10);
-  laboratory = await openSites({ links, world: await buildWorld(ofLink, ofHub) });
+test('the documented roles allow a transfer, and any missing link privilege is reported before cloning', async () => {
+  const linkPrivileges = await readRole('docs/links.md', 'TemplateHubLink');
+  const hubPrivileges = await readRole('README.md', 'TemplateHub');
+  expect(linkPrivileges.length).toBeGreaterThan(10);
+  laboratory = await openSites({ links, world: await buildWorld(linkPrivileges, hubPrivileges) });
   await laboratory.settle(laboratory.boot());
   expect(listGuests(laboratory, 'south')).toContainEqual(
     expect.objectContaining({ name: 'debian-12', template: true }),
   );
   await laboratory.close();
 
-  for (const missing of ofLink) {
-    const rest = ofLink.filter((privilege) => privilege !== missing);
-    laboratory = await openSites({ links, world: await buildWorld(rest, ofHub) });
+  for (const missing of linkPrivileges) {
+    const rest = linkPrivileges.filter((privilege) => privilege !== missing);
+    laboratory = await openSites({ links, world: await buildWorld(rest, hubPrivileges) });
     const before = listGuests(laboratory, 'north');
     const server = laboratory.boot();
     await laboratory.settle(server);

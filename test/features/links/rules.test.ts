@@ -16,24 +16,24 @@ function arrivals({ simulator }: Laboratory): number | undefined {
   return simulator.state().clusters[1]?.counts.arrivals;
 }
 
-/** One pass by the clock. */
+/** Executes one timer-triggered run. */
 async function runReplication(open: Laboratory, { replicator }: LabServer): Promise<void> {
   const [run] = (await open.drive(replicator.request({ clusterId: 'north', trigger: 'TIMER' }))) ?? [];
   await open.drive(replicator.finished(run?.id ?? 0));
 }
 
-/** Puts other rules in force. */
+/** Replaces the link rules. */
 async function set(open: Laboratory, { links }: LabServer, rules: unknown): Promise<void> {
-  if (!links) throw new Error('the laboratory has links');
+  if (!links) throw new Error('expected a link service');
   await open.drive(links.set(name, rules));
 }
 
-/** `HH:MM` of the simulated clock in so many hours, UTC. */
+/** Returns the simulated UTC time as `HH:MM`, offset by `hours`. */
 function timeIn({ clock }: Laboratory, hours: number): string {
   return new Date(clock.now() + hours * hour).toISOString().slice(11, 16);
 }
 
-test('a schedule lets a link begin once after each of its moments, and keeps nobody waiting who asks', async () => {
+test('a schedule allows one run per slot but does not delay manual requests', async () => {
   const open = await openSites({ links: [northToSouth({ templates: pick('debian-12') })] });
   laboratory = open;
   const [hours, minutes] = timeIn(open, 6).split(':').map(Number);
@@ -42,7 +42,7 @@ test('a schedule lets a link begin once after each of its moments, and keeps nob
   await open.settle(server);
   expect(arrivals(open)).toBe(1);
   const { schedule, storage, bridge } = later;
-  // What is set counts from now on: the link has not had a turn by this schedule yet.
+  // The new schedule has no recorded slot yet, so the first run uses one.
   const rules = { schedule, storage, bridge, templates: { include: { names: ['debian-12'] } } };
   await set(open, server, rules);
   await runReplication(open, server);
@@ -50,8 +50,8 @@ test('a schedule lets a link begin once after each of its moments, and keeps nob
   await runReplication(open, server);
   expect(arrivals(open)).toBe(1);
 
-  const asked = { clusterId: 'north', vmids: [9001], trigger: 'COMMAND' } as const;
-  const [run] = (await open.drive(server.replicator.request(asked))) ?? [];
+  const request = { clusterId: 'north', vmids: [9001], trigger: 'COMMAND' } as const;
+  const [run] = (await open.drive(server.replicator.request(request))) ?? [];
   await open.drive(server.replicator.finished(run?.id ?? 0));
   expect(arrivals(open)).toBe(2);
 
@@ -62,7 +62,7 @@ test('a schedule lets a link begin once after each of its moments, and keeps nob
 
 const weekly = northToSouth({ templates: pick('debian-12'), schedule: '0 3 * * 0', timezone: 'UTC' });
 
-test('a server that dies as the turn of a link is noted has written what it sends', async () => {
+test('a crash while recording a schedule slot does not lose the transfer', async () => {
   const trial = await openSites({ links: [weekly] });
   laboratory = trial;
   const first = trial.boot();
@@ -83,7 +83,7 @@ test('a server that dies as the turn of a link is noted has written what it send
   laboratory = undefined;
 }, 120_000);
 
-test('the turn of a link lasts until a template that is being backed up can be sent', async () => {
+test('a schedule slot stays open until a template locked by a backup can be transferred', async () => {
   const open = await openSites({ links: [weekly] });
   laboratory = open;
   const lock = (value: string | null) =>
@@ -95,46 +95,46 @@ test('the turn of a link lasts until a template that is being backed up can be s
   await lock(null);
   await runReplication(open, server);
   expect(arrivals(open)).toBe(1);
-  // Then it is over: others wait for the next one.
+  // The slot is now complete, so other templates wait for the next one.
   const { schedule, timezone, storage, bridge } = weekly;
   await set(open, server, { schedule, timezone, storage, bridge });
   await runReplication(open, server);
   expect(arrivals(open)).toBe(1);
 }, 120_000);
 
-test('nothing is begun in quiet hours; other runs go on meanwhile', async () => {
+test('quiet hours delay transfers but not other runs', async () => {
   const open = await openSites();
   laboratory = open;
   const quietHours = [{ from: timeIn(open, -1), to: timeIn(open, 2), days: [0, 1, 2, 3, 4, 5, 6] }];
   const server = open.boot();
-  const began = open.clock.now();
+  const startedAt = open.clock.now();
   const { storage, bridge } = northToSouth();
-  await set(open, server, { quietHours, storage, bridge, atOnce: 1 });
-  let together = 0;
-  const look = async (): Promise<void> => {
+  await set(open, server, { quietHours, storage, bridge, concurrency: 1 });
+  let maxConcurrent = 0;
+  const inspect = async (): Promise<void> => {
     const steps = await open.store.prisma.replicationStep.findMany({ where: { remoteClusterId: 'south' } });
-    const begun = steps.filter(({ phase }) => !['PLANNED', 'DONE'].includes(phase));
-    together = Math.max(together, begun.length);
+    const started = steps.filter(({ phase }) => !['PLANNED', 'DONE'].includes(phase));
+    maxConcurrent = Math.max(maxConcurrent, started.length);
   };
-  server.replicator.events.on('step', () => void look());
+  server.replicator.events.on('step', () => void inspect());
   await open.drive(server.replicator.start());
-  const asked = { clusterId: 'north', vmids: [9100], nodes: ['north2'], trigger: 'COMMAND' } as const;
-  const [run] = (await open.drive(server.replicator.request(asked))) ?? [];
+  const request = { clusterId: 'north', vmids: [9100], nodes: ['north2'], trigger: 'COMMAND' } as const;
+  const [run] = (await open.drive(server.replicator.request(request))) ?? [];
   expect(await open.drive(server.replicator.finished(run?.id ?? 0))).toMatchObject({ outcome: 'SUCCEEDED' });
-  expect(open.clock.now() - began).toBeLessThan(hour);
+  expect(open.clock.now() - startedAt).toBeLessThan(hour);
   expect(arrivals(open)).toBe(0);
   await open.drive(server.replicator.settled());
   expect(arrivals(open)).toBe(3);
-  expect(open.clock.now() - began).toBeGreaterThan(1.9 * hour);
-  expect(together).toBe(1);
+  expect(open.clock.now() - startedAt).toBeGreaterThan(1.9 * hour);
+  expect(maxConcurrent).toBe(1);
 }, 120_000);
 
-test('rules that are set stand over those of the clusters file until they are taken away', async () => {
+test('stored link rules override the clusters file until they are reset', async () => {
   const open = await openSites({ links: [northToSouth({ bandwidthLimit: 1000 })] });
   laboratory = open;
   const { links } = open.boot();
-  if (!links) throw new Error('the laboratory has links');
-  await expect(links.set(name, { atOnce: 0, speed: 1 })).rejects.toBeInstanceOf(InvalidPolicyError);
+  if (!links) throw new Error('expected a link service');
+  await expect(links.set(name, { concurrency: 0, speed: 1 })).rejects.toBeInstanceOf(InvalidPolicyError);
   await expect(links.set({ from: 'south', to: 'north' }, {})).rejects.toMatchObject({
     code: 'CLUSTER_NOT_FOUND',
   });
@@ -143,7 +143,7 @@ test('rules that are set stand over those of the clusters file until they are ta
   expect(await links.list()).toMatchObject([{ bandwidthLimit: 1000, paused: false }]);
   await links.set(name, { paused: true });
   const [held] = await links.list();
-  expect(held).toMatchObject({ paused: true, storage: {}, entries: northToSouth().entries });
+  expect(held).toMatchObject({ paused: true, storage: {}, endpoints: northToSouth().endpoints });
   expect(held?.bandwidthLimit).toBeUndefined();
   expect(held?.storedAt).toBeInstanceOf(Date);
   await links.reset(name);

@@ -5,26 +5,26 @@ import { isSlotComplete } from '../../../src/features/links/schedule.ts';
 const hour = 60 * 60_000;
 
 function createBlockedPlacement(code: LinkReasonCode): LinkPlacement {
-  const reason = { code, message: 'for a reason' };
-  return { sourceVmid: 9000, sourceName: 'debian-12', status: 'NOT_POSSIBLE', reason, warnings: [] };
+  const reason = { code, message: 'blocked' };
+  return { sourceVmid: 9000, sourceName: 'debian-12', status: 'BLOCKED', reason, warnings: [] };
 }
 
 test.each([
-  ['nothing is in the way', [], 0, true],
+  ['is complete if nothing is blocked', [], 0, true],
   [
-    'a template is locked',
+    'stays open while a template is locked',
     [createBlockedPlacement('NO_SPACE'), createBlockedPlacement('SOURCE_LOCKED')],
     1,
     false,
   ],
-  ['its node restarts', [createBlockedPlacement('SOURCE_NOT_SEEN')], 23, false],
-  ['a lock was left for good', [createBlockedPlacement('SOURCE_LOCKED')], 24, true],
+  ['stays open while the source node is unavailable', [createBlockedPlacement('SOURCE_UNAVAILABLE')], 23, false],
+  ['is complete after 24 hours despite a lock', [createBlockedPlacement('SOURCE_LOCKED')], 24, true],
   [
-    'only somebody can mend it',
-    [createBlockedPlacement('NO_SPACE'), createBlockedPlacement('RIGHT_MISSING')],
+    'is complete if all blockers need an administrator',
+    [createBlockedPlacement('NO_SPACE'), createBlockedPlacement('PRIVILEGE_MISSING')],
     1,
     true,
   ],
-] as const)('a turn in which %s', (_what, lines, hours, ends) => {
+] as const)('a schedule slot %s', (_title, lines, hours, ends) => {
   expect(isSlotComplete({ since: hour }, { lines: [...lines] }, hour + hours * hour)).toBe(ends);
 });

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
 import { northToSouth, openSites, pick } from './support/two-sites.ts';
 
-test('what a broken transfer left is told until it is gone, and never of a guest that has its id then', async () => {
+test('reports a guest left by a failed transfer, but not a later guest with the same VMID', async () => {
   const open = await openSites({ links: [northToSouth({ templates: pick('debian-12') })] });
-  const told = async () => (await open.store.prisma.looseGuest.findMany()).map(({ vmid }) => vmid);
+  const reported = async () => (await open.store.prisma.leftoverGuest.findMany()).map(({ vmid }) => vmid);
   try {
     const fault = { kind: 'transfer-breaks', at: 'sending', by: 'tunnel-killed', times: 1 } as const;
     await open.drive(open.simulator.control({ do: 'fault-on', cluster: 'north', fault }));
     const server = open.boot();
     await open.settle(server);
     await open.drive(server.replicator.scan());
-    const [vmid = 0, ...others] = await told();
+    const [vmid = 0, ...others] = await reported();
     expect(others).toEqual([]);
     await open.drive(server.replicator.scan());
-    expect(await told()).toEqual([vmid]);
+    expect(await reported()).toEqual([vmid]);
 
     await open.drive(open.simulator.control({ do: 'remove-guest', cluster: 'south', vmid }));
     const guest = { vmid, node: 'south1', name: 'restored', config: { lock: 'create' } };
@@ -22,13 +22,13 @@ test('what a broken transfer left is told until it is gone, and never of a guest
     const task = { node: 'south1', type: 'qmrestore', id: String(vmid), startTime, endTime: startTime + 1 };
     await open.drive(open.simulator.control({ do: 'add-task', cluster: 'south', task }));
     await open.drive(server.replicator.scan());
-    expect(await told()).toEqual([]);
+    expect(await reported()).toEqual([]);
   } finally {
     await open.close();
   }
 }, 120_000);
 
-test('a volume that lies under the id of a copy from an earlier transfer is named once the copy is there', async () => {
+test('reports a leftover volume that has the VMID of the transferred copy', async () => {
   const open = await openSites({ links: [northToSouth({ templates: pick('alpine-3-20') })] });
   try {
     const size = 1_073_741_824;

@@ -11,7 +11,7 @@ afterEach(async () => {
 
 const links = [northToSouth({ templates: pick('debian-12') })];
 
-/** What is in both clusters besides what was there at the start. */
+/** Lists the guests of a cluster whose VMID is not in `before`. */
 function listNew(open: Laboratory, site: 'north' | 'south', before: readonly number[]) {
   return listGuests(open, site).filter(({ vmid }) => !before.includes(vmid));
 }
@@ -26,7 +26,7 @@ async function countPoints(): Promise<number> {
   return server.life.passed;
 }
 
-test('killed at any moment, with the database lost or not, the next server ends with one copy', async () => {
+test('creates exactly one copy after a crash, even if the database is lost', async () => {
   const points = await countPoints();
   const kills = 12;
   for (let kill = 1; kill <= kills; kill += 1) {
@@ -64,14 +64,14 @@ const causes: readonly Failure['by'][] = [
   'storage-full',
 ];
 
-// Each place and each cause once; every pair of them is tried by `npm run -s fault -- --links`.
+// Covers each failure point and cause once. `npm run -s fault -- --links` tests every combination.
 const failures = failurePoints.map(
   (at, place) => [at, causes[place % causes.length] ?? 'network-cut'] as const,
 );
 
-describe('a transfer that breaks', () => {
+describe('an interrupted transfer', () => {
   test.each(failures)(
-    '%s: %s',
+    'recovers or reports locked guests (at %s, cause %s)',
     async (at, by) => {
       const open = await openSites({ links });
       laboratory = open;
@@ -88,14 +88,14 @@ describe('a transfer that breaks', () => {
         await open.drive(open.clock.sleep(120_000));
       }
       const { prisma } = open.store;
-      const told = await prisma.looseGuest.findMany();
+      const reported = await prisma.leftoverGuest.findMany();
       const left = [...listNew(open, 'north', before.north), ...listNew(open, 'south', before.south)].filter(
         ({ template }) => !template,
       );
-      expect(new Set(told.map(({ vmid }) => vmid))).toEqual(new Set(left.map(({ vmid }) => vmid)));
+      expect(new Set(reported.map(({ vmid }) => vmid))).toEqual(new Set(left.map(({ vmid }) => vmid)));
       expect(left.every(({ lock }) => lock !== undefined)).toBe(true);
       expect(left.length).toBeLessThanOrEqual(2);
-      for (const { reason } of told) expect(reason).toMatch(/run "(qm|pct) unlock \d+/);
+      for (const { reason } of reported) expect(reason).toMatch(/run "(qm|pct) unlock \d+/);
       const copies = listNew(open, 'south', before.south).filter(({ template }) => template);
       const locked = left.some(({ name }) => name === 'debian-12');
       expect(copies.length).toBe(1 - Number(locked && copies.length === 0));
@@ -104,7 +104,7 @@ describe('a transfer that breaks', () => {
   );
 });
 
-test('an id that is taken meanwhile is passed over, for one that no guest of the source has', async () => {
+test('chooses a VMID that is free in both clusters if the planned one is taken', async () => {
   const open = await openSites({ links });
   laboratory = open;
   const namesake = { vmid: 101, node: 'north1', name: 'web' };
@@ -117,13 +117,13 @@ test('an id that is taken meanwhile is passed over, for one that no guest of the
     );
   });
   const vmid = await open.drive(server.replicator.start().then(() => sending));
-  const guest = { vmid: vmid ?? 0, node: 'south2', name: 'somebody-else' };
+  const guest = { vmid: vmid ?? 0, node: 'south2', name: 'unrelated' };
   await open.drive(open.simulator.control({ do: 'add-guest', cluster: 'south', guest }));
   await open.drive(server.replicator.settled());
   const found = listGuests(open, 'south').filter(
-    ({ name }) => name === 'debian-12' || name === 'somebody-else',
+    ({ name }) => name === 'debian-12' || name === 'unrelated',
   );
-  expect(found.find(({ name }) => name === 'somebody-else')?.vmid).toBe(vmid);
+  expect(found.find(({ name }) => name === 'unrelated')?.vmid).toBe(vmid);
   const copy = found.find(({ name }) => name === 'debian-12');
   expect(copy).toMatchObject({ template: true });
   expect(listIds(open, 'north')).not.toContain(copy?.vmid);

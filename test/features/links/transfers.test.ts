@@ -21,7 +21,7 @@ function templates(open: Laboratory): (string | undefined)[] {
     .sort();
 }
 
-test('every original comes to the other cluster once, whatever is restarted or lost', async () => {
+test('transfers each original exactly once despite restarts and database loss', async () => {
   laboratory = await openSites();
   const before = listGuests(laboratory, 'north').map(({ vmid }) => vmid);
   await laboratory.settle(laboratory.boot());
@@ -47,18 +47,18 @@ test('every original comes to the other cluster once, whatever is restarted or l
   expect(arrivals(laboratory)).toBe(3);
 }, 120_000);
 
-test('a database that is lost in the middle of a transfer, or when its clone was killed, costs no further copy', async () => {
+test('does not create a duplicate if the database is lost during cloning or migration', async () => {
   for (const phase of ['CLONING', 'MIGRATING'] as const) {
     const open = await openSites({ links: [northToSouth({ templates: pick('debian-12') })] });
     laboratory = open;
     const before = listGuests(open, 'north').map(({ vmid }) => vmid);
     const server = open.boot();
-    const begun = new Promise<string>((resolve) => {
+    const started = new Promise<string>((resolve) => {
       server.replicator.events.on('step', (step) => {
         if (step.phase === phase && step.upid !== null) resolve(step.upid);
       });
     });
-    const upid = await open.drive(server.replicator.start().then(() => begun));
+    const upid = await open.drive(server.replicator.start().then(() => started));
     server.life.kill();
     if (phase === 'CLONING')
       await open.drive(open.simulator.control({ do: 'kill-worker', cluster: 'north', upid: upid ?? '' }));
@@ -69,17 +69,17 @@ test('a database that is lost in the middle of a transfer, or when its clone was
     }
     expect(arrivals(open), phase).toBe(1);
     expect(templates(open), phase).toContain('debian-12');
-    // What a killed worker leaves locked only root can remove: it is named.
+    // Only root can remove a guest that a killed worker left locked, so it is reported.
     const left = listGuests(open, 'north').filter(({ vmid }) => !before.includes(vmid));
-    const told = await open.store.prisma.looseGuest.findMany({ where: { clusterId: 'north' } });
-    expect(left.map(({ vmid, lock }) => [vmid, lock])).toEqual(told.map(({ vmid }) => [vmid, 'clone']));
+    const reported = await open.store.prisma.leftoverGuest.findMany({ where: { clusterId: 'north' } });
+    expect(left.map(({ vmid, lock }) => [vmid, lock])).toEqual(reported.map(({ vmid }) => [vmid, 'clone']));
     expect(left).toHaveLength(phase === 'CLONING' ? 1 : 0);
     await open.close();
     laboratory = undefined;
   }
 }, 120_000);
 
-test('what takes long on its way to the other cluster keeps nobody waiting', async () => {
+test('a slow transfer does not block other runs', async () => {
   laboratory = await openSites({
     links: [northToSouth({ templates: pick('debian-12'), bandwidthLimit: 40_960 })],
   });
@@ -89,19 +89,19 @@ test('what takes long on its way to the other cluster keeps nobody waiting', asy
     server.replicator.events.on('step', ({ remoteUpid }) => remoteUpid !== null && resolve());
   });
   await open.drive(server.replicator.start().then(() => sending));
-  const began = open.clock.now();
-  const asked = { clusterId: 'north', vmids: [9100], nodes: ['north2'], trigger: 'COMMAND' } as const;
-  const [run] = (await open.drive(server.replicator.request(asked))) ?? [];
+  const startedAt = open.clock.now();
+  const request = { clusterId: 'north', vmids: [9100], nodes: ['north2'], trigger: 'COMMAND' } as const;
+  const [run] = (await open.drive(server.replicator.request(request))) ?? [];
   const other = await open.drive(server.replicator.finished(run?.id ?? 0));
   expect(other).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
-  expect(open.clock.now() - began).toBeLessThan(60_000);
+  expect(open.clock.now() - startedAt).toBeLessThan(60_000);
   expect(arrivals(open)).toBe(0);
   await open.drive(server.replicator.settled());
   expect(arrivals(open)).toBe(1);
-  expect(open.clock.now() - began).toBeGreaterThan(120_000);
+  expect(open.clock.now() - startedAt).toBeGreaterThan(120_000);
 }, 120_000);
 
-test('the target copies on by its own policy: bytes cross the link once', async () => {
+test('the target cluster replicates a template locally after a single transfer', async () => {
   laboratory = await openSites({
     policy: { mode: 'ALL_NODES' },
     links: [northToSouth({ templates: pick('debian-12') })],
@@ -118,7 +118,7 @@ test('the target copies on by its own policy: bytes cross the link once', async 
   expect(arrivals(laboratory)).toBe(1);
 }, 120_000);
 
-test('a server that stood still and lost the lease of the source changes nothing at the target any more', async () => {
+test('a suspended server that lost the source lease does not change the target cluster', async () => {
   const converted: string[] = [];
   const suspended = Promise.withResolvers<void>();
   let first: LabServer | undefined;
@@ -127,7 +127,7 @@ test('a server that stood still and lost the lease of the source changes nothing
     onRequest: ({ cluster, method, path }) => {
       if (cluster !== 'south') return;
       if (method === 'POST' && path.endsWith('/template')) converted.push(path);
-      // The last look before the conversion.
+      // Suspend at the last read before the conversion.
       if (!path.includes('typefilter=qmtemplate')) return;
       first?.life.suspend({ ms: 45_000, clock: open.clock });
       first = undefined;

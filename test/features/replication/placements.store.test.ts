@@ -28,7 +28,7 @@ async function ask(source: string, variableValues: Record<string, unknown> = {})
     clock,
     server: createServerState({ store, clock }),
     caller: localAdmin,
-    origin: null,
+    clientAddress: null,
     unlimited: false,
     trigger: 'MUTATION',
     requestId: 'test',
@@ -68,12 +68,12 @@ const countWrites = () => laboratory.store.revision.current().get('plan_verdicts
 
 test('what the policy does not want is told as it is, and written once', async () => {
   await boot({ nodes: { exclude: ['pve4'] }, sharedStorage: 'skip' });
-  expect(await look(9000)).toEqual(['PRESENT', 'PRESENT', 'PRESENT', 'NOT_WANTED EXCLUDED_NODE']);
+  expect(await look(9000)).toEqual(['PRESENT', 'PRESENT', 'PRESENT', 'EXCLUDED EXCLUDED_NODE']);
   const shared = 'SHARED SHARED_STORAGE';
-  expect(await look(9500)).toEqual(['PRESENT', shared, shared, 'NOT_WANTED EXCLUDED_NODE']);
+  expect(await look(9500)).toEqual(['PRESENT', shared, shared, 'EXCLUDED EXCLUDED_NODE']);
   expect(await ask('{ placementCounts { clusterId status count } }')).toEqual({
     placementCounts: [
-      { clusterId, status: 'NOT_WANTED', count: 2 },
+      { clusterId, status: 'EXCLUDED', count: 2 },
       { clusterId, status: 'PRESENT', count: 4 },
       { clusterId, status: 'SHARED', count: 2 },
     ],
@@ -86,7 +86,7 @@ test('what the policy does not want is told as it is, and written once', async (
 
 test('another policy is told of soon, and no run begins for it', async () => {
   await boot({ nodes: { exclude: ['*'] } });
-  const unwanted = 'NOT_WANTED EXCLUDED_NODE';
+  const unwanted = 'EXCLUDED EXCLUDED_NODE';
   expect(await look(9000)).toEqual(['PRESENT', unwanted, unwanted, unwanted]);
   const runs = await laboratory.store.prisma.replicationRun.count();
   await laboratory.drive(
@@ -126,7 +126,7 @@ test('a cluster that does not answer: what was there is named, and what was know
   });
   await laboratory.simulator.control({ do: 'fault-off', cluster: clusterId, id: fault });
   await laboratory.drive(server.replicator.scan(clusterId));
-  expect(await look(9000)).toEqual(['PRESENT', 'PRESENT', 'PRESENT', 'NOT_WANTED EXCLUDED_NODE']);
+  expect(await look(9000)).toEqual(['PRESENT', 'PRESENT', 'PRESENT', 'EXCLUDED EXCLUDED_NODE']);
 });
 
 const replicate = `mutation ($input: ReplicateInput!) {
@@ -139,26 +139,26 @@ const replicate = `mutation ($input: ReplicateInput!) {
 
 test('single places are copied, and no others of their rows and columns', async () => {
   await boot({ mode: 'ON_DEMAND' });
-  const places = [
+  const placements = [
     { vmid: 9000, node: 'pve2' },
     { vmid: 9500, node: 'pve3' },
   ];
-  const lines = places.map(({ vmid, node }) => ({ sourceVmid: vmid, targetNode: node, state: 'WANTED' }));
-  expect(await ask(replicate, { input: { clusterId, places, dryRun: true } })).toEqual({
+  const lines = placements.map(({ vmid, node }) => ({ sourceVmid: vmid, targetNode: node, state: 'PLANNED' }));
+  expect(await ask(replicate, { input: { clusterId, placements, dryRun: true } })).toEqual({
     replicate: { run: null, plans: [{ lines }], userErrors: [] },
   });
-  const input = { clusterId, places, idempotencyKey: 'once' };
+  const input = { clusterId, placements, idempotencyKey: 'once' };
   const first = await ask(replicate, { input });
   const { replicate: answer } = z
     .object({ replicate: z.object({ run: z.object({ databaseId: z.int() }) }) })
     .parse(first);
   await laboratory.drive(server.replicator.finished(answer.run.databaseId));
-  const asked = 'NOT_WANTED ON_DEMAND';
+  const asked = 'EXCLUDED ON_DEMAND';
   expect(await look(9000)).toEqual(['PRESENT', 'PRESENT', asked, asked]);
   expect(await look(9500)).toEqual(['PRESENT', asked, 'PRESENT', asked]);
 
   expect(await ask(replicate, { input })).toEqual(first);
-  const others = { ...input, places: places.slice(1) };
+  const others = { ...input, placements: placements.slice(1) };
   expect(await ask(replicate, { input: others })).toMatchObject({
     replicate: { userErrors: [{ code: 'IDEMPOTENCY_CONFLICT', field: ['input', 'idempotencyKey'] }] },
   });
@@ -186,25 +186,25 @@ test('while a run waits, further places join it; lists of templates and nodes ge
 });
 
 test.each([
-  ['a template', { vmid: 9001, node: 'pve2' }, 'TEMPLATE_NOT_FOUND', ['places', '1', 'vmid']],
-  ['a node', { vmid: 9000, node: 'pve9' }, 'NODE_NOT_FOUND', ['places', '1', 'node']],
+  ['a template', { vmid: 9001, node: 'pve2' }, 'TEMPLATE_NOT_FOUND', ['placements', '1', 'vmid']],
+  ['a node', { vmid: 9000, node: 'pve9' }, 'NODE_NOT_FOUND', ['placements', '1', 'node']],
 ])('%s that is not there is named by its place in the list', async (_name, wrong, code, field) => {
   await boot({ mode: 'ON_DEMAND' });
-  const places = [{ vmid: 9000, node: 'pve2' }, wrong];
+  const placements = [{ vmid: 9000, node: 'pve2' }, wrong];
   for (const dryRun of [true, false])
-    expect(await ask(replicate, { input: { clusterId, places, dryRun } })).toMatchObject({
+    expect(await ask(replicate, { input: { clusterId, placements, dryRun } })).toMatchObject({
       replicate: { run: null, userErrors: [{ code, field: ['input', ...field] }] },
     });
 });
 
 test('places are of one cluster that is named, and stand alone', async () => {
   await boot({ mode: 'ON_DEMAND' });
-  const places = [{ vmid: 9000, node: 'pve2' }];
+  const placements = [{ vmid: 9000, node: 'pve2' }];
   const refuse = async (input: object, code: string, field: string) =>
     expect(await ask(replicate, { input })).toMatchObject({
       replicate: { run: null, userErrors: [{ code, field: ['input', field] }] },
     });
-  await refuse({ places }, 'INVALID_INPUT', 'clusterId');
-  await refuse({ places, clusterId: 'nowhere' }, 'CLUSTER_NOT_FOUND', 'clusterId');
-  await refuse({ places, clusterId, nodes: ['pve2'] }, 'INVALID_INPUT', 'places');
+  await refuse({ placements }, 'INVALID_INPUT', 'clusterId');
+  await refuse({ placements, clusterId: 'nowhere' }, 'CLUSTER_NOT_FOUND', 'clusterId');
+  await refuse({ placements, clusterId, nodes: ['pve2'] }, 'INVALID_INPUT', 'placements');
 });

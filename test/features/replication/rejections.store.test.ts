@@ -56,7 +56,7 @@ describe('a migration that fails for a reason that nobody knows', () => {
     expect(await onePass(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 0 });
     expect(counts(lab)).toEqual({ clones: 1, migrations: 1 });
     const line = await planLine(lab, server);
-    expect(line).toMatchObject({ state: 'FAILED', reasonCode: 'REFUSED_BEFORE' });
+    expect(line).toMatchObject({ state: 'FAILED', reasonCode: 'PREVIOUSLY_REJECTED' });
     expect(line?.reason).toContain('the flux capacitor is not charged (run 1)');
     expect(lab.simulator.state().clusters[0]?.guests.some(({ vmid }) => vmid === 100)).toBe(false);
   });
@@ -131,7 +131,7 @@ test.each([
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
   expect(await firstPass(lab, server)).toMatchObject({ outcome });
   const line = await planLine(lab, server);
-  expect(line?.reasonCode).toBe(outcome === 'FAILED' ? 'REFUSED_BEFORE' : undefined);
+  expect(line?.reasonCode).toBe(outcome === 'FAILED' ? 'PREVIOUSLY_REJECTED' : undefined);
 });
 
 test('a full storage is tried again when there is room', async () => {

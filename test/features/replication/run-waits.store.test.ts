@@ -69,5 +69,5 @@ test('a cluster that cannot be reached is said while the survey is tried again',
   });
   const id = (await lab.drive(server.replicator.start().then(() => told))) ?? 0;
   const held = await lab.drive(server.replicator.findRunWaits([id]));
-  expect(held?.get(id)).toMatchObject({ reason: 'NEXT_TRY' });
+  expect(held?.get(id)).toMatchObject({ reason: 'RETRY_BACKOFF' });
 });

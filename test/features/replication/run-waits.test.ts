@@ -103,13 +103,13 @@ test('what failed waits for its next try, and says why', () => {
     buildStep({ ...wait, name: 'debian-replica', notBefore: new Date(now + minute) }),
   ];
   expect(look({ run: running, worker: ours, steps })).toEqual({
-    reason: 'NEXT_TRY',
+    reason: 'RETRY_BACKOFF',
     until: now + minute,
     message: 'debian-replica → pve2 is tried again at 27 Nov 2026, 20:27 UTC: VM is locked (backup)',
   });
   const unreached = buildRun({ ...running, errorMessage: 'No route to host' });
   expect(look({ run: unreached, worker: ours })).toMatchObject({
-    reason: 'NEXT_TRY',
+    reason: 'RETRY_BACKOFF',
     message: 'It is tried again: No route to host',
   });
 });

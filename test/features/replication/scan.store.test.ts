@@ -17,7 +17,7 @@ function takeStockFor(ms: number): (clock: Clock) => ReplicationHooks['scanListe
     async ({ store, observation: { at } }) => {
       begun.push(at);
       await clock.sleep(ms);
-      const change = { kind: 'FOUND', clusterId, vmid: 100, name: 'left', node: 'pve1' } as const;
+      const change = { kind: 'UNTRACKED_FOUND', clusterId, vmid: 100, name: 'left', node: 'pve1' } as const;
       await store.transaction((database) =>
         database.templateChange.create({ data: { ...change, at: new Date(at) } }),
       );
@@ -61,6 +61,6 @@ test('what follows from a scan is not written once a later one is recorded', asy
   const late = second.replicator.scan();
   await drive(Promise.all([early, late]));
   expect(begun).toHaveLength(2);
-  const written = await laboratory.store.prisma.templateChange.findMany({ where: { kind: 'FOUND' } });
+  const written = await laboratory.store.prisma.templateChange.findMany({ where: { kind: 'UNTRACKED_FOUND' } });
   expect(written.map(({ at }) => at.getTime())).toEqual(begun.slice(1));
 });

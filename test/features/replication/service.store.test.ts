@@ -33,7 +33,7 @@ test('a dry run answers the plan and changes nothing', async () => {
   const line = answer?.lines.find(
     ({ sourceVmid, targetNode }) => sourceVmid === 9000 && targetNode === 'pve2',
   );
-  expect(line).toMatchObject({ state: 'WANTED', way: 'LOCAL_MIGRATE', sourceNode: 'pve1' });
+  expect(line).toMatchObject({ state: 'PLANNED', method: 'LOCAL_MIGRATE', sourceNode: 'pve1' });
   expect(laboratory.simulator.state().clusters[0]?.counts.clones).toBe(0);
 });
 
@@ -144,7 +144,7 @@ test('a replica that somebody protected stays, and a dry run says so', async () 
   const vmid = step?.vmid ?? 0;
   await laboratory.simulator.control({ do: 'set-guest', vmid, config: { protection: '1' } });
   const removal = { clusterId, vmids: [vmid], trigger: 'MUTATION' } as const;
-  const kept = { remove: [], keep: [{ vmid, why: 'REQUESTED', reasonCode: 'PROTECTED' }] };
+  const kept = { remove: [], keep: [{ vmid, cause: 'REQUESTED', reasonCode: 'PROTECTED' }] };
   const dry = await laboratory.drive(replicator.removeReplicas({ ...removal, dryRun: true }));
   expect(dry).toMatchObject(kept);
   expect(dry?.run).toBeUndefined();

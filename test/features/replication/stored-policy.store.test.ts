@@ -27,21 +27,21 @@ function countClones(): number {
 }
 
 test('a stored policy changes the next plan, survives a restart and is carried out', async () => {
-  expect(await plan(server)).toEqual({ pve1: 'PRESENT', pve2: 'NOT_WANTED', pve3: 'NOT_WANTED' });
+  expect(await plan(server)).toEqual({ pve1: 'PRESENT', pve2: 'EXCLUDED', pve3: 'EXCLUDED' });
   const change = { clusterId, policy: { nodes: { exclude: ['pve3'] } } };
   const tried = await laboratory.drive(server.replicator.setPolicy({ ...change, dryRun: true }));
-  expect(tried?.plan?.lines.map(({ state }) => state)).toEqual(['PRESENT', 'WANTED', 'NOT_WANTED']);
-  expect(await plan(server)).toMatchObject({ pve2: 'NOT_WANTED' });
+  expect(tried?.plan?.lines.map(({ state }) => state)).toEqual(['PRESENT', 'PLANNED', 'EXCLUDED']);
+  expect(await plan(server)).toMatchObject({ pve2: 'EXCLUDED' });
 
   await laboratory.drive(server.replicator.setPolicy(change));
-  expect(await plan(server)).toEqual({ pve1: 'PRESENT', pve2: 'WANTED', pve3: 'NOT_WANTED' });
+  expect(await plan(server)).toEqual({ pve1: 'PRESENT', pve2: 'PLANNED', pve3: 'EXCLUDED' });
   expect(countClones()).toBe(0);
 
   await laboratory.drive(server.replicator.stop());
   const next = laboratory.boot();
   await laboratory.settle(next);
   expect(countClones()).toBe(1);
-  expect(await plan(next)).toEqual({ pve1: 'PRESENT', pve2: 'PRESENT', pve3: 'NOT_WANTED' });
+  expect(await plan(next)).toEqual({ pve1: 'PRESENT', pve2: 'PRESENT', pve3: 'EXCLUDED' });
 
   await laboratory.drive(next.replicator.resetPolicy(clusterId));
   expect((await laboratory.drive(next.replicator.readPolicies([clusterId])))?.get(clusterId)).toMatchObject({
@@ -75,8 +75,8 @@ test('a stored policy that no longer fits is passed over; a wrong one is not sto
   const { prisma } = laboratory.store;
   await expect(
     laboratory.drive(server.replicator.setPolicy({ clusterId, policy: { nodez: {} } })),
-  ).rejects.toMatchObject({ code: 'INVALID_POLICY', faults: [{ path: [] }] });
+  ).rejects.toMatchObject({ code: 'INVALID_POLICY', issues: [{ path: [] }] });
   expect(await prisma.replicationPolicy.count()).toBe(0);
   await prisma.replicationPolicy.create({ data: { clusterId, policy: '{"nodez":{}}' } });
-  expect(await plan(server)).toMatchObject({ pve2: 'NOT_WANTED' });
+  expect(await plan(server)).toMatchObject({ pve2: 'EXCLUDED' });
 });

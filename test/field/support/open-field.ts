@@ -9,16 +9,16 @@ import { readWorld, type World, type WorldCluster } from '../../../src/simulator
 import { createTempFolder, runHubInProcess, type Outcome } from '../../cli/support.ts';
 import { startIdleClock } from '../../support/idle-clock.ts';
 
-/** A world of the field, served over HTTPS, and the command line on it with a database of its own. */
+/** A simulated cluster served over HTTPS, and a CLI with its own database. */
 export interface Field {
   readonly simulator: Simulator;
-  /** The books of the (first) cluster. */
+  /** Returns the simulator state of the first cluster. */
   state(): ClusterState;
-  /** Runs one command line to its end. Time passes for it as it does for the cluster. */
-  hub(...words: string[]): Promise<Outcome>;
-  /** The same with `--json`, read. */
-  hubJson(...words: string[]): Promise<unknown>;
-  /** Writes the clusters file anew, with these keys in every entry. */
+  /** Runs a CLI command to completion on the simulator's clock. */
+  hub(...args: string[]): Promise<Outcome>;
+  /** Runs a CLI command with `--json` and parses the output. */
+  hubJson(...args: string[]): Promise<unknown>;
+  /** Rewrites the clusters file, merging `change` into every entry. */
   configure(change: object): void;
   control(step: Parameters<Simulator['control']>[0]): ReturnType<Simulator['control']>;
   close(): Promise<void>;
@@ -27,7 +27,7 @@ export interface Field {
 export interface FieldOptions {
   /** Changes the cluster before it is built. */
   readonly change?: (cluster: WorldCluster) => WorldCluster;
-  /** A further cluster beside it, made of it as it was changed. */
+  /** Derives a second cluster from the changed first one. */
   readonly beside?: (cluster: WorldCluster) => WorldCluster;
   /** The clusters file's `replication`. */
   readonly policy?: Readonly<Record<string, unknown>>;
@@ -41,7 +41,7 @@ export interface FieldOptions {
 export async function openField(name: string, options: FieldOptions = {}): Promise<Field> {
   const { change = (cluster) => cluster, beside, policy, families, simulatorSpeed } = options;
   const read = await readWorld(join(import.meta.dirname, '..', 'worlds', `${name}.yaml`));
-  const changed = read.clusters.map((one) => change(adaptForTests(one)));
+  const changed = read.clusters.map((item) => change(adaptForTests(item)));
   const world: World = { clusters: [...changed, ...(beside ? changed.map(beside) : [])] };
   const idle = startIdleClock();
   const clock = simulatorSpeed ? createScaledClock(systemClock, simulatorSpeed) : idle.clock;
@@ -68,13 +68,13 @@ export async function openField(name: string, options: FieldOptions = {}): Promi
   };
   configure({});
   const here = simulatorSpeed ? systemClock : clock;
-  const hub = (...words: string[]) => runHubInProcess(words, { folder: place.folder, clock: here });
+  const hub = (...args: string[]) => runHubInProcess(args, { folder: place.folder, clock: here });
   return {
     simulator,
     state: () => simulator.state().clusters[0] ?? fail(),
     hub,
     configure,
-    hubJson: async (...words) => JSON.parse((await hub(...words, '--json')).stdout),
+    hubJson: async (...args) => JSON.parse((await hub(...args, '--json')).stdout),
     control: (step) => simulator.control(step),
     close: async () => {
       await close();
@@ -84,10 +84,10 @@ export async function openField(name: string, options: FieldOptions = {}): Promi
   };
 }
 
-/** Bytes a second: nobody waits for a copy, so that time need not pass much faster than it does for the connections. */
+/** Bytes per second. High enough that copies finish almost immediately. */
 const bandwidth = 100 * 1024 ** 3;
 
-/** Every test listens on a port of its own: none may claim an address. Its disks and lines are fast. */
+/** Removes fixed addresses so that tests can run in parallel, and speeds up disks and networks. */
 function adaptForTests(cluster: WorldCluster): WorldCluster {
   return {
     ...cluster,

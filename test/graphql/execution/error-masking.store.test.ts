@@ -14,13 +14,13 @@ describe('with INTROSPECTION=false', () => {
 
   it.each([
     [
-      'a field of a variable',
+      'an unknown input field',
       filter,
       { nam: { eq: 'x' } },
       'Variable "$w" has invalid value: Expected value not to include unknown field "nam".',
     ],
     [
-      'a value of an enum',
+      'an unknown enum value',
       filter,
       { state: { eq: 'PRESNT' } },
       'Variable "$w" has invalid value at .state.eq: Value "PRESNT" does not exist in its enum.',
@@ -44,44 +44,44 @@ describe('with INTROSPECTION=false', () => {
       'An argument is required, but it was not provided.',
     ],
     [
-      'a variable of another type',
+      'a variable of the wrong type',
       'query ($w: Int) { templates(where: $w) { totalCount } }',
       null,
       'Variable "$w" used in position expecting another type.',
     ],
     [
-      'a value that is none of an enum',
+      'a non-enum value',
       '{ templates(orderBy: [{ field: 1, direction: ASC }]) { totalCount } }',
       null,
       'An enum cannot represent non-enum value: 1.',
     ],
     [
-      'an argument',
+      'an unknown argument',
       '{ templates(wher: 1) { totalCount } }',
       null,
       'Unknown argument "wher" on field "templates".',
     ],
     [
-      'a selection too many',
+      'a selection on a scalar',
       '{ templates { totalCount { x } } }',
       null,
       'Field "totalCount" must not have a selection since its type has no subfields.',
     ],
     [
-      'a variable that is null',
+      'a nullable variable',
       'query ($w: String) { cluster(clusterId: $w) { name } }',
       null,
       'Variable "$w" used in position expecting another type.',
     ],
-    ['a field', '{ stats { totalTemplate } }', null, 'Cannot query field "totalTemplate".'],
+    ['an unknown field', '{ stats { totalTemplate } }', null, 'Cannot query field "totalTemplate".'],
     ['a missing selection', '{ clusters }', null, 'Field "clusters" must have a selection of subfields.'],
-  ])('an error about %s tells no name that the client did not write', async (_name, document, w, message) => {
+  ])('the error for %s reveals no schema names', async (_name, document, w, message) => {
     const { errors } = await hub.query(document, w ? { w } : {});
     expect(errors?.[0]?.message).toBe(message);
   });
 });
 
-it('a misspelt key beside a secret does not repeat the secret', async () => {
+it('does not echo a secret in the error for a misspelled input field', async () => {
   const hub = await startHub({ empty: true });
   const w = { url: 'https://example.org', secret: 'hunter2', kind: ['MOVED'] };
   const { errors } = await hub.query(webhook, { w });

@@ -14,7 +14,9 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-/** An executor whose one field never answers, and the signals that the field was given. */
+/**
+ * Creates an executor whose only field never resolves, and records the abort signals that the field receives.
+ */
 function createStuckExecutor() {
   const clock = new ManualClock();
   const signals: (AbortSignal | undefined)[] = [];
@@ -37,7 +39,7 @@ function createStuckExecutor() {
     clock,
     server: createServerState({ store: hub.store, clock }),
     caller: systemCaller,
-    origin: null,
+    clientAddress: null,
     unlimited: true,
     trigger: 'MUTATION',
     requestId: 'test',
@@ -45,9 +47,9 @@ function createStuckExecutor() {
   const execute = async (source: string, signal?: AbortSignal) => {
     const operation = executor.prepare(source);
     if ('errors' in operation) throw new AggregateError(operation.errors);
-    const answer = await executor.execute(operation, { variables: {}, context, signal });
-    if ('json' in answer) throw new TypeError('there is no planner');
-    return answer.result;
+    const response = await executor.execute(operation, { variables: {}, context, signal });
+    if ('json' in response) throw new TypeError('Unexpected SQL planner result');
+    return response.result;
   };
   return { clock, execute, signals };
 }
@@ -55,13 +57,13 @@ function createStuckExecutor() {
 test.each([
   ['query', timeLimits.query],
   ['mutation', timeLimits.mutation],
-])('a %s that takes longer than its limit is stopped', async (kind, limit) => {
+])('aborts a %s that exceeds its time limit', async (kind, limit) => {
   const { clock, execute, signals } = createStuckExecutor();
-  const answer = execute(`${kind} { stuck }`);
+  const response = execute(`${kind} { stuck }`);
   await clock.advance(limit - 1);
   expect(signals[0]?.aborted).toBe(false);
   await clock.advance(1000);
-  expect(await answer).toMatchObject({
+  expect(await response).toMatchObject({
     errors: [
       { extensions: { code: 'REQUEST_TIMEOUT' }, message: expect.stringContaining(`${limit / 1000} s`) },
     ],
@@ -71,14 +73,14 @@ test.each([
 });
 
 test.each([
-  ['goes', (client: AbortController) => setImmediate(() => client.abort())],
-  ['has gone', (client: AbortController) => client.abort()],
-])('work is stopped when the client %s', async (_when, leave) => {
+  ['disconnects', (client: AbortController) => setImmediate(() => client.abort())],
+  ['has already disconnected', (client: AbortController) => client.abort()],
+])('aborts execution if the client %s', async (_when, disconnect) => {
   const { clock, execute, signals } = createStuckExecutor();
   const client = new AbortController();
-  leave(client);
-  const answer = execute('{ stuck }', client.signal);
-  await expect(answer).rejects.toMatchObject({ name: expect.stringMatching(/^Abort/) });
+  disconnect(client);
+  const response = execute('{ stuck }', client.signal);
+  await expect(response).rejects.toMatchObject({ name: expect.stringMatching(/^Abort/) });
   for (const signal of signals) expect(signal?.aborted).toBe(true);
   await clock.advance(1000);
   expect(clock.sleeping).toBe(0);

@@ -51,6 +51,6 @@ it('stores every acknowledged mutation and its audit row while other mutations f
   }
 
   expect(await webhook.count()).toBe(0);
-  expect(await auditEvent.count({ where: { what: 'deleteWebhook', outcome: 'DONE' } })).toBe(2 * rounds);
+  expect(await auditEvent.count({ where: { action: 'deleteWebhook', outcome: 'DONE' } })).toBe(2 * rounds);
   expect(await auditEvent.count({ where: { code: 'FAMILY_NOT_FOUND' } })).toBe(2 * rounds);
 });

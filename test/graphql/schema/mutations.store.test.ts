@@ -5,7 +5,7 @@ import type { Store } from '../../../src/store/store.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
 import { FakeReplicator } from '../fake-replicator.ts';
 
-/** Classes without Proxmox: only the store is written. */
+/** Creates a class service without Proxmox clients, which only writes to the database. */
 function createOfflineClasses(store: Store) {
   const logger = { info: () => undefined, warn: () => undefined };
   return createClassService({ store, clients: new Map(), clock: systemClock, random: Math.random, logger });
@@ -22,12 +22,12 @@ afterAll(() => hub.close());
 const replicate = `mutation ($input: ReplicateInput!) {
   replicate(input: $input) {
     run { databaseId status clusterId }
-    plans { clusterId lines { sourceVmid targetNode state way bytes } }
+    plans { clusterId lines { sourceVmid targetNode state method bytes } }
     userErrors { code field message }
   }
 }`;
 
-test('replicate answers the run, and the same run for the same key', async () => {
+test('replicate returns the same run for a repeated idempotency key', async () => {
   const input = { clusterId: 'cluster1', vmids: [111], idempotencyKey: 'once' };
   const first = await hub.query(replicate, { input });
   expect(first.data).toMatchObject({
@@ -36,11 +36,11 @@ test('replicate answers the run, and the same run for the same key', async () =>
   expect(await hub.query(replicate, { input })).toEqual(first);
 });
 
-test('a dry run answers the plan and starts nothing', async () => {
+test('a dry run returns the plan without starting a run', async () => {
   const before = await hub.store.prisma.replicationRun.count();
   const { data } = await hub.query(replicate, { input: { dryRun: true } });
   const lines = [
-    { sourceVmid: 111, targetNode: 'pve4', state: 'WANTED', way: 'SHARED_TARGET', bytes: 5_000_000_000 },
+    { sourceVmid: 111, targetNode: 'pve4', state: 'PLANNED', method: 'SHARED_TARGET', bytes: 5_000_000_000 },
   ];
   expect(data).toEqual({
     replicate: { run: null, plans: [{ clusterId: 'cluster1', lines }], userErrors: [] },
@@ -48,7 +48,7 @@ test('a dry run answers the plan and starts nothing', async () => {
   expect(await hub.store.prisma.replicationRun.count()).toBe(before);
 });
 
-test('what the caller can mend is data', async () => {
+test('returns user errors for an unknown cluster or run', async () => {
   const unknown = await hub.query(replicate, { input: { clusterId: 'nowhere' } });
   expect(unknown.errors).toBeUndefined();
   expect(unknown.data).toMatchObject({
@@ -62,7 +62,7 @@ test('what the caller can mend is data', async () => {
   });
 });
 
-test('a bug is masked and named by the request', async () => {
+test('masks an internal error and includes the request ID', async () => {
   const { errors } = await hub.query(
     'mutation { removeReplicas(input: { clusterId: "cluster1", vmids: [201] }) { userErrors { code } } }',
   );
@@ -70,10 +70,10 @@ test('a bug is masked and named by the request', async () => {
     code: 'INTERNAL_SERVER_ERROR',
     requestId: expect.stringMatching(/^[\da-f]{8}-\d+$/),
   });
-  expect(JSON.stringify(errors)).not.toContain('nobody outside');
+  expect(JSON.stringify(errors)).not.toContain('confidential');
 });
 
-test('a cluster is held and goes on', async () => {
+test('pauses and resumes replication of a cluster', async () => {
   const pause = await hub.query(
     'mutation { pauseReplication(input: { clusterId: "cluster1" }) { cluster { paused } userErrors { code } } }',
   );
@@ -91,7 +91,7 @@ const register = `mutation ($input: RegisterClassTemplateInput!) {
   }
 }`;
 
-test('registers the base template of a class, twice the same', async () => {
+test('registers the base template of a class idempotently', async () => {
   const input = { classId: 2, clusterId: 'cluster1', vmid: 500, sourceVmid: 112, node: 'pve2' };
   const template = {
     vmid: 500,
@@ -127,14 +127,14 @@ test.each([
   [{ sourceVmid: 9999 }, 'SOURCE_NOT_FOUND', 'sourceVmid'],
   [{ sourceVmid: 501 }, 'INVALID_INPUT', 'sourceVmid'],
   [{ vmid: 7 }, 'INVALID_INPUT', 'vmid'],
-])('refuses a base template with %o', async (wrong, code, field) => {
+])('rejects a base template with %o', async (wrong, code, field) => {
   const input = { classId: 2, clusterId: 'cluster1', vmid: 501, sourceVmid: 112, node: 'pve2', ...wrong };
   expect((await hub.query(register, { input })).data).toEqual({
     registerClassTemplate: { template: null, userErrors: [{ code, field: ['input', field] }] },
   });
 });
 
-test('offline, nothing is changed in Proxmox', async () => {
+test('replicate returns the OFFLINE user error in offline mode', async () => {
   const offline = await startHub();
   try {
     const { data } = await offline.query(replicate, { input: {} });

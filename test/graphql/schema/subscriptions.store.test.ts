@@ -20,7 +20,7 @@ function watchRun(databaseId: number) {
   return client.iterate<{ replicationRun: unknown }>({ query: document, variables: { id } });
 }
 
-test('a run is told from its present state to its end', async () => {
+test('emits the current run state, then updates until the run finishes', async () => {
   const [run] = await replicator.request({ clusterId: 'cluster1', trigger: 'MUTATION' });
   if (!run) throw new TypeError('no run');
   const states: unknown[] = [];
@@ -39,7 +39,7 @@ test('a run is told from its present state to its end', async () => {
   ]);
 });
 
-test('who comes late gets the final state and the end', async () => {
+test('emits the final state and completes if the run has already finished', async () => {
   const [run] = await replicator.request({ clusterId: 'cluster2', trigger: 'MUTATION' });
   if (!run) throw new TypeError('no run');
   await replicator.finish(run.id, 'CANCELLED');
@@ -48,13 +48,13 @@ test('who comes late gets the final state and the end', async () => {
   expect(states).toEqual([{ status: 'FINISHED', outcome: 'CANCELLED', stepsDone: 0, stepsTotal: 2 }]);
 });
 
-test('a run that is not there is null, and over', async () => {
+test('emits null and completes for an unknown run', async () => {
   const states: unknown[] = [];
   for await (const { data } of watchRun(4711)) states.push(data);
   expect(states).toEqual([{ replicationRun: null }]);
 });
 
-test('what another server on the same store did is told, too', async () => {
+test('emits run updates written by another server on the same database', async () => {
   const [run] = await replicator.request({
     clusterId: 'cluster1',
     trigger: 'MUTATION',
@@ -64,27 +64,27 @@ test('what another server on the same store did is told, too', async () => {
   const states: unknown[] = [];
   for await (const { data } of watchRun(run.id)) {
     states.push(data?.replicationRun);
-    // Written past the replicator of this server: no event tells of it.
+    // Write to the database directly, so that the local replicator emits no event.
     const finished = { status: 'FINISHED', outcome: 'FAILED' } as const;
     await hub.store.prisma.replicationRun.update({ where: { id: run.id }, data: finished });
   }
   expect(states).toHaveLength(2);
 });
 
-test('a query over server-sent events is one result and the end', async () => {
+test('sends one result and completes for a query over server-sent events', async () => {
   const client = createClient({ url: `${hub.url}/graphql`, retryAttempts: 0 });
   const results: unknown[] = [];
   for await (const result of client.iterate({ query: '{ stats { totalTemplates } }' })) results.push(result);
   expect(results).toEqual([{ data: { stats: { totalTemplates: 36 } } }]);
 });
 
-test('template changes come from the latest known one on, each once, by filter', async () => {
-  const change = (vmid: number, kind: 'APPEARED' | 'MOVED') =>
+test('emits each matching template change after the given ID exactly once', async () => {
+  const change = (vmid: number, kind: 'DISCOVERED' | 'MOVED') =>
     hub.store.prisma.templateChange.create({
       data: { at: new Date(0), kind, vmid, name: 'changed', clusterId: 'cluster1' },
     });
-  const first = await change(900, 'APPEARED');
-  await change(901, 'APPEARED');
+  const first = await change(900, 'DISCOVERED');
+  await change(901, 'DISCOVERED');
   await change(900, 'MOVED');
   const client = createClient({ url: `${hub.url}/graphql`, retryAttempts: 0 });
   const query = `subscription ($after: Int) { templateChanged(vmid: 900, after: $after) { kind vmid } }`;
@@ -95,7 +95,7 @@ test('template changes come from the latest known one on, each once, by filter',
     if (seen.length === 3) break;
   }
   expect(seen).toEqual([
-    { kind: 'APPEARED', vmid: 900 },
+    { kind: 'DISCOVERED', vmid: 900 },
     { kind: 'MOVED', vmid: 900 },
     { kind: 'MOVED', vmid: 900 },
   ]);

@@ -48,10 +48,10 @@ const fields = {
   classId: operators(numbers, true),
   isReplica: truth,
   isClassTemplate: truth,
-  lastVerifiedAt: operators(times, true).map(({ in: _in, notIn: _notIn, ...kept }) => kept),
+  lastVerifiedAt: operators(times, true).map(({ in: _in, notIn: _notIn, ...rest }) => rest),
 };
 
-/** A filter as the generator makes it. */
+/** The subset of `TemplateWhere` that `filters` generates. */
 export interface GeneratedWhere {
   readonly name?: FilterOperators<string>;
   readonly node?: FilterOperators<string>;
@@ -67,7 +67,7 @@ export interface GeneratedWhere {
   readonly NOT?: GeneratedWhere;
 }
 
-/** Filters of templates, so many levels deep, about rows of the sample database. */
+/** Generates template filters up to the given depth, using values from the sample database. */
 export const filters = fc.memo((depth): fc.Arbitrary<GeneratedWhere> => {
   if (depth <= 1) return fc.record(fields, { requiredKeys: [] });
   const parts = fc.array(filters(), { maxLength: 2 });

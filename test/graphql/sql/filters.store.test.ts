@@ -15,16 +15,16 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-test('a filter finds what its words say', async () => {
+test('random filters match the same rows as an in-memory reference implementation', async () => {
   await fc.assert(
     fc.asyncProperty(filters(2), async (filter) => {
       const document = `query ($where: TemplateWhere) {
         templates(where: $where, first: 100) { totalCount nodes { databaseId } }
       }`;
       const { data } = await hub.query(document, { where: filter });
-      const wanted = rows.filter((row) => matches(filter, row));
+      const expected = rows.filter((row) => matches(filter, row));
       expect(data).toEqual({
-        templates: { totalCount: wanted.length, nodes: wanted.map(({ id }) => ({ databaseId: id })) },
+        templates: { totalCount: expected.length, nodes: expected.map(({ id }) => ({ databaseId: id })) },
       });
     }),
     { numRuns: propertyRuns(100) },
@@ -39,45 +39,45 @@ function matches(filter: GeneratedWhere, row: Template): boolean {
   const { name, node, clusterId, vmid, sourceVmid, classId, isReplica, isClassTemplate, lastVerifiedAt } =
     columns;
   return (
-    holds(name, row.name) &&
-    holds(node, row.node) &&
-    holds(clusterId, row.clusterId) &&
-    holds(vmid, row.vmid) &&
-    holds(sourceVmid, row.sourceVmid) &&
-    holds(classId, row.classId) &&
-    holds(isReplica, row.isReplica) &&
-    holds(isClassTemplate, row.isClassTemplate) &&
-    holds(lastVerifiedAt, row.lastVerifiedAt)
+    matchesOperators(name, row.name) &&
+    matchesOperators(node, row.node) &&
+    matchesOperators(clusterId, row.clusterId) &&
+    matchesOperators(vmid, row.vmid) &&
+    matchesOperators(sourceVmid, row.sourceVmid) &&
+    matchesOperators(classId, row.classId) &&
+    matchesOperators(isReplica, row.isReplica) &&
+    matchesOperators(isClassTemplate, row.isClassTemplate) &&
+    matchesOperators(lastVerifiedAt, row.lastVerifiedAt)
   );
 }
 
 type Comparable = string | number | boolean | Date;
 
-function holds<Value extends Comparable>(
+function matchesOperators<Value extends Comparable>(
   filter: FilterOperators<Value> | null | undefined,
   value: Value | null,
 ): boolean {
-  const plain = (one: Comparable) => (one instanceof Date ? one.getTime() : one);
-  const words: [string, Comparable | readonly Comparable[] | null | undefined][] = Object.entries(
+  const plain = (operand: Comparable) => (operand instanceof Date ? operand.getTime() : operand);
+  const operators: [string, Comparable | readonly Comparable[] | null | undefined][] = Object.entries(
     filter ?? {},
   );
-  return words.every(([word, given]) => {
-    if (given === null || given === undefined) return true;
-    if (word === 'isNull') return (value === null) === given;
-    const list = (typeof given === 'object' && !(given instanceof Date) ? [...given] : [given]).map(plain);
-    if (word === 'ne' || word === 'notIn') return value === null || !list.includes(plain(value));
+  return operators.every(([operator, argument]) => {
+    if (argument === null || argument === undefined) return true;
+    if (operator === 'isNull') return (value === null) === argument;
+    const list = (typeof argument === 'object' && !(argument instanceof Date) ? [...argument] : [argument]).map(plain);
+    if (operator === 'ne' || operator === 'notIn') return value === null || !list.includes(plain(value));
     if (value === null) return false;
-    if (word === 'in' || word === 'eq') return list.includes(plain(value));
-    if (word === 'contains') return foldCase(String(value)).includes(foldCase(String(given)));
-    if (word === 'startsWith') return foldCase(String(value)).startsWith(foldCase(String(given)));
+    if (operator === 'in' || operator === 'eq') return list.includes(plain(value));
+    if (operator === 'contains') return foldCase(String(value)).includes(foldCase(String(argument)));
+    if (operator === 'startsWith') return foldCase(String(value)).startsWith(foldCase(String(argument)));
     const [left, right = left] = [plain(value), ...list];
-    if (word === 'gt') return left > right;
-    if (word === 'gte') return left >= right;
-    return word === 'lt' ? left < right : left <= right;
+    if (operator === 'gt') return left > right;
+    if (operator === 'gte') return left >= right;
+    return operator === 'lt' ? left < right : left <= right;
   });
 }
 
-/** As SQLite's LIKE does: ASCII only. */
+/** Lowercases ASCII letters only, like SQLite's LIKE operator. */
 function foldCase(value: string): string {
   return value.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase());
 }

@@ -39,8 +39,8 @@ const listIds = ({ edges }: z.output<typeof pageSchema>) => edges.map(({ node })
 
 async function addTemplates(names: readonly string[]): Promise<number[]> {
   const ids: number[] = [];
-  for (const [place, name] of names.entries()) {
-    const data = { name, vmid: 1000 + place, node: place % 3 === 0 ? null : `pve${place % 3}` };
+  for (const [index, name] of names.entries()) {
+    const data = { name, vmid: 1000 + index, node: index % 3 === 0 ? null : `pve${index % 3}` };
     ids.push((await hub.store.prisma.template.create({ data })).id);
   }
   return ids;
@@ -50,7 +50,7 @@ async function deleteTemplates(): Promise<void> {
   await hub.store.prisma.template.deleteMany();
 }
 
-test('the page after a row that is gone begins where it was', async () => {
+test('continues from a cursor whose row was deleted', async () => {
   const ids = await addTemplates(['a', 'b', 'c', 'd', 'e']);
   const first = await readTemplates({ first: 2 });
   await hub.store.prisma.template.delete({ where: { id: ids[1] ?? 0 } });
@@ -60,7 +60,7 @@ test('the page after a row that is gone begins where it was', async () => {
   await deleteTemplates();
 });
 
-test('the page after a row that no longer fits the filter leaves none out', async () => {
+test('skips no rows if the cursor row no longer matches the filter', async () => {
   const ids = await addTemplates(['a', 'b', 'c', 'd', 'e']);
   const where = { state: { eq: 'PRESENT' } };
   const first = await readTemplates({ first: 2, where });
@@ -71,7 +71,7 @@ test('the page after a row that no longer fits the filter leaves none out', asyn
   await deleteTemplates();
 });
 
-test('the page before a row that got another name ends where it was', async () => {
+test('pages backwards from the old position of a renamed cursor row', async () => {
   const ids = await addTemplates(['e', 'd', 'c', 'b', 'a']);
   const orderBy = [{ field: 'NAME', direction: 'ASC' }];
   const all = await readTemplates({ orderBy });
@@ -98,7 +98,7 @@ const orders = [
   [{ field: 'DISK_BYTES', direction: 'DESC' }],
 ];
 
-test.each(orders)('pages by %j, from both ends, are the list cut in pieces', async (...orderBy) => {
+test.each(orders)('returns every row in order when paging forwards or backwards by %j', async (...orderBy) => {
   await addTemplates(['b', 'a', 'b', 'ä"\\', 'c', 'a', '']);
   await hub.store.prisma.template.updateMany({
     where: { name: 'b' },
@@ -110,7 +110,7 @@ test.each(orders)('pages by %j, from both ends, are the list cut in pieces', asy
   await deleteTemplates();
 });
 
-/** All rows, page by page in one direction. */
+/** Pages through a list in one direction and returns all IDs. */
 async function collect(
   read: (cursor: string | null) => Promise<z.output<typeof pageSchema>>,
   direction: 'next' | 'previous',
@@ -127,24 +127,24 @@ async function collect(
   }
 }
 
-test('runs, changes and deliveries are paged by position, too', async () => {
+test('continues from a deleted cursor row for runs, changes and deliveries', async () => {
   const { prisma } = hub.store;
   await prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: '10.0.0.1' } });
   const webhook = await prisma.webhook.create({ data: { url: 'http://127.0.0.1/', secret: 's' } });
-  for (let turn = 0; turn < 4; turn += 1) {
+  for (let index = 0; index < 4; index += 1) {
     await prisma.replicationRun.create({ data: { clusterId: 'lab', trigger: 'TIMER' } });
-    const change = { at: new Date(), kind: 'APPEARED', vmid: turn, name: 'a' } as const;
+    const change = { at: new Date(), kind: 'DISCOVERED', vmid: index, name: 'a' } as const;
     const { id } = await prisma.templateChange.create({ data: change });
     await prisma.webhookDelivery.create({ data: { webhookId: webhook.id, changeId: id } });
   }
-  await pagesGoOn('replicationRuns', (id) => prisma.replicationRun.delete({ where: { id } }));
-  await pagesGoOn('templateChanges', (id) => prisma.templateChange.delete({ where: { id } }));
+  await expectPagingContinues('replicationRuns', (id) => prisma.replicationRun.delete({ where: { id } }));
+  await expectPagingContinues('templateChanges', (id) => prisma.templateChange.delete({ where: { id } }));
   const first = await readDeliveries(null);
   await prisma.webhookDelivery.delete({ where: { id: listIds(first)[1] ?? 0 } });
   expect(listIds(await readDeliveries(first.pageInfo.endCursor))).toHaveLength(2);
 });
 
-async function pagesGoOn(list: string, remove: (id: number) => Promise<unknown>): Promise<void> {
+async function expectPagingContinues(list: string, remove: (id: number) => Promise<unknown>): Promise<void> {
   const read = (after: string | null) =>
     readPage(`${list}(first: 2, after: $after)`, '$after: String', { after });
   const first = await read(null);
@@ -182,13 +182,13 @@ test.each([
   [encode('state ["GONE",5]'), { orderBy: [{ field: 'STATE', direction: 'ASC' }] }],
   [encode('diskBytes ["1e3",5]'), { orderBy: [{ field: 'DISK_BYTES', direction: 'ASC' }] }],
   [encode('diskBytes ["9999999999999999999",5]'), { orderBy: [{ field: 'DISK_BYTES', direction: 'ASC' }] }],
-])('a cursor that this list never gave is told so: %s', async (after, variables) => {
+])('rejects the invalid cursor %s', async (after, variables) => {
   const document = `query ($after: String, $orderBy: [TemplateOrder!]) {
     templates(after: $after, orderBy: $orderBy) { nodes { name } }
   }`;
   const { errors } = await hub.query(document, { after, ...variables });
   expect(errors?.[0]).toMatchObject({
-    message: expect.stringContaining('no cursor of this list'),
+    message: expect.stringContaining('Invalid cursor'),
     extensions: { code: 'BAD_USER_INPUT' },
   });
 });
@@ -198,26 +198,26 @@ test.each([
   ['after: "WzFd", before: "WzFd"', '"after" and "before"'],
   ['first: 2, before: "WzFd"', '"first" and "before"'],
   ['last: 2, after: "WzFd"', '"last" and "after"'],
-])('templates(%s) can not be', async (args, words) => {
+])('rejects the conflicting pagination arguments %s', async (args, input) => {
   const { errors } = await hub.query(`{ templates(${args}) { nodes { name } } }`);
   expect(errors?.[0]).toMatchObject({
-    message: `${words} can not be used together`,
+    message: `${input} cannot be used together.`,
     extensions: { code: 'BAD_USER_INPUT' },
   });
 });
 
 test.each([
-  ['diskBytes: { gt: 9223372036854775808 }', '"gt" takes whole numbers of 64 bits'],
-  ['diskBytes: { eq: -9223372036854775809 }', '"eq" takes whole numbers of 64 bits'],
-  ['NOT: { OR: [{ diskBytes: { ne: 99999999999999999999 } }] }', '"ne" takes whole numbers of 64 bits'],
-  ['source: { diskBytes: { lt: 99999999999999999999 } }', '"lt" takes whole numbers of 64 bits'],
-  ['lastVerifiedAt: { lt: "0000-12-31T00:00:00Z" }', '"lt" takes times of the years 1 to 9999'],
-])('the filter { %s } has a value that no row can have', async (where, message) => {
+  ['diskBytes: { gt: 9223372036854775808 }', '"gt" must be a 64-bit integer.'],
+  ['diskBytes: { eq: -9223372036854775809 }', '"eq" must be a 64-bit integer.'],
+  ['NOT: { OR: [{ diskBytes: { ne: 99999999999999999999 } }] }', '"ne" must be a 64-bit integer.'],
+  ['source: { diskBytes: { lt: 99999999999999999999 } }', '"lt" must be a 64-bit integer.'],
+  ['lastVerifiedAt: { lt: "0000-12-31T00:00:00Z" }', '"lt" must be a date between the years 1 and 9999.'],
+])('rejects the out-of-range value in the filter { %s }', async (where, message) => {
   const { errors } = await hub.query(`{ templates(where: { ${where} }) { totalCount } }`);
   expect(errors?.[0]).toMatchObject({ message, extensions: { code: 'BAD_USER_INPUT' } });
 });
 
-test('filters at the edge of what a column can hold are answered', async () => {
+test('accepts filter values at the limits of the column types', async () => {
   const { data } = await hub.query(`{
     templates(where: { OR: [
       { diskBytes: { gt: -9223372036854775808 } }
@@ -236,12 +236,12 @@ test.each([
   [{ startsWith: '%' }, []],
   [{ contains: '\\' }, ['back\\slash']],
   [{ contains: 'A' }, ['a_b', 'axb', 'back\\slash']],
-])('%j takes % and _ for characters', async (words, names) => {
+])('the filter %j treats LIKE wildcards as literal characters', async (input, names) => {
   const all = ['50%', '50', 'a_b', 'axb', 'back\\slash'];
   await addTemplates(all);
   const { data } = await hub.query(
     `query ($where: TemplateWhere) { templates(where: $where) { nodes { name } } }`,
-    { where: { name: words } },
+    { where: { name: input } },
   );
   expect(data).toEqual({ templates: { nodes: names.map((name) => ({ name })) } });
   await deleteTemplates();

@@ -12,13 +12,13 @@ let hub: StartedHub;
 const schema = createSchema();
 beforeAll(async () => {
   hub = await startHub({ settings: { cacheBytes: 0, sqlPlanner: true } });
-  // What is nearest is only planned where the node is known; an imported database knows none.
+  // The planner handles nearestTemplate only for known nodes, and an imported database has none.
   await hub.store.prisma.node.create({ data: { clusterId: 'cluster1', name: 'pve2', state: 'ONLINE' } });
   await hub.query('{ __typename }');
 });
 afterAll(() => hub.close());
 
-/** The reading statements that are executed while something is done. */
+/** Counts the SELECT statements executed during `work`. */
 async function countStatements(work: () => Promise<unknown>): Promise<number> {
   const statements: string[] = [];
   const end = watchStatements((sql) => {
@@ -38,14 +38,14 @@ test.each([
   ],
   ['two pages', '{ a: templates(first: 1) { nodes { id } } b: templates(last: 1) { nodes { id } } }', 2],
   ['a distribution', '{ nodeDistribution(vmid: 111) { nodes { node template { name } } } }', 1],
-  ['what is nearest', '{ nearestTemplate(vmid: 111, node: "pve2") { name } }', 1],
+  ['the nearest template', '{ nearestTemplate(vmid: 111, node: "pve2") { name } }', 1],
   ['the statistics', '{ stats { totalTemplates templatesByNode { count } } }', 1],
   ['clusters with nodes', '{ clusters { name nodes { name } templateCount } }', 1],
   ['clusters with storages', '{ clusters { name storages { node name availableBytes } } }', 1],
-  ['counted places', '{ placementCounts { clusterId status count } }', 1],
-])('%s: a planned query takes one statement for each of its fields', async (_name, document, statements) => {
-  const ask = async () => expect((await hub.query(document)).errors).toBeUndefined();
-  expect(await countStatements(ask)).toBe(statements);
+  ['placement counts', '{ placementCounts { clusterId status count } }', 1],
+])('the planner uses one statement per root field for %s', async (_name, document, statements) => {
+  const send = async () => expect((await hub.query(document)).errors).toBeUndefined();
+  expect(await countStatements(send)).toBe(statements);
 });
 
 test('resolvers return the same result when the SQL planner is off', async ({ onTestFinished }) => {
@@ -56,7 +56,7 @@ test('resolvers return the same result when the SQL planner is off', async ({ on
   expect(await countStatements(() => unplanned.query(document))).toBe(3);
 });
 
-/** Answers by the resolvers, as queries are that the planner leaves alone. */
+/** Executes a query with the resolvers, bypassing the planner. */
 async function resolve(document: string): Promise<void> {
   const context = createContext({
     store: hub.store,
@@ -64,7 +64,7 @@ async function resolve(document: string): Promise<void> {
     clock: systemClock,
     server: createServerState({ store: hub.store, clock: systemClock }),
     caller: localAdmin,
-    origin: null,
+    clientAddress: null,
     unlimited: false,
     trigger: 'MUTATION',
     requestId: 'test',
@@ -82,12 +82,12 @@ test.each([
     8,
   ],
   [
-    'relations of relations',
+    'nested relations',
     '{ templates(first: 30) { nodes { replicas { name cluster { name } source { name replicas { vmid } } } } } }',
     9,
   ],
   [
-    'places with what is there',
+    'placements with their templates',
     '{ templates(first: 30) { nodes { placements { status template { name } } } } }',
     4,
   ],
@@ -95,7 +95,7 @@ test.each([
   ['a distribution', '{ nodeDistribution(vmid: 111) { nodes { node vmid name } } }', 1],
   ['clusters with nodes', '{ clusters { name nodes { name } templateCount } }', 3],
 ])(
-  '%s: resolved, it takes one or two statements a level, whatever the number of rows',
+  'the resolvers use a fixed number of statements for %s',
   async (_name, document, statements) => {
     expect(await countStatements(() => resolve(document))).toBe(statements);
   },

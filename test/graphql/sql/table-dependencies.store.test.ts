@@ -15,8 +15,8 @@ import { createStep } from '../../store/support/create-step.ts';
 import { watchStatements } from '../../support/watch-statements.ts';
 
 const schema = createSchema();
-/** What root fields ask for; the others need nothing. */
-const asked: Readonly<Record<string, string>> = {
+/** Arguments for the root fields that need them. */
+const rootArguments: Readonly<Record<string, string>> = {
   class: '(databaseId: 1)',
   cluster: '(clusterId: "cluster1")',
   family: '(name: "alpine")',
@@ -39,7 +39,7 @@ beforeAll(async () => {
   await createStep(hub.store, 'cluster1');
   await prisma.class.create({ data: { name: 'a', machines: { create: { role: 'TEACHER' } } } });
   const change = await prisma.templateChange.create({
-    data: { at: new Date(0), kind: 'APPEARED', vmid: 111, name: 'x', templateId: 1, clusterId: 'cluster1' },
+    data: { at: new Date(0), kind: 'DISCOVERED', vmid: 111, name: 'x', templateId: 1, clusterId: 'cluster1' },
   });
   const version = { pattern: 'alpine-(?<version>.+)' };
   const spec = { name: 'alpine', originals: { names: ['alpine-*'] }, version };
@@ -47,7 +47,7 @@ beforeAll(async () => {
     data: {
       name: 'alpine',
       spec: JSON.stringify(spec),
-      versions: { create: { name: '1', appearedAt: new Date(0), templates: { connect: { id: 1 } } } },
+      versions: { create: { name: '1', firstSeenAt: new Date(0), templates: { connect: { id: 1 } } } },
       channels: { create: { name: 'stable', movedAt: new Date(0) } },
     },
   });
@@ -58,7 +58,7 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-/** Fields without what they need, one level down; a composite one shows what tells most of it. */
+/** Returns a minimal selection set for a type, descending into connections. */
 function selectLeaf(type: GraphQLNamedType): string {
   if (!isCompositeType(type)) return '';
   if (!isObjectType(type)) return '{ __typename }';
@@ -71,19 +71,19 @@ function selectLeaf(type: GraphQLNamedType): string {
 const hasRequired = ({ args }: GraphQLField<unknown, unknown>) =>
   args.some(({ type, defaultValue }) => String(type).endsWith('!') && defaultValue === undefined);
 
-/** A document for each field of what a root field answers, pages looked into. */
+/** Yields one document for each field of a root field's type, including the fields of connection nodes. */
 function* documentsOf(root: GraphQLField<unknown, unknown>): Generator<string> {
-  const outer = `${root.name}${asked[root.name] ?? ''}`;
-  for (const [before, type, after] of peel(getNamedType(root.type))) {
+  const outer = `${root.name}${rootArguments[root.name] ?? ''}`;
+  for (const [before, type, after] of unwrapConnection(getNamedType(root.type))) {
     if (!isObjectType(type)) yield `{ ${outer} ${selectLeaf(type)} }`;
     else
-      for (const field of Object.values(type.getFields()).filter((one) => !hasRequired(one)))
+      for (const field of Object.values(type.getFields()).filter((candidate) => !hasRequired(candidate)))
         yield `{ ${outer} { ${before}${field.name} ${selectLeaf(getNamedType(field.type))}${after} } }`;
   }
 }
 
-/** The type itself, and that of the rows where it is a page of some. */
-function* peel(type: GraphQLNamedType): Generator<[string, GraphQLNamedType, string]> {
+/** Yields the type and, for a connection, its node type, each with the enclosing selection text. */
+function* unwrapConnection(type: GraphQLNamedType): Generator<[string, GraphQLNamedType, string]> {
   yield ['', type, ''];
   const nodes =
     isObjectType(type) && type.name.endsWith('Connection') ? type.getFields()['nodes'] : undefined;
@@ -102,15 +102,15 @@ async function readTableNames(document: string): Promise<string[]> {
 }
 
 const roots = Object.values(schema.getQueryType()?.getFields() ?? {}).filter(
-  (root) => !hasRequired(root) || root.name in asked,
+  (root) => !hasRequired(root) || root.name in rootArguments,
 );
 
-describe('names every table that is read', () => {
-  test('of all root fields', () => {
+describe('table dependencies', () => {
+  test('covers every root field', () => {
     expect(roots).toHaveLength(Object.keys(schema.getQueryType()?.getFields() ?? {}).length);
   });
 
-  test.each(roots.map((root) => [root.name, root] as const))('for %s', async (_name, root) => {
+  test.each(roots.map((root) => [root.name, root] as const))('lists every table that %s reads', async (_name, root) => {
     const tables = hub.store.tables;
     const all = new Set([...tables.values()].map(({ name }) => name));
     for (const document of documentsOf(root)) {
@@ -123,37 +123,37 @@ describe('names every table that is read', () => {
   });
 });
 
-describe('says of which answers the progress of copies is a part', () => {
-  /** The answers to all documents of a root field, without the time. */
-  async function answerAll(root: GraphQLField<unknown, unknown>): Promise<Map<string, string>> {
-    const answers = new Map<string, string>();
+describe('dependencies on copy progress', () => {
+  /** Returns the response to each document of a root field, with the current time removed. */
+  async function queryAll(root: GraphQLField<unknown, unknown>): Promise<Map<string, string>> {
+    const responses = new Map<string, string>();
     for (const document of documentsOf(root))
-      answers.set(document, JSON.stringify(await hub.query(document)).replace(/"now":"[^"]+"/, ''));
-    return answers;
+      responses.set(document, JSON.stringify(await hub.query(document)).replace(/"now":"[^"]+"/, ''));
+    return responses;
   }
 
   const moving = roots.filter((root) => [...documentsOf(root)].some((document) => /replic/i.test(document)));
 
-  test.each(moving.map((root) => [root.name, root] as const))('for %s', async (_name, root) => {
+  test.each(moving.map((root) => [root.name, root] as const))('declares the dependency if a %s response changes with progress', async (_name, root) => {
     const { prisma } = hub.store;
     const copying = { bytesTotal: 1000n, bytesPerSecond: 10, progressAt: new Date() };
     await prisma.replicationRun.updateMany({
       data: { ...copying, status: 'RUNNING', startedAt: new Date() },
     });
     await prisma.replicationStep.updateMany({ data: { ...copying, phase: 'CLONING' } });
-    const before = await answerAll(root);
-    const told = { bytesDone: 500n, bytesPerSecond: 20, progressAt: new Date() };
-    await prisma.replicationRun.updateMany({ data: told });
-    await prisma.replicationStep.updateMany({ data: told });
-    for (const [document, answer] of await answerAll(root))
-      if (answer !== before.get(document))
+    const before = await queryAll(root);
+    const progress = { bytesDone: 500n, bytesPerSecond: 20, progressAt: new Date() };
+    await prisma.replicationRun.updateMany({ data: progress });
+    await prisma.replicationStep.updateMany({ data: progress });
+    for (const [document, response] of await queryAll(root))
+      if (response !== before.get(document))
         expect(
           findModels(schema, parse(document)).some((name) => /^Replication(Run|Step)$/.test(name)),
           document,
         ).toBe(true);
   });
 
-  test('which shares of runs and steps are, and lists of their states are not', () => {
+  test('declares the dependency for progress fields but not for status fields', () => {
     const find = (fields: string) =>
       findModels(schema, parse(`{ replicationRuns(first: 5) { nodes { ${fields} } } }`));
     expect(find('percent')).toContain('ReplicationRun');
@@ -165,7 +165,7 @@ describe('says of which answers the progress of copies is a part', () => {
   });
 });
 
-test('names no others: the progress of runs makes no list of templates old', () => {
+test('template lists and stats do not depend on the replication tables', () => {
   const list = parse(
     '{ templates(first: 10) { totalCount nodes { name cluster { name } replicas { vmid } } } }',
   );

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { shareReads } from '../../../src/graphql/subscriptions/shared-reads.ts';
 import { isUnchanged } from '../../../src/store/revision.ts';
 
-test('while nobody knows of writes, who ask in one turn of the event loop share a read, and no others do', async () => {
-  let asked = 0;
-  const revision = { current: () => ({ get: () => (asked += 1) }) } as const;
+test('shares a read only within one event loop tick if table versions are unknown', async () => {
+  let version = 0;
+  const revision = { current: () => ({ get: () => (version += 1) }) } as const;
   let reads = 0;
   const share = shareReads({ revision }, ['templates'], async (key: string) => `${key} ${(reads += 1)}`);
   const read = async (key: string) => share(key).value;
@@ -14,7 +14,7 @@ test('while nobody knows of writes, who ask in one turn of the event loop share 
   expect(await read('a')).toBe('a 3');
 });
 
-test('who was given what somebody else had begun to read knows that a write came meanwhile', async () => {
+test('returns the table versions of a shared read so that callers can detect a later write', async () => {
   let written = 0;
   const revision = {
     current: () => {

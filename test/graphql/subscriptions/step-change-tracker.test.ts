@@ -14,7 +14,7 @@ const planned: StepSnapshot = {
 };
 const cloning = { ...planned, phase: 'CLONING', attempts: 1 };
 
-test('a step that only goes on turns once more, for what was written while it was looked at, and then no more', () => {
+test('reports a step one extra time to cover concurrent writes, then not until it changes', () => {
   const memory = new StepChangeTracker();
   expect(memory.compare('a', 'b')(planned)).toBe(true);
   expect(memory.compare('b', 'c')(planned)).toBe(true);
@@ -22,14 +22,14 @@ test('a step that only goes on turns once more, for what was written while it wa
   expect(memory.compare('d', 'e')(cloning)).toBe(true);
 });
 
-test('who was told less than others is told what they know', () => {
+test('reports a step change to subscribers whose cursor is behind or unknown', () => {
   const memory = new StepChangeTracker();
   for (const [after, until] of ['ab', 'bc', 'cd']) memory.compare(after, until ?? '')(planned);
-  // This one read before the others saw it cloning.
+  // This subscriber read the step before the others saw it in the CLONING phase.
   expect(memory.compare('c', 'd')(planned)).toBe(false);
   expect(memory.compare('c', 'd')(cloning)).toBe(true);
   expect(memory.compare('d', 'e')(cloning)).toBe(true);
   expect(memory.compare('b', 'f')(cloning)).toBe(true);
-  expect(memory.compare('of another server', 'f')(cloning)).toBe(true);
+  expect(memory.compare('unknown cursor', 'f')(cloning)).toBe(true);
   expect(memory.compare('e', 'f')(cloning)).toBe(false);
 });

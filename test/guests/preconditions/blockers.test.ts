@@ -49,6 +49,6 @@ describe('an account may make no guest', () => {
     ],
   ])('%s', (_what, permissions, policy, message) => {
     const reason = findPrivilegeBlocker({ permissions, isRoot: false }, policy);
-    expect(reason).toMatchObject({ code: 'RIGHT_MISSING', message: expect.stringMatching(message) });
+    expect(reason).toMatchObject({ code: 'PRIVILEGE_MISSING', message: expect.stringMatching(message) });
   });
 });

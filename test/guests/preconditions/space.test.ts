@@ -37,7 +37,7 @@ function plan(
   const planned = planReplication(input(observation, { policy: { overcommit } }));
   const placement = planned.placements.find((one) => one.node === 'pve2');
   return {
-    way: placement?.way,
+    method: placement?.method,
     reason: placement?.reason,
     warnings: placement?.warnings?.map(({ code }) => code),
   };
@@ -47,12 +47,12 @@ const big = { total: 1000, used: 0 };
 
 describe('a thin disk of 200 GiB', () => {
   it('with 5 GiB of data fits into a pool of 100, and that is warned of', () => {
-    const { way, warnings } = plan({
+    const { method, warnings } = plan({
       size: 200,
       here: { total: 100, used: 5 },
       there: { total: 100, used: 0 },
     });
-    expect(way).toBe('LOCAL_MIGRATE');
+    expect(method).toBe('LOCAL_MIGRATE');
     expect(warnings).toEqual(['OVERCOMMITTED', 'OVERCOMMITTED']);
   });
 
@@ -69,7 +69,7 @@ describe('a thin disk of 200 GiB', () => {
     expect(plan(pools).reason?.message).toContain('overcommit');
     expect(plan(pools, { overcommit: 1.9 }).reason?.code).toBe('NO_SPACE');
     expect(plan(pools, { overcommit: 2 })).toMatchObject({
-      way: 'LOCAL_MIGRATE',
+      method: 'LOCAL_MIGRATE',
       warnings: ['OVERCOMMITTED'],
     });
   });

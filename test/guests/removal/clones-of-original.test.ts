@@ -9,7 +9,7 @@ function guest(vmid: number, volume: string, change: object = {}) {
   return { vmid, config: { disks: [parseDisk('scsi0', volume)], template: false, createdAt, ...change } };
 }
 
-const original = { ...guest(100, 'thin:base-100-disk-0', { template: true }), silent: ['thin'] };
+const original = { ...guest(100, 'thin:base-100-disk-0', { template: true }), opaqueStorages: ['thin'] };
 const description = formatMarker({
   kind: 'replica',
   vmid: 101,

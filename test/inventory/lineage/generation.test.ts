@@ -22,10 +22,10 @@ function fingerprint(changes: Options = {}, kind: 'qemu' | 'lxc' = 'qemu'): stri
 }
 
 describe('fingerprintGeneration', () => {
-  it('is 16 hexadecimal digits, the same in every version: replicas carry it', () => {
+  it('produces hashes that stay compatible with existing markers', () => {
     const container = { rootfs: 'thin:base-200-disk-0', net0: 'name=eth0', net1: 'hwaddr=AA,name=eth1' };
-    const made = fingerprintGeneration('lxc', { options: container, disks: parseDisks(container) });
-    expect([fingerprint(), made]).toEqual(['5a71b48619e06d0a', 'e5e038e88961dc56']);
+    const generation = fingerprintGeneration('lxc', { options: container, disks: parseDisks(container) });
+    expect([fingerprint(), generation]).toEqual(['5a71b48619e06d0a', 'e5e038e88961dc56']);
   });
 
   it.each<[string, Options]>([
@@ -45,7 +45,7 @@ describe('fingerprintGeneration', () => {
         efidisk0: 'local-lvm:vm-100-disk-1,size=528K',
       },
     ],
-  ])('stays with %s', (_, changes) => {
+  ])('is unaffected by %s', (_, changes) => {
     expect(fingerprint(changes)).toBe(fingerprint());
   });
 
@@ -53,14 +53,14 @@ describe('fingerprintGeneration', () => {
     ['another volume', { scsi0: 'local:100/base-100-disk-2.qcow2,size=10G' }],
     ['another size', { scsi0: 'local:100/base-100-disk-0.qcow2,size=11G' }],
     ['one more disk', { scsi1: 'local:100/base-100-disk-3.qcow2,size=1G' }],
-    ['another uuid', { smbios1: 'uuid=2b7e0f5e-0000-4000-8000-000000000002' }],
-    ['another generation id', { vmgenid: '11111111-0000-4000-8000-000000000002' }],
-    ['another time of creation', { meta: 'creation-qemu=9.0.2,ctime=1700000001' }],
+    ['a different UUID', { smbios1: 'uuid=2b7e0f5e-0000-4000-8000-000000000002' }],
+    ['a different vmgenid', { vmgenid: '11111111-0000-4000-8000-000000000002' }],
+    ['a different creation time', { meta: 'creation-qemu=9.0.2,ctime=1700000001' }],
   ])('changes with %s', (_, changes) => {
     expect(fingerprint(changes)).not.toBe(fingerprint());
   });
 
-  it('knows a container by its network addresses', () => {
+  it('identifies a container by its MAC addresses', () => {
     const container = { smbios1: '', vmgenid: '', meta: '', rootfs: 'local-lvm:base-100-disk-0,size=8G' };
     const first = fingerprint({ ...container, net0: 'name=eth0,hwaddr=AA:BB:CC:00:00:01' }, 'lxc');
     expect(fingerprint({ ...container, net0: 'name=eth0,hwaddr=aa:bb:cc:00:00:01,ip=dhcp' }, 'lxc')).toBe(

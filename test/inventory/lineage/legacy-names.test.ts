@@ -12,11 +12,11 @@ function find(...names: string[]): Map<number, number> {
 }
 
 describe('findLegacyReplicas', () => {
-  it('knows a replica by its original and its node', () => {
+  it('recognizes a replica named after its original and node', () => {
     expect(find('Ubuntu 22.04', 'ubuntu-22-04-replica-pve2')).toEqual(new Map([[101, 100]]));
   });
 
-  it('leads a chain of replicas to its original', () => {
+  it('resolves a chain of replicas to the original', () => {
     expect(find('a', 'a-replica-pve2', 'a-replica-pve2-replica-pve-3')).toEqual(
       new Map([
         [101, 100],
@@ -25,20 +25,20 @@ describe('findLegacyReplicas', () => {
     );
   });
 
-  it('leads a chain to its original when the replicas in between are gone', () => {
+  it('resolves a chain whose intermediate replicas were deleted', () => {
     expect(find('a', 'a-replica-pve2-replica-pve1')).toEqual(new Map([[101, 100]]));
   });
 
   it.each([
-    ['a name without original', ['b-replica-pve2']],
-    ['a node that is none', ['a', 'a-replica-pve9']],
-    ['the new naming', ['a', 'a-replica']],
+    ['a replica name without an original', ['b-replica-pve2']],
+    ['an unknown node suffix', ['a', 'a-replica-pve9']],
+    ['the current naming scheme', ['a', 'a-replica']],
     ['an ordinary name', ['a', 'ab']],
-  ])('leaves alone %s', (_, names) => {
+  ])('ignores %s', (_, names) => {
     expect(find(...names).size).toBe(0);
   });
 
-  it('takes the lowest id of originals of one name', () => {
+  it('chooses the lowest VMID among originals with the same name', () => {
     const templates = [
       { vmid: 300, name: 'a' },
       { vmid: 200, name: 'A' },
@@ -47,10 +47,10 @@ describe('findLegacyReplicas', () => {
     expect(findLegacyReplicas(templates, nodes).get(400)).toBe(200);
   });
 
-  it('finds every replica the predecessor would have named', () => {
+  it('recognizes every replica name that the legacy application generates', () => {
     const name = fc
       .stringMatching(/^[a-zA-Z][a-zA-Z0-9 _.]{0,20}[a-z0-9]$/)
-      .filter((one) => !/replica/i.test(one));
+      .filter((value) => !/replica/i.test(value));
     fc.assert(
       fc.property(
         name,

@@ -1,4 +1,3 @@
-/** Copies that came from another cluster. */
 import { expect, it } from 'vitest';
 import { resolveLineage } from '../../../src/inventory/lineage/lineage.ts';
 import {
@@ -18,7 +17,7 @@ const marker: Marker = {
   token: 'k3J_9-x',
 };
 
-it('the marker counts at the target, and makes no more than a passage of the clone that is sent', () => {
+it('applies a transfer marker to the target guest and marks the source clone as temporary', () => {
   const line = formatMarker(marker);
   expect(line).toContain(' from=north to=south via=105 at=1766290000 token=');
   expect(parseMarker(line, 700)).toEqual(marker);
@@ -35,7 +34,7 @@ const arrival = (vmid: number, at: number) =>
     marker: { ...marker, vmid, passage: { from: 'north', to: 'south', via: 105, at } },
   });
 
-it('replicas are made from the last copy that came; former ones and theirs are outdated replicas of it', () => {
+it('treats older transferred copies and their replicas as replicas of the newest copy', () => {
   const replica = template({
     vmid: 702,
     name: 't9000-replica',

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { resolveLineage, type LineageRow } from '../../../src/inventory/lineage/lineage.ts';
 
 function row(vmid: number, more: Partial<LineageRow> = {}): LineageRow {
-  const nothing = { sourceVmid: null, classId: null, sourceGeneration: null, copiedAt: null };
-  return { vmid, name: `t${vmid}`, isReplica: false, isClassTemplate: false, ...nothing, ...more };
+  const defaults = { sourceVmid: null, classId: null, sourceGeneration: null, copiedAt: null };
+  return { vmid, name: `t${vmid}`, isReplica: false, isClassTemplate: false, ...defaults, ...more };
 }
 
 function resolve(...rows: LineageRow[]) {
@@ -16,7 +16,7 @@ function resolve(...rows: LineageRow[]) {
 }
 
 describe('resolveLineage', () => {
-  it('leads every replica to the head of its chain', () => {
+  it('resolves every replica to the root of its chain', () => {
     const lineages = resolve(
       row(100),
       row(101, { isReplica: true, sourceVmid: 100, sourceGeneration: 'g' }),
@@ -40,17 +40,17 @@ describe('resolveLineage', () => {
     expect(lineages.get(102)).toMatchObject({ role: 'replica', sourceVmid: 101 });
   });
 
-  it('takes a template that nobody knows for an original that is not ours', () => {
+  it('treats an unknown template as an unmarked original', () => {
     const lineages = resolveLineage({ templates: [{ vmid: 100, name: 'debian' }], rows: [], nodes: [] });
     expect(lineages.get(100)).toEqual({ role: 'original', marked: false });
   });
 
-  it('takes a replica of itself or of nobody for an original', () => {
+  it('treats a replica with no source, or itself as source, as an original', () => {
     const lineages = resolve(row(100, { isReplica: true, sourceVmid: 100 }), row(101, { isReplica: true }));
     expect([...lineages.values()].map(({ role }) => role)).toEqual(['original', 'original']);
   });
 
-  it('knows copies of another cluster’s original by their rows, the last one first', () => {
+  it('resolves transferred copies from their rows and makes the newest the original', () => {
     const copy = { sourceClusterId: 'north', sourceVmid: 9000, sourceGeneration: 'g' };
     const lineages = resolve(
       row(700, { ...copy, copiedAt: new Date(1000) }),
@@ -63,15 +63,15 @@ describe('resolveLineage', () => {
     expect(only?.origin?.at).toBe(0);
   });
 
-  it('ends where replicas name each other', () => {
-    const circle = [101, 102, 103].map((vmid, place) =>
-      row(vmid, { isReplica: true, sourceVmid: [102, 103, 101][place] }),
+  it('terminates on circular source references', () => {
+    const cycle = [101, 102, 103].map((vmid, index) =>
+      row(vmid, { isReplica: true, sourceVmid: [102, 103, 101][index] }),
     );
-    const lineages = resolve(row(100), ...circle, row(104, { isReplica: true, sourceVmid: 101 }));
+    const lineages = resolve(row(100), ...cycle, row(104, { isReplica: true, sourceVmid: 101 }));
     expect([...lineages.values()].map(({ role }) => role)).toEqual(['original', ...Array(4).fill('replica')]);
   });
 
-  it('ends, whatever the rows say', () => {
+  it('terminates for arbitrary rows', () => {
     const any = fc.record({
       vmid: fc.integer({ min: 100, max: 106 }),
       isReplica: fc.boolean(),
@@ -86,7 +86,7 @@ describe('resolveLineage', () => {
     );
   });
 
-  it('knows the predecessor’s replicas by name where the row does not', () => {
+  it('recognizes legacy replicas by name if the row has no lineage', () => {
     const lineages = resolve(row(100, { name: 'a' }), row(101, { name: 'a-replica-pve2' }));
     expect(lineages.get(101)).toMatchObject({ role: 'replica', sourceVmid: 100, marked: false });
   });

@@ -23,11 +23,11 @@ const marker: fc.Arbitrary<Marker> = fc.oneof(
   fc.record(lineage),
   fc.record({ ...lineage, classId: fc.integer({ min: 1, max: 999_999_999 }) }),
 );
-/** Descriptions that hold no marker line of their own; Proxmox cuts trailing white space. */
+/** Descriptions without markers or trailing whitespace, which Proxmox trims. */
 const text = fc
   .string({ unit: 'binary', maxLength: 300 })
-  .filter((one) => !one.includes('template-hub: v') && !/[\r\0]/.test(one))
-  .map((one) => one.trimEnd());
+  .filter((value) => !value.includes('template-hub: v') && !/[\r\0]/.test(value))
+  .map((value) => value.trimEnd());
 
 const sample: Marker = {
   kind: 'replica',
@@ -38,34 +38,34 @@ const sample: Marker = {
 };
 
 describe('the lineage marker', () => {
-  it('is one readable line', () => {
+  it('is formatted as a single line', () => {
     expect(formatMarker(sample)).toMatch(
       /^template-hub: v1 kind=replica vmid=201 source=111 generation=ab12cd34ab12cd34 token=k3J_9-x check=[0-9a-f]{8}$/,
     );
     expect(formatMarker({ ...sample, classId: 5 })).toContain(' class=5 token=');
   });
 
-  it('comes back from any description', () => {
+  it('round-trips through any description', () => {
     fc.assert(
-      fc.property(text, marker, (description, one) => {
-        const marked = markDescription(description, one);
-        expect(parseMarker(marked, one.vmid)).toEqual(one);
+      fc.property(text, marker, (description, value) => {
+        const marked = markDescription(description, value);
+        expect(parseMarker(marked, value.vmid)).toEqual(value);
         expect(stripMarkers(marked)).toBe(description);
       }),
     );
   });
 
-  it('says nothing about a clone that inherited it', () => {
+  it('does not apply to a clone that inherited it', () => {
     fc.assert(
-      fc.property(marker, vmid, (one, other) => {
-        fc.pre(other !== one.vmid);
-        expect(parseMarker(formatMarker(one), other)).toBeUndefined();
-        expect(findMarkers(formatMarker(one))).toEqual([one]);
+      fc.property(marker, vmid, (value, other) => {
+        fc.pre(other !== value.vmid);
+        expect(parseMarker(formatMarker(value), other)).toBeUndefined();
+        expect(findMarkers(formatMarker(value))).toEqual([value]);
       }),
     );
   });
 
-  it('gives way to the clone’s own', () => {
+  it('replaces an inherited marker', () => {
     fc.assert(
       fc.property(text, marker, marker, (description, first, second) => {
         const marked = markDescription(markDescription(description, first), second);
@@ -75,33 +75,33 @@ describe('the lineage marker', () => {
     );
   });
 
-  it('is none once any character is changed or lost', () => {
+  it('is rejected if any character is changed or removed', () => {
     fc.assert(
-      fc.property(marker, fc.nat(), fc.constantFrom('', 'x', '0', ' '), (one, at, put) => {
-        const line = formatMarker(one);
-        const place = at % line.length;
-        const damaged = line.slice(0, place) + put + line.slice(place + 1);
+      fc.property(marker, fc.nat(), fc.constantFrom('', 'x', '0', ' '), (value, at, put) => {
+        const line = formatMarker(value);
+        const index = at % line.length;
+        const damaged = line.slice(0, index) + put + line.slice(index + 1);
         fc.pre(damaged !== line);
         expect(findMarkers(damaged)).toEqual([]);
       }),
     );
   });
 
-  it('never makes a description too long, and is never cut itself', () => {
+  it('stays intact when the description is truncated to the length limit', () => {
     fc.assert(
-      fc.property(fc.integer({ min: 8000, max: 9000 }), marker, (length, one) => {
-        const marked = markDescription('ü'.repeat(length), one);
+      fc.property(fc.integer({ min: 8000, max: 9000 }), marker, (length, value) => {
+        const marked = markDescription('ü'.repeat(length), value);
         expect(marked.length).toBeLessThanOrEqual(maxDescriptionLength);
-        expect(parseMarker(marked, one.vmid)).toEqual(one);
+        expect(parseMarker(marked, value.vmid)).toEqual(value);
       }),
     );
   });
 
-  it('is none of a kind that there is not', () => {
+  it('is rejected if its kind is invalid', () => {
     expect(findMarkers(formatMarker({ ...sample, kind: 'transit' }))).toEqual([]);
   });
 
-  it('is found among other lines and Windows line ends', () => {
+  it('is parsed from multiline text with CRLF line endings', () => {
     expect(parseMarker(`# Title\r\n\r\n  ${formatMarker(sample)}\r\nmore`, 201)).toEqual(sample);
     expect(parseMarker(undefined, 201)).toBeUndefined();
     expect(stripMarkers('template-hub: v1 kind=replica vmid=…\nkept')).toBe('kept');

@@ -4,19 +4,19 @@ import { findClusterEvent, computeClusterStatus } from '../../../src/inventory/r
 import { isClusterReachable } from '../../../src/server/metrics/store-metrics.ts';
 
 const node: ObservedNode = { name: 'pve1', state: 'ONLINE', listed: true, guests: 1 };
-const well = { reachable: true, quorate: true, nodes: [node] };
-const failure = { code: 'LIST_CUT', message: 'Not everything is shown.' };
+const healthy = { reachable: true, quorate: true, nodes: [node] };
+const failure = { code: 'GUEST_LIST_INCOMPLETE', message: 'The guest list is incomplete.' };
 
-describe('what a scan says of its cluster', () => {
+describe('computeClusterStatus', () => {
   it.each([
-    ['ONLINE', well],
-    ['ONLINE', { ...well, quorate: undefined }],
-    ['DEGRADED', { ...well, failure }],
-    ['DEGRADED', { ...well, quorate: false }],
-    ['DEGRADED', { ...well, nodes: [node, { ...node, state: 'OFFLINE' as const }] }],
-    ['DEGRADED', { ...well, nodes: [node, { ...node, state: 'UNKNOWN' as const }] }],
-    ['UNREACHABLE', { ...well, reachable: false, nodes: [], failure }],
-  ])('%s: %j', (expected, seen) => {
+    ['ONLINE', healthy],
+    ['ONLINE', { ...healthy, quorate: undefined }],
+    ['DEGRADED', { ...healthy, failure }],
+    ['DEGRADED', { ...healthy, quorate: false }],
+    ['DEGRADED', { ...healthy, nodes: [node, { ...node, state: 'OFFLINE' as const }] }],
+    ['DEGRADED', { ...healthy, nodes: [node, { ...node, state: 'UNKNOWN' as const }] }],
+    ['UNREACHABLE', { ...healthy, reachable: false, nodes: [], failure }],
+  ])('returns %s for %j', (expected, seen) => {
     expect(computeClusterStatus(seen)).toBe(expected);
   });
 });
@@ -26,25 +26,25 @@ it.each([
   ['DEGRADED', true],
   ['UNREACHABLE', false],
   ['NEVER_SCANNED', false],
-] as const)('%s: it answered: %s', (status, expected) => {
+] as const)('isClusterReachable(%s) returns %s', (status, expected) => {
   expect(isClusterReachable(status)).toBe(expected);
 });
 
-describe('what webhooks are told of a cluster', () => {
+describe('findClusterEvent', () => {
   const online = { status: 'ONLINE', code: null } as const;
-  const away = (code: string) => ({ status: 'UNREACHABLE', code }) as const;
+  const unreachable = (code: string) => ({ status: 'UNREACHABLE', code }) as const;
 
   it.each([
     [undefined, online, undefined],
     [online, online, undefined],
-    [undefined, away('TIMEOUT'), 'CLUSTER_UNREACHABLE'],
-    [online, away('TIMEOUT'), 'CLUSTER_UNREACHABLE'],
-    [away('TIMEOUT'), away('UNREACHABLE'), undefined],
-    [away('TIMEOUT'), away('TLS_UNTRUSTED'), 'CLUSTER_CERTIFICATE_CHANGED'],
-    [away('TLS_UNTRUSTED'), away('UNAUTHENTICATED'), 'CLUSTER_LOGIN_REFUSED'],
-    [away('UNAUTHENTICATED'), { status: 'DEGRADED', code: 'LIST_CUT' } as const, 'CLUSTER_RETURNED'],
-    [{ status: 'DEGRADED', code: 'LIST_CUT' } as const, online, undefined],
-  ])('%j, then %j: %s', (before, after, expected) => {
+    [undefined, unreachable('TIMEOUT'), 'CLUSTER_UNREACHABLE'],
+    [online, unreachable('TIMEOUT'), 'CLUSTER_UNREACHABLE'],
+    [unreachable('TIMEOUT'), unreachable('UNREACHABLE'), undefined],
+    [unreachable('TIMEOUT'), unreachable('TLS_UNTRUSTED'), 'CLUSTER_CERTIFICATE_CHANGED'],
+    [unreachable('TLS_UNTRUSTED'), unreachable('UNAUTHENTICATED'), 'CLUSTER_AUTH_FAILED'],
+    [unreachable('UNAUTHENTICATED'), { status: 'DEGRADED', code: 'GUEST_LIST_INCOMPLETE' } as const, 'CLUSTER_RECOVERED'],
+    [{ status: 'DEGRADED', code: 'GUEST_LIST_INCOMPLETE' } as const, online, undefined],
+  ])('maps the transition from %j to %j to the event %s', (before, after, expected) => {
     expect(findClusterEvent(before, after)).toBe(expected);
   });
 });

@@ -27,19 +27,19 @@ beforeEach(async () => {
 
 afterEach(() => remove());
 
-/** A minute later, with everything read again. */
+/** Advances the clock by a minute and scans without cached configurations. */
 async function scan() {
   await cluster.clock.advance(60_000);
   return scanCluster(scanned, { store, clock: cluster.clock, maxAgeMs: 0 });
 }
 
-/** As after a loss of the process: nothing remembered. */
-function forget(): void {
+/** Clears the cache, as a restart would. */
+function clearCache(): void {
   scanned = { ...scanned, cache: createTemplateCache() };
 }
 
 const rows = () => store.prisma.template.findMany({ orderBy: { id: 'asc' } });
-const row = async (vmid: number) => (await rows()).find((one) => one.vmid === vmid);
+const row = async (vmid: number) => (await rows()).find((entry) => entry.vmid === vmid);
 
 async function changes(): Promise<string[]> {
   const found = await store.prisma.templateChange.findMany({ orderBy: { id: 'asc' } });
@@ -58,8 +58,8 @@ function replica(vmid: number, node: string, more: Partial<Marker> = {}) {
   return fakeTemplate(vmid, node, { name: 'debian-replica', config: { description: formatMarker(marker) } });
 }
 
-describe('a template that was no template in between', () => {
-  it('makes the copies of before outdated, and none of those made since', async () => {
+describe('a template that was temporarily converted to a VM', () => {
+  it('marks only its earlier replicas as outdated', async () => {
     cluster.guests.push(replica(200, 'pve3'));
     await scan();
     const original = cluster.guests[0];
@@ -115,10 +115,10 @@ describe('recordObservation', () => {
       },
       { vmid: 101 },
     ]);
-    expect(await changes()).toEqual(['APPEARED 100', 'APPEARED 101']);
+    expect(await changes()).toEqual(['DISCOVERED 100', 'DISCOVERED 101']);
   });
 
-  it('does not say that a cluster has quorum when it may not be asked any more', async () => {
+  it('resets quorum to unknown if the status request is denied', async () => {
     await scan();
     cluster.faults.set('/cluster/status', 'FORBIDDEN');
     await scan();
@@ -126,7 +126,7 @@ describe('recordObservation', () => {
     expect(await store.prisma.cluster.findMany()).toMatchObject([{ quorate: null, lastErrorAt }]);
   });
 
-  it('does not forget a storage that is no longer told of, and says that it cannot be used', async () => {
+  it('keeps an unlisted storage but marks it disabled and inactive', async () => {
     await scan();
     cluster.storages = cluster.storages.slice(1);
     await scan();
@@ -138,7 +138,7 @@ describe('recordObservation', () => {
     ]);
   });
 
-  it('changes nothing but the time of sight when nothing changed', async () => {
+  it('updates only the verification time of an unchanged template', async () => {
     await scan();
     const [before] = await rows();
     await scan();
@@ -160,7 +160,7 @@ describe('recordObservation', () => {
     expect((await changes()).slice(2)).toEqual(['MOVED 100', 'RENAMED 100', 'REBUILT 100']);
   });
 
-  it('marks what is gone, once, and welcomes it back in its row', async () => {
+  it('marks a deleted template as missing once and reuses its row if it reappears', async () => {
     await scan();
     const before = await row(100);
     const [first] = cluster.guests.splice(0, 1);
@@ -171,7 +171,7 @@ describe('recordObservation', () => {
     if (first) cluster.guests.push(first);
     await scan();
     expect(await row(100)).toMatchObject({ id: before?.id, state: 'PRESENT', missingSince: null });
-    expect((await changes()).slice(2)).toEqual(['VANISHED 100', 'RETURNED 100']);
+    expect((await changes()).slice(2)).toEqual(['MISSING 100', 'REAPPEARED 100']);
   });
 
   it('reads lineage from markers into an empty database', async () => {
@@ -201,11 +201,11 @@ describe('recordObservation', () => {
       sourceVmid: 202,
       classId: 5,
     });
-    // A class of a lost database is not made up.
+    // A class that is not in the database is not recreated.
     expect(await row(204)).toMatchObject({ isClassTemplate: true, classId: null });
   });
 
-  it('registered bases of a deleted class are of none; those that were made for it stay its own until they are gone', async () => {
+  it('releases the registered bases of a deleted class but not the bases created for it', async () => {
     await store.prisma.class.create({ data: { id: 6, name: 'last term', state: 'DELETED' } });
     const base = { kind: 'class-base', classId: 6 } as const;
     cluster.guests.push(replica(201, 'pve2', { ...base, token: 'registered' }), replica(202, 'pve2', base));
@@ -214,14 +214,14 @@ describe('recordObservation', () => {
     expect(await row(202)).toMatchObject({ isClassTemplate: true, classId: 6 });
   });
 
-  it('does not take a clone with an inherited marker for a replica', async () => {
+  it('does not treat a clone with an inherited marker as a replica', async () => {
     const inherited = replica(201, 'pve2').config ?? {};
     cluster.guests.push(fakeTemplate(300, 'pve3', { config: { description: inherited['description'] } }));
     await scan();
     expect(await row(300)).toMatchObject({ isReplica: false, sourceVmid: null });
   });
 
-  it('marks replicas of an older generation, and orphans', async () => {
+  it('marks a replica as outdated after a rebuild and orphaned after its source is deleted', async () => {
     const generation = (await scan()).observation.templates[0]?.details?.generation ?? '';
     cluster.guests.push(replica(201, 'pve2', { generation }));
     await scan();
@@ -234,10 +234,10 @@ describe('recordObservation', () => {
     expect((await row(201))?.state).toBe('ORPHANED');
     await scan();
     const late = (await changes()).filter((change) => change.endsWith('201'));
-    expect(late).toEqual(['APPEARED 201', 'OUTDATED 201', 'ORPHANED 201']);
+    expect(late).toEqual(['DISCOVERED 201', 'OUTDATED 201', 'ORPHANED 201']);
   });
 
-  it('forgets a lineage when other content has the id', async () => {
+  it('clears the lineage if the VMID is reused', async () => {
     cluster.guests.push(replica(201, 'pve2'));
     await scan();
     cluster.guests[2] = fakeTemplate(201, 'pve2', { name: 'new', config: { smbios1: 'uuid=new' } });
@@ -245,7 +245,7 @@ describe('recordObservation', () => {
     expect(await row(201)).toMatchObject({ isReplica: false, sourceVmid: null, state: 'PRESENT' });
   });
 
-  it('keeps the lineage when somebody deletes the description', async () => {
+  it('keeps the lineage if the description is deleted', async () => {
     cluster.guests.push(replica(201, 'pve2'));
     await scan();
     delete cluster.guests[2]?.config?.['description'];
@@ -254,8 +254,8 @@ describe('recordObservation', () => {
   });
 });
 
-describe('what is not seen', () => {
-  it('leaves every row of an unreachable cluster as it was', async () => {
+describe('recording an incomplete or stale scan', () => {
+  it('leaves the template rows of an unreachable cluster unchanged', async () => {
     await scan();
     const before = await rows();
     cluster.faults.set('/', 'UNREACHABLE');
@@ -271,7 +271,7 @@ describe('what is not seen', () => {
     expect(await store.prisma.cluster.findFirst()).toMatchObject(none);
   });
 
-  it('is said of an unreachable cluster: its status since when, and that nobody knows how its nodes are', async () => {
+  it('records when a cluster became unreachable and marks its nodes as unknown', async () => {
     const read = () =>
       store.prisma.cluster.findFirstOrThrow({
         select: { status: true, statusSince: true, measures: true, nodes: true },
@@ -299,11 +299,11 @@ describe('what is not seen', () => {
     expect(await states()).toEqual(new Set(['ONLINE']));
   });
 
-  it('leaves the rows of a node that is off, and moves the others', async () => {
+  it('verifies only the templates on online nodes', async () => {
     await scan();
     const before = await row(100);
     cluster.nodes[0] = { name: 'pve1', online: false };
-    forget();
+    clearCache();
     await scan();
     expect(await row(100)).toEqual(before);
     expect((await row(101))?.lastVerifiedAt).toEqual(new Date(cluster.clock.now()));
@@ -314,19 +314,19 @@ describe('what is not seen', () => {
     });
   });
 
-  it('leaves everything when the account may see nothing', async () => {
+  it('leaves all templates unchanged if the account cannot see any guests', async () => {
     await scan();
     const before = await rows();
     for (const guest of cluster.guests) guest.hidden = true;
     await scan();
     expect(await rows()).toEqual(before);
     expect(await store.prisma.cluster.findFirst()).toMatchObject({
-      lastErrorCode: 'LIST_CUT',
+      lastErrorCode: 'GUEST_LIST_INCOMPLETE',
       status: 'DEGRADED',
     });
   });
 
-  it('does not take back a later scan: a server may have stood still in the middle of one', async () => {
+  it('discards a scan that is older than the last recorded scan', async () => {
     const { observation } = await scan();
     cluster.nodes[0] = { name: 'pve1', online: false };
     await scan();
@@ -339,16 +339,16 @@ describe('what is not seen', () => {
     expect(await store.prisma.node.findFirst({ where: { name: 'pve1' } })).toMatchObject({
       state: 'OFFLINE',
     });
-    // It may have looked at its clock before it stood still.
+    // The server may have read its clock before it stalled.
     const asleep = { ...late, now: observation.at };
     expect(await recordObservation(store, observation, asleep)).toMatchObject({ verified: 0 });
-    // Unless the later one is not to have been for long: then a clock was wrong.
+    // A recorded scan far in the future indicates a clock error and is overwritten.
     const early = { ...late, now: observation.at - 600_000 };
     await recordObservation(store, observation, early);
     expect(await store.prisma.node.findFirst({ where: { name: 'pve1' } })).toMatchObject({ state: 'ONLINE' });
   });
 
-  it('does not take back what was seen after the scan began', async () => {
+  it('does not overwrite a row that was verified after the scan started', async () => {
     await scan();
     const later = new Date(cluster.clock.now() + 3_600_000);
     await store.prisma.template.updateMany({
@@ -360,10 +360,10 @@ describe('what is not seen', () => {
   });
 });
 
-describe('rows of the predecessor', () => {
+describe('legacy rows', () => {
   const legacy = { clusterIp: host, imported: true, lastVerifiedAt: new Date('2030-01-01') };
 
-  it('are adopted by the cluster of their host, doubles are let go', async () => {
+  it('are assigned to a cluster by host, with duplicates marked as missing', async () => {
     await store.prisma.template.createMany({
       data: [
         { ...legacy, vmid: 100, name: 'debian', node: 'pve3' },
@@ -389,10 +389,10 @@ describe('rows of the predecessor', () => {
       [4, 'pve1', 'MISSING', 'lab', true],
       [5, 'pve1', 'PRESENT', null, true],
     ]);
-    expect(await changes()).toEqual(['VANISHED 100', 'MOVED 101', 'VANISHED 102']);
+    expect(await changes()).toEqual(['MISSING 100', 'MOVED 101', 'MISSING 102']);
   });
 
-  it('keep their lineage, and names tell what rows do not', async () => {
+  it('keep their lineage, and replicas without a row are recognized by name', async () => {
     cluster.guests.push(
       fakeTemplate(201, 'pve2', { name: 'anything' }),
       fakeTemplate(202, 'pve3', { name: 'debian-replica-pve3' }),
@@ -416,8 +416,8 @@ describe('rows of the predecessor', () => {
   });
 });
 
-it('two scans at once double no row', async () => {
+it('does not create duplicate rows during concurrent scans', async () => {
   const again = { ...scanned, cache: createTemplateCache() };
-  await Promise.all([scanned, again].map((one) => scanCluster(one, { store, clock: cluster.clock })));
+  await Promise.all([scanned, again].map((entry) => scanCluster(entry, { store, clock: cluster.clock })));
   expect(await rows()).toHaveLength(2);
 });

@@ -21,10 +21,10 @@ afterAll(async () => {
 let endWatching = (): void => undefined;
 afterEach(() => endWatching());
 
-/** A write that changes nothing takes SQLite's lock, see src/store/sqlite/adapter.ts. */
+/** Excludes the no-op write that acquires the SQLite lock (see src/store/sqlite/adapter.ts). */
 const writes = /^\s*(?:INSERT|UPDATE|DELETE)(?!.*WHERE 0$)/is;
 
-/** The texts of the writing statements that are given to either database from now on. */
+/** Starts collecting the SQL of write statements. */
 function noteWrites(): string[] {
   const seen: string[] = [];
   endWatching = watchStatements((text) => {
@@ -33,12 +33,12 @@ function noteWrites(): string[] {
   return seen;
 }
 
-describe.each(['sqlite', 'postgresql'])('on %s a scan', (provider) => {
+describe.each(['sqlite', 'postgresql'])('a scan on %s', (provider) => {
   it.each([
     [3, 4],
     [12, 300],
   ])(
-    'of %i nodes and %i templates writes two statements where only measures moved',
+    'needs two writes for %i nodes and %i templates if only usage figures changed',
     async (nodes, templates) => {
       const name = `scan${templates}`;
       const url = provider === 'sqlite' ? `file:${join(folder, name)}` : await postgres.createDatabase(name);

@@ -1,4 +1,3 @@
-/** What becomes of rows after a scan, row by row. */
 import { describe, expect, it } from 'vitest';
 import type { ClusterObservation, ObservedTemplate } from '../../../src/inventory/observation.ts';
 import { reconcileTemplates } from '../../../src/inventory/record/template-changes.ts';
@@ -22,9 +21,9 @@ function reconcile(
   return reconcileTemplates({ observation, rows, host: 'host', ...classes });
 }
 
-/** The columns that are written of the only template of a scan. */
-function write(one: ObservedTemplate, row?: Partial<TemplateRow>, more?: Partial<ClusterObservation>) {
-  const { creates, updates } = reconcile([one], row ? [templateRow(row)] : [], more);
+/** Returns the columns written for a scan with a single template. */
+function write(entry: ObservedTemplate, row?: Partial<TemplateRow>, more?: Partial<ClusterObservation>) {
+  const { creates, updates } = reconcile([entry], row ? [templateRow(row)] : [], more);
   return creates[0] ?? updates.find(({ id }) => id === 1)?.columns ?? {};
 }
 
@@ -42,9 +41,9 @@ describe('a replica', () => {
     ['OUTDATED', { source: 900 }, {}, { state: 'OUTDATED' }],
     ['ORPHANED', { source: 900 }, {}, { state: 'ORPHANED' }],
     ['PRESENT', { source: 900 }, {}, { state: 'MISSING' }],
-  ])('is %s with a marker of %j and %j', (state, marker, more, row) => {
-    const known = row ? [templateRow({ id: 2, vmid: 101, ...row })] : [];
-    const { creates, updates } = reconcile([original, replica(marker)], known, more);
+  ])('is %s given marker %j and observation %j', (state, marker, more, row) => {
+    const stored = row ? [templateRow({ id: 2, vmid: 101, ...row })] : [];
+    const { creates, updates } = reconcile([original, replica(marker)], stored, more);
     const written = creates.find(({ vmid }) => vmid === 101) ?? updates.find(({ id }) => id === 2)?.columns;
     expect({ isClassTemplate: false, ...row, ...written }).toMatchObject({
       state,
@@ -53,14 +52,14 @@ describe('a replica', () => {
     });
   });
 
-  it('on a node that is off is where the cluster says, and outdated once its original was built anew', () => {
-    const known = { isReplica: true, sourceVmid: 100, sourceGeneration: 'f'.repeat(16), node: 'pve3' };
-    const row = templateRow({ id: 2, vmid: 101, ...known });
+  it('has its node and outdated state updated while its node is offline', () => {
+    const stored = { isReplica: true, sourceVmid: 100, sourceGeneration: 'f'.repeat(16), node: 'pve3' };
+    const row = templateRow({ id: 2, vmid: 101, ...stored });
     const { updates } = reconcile([original, { ...replica(), seen: false }], [row]);
     expect(updates).toEqual([{ id: 2, columns: { node: 'pve2', state: 'OUTDATED' } }]);
   });
 
-  it('of a later copy from another cluster is one while that copy’s node is off', () => {
+  it('stays linked to a newer transferred copy whose node is offline', () => {
     const passage = { from: 'north', to: 'lab', via: 105, at: 1 };
     const former = template({ vmid: 700, node: 'pve1', marker: { kind: 'arrival', source: 9000, passage } });
     const later = template({ vmid: 701, name: former.name, node: 'pve2', more: { seen: false } });
@@ -69,7 +68,7 @@ describe('a replica', () => {
     expect(creates).toMatchObject([{ vmid: 700, isReplica: true, sourceVmid: 701 }]);
   });
 
-  it('is of no known generation when it came from another cluster that did not know it', () => {
+  it('has no source generation if it was transferred without one', () => {
     const passage = { from: 'north', to: 'lab', via: 105, at: 1 };
     const marker = { kind: 'arrival', source: 9000, generation: '0'.repeat(16), passage } as const;
     const arrived = template({ vmid: 100, node: 'pve1', marker });
@@ -77,7 +76,7 @@ describe('a replica', () => {
     expect(written).toMatchObject({ sourceClusterId: 'north', sourceVmid: 9000, sourceGeneration: null });
   });
 
-  it('knows its source’s node, or remembers it', () => {
+  it('records its source node and keeps it if the source is not observed', () => {
     const { creates } = reconcile([original, replica()], []);
     expect(creates[1]).toMatchObject({ sourceVmid: 100, sourceNode: 'pve1', sourceGeneration: generation });
     const row = { vmid: 101, sourceNode: 'pve3' };
@@ -87,14 +86,14 @@ describe('a replica', () => {
 });
 
 describe('a class base', () => {
-  it('on a node that is off is never outdated: its class decides about it', () => {
-    const known = {
+  it('is not marked as outdated while its node is offline', () => {
+    const stored = {
       isReplica: true,
       isClassTemplate: true,
       sourceVmid: 100,
       sourceGeneration: 'f'.repeat(16),
     };
-    const row = templateRow({ id: 2, vmid: 101, node: 'pve3', ...known });
+    const row = templateRow({ id: 2, vmid: 101, node: 'pve3', ...stored });
     const { updates } = reconcile([original, { ...replica(), seen: false }], [row]);
     expect(updates).toEqual([{ id: 2, columns: { node: 'pve2', state: 'PRESENT' } }]);
   });
@@ -110,12 +109,12 @@ describe('a class base', () => {
     [{ classId: 5, token: 'registered' }, undefined, null],
     [{ classId: 6, token: 'registered' }, undefined, 6],
     [{}, undefined, null],
-  ])('with a marker of %j and a row of %j is of class %s', (marker, row, classId) => {
+  ])('with marker %j and row %j belongs to class %s', (marker, row, classId) => {
     const written = { ...row, ...write(base({ source: 900, ...marker }), row) };
     expect(written).toMatchObject({ classId, isClassTemplate: true, isReplica: true });
   });
 
-  it('that no marker tells of is no replica, unless its row says so', () => {
+  it('keeps its stored replica flag if it has no marker', () => {
     const row = { isClassTemplate: true, sourceVmid: 900, classId: 5 };
     expect(write(original, row)).toMatchObject({ classId: null });
     expect(write(original, row)).not.toHaveProperty('isReplica');
@@ -123,7 +122,7 @@ describe('a class base', () => {
   });
 });
 
-describe('a row that calls its template a copy', () => {
+describe('stored lineage', () => {
   const copy = { isReplica: true, sourceVmid: 900, sourceNode: 'pve9', sourceGeneration: 'old', classId: 6 };
   const none = {
     isReplica: false,
@@ -135,27 +134,27 @@ describe('a row that calls its template a copy', () => {
   };
 
   it.each<[string, Partial<TemplateRow>, object]>([
-    ['is believed', { ...copy, generation }, {}],
-    ['is believed where nobody knows what it was made of', copy, {}],
-    ['is not once the template was rebuilt', { ...copy, generation: 'old' }, none],
+    ['is kept if the generation is unchanged', { ...copy, generation }, {}],
+    ['is kept if the stored generation is unknown', copy, {}],
+    ['is cleared for a rebuilt replica', { ...copy, generation: 'old' }, none],
     [
-      'is not as a class’s base either',
+      'is cleared for a rebuilt class base',
       { ...copy, isReplica: false, isClassTemplate: true, generation: 'old' },
       none,
     ],
-    ['is not without a source', { ...copy, sourceVmid: null, generation }, none],
+    ['is cleared if the row has no source', { ...copy, sourceVmid: null, generation }, none],
   ])('%s', (_, row, changed) => {
     const written = { isClassTemplate: false, ...row, ...write(original, row) };
     expect(written).toMatchObject({ ...row, generation, ...changed });
   });
 
-  it('is left as it is where it says nothing', () => {
+  it('is not written for a plain original', () => {
     for (const column of ['isReplica', 'isClassTemplate', 'sourceVmid', 'classId'])
       expect(write(original, {})).not.toHaveProperty(column);
   });
 });
 
-describe('storages of a template', () => {
+describe('template storages', () => {
   const config = { scsi0: 'a:100/base-100-disk-0.raw,size=1G', scsi1: 'b:100/base-100-disk-1.raw,size=1G' };
   const [a, b] = ['a', 'b'].map((name) => storage(`pve1/${name}`, { shared: true }));
   const elsewhere = storage('pve2/b', { shared: true });
@@ -166,36 +165,36 @@ describe('storages of a template', () => {
     [[elsewhere, a, local], false],
     [[a, elsewhere], undefined],
     [[], undefined],
-  ])('%#: shared throughout: %s', (storages, onSharedStorage) => {
-    const seen = { storages: storages.filter((one) => one !== undefined) };
+  ])('count as shared only if all are shared on the node (case %#)', (storages, onSharedStorage) => {
+    const seen = { storages: storages.filter((entry) => entry !== undefined) };
     const written = write(template({ vmid: 100, node: 'pve1', config }), undefined, seen);
     expect(written).toMatchObject({ storageNames: 'a,b', onSharedStorage });
   });
 
-  it('are none without a disk', () => {
+  it('are empty for a template without disks', () => {
     const bare = template({ vmid: 100, node: 'pve1', config: { ide2: 'none,media=cdrom' } });
     expect(write(bare)).toMatchObject({ storageNames: '', onSharedStorage: undefined, diskBytes: 0n });
   });
 });
 
-describe('what happened', () => {
-  const tell = (row: Partial<TemplateRow>, more: Partial<ObservedTemplate> = {}) =>
+describe('change history', () => {
+  const listChanges = (row: Partial<TemplateRow>, more: Partial<ObservedTemplate> = {}) =>
     reconcile([{ ...original, ...more }], [templateRow(row)]).changes.map(({ kind }) => kind);
 
   it.each<[Partial<TemplateRow>, Partial<ObservedTemplate>, string[]]>([
     [{}, {}, []],
     [{ generation }, {}, []],
-    [{ state: 'MISSING' }, {}, ['RETURNED']],
+    [{ state: 'MISSING' }, {}, ['REAPPEARED']],
     [{ node: 'pve2' }, {}, ['MOVED']],
     [{ node: null }, {}, []],
     [{ name: 'old' }, {}, ['RENAMED']],
     [{ generation: 'old' }, {}, ['REBUILT']],
     [{ generation: 'old' }, { details: undefined }, []],
-  ])('to a row of %j', (row, more, kinds) => {
-    expect(tell(row, more)).toEqual(kinds);
+  ])('lists the differences from the stored row %j', (row, more, kinds) => {
+    expect(listChanges(row, more)).toEqual(kinds);
   });
 
-  it('is told of a replica when it is new only', () => {
+  it('records OUTDATED and ORPHANED only when the state changes', () => {
     const rows = (state: TemplateRow['state']) => [
       templateRow({ id: 2, vmid: 101, state, node: 'pve2', name: 't100-replica' }),
     ];
@@ -204,46 +203,46 @@ describe('what happened', () => {
       reconcile([outdated], rows(state), more).changes.map(({ kind }) => kind);
     const templates = [original, outdated];
     expect(reconcile(templates, rows('PRESENT')).changes.map(({ kind }) => kind)).toEqual([
-      'APPEARED',
+      'DISCOVERED',
       'OUTDATED',
     ]);
-    expect(reconcile(templates, rows('OUTDATED')).changes.map(({ kind }) => kind)).toEqual(['APPEARED']);
+    expect(reconcile(templates, rows('OUTDATED')).changes.map(({ kind }) => kind)).toEqual(['DISCOVERED']);
     expect(kinds('PRESENT', { gone: [100] })).toEqual(['ORPHANED']);
     expect(kinds('ORPHANED', { gone: [100] })).toEqual([]);
   });
 });
 
-describe('a row', () => {
+describe('a template row', () => {
   const at = (ms: number) => ({ lastVerifiedAt: new Date(ms) });
 
   it.each<[Partial<TemplateRow>, boolean]>([
     [at(now), true],
     [at(now + 1), false],
     [{ ...at(now + 1), imported: true }, true],
-  ])('of %j is written: %s', (row, isWritten) => {
+  ])('is skipped if it is newer than the scan and not imported (%j, updated: %s)', (row, isWritten) => {
     expect(reconcile([original], [templateRow(row)]).verified).toEqual(isWritten ? [1] : []);
     expect(reconcile([], [templateRow(row)], { gone: [100] }).changes).toHaveLength(isWritten ? 1 : 0);
   });
 
-  it('that is gone is missing, once, and what comes back may be another; not so a double', () => {
-    const lose = (row: Partial<TemplateRow>) =>
+  it('is marked as missing once, and as reopened unless it is a duplicate', () => {
+    const markGone = (row: Partial<TemplateRow>) =>
       reconcile([], [templateRow(row)], { gone: [100] }).updates[0]?.columns;
     const missing = { state: 'MISSING', missingSince: new Date(now) };
-    expect(lose({})).toMatchObject({ ...missing, reopenedAt: new Date(now) });
-    expect(lose({ state: 'MISSING' })).toBeUndefined();
+    expect(markGone({})).toMatchObject({ ...missing, reopenedAt: new Date(now) });
+    expect(markGone({ state: 'MISSING' })).toBeUndefined();
     expect(reconcile([], [templateRow()]).updates).toEqual([]);
     const { updates } = reconcile([original], [templateRow(), templateRow({ id: 2 })]);
     expect(updates.find(({ id }) => id === 2)?.columns).toMatchObject({ ...missing, reopenedAt: undefined });
   });
 
   it.each<[string, Partial<TemplateRow>[], number]>([
-    ['on the real node and host', [{ node: 'pve2' }, { clusterIp: 'other' }, {}], 3],
-    ['on the real node', [{ node: 'pve2' }, { clusterIp: 'other' }, { node: 'pve3' }], 2],
-    ['that is the oldest', [{ node: 'pve2' }, { node: 'pve3' }, { node: 'pve4' }], 1],
-  ])('of several the one lives %s', (_, nodes, survivor) => {
-    const rows = nodes.map((row, place) => templateRow({ id: place + 1, ...row }));
+    ['matches the current node and host', [{ node: 'pve2' }, { clusterIp: 'other' }, {}], 3],
+    ['matches the current node', [{ node: 'pve2' }, { clusterIp: 'other' }, { node: 'pve3' }], 2],
+    ['is the oldest', [{ node: 'pve2' }, { node: 'pve3' }, { node: 'pve4' }], 1],
+  ])('is preferred over its duplicates if it %s', (_, nodes, survivor) => {
+    const rows = nodes.map((row, index) => templateRow({ id: index + 1, ...row }));
     const { verified, changes } = reconcile([original], rows);
     expect(verified).toEqual([survivor]);
-    expect(changes.filter(({ kind }) => kind === 'VANISHED')).toHaveLength(2);
+    expect(changes.filter(({ kind }) => kind === 'MISSING')).toHaveLength(2);
   });
 });

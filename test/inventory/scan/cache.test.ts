@@ -3,40 +3,40 @@ import { GuestCache } from '../../../src/inventory/scan/cache.ts';
 
 const guest = (vmid: number) => ({ fingerprint: '[]', readAt: vmid, name: `guest ${vmid}`, tags: ['a'] });
 
-function remember(...vmids: number[]): GuestCache {
-  const memory = new GuestCache();
-  for (const vmid of vmids) memory.set(vmid, guest(vmid));
-  return memory;
+function createCache(...vmids: number[]): GuestCache {
+  const cache = new GuestCache();
+  for (const vmid of vmids) cache.set(vmid, guest(vmid));
+  return cache;
 }
 
-describe('the guests of a cluster', () => {
-  it('are the same after they were packed, once and again', () => {
-    const memory = remember(100, 101);
-    memory.pack();
-    expect(memory.get(100)).toEqual(guest(100));
-    memory.pack();
-    memory.pack();
-    expect(memory.get(101)).toEqual(guest(101));
+describe('GuestCache', () => {
+  it('preserves entries across repeated compression', () => {
+    const cache = createCache(100, 101);
+    cache.pack();
+    expect(cache.get(100)).toEqual(guest(100));
+    cache.pack();
+    cache.pack();
+    expect(cache.get(101)).toEqual(guest(101));
   });
 
-  it('may be packed before any was read', () => {
-    const memory = remember();
-    memory.pack();
-    expect(memory.get(100)).toBeUndefined();
-    memory.set(100, guest(100));
-    expect(memory.get(100)).toEqual(guest(100));
+  it('can be compressed while empty', () => {
+    const cache = createCache();
+    cache.pack();
+    expect(cache.get(100)).toBeUndefined();
+    cache.set(100, guest(100));
+    expect(cache.get(100)).toEqual(guest(100));
   });
 
-  it('keep what is changed after they were packed', () => {
-    const memory = remember(100, 101, 102, 103);
-    memory.pack();
-    memory.set(104, guest(104));
-    memory.pack();
-    memory.delete(100);
-    memory.pack();
-    memory.retainOnly(new Set([102, 104, 105]));
-    memory.pack();
-    const left = [100, 101, 102, 103, 104, 105].filter((vmid) => memory.get(vmid) !== undefined);
+  it('preserves changes made after compression', () => {
+    const cache = createCache(100, 101, 102, 103);
+    cache.pack();
+    cache.set(104, guest(104));
+    cache.pack();
+    cache.delete(100);
+    cache.pack();
+    cache.retainOnly(new Set([102, 104, 105]));
+    cache.pack();
+    const left = [100, 101, 102, 103, 104, 105].filter((vmid) => cache.get(vmid) !== undefined);
     expect(left).toEqual([102, 104]);
   });
 });

@@ -13,41 +13,41 @@ const nothing = { guests: [], storages: [] };
 const guest = { kind: 'qemu', vmid: 100, node: 'pve1', status: 'stopped', tags: [] } as const;
 const storage = { storage: 'local', node: 'pve1', available: true, shared: false, content: [] };
 
-describe('an account that is shown no guests', () => {
-  it('is fine when it has the right to see them: there are none', () => {
+describe('an empty guest list', () => {
+  it('is trusted if the account has the audit privileges', () => {
     expect(computeVisibility(nothing, all, 'lab')).toEqual({});
   });
 
   it.each([
-    ['no right at all', {}],
+    ['no privileges', {}],
     ['Sys.Audit only', { '/': { 'Sys.Audit': true } }],
-    ['rights on a pool only', { '/pool/hub': { 'VM.Audit': true } }],
-    ['VM.Audit that does not hold below', { ...all, '/vms': { 'VM.Audit': false } }],
-  ])('is blind with %s', (_what, permissions) => {
+    ['privileges on a pool only', { '/pool/hub': { 'VM.Audit': true } }],
+    ['VM.Audit without propagation', { ...all, '/vms': { 'VM.Audit': false } }],
+  ])('is reported as hidden for an account with %s', (_what, permissions) => {
     const { guestsHidden } = computeVisibility(nothing, permissions, 'lab');
     expect(guestsHidden?.code).toBe('NO_GUESTS_VISIBLE');
     expect(guestsHidden?.message).toContain('VM.Audit on /vms and below');
     expect(guestsHidden?.message).toContain('hub doctor --cluster lab');
   });
 
-  it('is told of every right that is missing, and of none that is held', () => {
+  it('produces an error that lists exactly the missing privileges', () => {
     expect(computeVisibility(nothing, {}, 'lab').guestsHidden?.message).toContain(
-      'VM.Audit on /vms and below, Sys.Audit on /, Datastore.Audit on /storage and below missing',
+      'lacks VM.Audit on /vms and below, Sys.Audit on /, Datastore.Audit on /storage and below.',
     );
     const some = { '/': { 'Sys.Audit': false }, '/storage': { 'Datastore.Audit': true } };
     const message = computeVisibility(nothing, some, 'lab').guestsHidden?.message;
-    expect(message).toContain(': VM.Audit on /vms and below missing');
+    expect(message).toContain('lacks VM.Audit on /vms and below.');
   });
 });
 
-describe('an account that is shown some', () => {
-  it('is not blind, whatever its rights on the whole are', () => {
+describe('visibility with a non-empty guest list', () => {
+  it('does not require cluster-wide privileges', () => {
     expect(computeVisibility({ guests: [{ ...guest, tags: [] }], storages: [storage] }, {}, 'lab')).toEqual(
       {},
     );
   });
 
-  it('is told that it is shown no storages, which every node has', () => {
+  it('reports an empty storage list as hidden without Datastore.Audit', () => {
     const seen = { guests: [{ ...guest, tags: [] }], storages: [] };
     expect(computeVisibility(seen, {}, 'lab').storagesHidden).toMatchObject({ code: 'NO_STORAGES_VISIBLE' });
     expect(computeVisibility(seen, all, 'lab')).toEqual({});
@@ -61,7 +61,7 @@ describe('a scan', () => {
     return observeCluster({ client, clusterId: 'lab', known: [], cache, clock });
   }
 
-  it('asks for rights only where a list is empty', async () => {
+  it('requests permissions only if a list is empty', async () => {
     const cluster = new FakeCluster();
     cluster.guests = [fakeTemplate(100, 'pve1')];
     cluster.storages = [localStorage('pve1')];
@@ -72,7 +72,7 @@ describe('a scan', () => {
     expect(cluster.takeCalls()).toContain('/access/permissions');
   });
 
-  it('that is blind lists no node and is not complete', async () => {
+  it('is incomplete for all nodes if guests are hidden', async () => {
     const cluster = new FakeCluster();
     cluster.permissions = {};
     const seen = await observe(cluster);
@@ -82,17 +82,17 @@ describe('a scan', () => {
     expect([...nodes]).toEqual(['false NO_GUESTS_VISIBLE']);
   });
 
-  it('that may not even ask for its rights is blind, and says why', async () => {
+  it('reports guests as hidden if permissions cannot be read', async () => {
     const cluster = new FakeCluster();
     cluster.faults.set('/access/permissions', 'NOT_IMPLEMENTED');
     const { guestsHidden } = await observe(cluster);
     expect(guestsHidden).toMatchObject({
       code: 'NOT_IMPLEMENTED',
-      message: expect.stringContaining('what it may see could not be asked for'),
+      message: expect.stringContaining('permissions could not be read'),
     });
   });
 
-  it('of a cluster that is really empty is complete', async () => {
+  it('is complete for an empty cluster', async () => {
     expect(await observe(new FakeCluster())).toMatchObject({ complete: true, guestsHidden: undefined });
   });
 });

@@ -24,7 +24,7 @@ async function confirm(nodes: string[], { sources = [100], before = () => {} } =
 }
 
 describe('confirmObservation', () => {
-  it('finds a replica that the lists do not call a template yet', async () => {
+  it('finds a replica that is not yet listed as a template', async () => {
     const marker = {
       kind: 'replica',
       vmid: 201,
@@ -45,7 +45,7 @@ describe('confirmObservation', () => {
     ]);
   });
 
-  it('lists only the nodes it is told and reads the sources again', async () => {
+  it('lists only the requested nodes and rereads the sources', async () => {
     await confirm(['pve2', 'pve3']);
     expect(cluster.takeCalls()).toEqual([
       '/nodes/pve1/qemu/100/config',
@@ -56,7 +56,7 @@ describe('confirmObservation', () => {
     ]);
   });
 
-  it('a source that was rebuilt, or can no longer be read, is known for that', async () => {
+  it('detects a source that was rebuilt or converted to a VM', async () => {
     const [source] = cluster.guests;
     const rebuild = () => Object.assign(source?.config ?? {}, { smbios1: 'uuid=another' });
     const before = (await confirm(['pve2'])).templates[0];
@@ -67,7 +67,7 @@ describe('confirmObservation', () => {
     expect((await confirm(['pve2'], { before: turnBack })).templates[0]).toMatchObject({ seen: false });
   });
 
-  it('reads again only what looks different, or is a source', async () => {
+  it('rereads only sources and changed templates', async () => {
     const configuration = '/nodes/pve1/qemu/100/config';
     await confirm(['pve1'], { sources: [] });
     expect(cluster.takeCalls()).not.toContain(configuration);
@@ -79,7 +79,7 @@ describe('confirmObservation', () => {
     expect(seen.templates).toMatchObject([{ name: 'renamed', seen: true }]);
   });
 
-  it('does not hold for gone what is there, nor for seen what cannot be read', async () => {
+  it('restores reappeared templates and leaves unreadable templates unverified', async () => {
     const { client, clock } = cluster;
     cluster.guests = [];
     const known = [{ vmid: 200 }, { vmid: 201 }, { vmid: 202 }];
@@ -96,7 +96,7 @@ describe('confirmObservation', () => {
     expect(seen.nodes[1]).toMatchObject({ listed: false, guests: 2 });
   });
 
-  it('sees that a source was rebuilt behind equal lists', async () => {
+  it('detects a rebuilt source even if the lists are unchanged', async () => {
     const first = (await confirm([])).templates[0]?.details?.generation;
     const before = () => {
       cluster.guests[0] = fakeTemplate(100, 'pve1', { config: { smbios1: 'uuid=new' } });
@@ -104,7 +104,7 @@ describe('confirmObservation', () => {
     expect((await confirm([], { before })).templates[0]?.details?.generation).not.toBe(first);
   });
 
-  it('keeps what was known of a node that does not answer, and does not count it as listed', async () => {
+  it('keeps the templates of an unreachable node and marks the observation incomplete', async () => {
     cluster.guests.push(fakeTemplate(201, 'pve2'));
     const before = () => void cluster.faults.set('/nodes/pve2', 'NODE_UNREACHABLE');
     const seen = await confirm(['pve2'], { before });
@@ -113,7 +113,7 @@ describe('confirmObservation', () => {
     expect(seen.complete).toBe(false);
   });
 
-  it('follows a template that moved', async () => {
+  it('updates the node of a migrated template', async () => {
     cluster.guests.push(fakeTemplate(201, 'pve2'));
     const before = () => Object.assign(cluster.guests[1] ?? {}, { node: 'pve3' });
     const seen = await confirm(['pve3', 'pve2'], { before });
@@ -123,13 +123,13 @@ describe('confirmObservation', () => {
     ]);
   });
 
-  it('does not call a node that is off', async () => {
+  it('does not query an offline node', async () => {
     cluster.nodes[2] = { name: 'pve3', online: false };
     await confirm(['pve3'], { sources: [] });
     expect(cluster.takeCalls()).toEqual([]);
   });
 
-  it('holds a source that cannot be read for unseen', async () => {
+  it('marks an unreadable source as unverified', async () => {
     const before = () => void cluster.faults.set('/nodes/pve1/qemu/100', 'GUEST_NOT_FOUND');
     const seen = await confirm(['pve2'], { before });
     expect(seen.templates[0]).toMatchObject({ vmid: 100, seen: false, failure: { code: 'GUEST_NOT_FOUND' } });

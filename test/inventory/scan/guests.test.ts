@@ -12,15 +12,15 @@ it.each([
   [{ scsi0: base, unused0: 'local:100/vm-100-disk-1.raw,size=1K' }, true, 0],
   [{ ide2: 'local:iso/debian.iso,media=cdrom,size=1K' }, false, 0],
   [{}, false, 0],
-])('of %j linked clones can be made: %s', (config, linkedClones, diskBytes) => {
+])('derives linked clone support from the disks %j: %s', (config, linkedClones, diskBytes) => {
   expect(describe(config)).toMatchObject({ linkedClones, diskBytes, onboot: false, description: '' });
 });
 
-it('a template that is started at boot says so', () => {
+it('parses the onboot flag', () => {
   expect([describe({ onboot: '1' })?.onboot, describe({ onboot: '0' })?.onboot]).toEqual([true, false]);
 });
 
-it('kinds of guests have a word here and one in the store', () => {
+it('converts guest types to and from the database enum', () => {
   expect(['qemu', 'lxc'].map((kind) => toRowKind(kind === 'qemu' ? 'qemu' : 'lxc'))).toEqual(['QEMU', 'LXC']);
   expect([fromRowKind('QEMU'), fromRowKind('LXC')]).toEqual(['qemu', 'lxc']);
 });

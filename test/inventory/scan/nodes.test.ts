@@ -16,14 +16,14 @@ it.each([
   ['OFFLINE', undefined, member(false)],
   ['UNKNOWN', undefined, member(true)],
   ['UNKNOWN', 'unknown', undefined],
-])('a node is %s by statistics that say %s and its membership', (state, status, members) => {
+])('reports a node as %s given resource status %s and membership %j', (state, status, members) => {
   const nodes = status === undefined ? [] : [{ node: 'pve1', status }];
   const [seen] = observeNodes({ ...nothing, nodes }, members);
   expect(seen).toMatchObject({ name: 'pve1', state, listed: state === 'ONLINE', guests: 0 });
   expect(seen?.failure?.code).toBe(state === 'ONLINE' ? undefined : `NODE_${state}`);
 });
 
-it('storages come by node and name, with what is free as far as it is said', () => {
+it('sorts storages by node and name and computes their free space', () => {
   const storage = (node: string, name: string, more = {}) => ({
     node,
     storage: name,

@@ -1,4 +1,3 @@
-/** What follows for each guest from its row in the lists and from its configuration. */
 import { describe, expect, it } from 'vitest';
 import { createTemplateCache } from '../../../src/inventory/scan/cache.ts';
 import type { GuestReadResult } from '../../../src/inventory/scan/guests.ts';
@@ -36,9 +35,9 @@ function assemble(more: Partial<ScanData> & { guests?: GuestResource[] }) {
   });
 }
 
-/** What is made of one guest that the store knows as a template, or does not. */
-function judge(one: GuestReadResult, known: number[] = []) {
-  const found = assemble({ guestReads: [one], known: new Set(known) });
+/** Summarizes the observation for one guest, given the VMIDs of the tracked templates. */
+function summarize(entry: GuestReadResult, known: number[] = []) {
+  const found = assemble({ guestReads: [entry], known: new Set(known) });
   const [seen] = found.templates;
   const { gone, complete, nodes } = found;
   return { template: seen && [seen.name, seen.seen], gone, complete, listed: nodes.map((n) => n.listed) };
@@ -49,40 +48,40 @@ const good = { gone: [], complete: true, listed: [true, true] };
 describe('a guest', () => {
   it.each<[string, GuestReadResult, number[], object]>([
     [
-      'is a template by its configuration',
+      'is a template if its configuration has the template flag',
       { row: row(), read: { ...config, details } },
       [],
       { template: ['read', true] },
     ],
-    ['is none without', { row: row(), read: config }, [], {}],
-    ['is gone as a template by both', { row: row({ template: false }), read: config }, [], { gone: [100] }],
-    ['is not gone by one', { row: row({ template: true }), read: config }, [100], {}],
+    ['is not a template if its configuration lacks the flag', { row: row(), read: config }, [], {}],
+    ['is a former template if the list and configuration agree', { row: row({ template: false }), read: config }, [], { gone: [100] }],
+    ['is not a former template if the list and configuration disagree', { row: row({ template: true }), read: config }, [100], {}],
     [
-      'that cannot be read is a template by the lists',
+      'remains a template if it is unreadable but listed as a template',
       { row: row({ template: true, name: 'listed' }), failure },
       [100],
       { template: ['listed', false], complete: false },
     ],
     [
-      'that cannot be read is one by the store where the lists say nothing',
+      'remains a template if it is unreadable, tracked and has no listed flag',
       { row: row(), failure },
       [100],
       { template: ['VM 100', false], complete: false },
     ],
     [
-      'that cannot be read is none by the lists',
+      'is not a template if it is unreadable and listed as a regular guest',
       { row: row({ template: false }), failure },
       [100],
       { complete: false },
     ],
     [
-      'that cannot be read and is not known makes its node doubtful',
+      'makes the scan of its node incomplete if it is unreadable and untracked',
       { row: row(), failure },
       [],
       { complete: false, listed: [false, true] },
     ],
-  ])('%s', (_, one, known, expected) => {
-    expect(judge(one, known)).toEqual({ template: undefined, ...good, ...expected });
+  ])('%s', (_, entry, known, expected) => {
+    expect(summarize(entry, known)).toEqual({ template: undefined, ...good, ...expected });
   });
 
   it.each([
@@ -96,15 +95,15 @@ describe('a guest', () => {
       { running: false, template: true },
     ],
     [{ status: 'unknown' }, { running: false }],
-  ])('is shown by what was read of it, and by its row: %j', (more, expected) => {
-    const one = row(more);
-    const { guests } = assemble({ guests: [one], guestReads: [{ row: one, read: { ...config, details } }] });
+  ])('combines its configuration with the list row %j', (more, expected) => {
+    const entry = row(more);
+    const { guests } = assemble({ guests: [entry], guestReads: [{ row: entry, read: { ...config, details } }] });
     expect(guests).toMatchObject([{ vmid: 100, ...expected }]);
     expect(assemble({ guests: [row({ template: true })] }).guests).toMatchObject([{ template: true }]);
   });
 });
 
-it('a template of a node that is off is as it was', () => {
+it('keeps the last known state of templates on offline nodes', () => {
   const cache = createTemplateCache();
   cache.guests.set(101, { ...config, details });
   const unseen = [row({ vmid: 102 }), row({ vmid: 101 }), row({ vmid: 100, name: 'listed' })];
@@ -115,22 +114,22 @@ it('a template of a node that is off is as it was', () => {
   ]);
 });
 
-it('known templates in no list whose ids are not free are in doubt, and named', () => {
+it('reports tracked templates that are unlisted but whose VMIDs are in use', () => {
   const found = assemble({ unconfirmed: [7, 9], free: [12, 11] });
-  expect(found).toMatchObject({ complete: false, gone: [11, 12], failure: { code: 'LIST_CUT' } });
+  expect(found).toMatchObject({ complete: false, gone: [11, 12], failure: { code: 'GUEST_LIST_INCOMPLETE' } });
   expect(found.failure?.message).toContain('7, 9');
   expect(assemble({})).toMatchObject({ complete: true, failure: undefined });
 });
 
-it('of several faults the gravest is told', () => {
+it('reports the most severe of several scan failures', () => {
   const [guestsHidden, storagesHidden] = ['blind', 'hidden'].map((code) => ({ code, message: '' }));
-  const tell = (lists: ScanData['lists']) => assemble({ lists, unconfirmed: [7] }).failure?.code;
-  expect(tell({ failure, visibility: { guestsHidden, storagesHidden } })).toBe('blind');
-  expect(tell({ failure, visibility: { storagesHidden } })).toBe('FORBIDDEN');
-  expect(tell({ visibility: { storagesHidden } })).toBe('hidden');
+  const getFailureCode = (lists: ScanData['lists']) => assemble({ lists, unconfirmed: [7] }).failure?.code;
+  expect(getFailureCode({ failure, visibility: { guestsHidden, storagesHidden } })).toBe('blind');
+  expect(getFailureCode({ failure, visibility: { storagesHidden } })).toBe('FORBIDDEN');
+  expect(getFailureCode({ visibility: { storagesHidden } })).toBe('hidden');
   const nodes = [node('pve1', { failure }), node('pve2')];
   const seen = assemble({ nodes, lists: { visibility: { guestsHidden } } }).nodes;
-  expect(seen.map((one) => [one.listed, one.failure?.code])).toEqual([
+  expect(seen.map((entry) => [entry.listed, entry.failure?.code])).toEqual([
     [false, 'FORBIDDEN'],
     [false, 'blind'],
   ]);

@@ -28,7 +28,7 @@ function observe(...known: number[]) {
 }
 
 describe('observeCluster', () => {
-  it('sees nodes, storages, guests and templates in three lists, one configuration a template and one version a node', async () => {
+  it('scans with three cluster requests, one request per template and one per node', async () => {
     const seen = await observe();
     expect(cluster.takeCalls()).toEqual(
       [...lists, ...versions, '/nodes/pve1/qemu/100/config', '/nodes/pve2/qemu/101/config'].sort(),
@@ -61,22 +61,22 @@ describe('observeCluster', () => {
     });
   });
 
-  it('reads no configuration twice while nothing changes', async () => {
+  it('does not reread unchanged configurations', async () => {
     await observe();
     cluster.takeCalls();
     await observe(100, 101);
     expect(cluster.takeCalls()).toEqual(lists);
   });
 
-  it('asks for a few configurations at once, however many templates there are', async () => {
+  it('reads at most five configurations concurrently', async () => {
     cluster.guests = Array.from({ length: 60 }, (_, index) => fakeTemplate(100 + index, 'pve1'));
     const { clock } = cluster;
-    let [open, most] = [0, 0];
+    let [open, peak] = [0, 0];
     const client: ProxmoxClient = {
       ...cluster.client,
       call: async (call) => {
         open += 1;
-        most = Math.max(most, open);
+        peak = Math.max(peak, open);
         await Promise.resolve();
         open -= 1;
         return cluster.client.call(call);
@@ -84,10 +84,10 @@ describe('observeCluster', () => {
     };
     const { templates } = await observeCluster({ client, clock, cache, clusterId: 'lab', known: [] });
     expect(templates.map(({ vmid }) => vmid)).toEqual(cluster.guests.map(({ vmid }) => vmid));
-    expect(most).toBe(5);
+    expect(peak).toBe(5);
   });
 
-  it('reads again what was renamed, retagged or moved, and everything after ten minutes', async () => {
+  it('rereads changed templates immediately and all templates after ten minutes', async () => {
     await observe();
     cluster.takeCalls();
     Object.assign(cluster.guests[0] ?? {}, { name: 'renamed' });
@@ -98,34 +98,34 @@ describe('observeCluster', () => {
     expect(cluster.takeCalls()).toHaveLength(5);
   });
 
-  it('asks a node for its version again when it comes back, when it did not tell, and after an hour', async () => {
-    const askedFor = async () => {
+  it('refreshes a node version after an outage, a failed request or an hour', async () => {
+    const scanVersions = async () => {
       const { nodes } = await observe(100, 101);
-      const asked = cluster.takeCalls().filter((path) => versions.includes(path));
-      return [asked, nodes.map(({ version }) => version)];
+      const requested = cluster.takeCalls().filter((path) => versions.includes(path));
+      return [requested, nodes.map(({ version }) => version)];
     };
     const [first = '', second = ''] = versions;
-    const told = '8.4.21';
+    const current = '8.4.21';
     cluster.faults.set(first, 'NODE_UNREACHABLE');
-    expect(await askedFor()).toEqual([versions, [undefined, told, told]]);
+    expect(await scanVersions()).toEqual([versions, [undefined, current, current]]);
     cluster.faults.clear();
-    expect(await askedFor()).toEqual([[first], [told, told, told]]);
+    expect(await scanVersions()).toEqual([[first], [current, current, current]]);
     cluster.nodes[1] = { name: 'pve2', online: false };
-    expect(await askedFor()).toEqual([[], [told, undefined, told]]);
+    expect(await scanVersions()).toEqual([[], [current, undefined, current]]);
     cluster.nodes[1] = { name: 'pve2' };
-    expect(await askedFor()).toEqual([[second], [told, told, told]]);
+    expect(await scanVersions()).toEqual([[second], [current, current, current]]);
     await cluster.clock.advance(3_600_000);
-    expect(await askedFor()).toEqual([versions, [told, told, told]]);
+    expect(await scanVersions()).toEqual([versions, [current, current, current]]);
   });
 
-  it('tells a rebuilt template by its generation', async () => {
+  it('detects a rebuilt template by its generation', async () => {
     const before = (await observe()).templates[0]?.details?.generation;
     cluster.guests[0] = fakeTemplate(100, 'pve1', { config: { smbios1: 'uuid=new' } });
     await cluster.clock.advance(11 * 60_000);
     expect((await observe(100)).templates[0]?.details?.generation).not.toBe(before);
   });
 
-  it('believes only a marker that names the guest itself', async () => {
+  it('ignores a marker with a different VMID', async () => {
     const marker = {
       kind: 'replica',
       vmid: 101,
@@ -140,7 +140,7 @@ describe('observeCluster', () => {
     expect(seen.templates.map(({ details }) => details?.marker)).toEqual([undefined, marker, undefined]);
   });
 
-  it('asks the configuration where the lists know nothing, or lag behind what is known', async () => {
+  it('reads the configuration if list data is missing or stale', async () => {
     cluster.guests.push(
       fakeTemplate(102, 'pve3', { stale: { template: undefined, name: undefined, status: 'unknown' } }),
       fakeTemplate(103, 'pve3', { stale: { template: 0 } }),
@@ -154,8 +154,8 @@ describe('observeCluster', () => {
   });
 });
 
-describe('what is unknown is neither gone nor missing', () => {
-  it('an unreachable cluster', async () => {
+describe('an incomplete scan', () => {
+  it('reports no templates as gone if the cluster is unreachable', async () => {
     cluster.faults.set('/', 'UNREACHABLE');
     const seen = await observe(100);
     expect(seen).toMatchObject({
@@ -166,14 +166,14 @@ describe('what is unknown is neither gone nor missing', () => {
     });
   });
 
-  it('a cluster whose quorum we may not ask', async () => {
+  it('still finds templates if the status request is denied', async () => {
     cluster.faults.set('/cluster/status', 'FORBIDDEN');
     const seen = await observe(100);
     expect(seen).toMatchObject({ reachable: true, quorate: undefined, failure: { code: 'FORBIDDEN' } });
     expect(seen.templates).toHaveLength(2);
   });
 
-  it('templates of a node that is off, with or without statistics', async () => {
+  it('keeps the templates of an offline node, with or without statistics', async () => {
     await observe();
     cluster.nodes[0] = { name: 'pve1', online: false };
     for (const stale of [undefined, { template: undefined, name: undefined, status: 'unknown' }]) {
@@ -191,48 +191,48 @@ describe('what is unknown is neither gone nor missing', () => {
     }
   });
 
-  it('a node without statistics', async () => {
+  it('marks a node without statistics as unknown and keeps its templates', async () => {
     cluster.nodes[1] = { name: 'pve2', status: 'unknown' };
     const seen = await observe(101);
     expect(seen.nodes[1]).toMatchObject({ state: 'UNKNOWN', listed: false });
     expect(seen).toMatchObject({ gone: [], complete: false });
   });
 
-  it('an empty list for want of rights: ids that are not free are not gone', async () => {
+  it('does not report hidden templates as gone', async () => {
     for (const guest of cluster.guests) guest.hidden = true;
     const seen = await observe(100, 101);
-    expect(seen).toMatchObject({ templates: [], gone: [], complete: false, failure: { code: 'LIST_CUT' } });
-    const asked = ['/access/permissions', '/cluster/nextid?vmid=100', '/cluster/nextid?vmid=101'];
-    expect(cluster.takeCalls()).toEqual([...asked, ...lists, ...versions].sort());
+    expect(seen).toMatchObject({ templates: [], gone: [], complete: false, failure: { code: 'GUEST_LIST_INCOMPLETE' } });
+    const requested = ['/access/permissions', '/cluster/nextid?vmid=100', '/cluster/nextid?vmid=101'];
+    expect(cluster.takeCalls()).toEqual([...requested, ...lists, ...versions].sort());
   });
 
-  it('a cut list in which some are gone: few questions a scan, and every id has its turn', async () => {
+  it('limits VMID probes per scan but eventually probes every VMID', async () => {
     const hidden = [300, 301, 302, 303, 304];
     for (const vmid of hidden) cluster.guests.push(fakeTemplate(vmid, 'pve3', { hidden: true }));
-    const questions = (calls: string[]) => calls.filter((call) => call.includes('nextid')).length;
+    const countProbes = (calls: string[]) => calls.filter((call) => call.includes('nextid')).length;
     expect((await observe(...hidden, 400)).gone).toEqual([]);
-    expect(questions(cluster.takeCalls())).toBe(3);
+    expect(countProbes(cluster.takeCalls())).toBe(3);
     expect((await observe(...hidden, 400)).gone).toEqual([400]);
-    expect(questions(cluster.takeCalls())).toBeLessThan(6);
+    expect(countProbes(cluster.takeCalls())).toBeLessThan(6);
   });
 
-  it('a question that is not answered', async () => {
+  it('does not report a template as gone if its VMID probe fails', async () => {
     cluster.guests.splice(0, 1);
     cluster.faults.set('/cluster/nextid', 'TIMEOUT');
     expect(await observe(100)).toMatchObject({ gone: [], complete: false });
   });
 
-  it('a template whose configuration cannot be read', async () => {
+  it('reports an unreadable template as unverified', async () => {
     cluster.faults.set('/nodes/pve2/qemu/101/config', 'SERVER_ERROR');
     const seen = await observe(100);
     expect(seen.templates[1]).toMatchObject({ vmid: 101, seen: false, failure: { code: 'SERVER_ERROR' } });
     expect(seen.nodes[1]).toMatchObject({ listed: false, failure: { code: 'SERVER_ERROR' } });
     expect(seen.complete).toBe(false);
-    // What it is, is known: the rest of its node is too.
+    // A read failure for a tracked template does not affect the rest of its node.
     expect((await observe(100, 101)).nodes[1]?.listed).toBe(true);
   });
 
-  it('passes an abort on', async () => {
+  it('rejects with the abort reason', async () => {
     const { client, clock } = cluster;
     const signal = AbortSignal.abort(new Error('stop'));
     const work = observeCluster({ client, clock, cache, clusterId: 'lab', known: [], signal });
@@ -240,8 +240,8 @@ describe('what is unknown is neither gone nor missing', () => {
   });
 });
 
-describe('what is gone', () => {
-  it('is a known template whose id is free, asked once', async () => {
+describe('detection of deleted templates', () => {
+  it('reports a tracked template whose VMID is free and caches the probe', async () => {
     await observe();
     cluster.guests.splice(0, 1);
     cluster.takeCalls();
@@ -251,21 +251,21 @@ describe('what is gone', () => {
     expect(cluster.takeCalls()).toEqual(lists);
   });
 
-  it('is a row of the predecessor whose id cannot be', async () => {
+  it('reports a legacy row with an invalid VMID without probing it', async () => {
     expect(await observe(7, 100)).toMatchObject({ gone: [7], complete: true });
-    // The first id and the last one are asked for.
+    // Both boundaries of the VMID range are valid.
     const last = 999_999_999;
     cluster.guests.push({ vmid: last, node: 'pve2', hidden: true });
     expect((await observe(99, 100, last, last + 1)).gone).toEqual([99, last + 1]);
     expect(cluster.takeCalls()).not.toContain('/cluster/nextid?vmid=7');
   });
 
-  it('is a known template whose id another guest has, or that was turned back', async () => {
+  it('reports a tracked template whose VMID belongs to a regular guest', async () => {
     cluster.guests[0] = { vmid: 100, node: 'pve3', name: 'other' };
     expect(await observe(100, 101)).toMatchObject({ gone: [100], complete: true });
   });
 
-  it('is the source that a marker names and nobody has', async () => {
+  it('reports a marker source that does not exist', async () => {
     const marker = {
       kind: 'replica',
       vmid: 101,
@@ -277,7 +277,7 @@ describe('what is gone', () => {
     expect((await observe(101)).gone).toEqual([77_777]);
   });
 
-  it('comes back when the id is used again', async () => {
+  it('stops reporting a template once it reappears', async () => {
     const [first] = cluster.guests;
     cluster.guests.splice(0, 1);
     await observe(100);

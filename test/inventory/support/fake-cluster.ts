@@ -3,7 +3,7 @@ import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
 import { ProxmoxError, type ProxmoxErrorCode } from '../../../src/proxmox/errors.ts';
 import type { Call } from '../../../src/proxmox/http/call.ts';
 
-/** A guest of the fake cluster. `stale` changes what `/cluster/resources` says of it. */
+/** A guest of the fake cluster. `stale` overrides its fields in `/cluster/resources`. */
 export interface FakeGuest {
   vmid: number;
   node: string;
@@ -15,7 +15,7 @@ export interface FakeGuest {
   lock?: string;
   config?: Record<string, unknown>;
   stale?: Record<string, unknown>;
-  /** Not shown to the caller, though it is there. */
+  /** Omits the guest from lists, as missing privileges would. */
   hidden?: boolean;
 }
 
@@ -25,7 +25,7 @@ export interface FakeNode {
   status?: string;
 }
 
-/** A cluster that answers the calls of a scan, without HTTP; the tests change its fields. */
+/** An in-memory cluster that serves scan requests. Tests modify its fields directly. */
 export class FakeCluster {
   readonly clock = new ManualClock();
   readonly calls: string[] = [];
@@ -35,13 +35,13 @@ export class FakeCluster {
   quorate = 1;
   /** Epoch milliseconds. */
   certificateEnd: number | undefined;
-  /** What the caller may do, by path. */
+  /** The caller's privileges by ACL path. */
   permissions: Record<string, Record<string, number>> = {
     '/': { 'Sys.Audit': 1 },
     '/vms': { 'VM.Audit': 1 },
     '/storage': { 'Datastore.Audit': 1 },
   };
-  /** Path (or its beginning) → the error that it answers. */
+  /** Errors to inject, by path prefix. */
   faults = new Map<string, ProxmoxErrorCode>();
   readonly id: string;
 
@@ -55,18 +55,18 @@ export class FakeCluster {
       isRoot: false,
       clock: this.clock,
       random: () => 0.5,
-      call: async (call) => this.#answer(call),
+      call: async (call) => this.#respond(call),
       certificateEnd: () => this.certificateEnd,
       close: () => undefined,
     };
   }
 
-  /** Calls since the last time, sorted. */
+  /** Returns the recorded request paths, sorted, and clears them. */
   takeCalls(): string[] {
     return this.calls.splice(0).sort();
   }
 
-  #answer<Result>(call: Call<Result>): Result {
+  #respond<Result>(call: Call<Result>): Result {
     const query = call.parameters?.['vmid'];
     const path = query === undefined ? call.path : `${call.path}?vmid=${String(query)}`;
     this.calls.push(path);
@@ -88,7 +88,7 @@ export class FakeCluster {
     const [, , node, kind, vmid] = path.split('/');
     const guests = this.guests.filter((guest) => guest.node === node && (guest.kind ?? 'qemu') === kind);
     if (vmid === undefined) return guests.filter(({ hidden }) => !hidden).map(describeLive);
-    const guest = guests.find((one) => String(one.vmid) === vmid);
+    const guest = guests.find((candidate) => String(candidate.vmid) === vmid);
     if (!guest) throw this.#error('GUEST_NOT_FOUND', call);
     return {
       digest: 'd',
@@ -145,7 +145,7 @@ function describeLive({ vmid, name, template = false, tags, lock }: FakeGuest): 
     tags,
     lock,
     maxdisk: 2 ** 30,
-    // As `/cluster/resources` calls it, and as a node does.
+    // `/cluster/resources` uses `maxcpu`; per-node lists use `cpus`.
     maxcpu: 2,
     cpus: 2,
   };

@@ -4,7 +4,9 @@ import { openStore } from '../../../src/store/store.ts';
 import { FakeCluster, fakeTemplate, localStorage } from './fake-cluster.ts';
 import { scanCluster } from './scan.ts';
 
-/** A server's process: scans a cluster of 20 templates so many times. Arguments: database URL, rounds. */
+/**
+ * Child process that repeatedly scans a cluster with 20 templates. Arguments: database URL, number of rounds.
+ */
 const [url = '', rounds = '1'] = argv.slice(2);
 const store = await openStore({ url });
 const cluster = new FakeCluster();
@@ -15,7 +17,7 @@ for (let round = 0; round < Number(rounds); round += 1) {
   const scanned = { id: 'lab', name: 'Lab', host: '10.0.0.1', client, cache: createTemplateCache() };
   await scanCluster(scanned, { store, clock, maxAgeMs: 0 });
   await clock.advance(60_000);
-  // One is moved in every round, so that every round has something to write.
+  // Migrate a template so that every round has a change to write.
   Object.assign(cluster.guests[round % 20] ?? {}, { node: `pve${(round % 3) + 1}` });
 }
 await store.close();

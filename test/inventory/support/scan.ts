@@ -7,14 +7,13 @@ import type { Clock } from '../../../src/lib/clock.ts';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
 import type { Store } from '../../../src/store/store.ts';
 
-/** A cluster to be scanned. */
 export interface ScannedCluster {
   id: string;
   name: string;
   host: string;
   port?: number;
   client: ProxmoxClient;
-  /** Kept from scan to scan. */
+  /** Reused between scans. */
   cache: TemplateCache;
 }
 
@@ -25,7 +24,7 @@ export interface ScanOptions {
   signal?: AbortSignal;
 }
 
-/** Observes a cluster and writes what was seen, as a scan of the replicator does. */
+/** Scans a cluster and records the result, as the replicator does. */
 export async function scanCluster(
   { id, name, host, port, client, cache }: ScannedCluster,
   { store, clock, maxAgeMs, signal }: ScanOptions,

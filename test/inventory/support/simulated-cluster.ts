@@ -8,7 +8,7 @@ import { createSimulatorTransport } from '../../proxmox/support/simulator-transp
 
 const secret = '00000000-0000-4000-8000-000000000001';
 
-/** Three nodes with local and shared storage, two templates and a machine; `nobody@pve` may see nothing. */
+/** Three nodes with local and shared storage, two templates and a VM. `nobody@pve` has no privileges. */
 const world: WorldInput = {
   clusters: [
     {
@@ -46,13 +46,13 @@ const world: WorldInput = {
   ],
 };
 
-/** A simulated cluster on a driven clock, and clients of it. */
+/** A simulated cluster with a manual clock. */
 export interface SimulatedCluster {
   clock: ManualClock;
   simulator: Simulator;
   /** Moves the clock until the promise settles. */
   run<Result>(promise: Promise<Result>): Promise<Result>;
-  connect(options?: { user?: string; spoil?: (transport: Transport) => Transport }): ProxmoxClient;
+  connect(options?: { user?: string; wrapTransport?: (transport: Transport) => Transport }): ProxmoxClient;
 }
 
 export function simulateCluster(): SimulatedCluster {
@@ -63,15 +63,15 @@ export function simulateCluster(): SimulatedCluster {
     clock,
     simulator,
     run: (promise) => drive(clock, promise),
-    connect: ({ user = 'hub@pve', spoil = keepAnswers } = {}) => {
+    connect: ({ user = 'hub@pve', wrapTransport = passThrough } = {}) => {
       const token = `${user}!hub=${secret}`;
       const connection = { clusterId: 'lab', host: 'lab.test', token, tls: { mode: 'insecure' } as const };
-      const transport = spoil(createSimulatorTransport(simulator, { cluster: 'lab' }));
+      const transport = wrapTransport(createSimulatorTransport(simulator, { cluster: 'lab' }));
       return createProxmoxClient({ connection, clock, random, transport });
     },
   };
 }
 
-function keepAnswers(transport: Transport): Transport {
+function passThrough(transport: Transport): Transport {
   return transport;
 }

@@ -1,7 +1,7 @@
 import type { TemplateRow } from '../../../src/inventory/template-rows.ts';
 
-/** A row of the `Template` model: an original on pve1 of which nothing more is known. */
-export function templateRow(given: Partial<TemplateRow> = {}): TemplateRow {
+/** Builds a `Template` row. Defaults to a minimal original on pve1. */
+export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
   const at = new Date(0);
   return {
     id: 1,
@@ -41,6 +41,6 @@ export function templateRow(given: Partial<TemplateRow> = {}): TemplateRow {
     copiedAt: null,
     builtAt: null,
     versionId: null,
-    ...given,
+    ...overrides,
   };
 }

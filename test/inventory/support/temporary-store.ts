@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { openStore, type Store } from '../../../src/store/store.ts';
 import { createTestDatabase } from '../../support/database.ts';
 
-/** A store in a folder of its own; `remove` closes and deletes it. */
+/** Opens a temporary database. `remove` closes and deletes it. */
 export async function openTemporaryStore(): Promise<{ store: Store; remove: () => Promise<void> }> {
   const folder = mkdtempSync(join(tmpdir(), 'hub-inventory-'));
   const store = await openStore({ url: await createTestDatabase(join(folder, 'hub.db')) });

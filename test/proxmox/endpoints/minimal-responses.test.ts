@@ -1,4 +1,4 @@
-/** What an endpoint makes of an answer that leaves out all that may be left out. */
+/** Parsing of responses that omit all optional fields. */
 import { describe, expect, it } from 'vitest';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
 import { getPermissions } from '../../../src/proxmox/endpoints/access.ts';
@@ -21,7 +21,7 @@ const nameless = 'UPID:pve1:0035D677:03AB00C3:00000007:vzdump::hub@pve:';
 
 const calls: Record<
   string,
-  [(client: ProxmoxClient) => Promise<unknown>, [given: unknown, made: unknown][]]
+  [(client: ProxmoxClient) => Promise<unknown>, [input: unknown, expected: unknown][]]
 > = {
   getPermissions: [getPermissions, [[null, {}]]],
   getClusterStatus: [
@@ -35,7 +35,7 @@ const calls: Record<
       ],
     ],
   ],
-  getOwnAuthority: [
+  getClusterCaFingerprint: [
     async (client) => ({ authority: await getClusterCaFingerprint(client) }),
     [
       [null, { authority: undefined }],
@@ -43,7 +43,7 @@ const calls: Record<
         [{ filename: 'pve-ssl.pem', subject: '/O=PVE Cluster Manager CA', fingerprint: 'AB' }],
         { authority: undefined },
       ],
-      // Somebody's own may have signed the certificates of several clusters.
+      // A custom CA may be shared by several clusters.
       [
         [{ filename: 'pve-root-ca.pem', subject: '/O=Example School', fingerprint: 'AB' }],
         { authority: undefined },
@@ -63,9 +63,9 @@ const calls: Record<
   ],
   getGuestStatus: [
     (client) => getGuestStatus(client, guest),
-    [{}, { ha: {} }, { ha: { managed: 0 } }, { ha: { managed: 1 } }].map((given, place) => [
-      given,
-      { vmid: 100, status: 'unknown', template: false, tags: [], haManaged: place === 3 },
+    [{}, { ha: {} }, { ha: { managed: 0 } }, { ha: { managed: 1 } }].map((input, position) => [
+      input,
+      { vmid: 100, status: 'unknown', template: false, tags: [], haManaged: position === 3 },
     ]),
   ],
   getFeature: [
@@ -154,32 +154,32 @@ const calls: Record<
   ],
 };
 
-describe.each(Object.entries(calls))('%s', (_name, [call, answers]) => {
-  it.each(answers)('%j', async (data, made) => {
+describe.each(Object.entries(calls))('%s', (_name, [call, cases]) => {
+  it.each(cases)('parses the minimal response %j', async (data, expected) => {
     const { client } = createTestClient(async () => ({
       status: 200,
       reason: 'OK',
       body: JSON.stringify({ data }),
     }));
-    expect(await call(client)).toMatchObject(Object(made));
+    expect(await call(client)).toMatchObject(Object(expected));
   });
 });
 
-const place = { node: 'pve1' };
+const position = { node: 'pve1' };
 
 it.each([
-  [{ type: 'qemu', vmid: 1, ...place }, [1, 0, 0]],
-  [{ type: 'lxc', vmid: 1, ...place }, [1, 0, 0]],
+  [{ type: 'qemu', vmid: 1, ...position }, [1, 0, 0]],
+  [{ type: 'lxc', vmid: 1, ...position }, [1, 0, 0]],
   [{ type: 'qemu', vmid: 1 }, [0, 0, 0]],
-  [{ type: 'qemu', ...place }, [0, 0, 0]],
-  [{ type: 'openvz', vmid: 1, ...place }, [0, 0, 0]],
-  [{ type: 'node', ...place }, [0, 1, 0]],
+  [{ type: 'qemu', ...position }, [0, 0, 0]],
+  [{ type: 'openvz', vmid: 1, ...position }, [0, 0, 0]],
+  [{ type: 'node', ...position }, [0, 1, 0]],
   [{ type: 'node' }, [0, 0, 0]],
-  [{ type: 'storage', storage: 's', ...place }, [0, 0, 1]],
+  [{ type: 'storage', storage: 's', ...position }, [0, 0, 1]],
   [{ type: 'storage', storage: 's' }, [0, 0, 0]],
-  [{ type: 'storage', ...place }, [0, 0, 0]],
-  [{ type: 'sdn', storage: 's', vmid: 1, ...place }, [0, 0, 0]],
-])('a row of the cluster counts where all is said that names it: %j', async (row, counts) => {
+  [{ type: 'storage', ...position }, [0, 0, 0]],
+  [{ type: 'sdn', storage: 's', vmid: 1, ...position }, [0, 0, 0]],
+])('includes a cluster resource only if its identifying fields are present: %j', async (row, counts) => {
   const body = JSON.stringify({ data: [row] });
   const { client } = createTestClient(async () => ({ status: 200, reason: 'OK', body }));
   const { guests, nodes, storages } = await listClusterResources(client);

@@ -10,7 +10,7 @@ import {
 
 const GiB = 2 ** 30;
 
-describe('a drive', () => {
+describe('drive parsing', () => {
   test.each([
     [
       'scsi0',
@@ -61,11 +61,11 @@ describe('a drive', () => {
       'volume=local-zfs:subvol-200-disk-1,mp=/srv,size=8G',
       { storage: 'local-zfs', options: { mp: '/srv', size: '8G' } },
     ],
-  ] as const)('%s: %s', (drive, value, expected) => {
+  ] as const)('parses %s: %s', (drive, value, expected) => {
     expect(parseDisk(drive, value)).toMatchObject({ drive, ...expected });
   });
 
-  test('has a key of its own', () => {
+  test('distinguishes drive keys from other options', () => {
     for (const key of [
       'ide0',
       'sata5',
@@ -85,7 +85,7 @@ describe('a drive', () => {
   });
 });
 
-test('drives come in the order Proxmox handles them, other keys not at all', () => {
+test('sorts drives as Proxmox does and ignores other options', () => {
   const config = {
     scsi2: 'a:vm-1-disk-2',
     name: 'x',
@@ -96,7 +96,7 @@ test('drives come in the order Proxmox handles them, other keys not at all', () 
   expect(parseDisks(config).map(({ drive }) => drive)).toEqual(['efidisk0', 'scsi10', 'scsi2']);
 });
 
-test('what is put together is found again', () => {
+test('parses the storage, volume and size of generated drives', () => {
   const name = fc.stringMatching(/^[a-z][a-z0-9-]{0,9}$/);
   const disk = fc.record({
     storage: name,
@@ -117,20 +117,20 @@ test.each([
   [true, { scsi0: 'local-lvm:base-200-disk-0', scsi1: 'nas:200/vm-200-disk-1.qcow2' }],
   [true, { scsi0: 'local:200/base-200-disk-0.qcow2', ide2: 'none,media=cdrom' }],
   [true, { rootfs: 'zfs:basevol-200-disk-0' }],
-  // A linked clone names the base that it hangs on, and then its own disk.
+  // A linked clone's volume ID contains its base volume followed by its own disk.
   [false, { scsi0: 'local:9000/base-9000-disk-0.qcow2/200/vm-200-disk-0.qcow2' }],
   [false, { scsi0: 'local-lvm:base-2000-disk-0' }],
   [false, { ide2: 'none,media=cdrom' }],
   [false, {}],
-])('guest 200 has a base of its own: %s, with %j', (expected, config) => {
+])('hasOwnBase returns %s for guest 200 with %j', (expected, config) => {
   expect(hasOwnBase(parseDisks(config), 200)).toBe(expected);
 });
 
-test('no text breaks it', () => {
+test('parseDisk never throws on arbitrary input', () => {
   fc.assert(fc.property(fc.string(), (value) => void parseDisk('scsi0', value)));
 });
 
-test('sizes are bytes', () => {
+test('converts sizes to bytes', () => {
   expect(['1', '528K', '4M', '1.5G', '2T', '', 'G', '-1G', '1X', undefined].map(parseSize)).toEqual([
     1,
     528 * 2 ** 10,

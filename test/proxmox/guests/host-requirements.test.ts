@@ -5,7 +5,7 @@ const local = { rootOnly: false, local: true };
 const rootOnly = { rootOnly: true, local: true };
 const mapped = (mapping: string) => ({ rootOnly: false, local: false, mapping });
 
-describe('a device', () => {
+describe('host devices', () => {
   it.each([
     ['usb0', 'host=046d:c52b,usb3=1', rootOnly],
     ['usb0', 'mapping=key', mapped('usb/key')],
@@ -22,14 +22,14 @@ describe('a device', () => {
     ['parallel0', '/dev/parport0', local],
     ['ivshmem', 'size=32', local],
     ['memory', '2048', undefined],
-  ])('%s: %s', (key, value, expected) => {
+  ])('classifies %s: %s', (key, value, expected) => {
     const devices = expected ? [{ key, ...expected }] : [];
     expect(parseHostRequirements('qemu', { [key]: value })).toEqual({ devices, cards: [], files: [] });
     expect(parseHostRequirements('lxc', { [key]: value }).devices).toEqual([]);
   });
 });
 
-it('cards and files are those of both kinds of guests, by their keys', () => {
+it('extracts bridges and snippet files for VMs and containers', () => {
   const options = {
     net1: 'name=eth1,hwaddr=BC:24:11:00:00:01',
     net0: 'virtio=BC:24:11:00:00:02,bridge=vmbr1',

@@ -7,8 +7,8 @@ import { redact } from '../../../src/proxmox/http/requester.ts';
 import { parseEnvelope, parseErrorBody } from '../../../src/proxmox/http/response.ts';
 import { computeRetryDelay } from '../../../src/proxmox/http/retry.ts';
 
-describe('a form', () => {
-  test('is read back as it was', () => {
+describe('encodeForm', () => {
+  test('round-trips arbitrary strings', () => {
     const values = fc.dictionary(fc.stringMatching(/^[a-z][a-z0-9-]*$/), fc.string({ unit: 'grapheme' }));
     fc.assert(
       fc.property(values, (parameters) => {
@@ -17,26 +17,26 @@ describe('a form', () => {
     );
   });
 
-  test('says booleans as 1 and 0, joins lists and leaves out what is undefined', () => {
+  test('encodes booleans as 1 and 0, joins arrays and omits undefined values', () => {
     expect(encodeForm({ full: true, online: false, delete: ['a', 'b'], target: undefined, newid: 101 })).toBe(
       'full=1&online=0&delete=a%2Cb&newid=101',
     );
   });
 });
 
-describe('a path', () => {
-  test('encodes its parts, so that none can become two', () => {
+describe('buildPath', () => {
+  test('percent-encodes each segment', () => {
     expect(buildPath('nodes', 'pve1', 'tasks', 'UPID:a:b!c/d:')).toBe(
       '/nodes/pve1/tasks/UPID%3Aa%3Ab!c%2Fd%3A',
     );
   });
 
-  test.each(['', '.', '..'])('has no part "%s"', (part) => {
-    expect(() => buildPath('nodes', part)).toThrow(/cannot be part of a path/);
+  test.each(['', '.', '..'])('rejects the segment "%s"', (part) => {
+    expect(() => buildPath('nodes', part)).toThrow(/not a valid segment/);
   });
 });
 
-test('an error names tasks and users as Proxmox does', () => {
+test('shows UPIDs and user names unencoded in error messages', () => {
   const { message } = new ProxmoxError({
     failure: { code: 'TASK_NOT_FOUND', retryable: 'never' },
     clusterId: 'lab',
@@ -50,54 +50,54 @@ test('an error names tasks and users as Proxmox does', () => {
   );
 });
 
-describe("the server's words", () => {
+describe('parseErrorBody', () => {
   test.each([
     [
-      'message first',
+      'prefers the message field',
       { reason: 'first line', body: '{"data":null,"message":"first line\\nsecond\\n"}' },
       'first line\nsecond',
     ],
     [
-      'errors with it',
+      'appends parameter errors to the message',
       { reason: 'R', body: '{"errors":{"a":"x\\n","b":"y"},"message":"M\\n"}' },
       'M a: x, b: y',
     ],
-    ['errors with the reason', { reason: 'R', body: '{"errors":{"a":"x"},"data":null}' }, 'R a: x'],
-    ['the reason alone', { reason: 'VM is locked (backup)', body: '{"data":null}' }, 'VM is locked (backup)'],
-    ['an empty body', { reason: 'No ticket', body: '' }, 'No ticket'],
-    ['a body of text', { reason: 'x', body: 'for data too large\n' }, 'for data too large'],
-    ['a page of a proxy', { reason: 'Bad Gateway', body: '<html><h1>502</h1></html>' }, 'Bad Gateway'],
-    ['nothing', { reason: '', body: '' }, ''],
+    ['appends parameter errors to the reason phrase', { reason: 'R', body: '{"errors":{"a":"x"},"data":null}' }, 'R a: x'],
+    ['falls back to the reason phrase', { reason: 'VM is locked (backup)', body: '{"data":null}' }, 'VM is locked (backup)'],
+    ['handles an empty body', { reason: 'No ticket', body: '' }, 'No ticket'],
+    ['uses a plain-text body', { reason: 'x', body: 'for data too large\n' }, 'for data too large'],
+    ['ignores an HTML error page', { reason: 'Bad Gateway', body: '<html><h1>502</h1></html>' }, 'Bad Gateway'],
+    ['handles an empty response', { reason: '', body: '' }, ''],
   ])('%s', (_name, response, expected) => {
     expect(parseErrorBody(response).message).toBe(expected);
   });
 
-  test('are found in any body without falling over', () => {
+  test('never throws on an arbitrary body', () => {
     fc.assert(fc.property(fc.string(), fc.string(), (reason, body) => void parseErrorBody({ reason, body })));
     fc.assert(fc.property(fc.json(), (body) => void parseErrorBody({ reason: 'R', body })));
   });
 });
 
-test('data of null is an answer, no data is none', () => {
+test('parseEnvelope accepts null data but rejects a missing data field', () => {
   expect(parseEnvelope('{"data":null}')).toEqual({ data: null });
   expect(['', '[]', '1', '{}', 'null'].map(parseEnvelope)).toEqual(Array(5).fill(undefined));
 });
 
-test('no secret is left, plain or encoded', () => {
+test('redacts plain and percent-encoded secrets', () => {
   const secret = fc.string({ minLength: 1 });
   fc.assert(
     fc.property(
       secret.filter((text) => !'[secret]'.includes(text)),
       fc.string(),
       (hidden, text) => {
-        const told = redact(`${text}${hidden}&p=${encodeURIComponent(hidden)}`, [hidden, '']);
-        expect(told.replaceAll('[secret]', '')).not.toContain(hidden);
+        const redacted = redact(`${text}${hidden}&p=${encodeURIComponent(hidden)}`, [hidden, '']);
+        expect(redacted.replaceAll('[secret]', '')).not.toContain(hidden);
       },
     ),
   );
 });
 
-test('pauses double from half a second up to ten, give or take a half', () => {
+test('doubles the retry delay from 0.5 s to 10 s, with jitter', () => {
   expect([1, 2, 3, 4, 5, 6, 50].map((tried) => computeRetryDelay(tried, () => 0.5))).toEqual([
     500, 1_000, 2_000, 4_000, 8_000, 10_000, 10_000,
   ]);
@@ -115,7 +115,7 @@ test('pauses double from half a second up to ten, give or take a half', () => {
   );
 });
 
-test('a limiter never lets more through, loses nobody and ends empty, whatever fails', async () => {
+test('the limiter enforces its limit, runs every task and releases slots after failures', async () => {
   const plan = fc.array(fc.boolean(), { maxLength: 40 });
   await fc.assert(
     fc.asyncProperty(fc.integer({ min: 1, max: 6 }), plan, async (limit, fails) => {

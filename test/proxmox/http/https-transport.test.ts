@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { createHttpsTransport } from '../../../src/proxmox/http/https-transport.ts';
 
-it('tells of each node that was asked, with the port that is meant where none is named', async () => {
-  // Nobody listens on these addresses.
+it('lists every attempted endpoint in the error, including the default port', async () => {
+  // These addresses refuse connections.
   const alternatives = [{ host: '127.0.0.98', port: 1 }];
   const { transport, close } = createHttpsTransport({
     connection: { clusterId: 'lab', host: '127.0.0.99', alternatives, tls: { mode: 'system' } },
@@ -11,8 +11,8 @@ it('tells of each node that was asked, with the port that is meant where none is
     connectMs: 5_000,
     maxSockets: 1,
   });
-  const asked = transport({ method: 'GET', path: '/api2/json/version', headers: {} });
-  await expect(asked).rejects.toMatchObject({
+  const pending = transport({ method: 'GET', path: '/api2/json/version', headers: {} });
+  await expect(pending).rejects.toMatchObject({
     phase: 'connect',
     message: expect.stringMatching(/^127\.0\.0\.99:8006: .*; 127\.0\.0\.98:1: /),
   });

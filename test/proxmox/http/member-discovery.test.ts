@@ -4,7 +4,7 @@ import { MemberDiscovery } from '../../../src/proxmox/http/member-discovery.ts';
 
 const request = { method: 'GET', path: '/api2/json/cluster/status', headers: {} } as const;
 
-/** What pve1 answers at 10.0.0.1, in a cluster with these nodes. */
+/** Builds the status response of pve1 (10.0.0.1) for the given member addresses. */
 function membersResponse(...ips: string[]) {
   const data = ips.map((ip, index) => ({
     type: 'node',
@@ -15,7 +15,7 @@ function membersResponse(...ips: string[]) {
   return { status: 200, reason: 'OK', body: JSON.stringify({ data }), address: '10.0.0.1' };
 }
 
-test('a node that has left the cluster is no way to it any more', async () => {
+test('closes the connection to a node that left the cluster', async () => {
   const clock = new ManualClock();
   const closed: string[] = [];
   const open = (ip: string) => {

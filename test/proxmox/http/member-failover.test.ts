@@ -1,4 +1,4 @@
-/** Nodes that a cluster tells of are asked when the configured one is gone. */
+/** Failover to discovered members if the configured node goes down. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { createProxmoxClient, type ProxmoxClient } from '../../../src/proxmox/client.ts';
 import { getClusterStatus } from '../../../src/proxmox/endpoints/cluster.ts';
@@ -10,15 +10,14 @@ import { fastClock } from '../support/raw-server.ts';
 
 let started: StartedSimulator;
 let client: ProxmoxClient;
-/** Paths of the requests that were answered. */
-let answered: string[];
+let requestPaths: string[];
 
 afterEach(async () => {
   client.close();
   await started.close();
 });
 
-/** A cluster of which each node has an address of its own, and says that it has the one in `ips`. */
+/** Starts a cluster with one address per node. `ips` overrides the advertised addresses. */
 async function open(
   ips: readonly string[],
   trust: (first: { ca: string; fingerprint: string }) => TlsTrust,
@@ -27,8 +26,8 @@ async function open(
   const hosts = ['127.0.0.11', '127.0.0.12', '127.0.0.13'];
   const nodes = hosts.map((host, index) => ({ name: `pve${index + 1}`, host, ip: ips[index] ?? host }));
   const clusters = world.clusters.map((cluster) => ({ ...cluster, nodes }));
-  answered = [];
-  started = await startSimulator({ world: { clusters }, onRequest: ({ path }) => answered.push(path) });
+  requestPaths = [];
+  started = await startSimulator({ world: { clusters }, onRequest: ({ path }) => requestPaths.push(path) });
   const first = started.addresses.find(({ node }) => node === 'pve1');
   if (first === undefined) throw new Error('pve1 has no address');
   const { host, port } = first;
@@ -36,32 +35,32 @@ async function open(
   client = createProxmoxClient({ connection, clock: fastClock, random: () => 0.5 });
 }
 
-/** Takes the configured node away once the cluster has told of the others; who answers then? */
+/** Stops the configured node after discovery and returns the name of the node that takes over. */
 async function loseFirst({ fingerprints = false } = {}): Promise<string | undefined> {
   await getClusterStatus(client);
-  if (fingerprints) await vi.waitUntil(() => answered.some((path) => path.endsWith('/nodes')));
+  if (fingerprints) await vi.waitUntil(() => requestPaths.some((path) => path.endsWith('/nodes')));
   await getVersion(client);
   await started.simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve1' } });
   const { members } = await getClusterStatus(client);
   return members.find(({ local }) => local)?.name;
 }
 
-test('by the authority that signed their certificates', async () => {
+test('fails over to a discovered node verified by the cluster CA', async () => {
   await open([], ({ ca }) => ({ mode: 'ca', ca }));
   expect(await loseFirst()).toBe('pve2');
 });
 
-test('by fingerprints of their own, which the cluster told over the pinned connection', async () => {
+test('fails over to a discovered node whose fingerprint came from the pinned node', async () => {
   await open([], ({ fingerprint }) => ({ mode: 'fingerprint', sha256: fingerprint }));
   expect(await loseFirst({ fingerprints: true })).toBe('pve2');
 });
 
-test('but not where the address that is asked is not the one that the node knows: it may be another network', async () => {
+test('skips discovery if the configured node advertises a different address', async () => {
   await open(['127.0.0.21'], ({ ca }) => ({ mode: 'ca', ca }));
   await expect(loseFirst()).rejects.toMatchObject({ code: 'UNREACHABLE' });
 });
 
-test('and not without a certificate that can be checked', async () => {
+test('does not use a discovered node whose certificate cannot be verified', async () => {
   await open([], ({ fingerprint }) => ({ mode: 'fingerprint', sha256: fingerprint }));
   await started.simulator.control({
     do: 'fault-on',

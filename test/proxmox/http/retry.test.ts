@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { withRetries } from '../../../src/proxmox/http/retry.ts';
 
-/** How often something that fails is tried, and after which pauses. */
-async function fail({ attempts = 3, repeatable = true, signal }: Partial<Given> = {}) {
+/** Runs an operation that always fails and returns the attempt count and delays. */
+async function fail({ attempts = 3, repeatable = true, signal }: Partial<FailOptions> = {}) {
   const pauses: number[] = [];
   let tried = 0;
   const clock = { now: () => 0, sleep: async (ms: number) => void pauses.push(ms) };
@@ -15,18 +15,18 @@ async function fail({ attempts = 3, repeatable = true, signal }: Partial<Given> 
   return { tried, pauses };
 }
 
-interface Given {
+interface FailOptions {
   attempts: number;
   repeatable: boolean;
   signal: AbortSignal;
 }
 
-it('tries as often as told, and pauses between', async () => {
+it('makes the configured number of attempts with delays between them', async () => {
   expect(await fail()).toEqual({ tried: 3, pauses: [500, 1000] });
   expect(await fail({ attempts: 1 })).toEqual({ tried: 1, pauses: [] });
 });
 
-it('tries once what is not to be repeated, or when the caller has given up', async () => {
+it('does not retry after a permanent error or an abort', async () => {
   expect(await fail({ repeatable: false })).toEqual({ tried: 1, pauses: [] });
   expect(await fail({ signal: AbortSignal.abort() })).toEqual({ tried: 1, pauses: [] });
   expect(await fail({ signal: new AbortController().signal })).toMatchObject({ tried: 3 });

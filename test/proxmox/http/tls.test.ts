@@ -9,7 +9,7 @@ afterEach(async () => {
   for (const close of closers.splice(0)) await close();
 });
 
-test('shows who the server says it is, and sends it nothing', async () => {
+test('fetches the server certificate without sending a request', async () => {
   const server = await startRawServer(() => {});
   closers.push(server.close);
   const certificate = await fetchServerCertificate({ host: '127.0.0.1', port: server.port });
@@ -23,7 +23,7 @@ test('shows who the server says it is, and sends it nothing', async () => {
   expect(server.seen).toEqual([]);
 });
 
-test('says when nobody is there', async () => {
+test('fails if the connection is refused', async () => {
   const port = await listen(createServer());
   await closers.pop()?.();
   await expect(fetchServerCertificate({ host: '127.0.0.1', port })).rejects.toMatchObject({
@@ -32,19 +32,19 @@ test('says when nobody is there', async () => {
   });
 });
 
-test('gives up on a server that says nothing, and when its caller does', async () => {
+test('stops waiting for the handshake on timeout or abort', async () => {
   const port = await listen(createServer());
   const silent = { host: '127.0.0.1', port };
   await expect(fetchServerCertificate({ ...silent, timeoutMs: 50 })).rejects.toMatchObject({
     code: 'ETIMEDOUT',
   });
   const controller = new AbortController();
-  const asked = fetchServerCertificate({ ...silent, signal: controller.signal });
+  const pending = fetchServerCertificate({ ...silent, signal: controller.signal });
   controller.abort(new Error('enough'));
-  await expect(asked).rejects.toThrow('enough');
+  await expect(pending).rejects.toThrow('enough');
 });
 
-test('says when the server speaks no TLS', async () => {
+test('fails if the server does not support TLS', async () => {
   const port = await listen(createServer((socket) => socket.end('hello\n')));
   await expect(fetchServerCertificate({ host: '127.0.0.1', port })).rejects.toMatchObject({
     phase: 'connect',
@@ -52,7 +52,7 @@ test('says when the server speaks no TLS', async () => {
 });
 
 function listen(server: Server): Promise<number> {
-  // A socket that nobody reads never learns that the other side has gone.
+  // Drain the socket, or it would never detect that the peer closed.
   server.on('connection', (socket) => socket.on('error', () => socket.destroy()).resume());
   closers.push(() => new Promise((resolve) => server.close(resolve)));
   return new Promise((resolve) => {

@@ -22,18 +22,18 @@ const schema = z.object({
 const file = new URL('../../../src/simulator/data/api-subset.json', import.meta.url);
 const { endpoints } = schema.parse(JSON.parse(readFileSync(file, 'utf8')));
 
-/** What the published schema of Proxmox has against a request, in words; empty when nothing. */
+/** Validates a request against the published Proxmox API schema and returns the violations. */
 export function findSchemaViolations(request: TransportRequest): string[] {
   const { method, parts, parameters } = readRequest(request);
-  const endpoint = endpoints.find((one) => one.method === method && matchesType(one.path, parts));
+  const endpoint = endpoints.find((candidate) => candidate.method === method && matchesType(candidate.path, parts));
   if (endpoint === undefined) return [`no such method or path: ${method} ${request.path}`];
-  const known = endpoint.parameters;
+  const declared = endpoint.parameters;
   const wrong = [...parameters].flatMap(([name, value]) => {
-    const rule = known[name];
+    const rule = declared[name];
     if (rule === undefined || rule.in === 'path') return [`${name} is not a parameter`];
     return rule.enum && !rule.enum.includes(value) ? [`${name} cannot be ${value}`] : [];
   });
-  const missing = Object.entries(known)
+  const missing = Object.entries(declared)
     .filter(([name, rule]) => rule.in !== 'path' && !rule.optional && !parameters.has(name))
     .map(([name]) => `${name} is missing`);
   return [...wrong, ...missing];

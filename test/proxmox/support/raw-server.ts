@@ -18,13 +18,13 @@ export interface ReceivedRequest {
   body: string;
 }
 
-/** A server that shows everything it saw and answers as the test says. */
+/** A server that records requests and sends test-defined responses. */
 export interface RawServer {
   port: number;
   pem: string;
   sha256: string;
   seen: ReceivedRequest[];
-  /** TLS connections that were made. */
+  /** Returns the number of TLS connections accepted. */
   connections: () => number;
   close: () => Promise<void>;
 }
@@ -38,17 +38,17 @@ export const secrets = {
   csrf: '68A1B2C3:Zx+y/z',
 };
 
-/** An HTTPS server on the loopback with a certificate of its own, made out for 127.0.0.1. */
-export async function startRawServer(answer: Responder): Promise<RawServer> {
+/** Starts an HTTPS server on 127.0.0.1 with a self-signed certificate. */
+export async function startRawServer(respond: Responder): Promise<RawServer> {
   const { private: key, cert } = await createCertificate();
   const seen: ReceivedRequest[] = [];
   let connections = 0;
   const server = createServer({ key, cert }, (request, response) => void serve(request, response));
   async function serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { method = '', url = '', headers } = request;
-    const one = { method, path: url, headers, body: await readAll(request) };
-    seen.push(one);
-    answer(one, response);
+    const received = { method, path: url, headers, body: await readAll(request) };
+    seen.push(received);
+    respond(received, response);
   }
   server.on('secureConnection', () => {
     connections += 1;
@@ -59,19 +59,19 @@ export async function startRawServer(answer: Responder): Promise<RawServer> {
   return { port, pem, sha256, seen, connections: () => connections, close: () => closeServer(server) };
 }
 
-/** Answers like Proxmox: `{"data": …}`. */
+/** Sends data in the Proxmox envelope, `{"data": …}`. */
 export function sendData(response: ServerResponse, data: unknown): void {
   response.setHeader('content-type', 'application/json;charset=UTF-8');
   response.end(JSON.stringify({ data }));
 }
 
-/** A refusal as Proxmox sends it: the words in the reason phrase, the connection closed. */
+/** Sends an error as Proxmox does: puts the message in the reason phrase and closes the connection. */
 export function sendError(response: ServerResponse, status: number, reason: string, body = ''): void {
   response.writeHead(status, reason, { connection: 'close' });
   response.end(body);
 }
 
-/** The machine's clock, whose pauses up to 20 s pass at once; time limits are longer and stay. */
+/** A system clock that skips sleeps of up to 20 s. Request timeouts are longer and still apply. */
 export const fastClock: Clock = {
   now: systemClock.now,
   sleep: async (ms, signal) => {
@@ -81,7 +81,7 @@ export const fastClock: Clock = {
   },
 };
 
-/** A client of that server which trusts its certificate, with a token unless told otherwise. */
+/** Creates a client that pins the server's certificate and uses a token by default. */
 export function connectTo(
   { port, sha256 }: Pick<RawServer, 'port' | 'sha256'>,
   connection: Partial<ProxmoxConnection> = { token: secrets.token },

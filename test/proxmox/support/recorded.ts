@@ -36,13 +36,16 @@ export const recorded: Exchange[] = readFileSync(file, 'utf8')
   .filter((line) => line !== '')
   .map((line) => exchange.parse(JSON.parse(line)));
 
-/** The recorded answer as a transport would give it. */
+/** Converts a recording to a transport response. */
 export function toResponse({ response }: Exchange): TransportResponse {
   const body = response.raw_body ?? JSON.stringify(response.body);
   return { status: response.status, reason: response.reason, body };
 }
 
-/** The same answer as versions before 8.4 give it: without `message`, without text in the body. */
+/**
+ * Converts a recording to the format used before Proxmox VE 8.4, which has no `message` field or plain-text
+ * body.
+ */
 export function toOldResponse(found: Exchange): TransportResponse {
   const { status, reason, body } = toResponse(found);
   if (!body.startsWith('{')) return { status, reason, body: '' };
@@ -50,7 +53,7 @@ export function toOldResponse(found: Exchange): TransportResponse {
   return { status, reason, body: JSON.stringify(rest) };
 }
 
-/** A client with a token whose requests go to `transport`; the requests are kept. */
+/** Creates a token client that uses `transport` and records its requests. */
 export function createTestClient(
   transport: Transport,
   options: Partial<ProxmoxClientOptions> = {},
@@ -71,7 +74,7 @@ export function createTestClient(
   return { client, clock, requests };
 }
 
-/** Path below `/api2/json`, decoded, and the parameters of query and form. */
+/** Decodes a request's path segments and its query and form parameters. */
 export function readRequest({ method, path, body }: { method: string; path: string; body?: string | null }) {
   const url = new URL(path, 'https://any');
   const parts = url.pathname.replace(/^\/api2\/json/, '').split('/');

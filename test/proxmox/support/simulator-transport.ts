@@ -1,7 +1,6 @@
 import { TransportError, type Transport } from '../../../src/proxmox/http/transport.ts';
 import { ConnectionDropped } from '../../../src/simulator/errors.ts';
 
-/** The part of a simulator that answers requests. */
 export interface RequestHandler {
   handle(request: {
     cluster?: string;
@@ -14,8 +13,8 @@ export interface RequestHandler {
 }
 
 /**
- * Carries requests to a simulator in the same process, without sockets, so that a driven clock decides about all time.
- * `node` is the one that is contacted; without it the first that is online.
+ * Creates an in-process transport to a simulator, so that a manual clock controls all timing. `node` defaults
+ * to the first online node.
  */
 export function createSimulatorTransport(
   simulator: RequestHandler,
@@ -24,8 +23,8 @@ export function createSimulatorTransport(
   return async ({ method, path, headers, body, signal }) => {
     signal?.throwIfAborted();
     try {
-      const answer = await simulator.handle({ cluster, node, method, path, headers, body });
-      return { status: answer.status, reason: answer.reason, body: answer.body };
+      const response = await simulator.handle({ cluster, node, method, path, headers, body });
+      return { status: response.status, reason: response.reason, body: response.body };
     } catch (error) {
       if (!(error instanceof ConnectionDropped)) throw error;
       const phase = error.code === 'ECONNREFUSED' ? 'connect' : 'exchange';

@@ -13,7 +13,7 @@ const noPipe =
 const scan = "Problem found while scanning volumes - can't migrate VM - check log";
 const copyFailed = "clone failed: copy failed: command '/usr/bin/qemu-img convert -p -n' failed: exit code 1";
 
-/** Exit status, log, the words that tell, their class. Recorded (R), or Proxmox's words as people reported them. */
+/** Exit status, log, expected reason and code. Cases are recorded or taken from user reports. */
 const cases: Readonly<Record<string, readonly [string, readonly string[], string, string]>> = {
   'a storage whose thin pool is gone': [
     'migration aborted',
@@ -28,7 +28,7 @@ const cases: Readonly<Record<string, readonly [string, readonly string[], string
     noPool,
     'STORAGE_UNAVAILABLE',
   ],
-  'a full storage of another cluster': [
+  'a full storage in the target cluster': [
     "disk-import: command 'dd 'of=/srv/vault/images/102/vm-102-disk-0.raw' 'conv=sparse' 'bs=64k'' failed: exit code 1",
     [
       `${stamp} disk-import: dd: error writing '/srv/vault/images/102/vm-102-disk-0.raw': No space left on device`,
@@ -39,7 +39,7 @@ const cases: Readonly<Record<string, readonly [string, readonly string[], string
     "disk-import: dd: error writing '/srv/vault/images/102/vm-102-disk-0.raw': No space left on device",
     'STORAGE_FULL',
   ],
-  'the other end of a pipe, between warnings of thin pools that run out of space and the cleaning up': [
+  'a broken pipe surrounded by warnings and cleanup output': [
     'migration aborted',
     [
       'perl: warning: Setting locale failed.',
@@ -56,7 +56,7 @@ const cases: Readonly<Record<string, readonly [string, readonly string[], string
     'no such logical volume pve/data',
     'STORAGE_UNAVAILABLE',
   ],
-  'a disk that may not move (R)': [
+  'a disk that cannot be migrated (recorded)': [
     'migration aborted',
     [
       "2026-11-22 21:14:01 found local disk 'local:9000/base-9000-disk-0.qcow2' (attached)",
@@ -69,7 +69,7 @@ const cases: Readonly<Record<string, readonly [string, readonly string[], string
     "can't migrate local disk 'local:9000/base-9000-disk-0.qcow2': referenced by linked clone(s)",
     'BASE_IN_USE',
   ],
-  'a refused parameter, told in the line after (R)': [
+  'a parameter error explained on the next line (recorded)': [
     'migration aborted',
     [
       '2026-11-27 20:26:19 ERROR: migration aborted (duration 00:00:00): 400 Parameter verification failed.',
@@ -79,7 +79,7 @@ const cases: Readonly<Record<string, readonly [string, readonly string[], string
     "vmid: unable to create empty VM config - VM 500 already exists on node 'pve3'",
     'VMID_TAKEN',
   ],
-  'a whole configuration before the reason (R)': [
+  'a tunnel command that contains a configuration (recorded)': [
     'migration aborted',
     [
       String.raw`2026-11-27 20:27:42 ERROR: error - tunnel command '{"conf":"boot: order=scsi0\nname: x'dup\n","cmd":"config"}' failed - failed to handle 'config' command - 403 Permission check failed (/vms/505, VM.Config.Network)`,
@@ -88,13 +88,13 @@ const cases: Readonly<Record<string, readonly [string, readonly string[], string
     'error - 403 Permission check failed (/vms/505, VM.Config.Network)',
     'FORBIDDEN',
   ],
-  'a full storage, told before a command that failed (R)': [
+  'a full storage logged before the command failure (recorded)': [
     copyFailed,
     ['qemu-img: error while writing at byte 0: No space left on device', `TASK ERROR: ${copyFailed}`],
     'qemu-img: error while writing at byte 0: No space left on device',
     'STORAGE_FULL',
   ],
-  'a warning about space is no full storage': [
+  'an I/O error after a harmless space warning': [
     copyFailed,
     [
       '  WARNING: You have not turned on protection against thin pools running out of space.',
@@ -103,7 +103,7 @@ const cases: Readonly<Record<string, readonly [string, readonly string[], string
     'qemu-img: error while writing at byte 0: Input/output error',
     'TASK_FAILED',
   ],
-  'a volume group without room': [
+  'a full volume group': [
     `clone failed: lvcreate 'pve/vm-100-disk-0' error:   Volume group "pve" has insufficient free space (10 extents): 20 required.`,
     [],
     `clone failed: lvcreate 'pve/vm-100-disk-0' error: Volume group "pve" has insufficient free space (10 extents): 20 required.`,
@@ -125,33 +125,33 @@ const cases: Readonly<Record<string, readonly [string, readonly string[], string
     "removing local copy of 'local:100/vm-100-disk-0.qcow2' failed - unable to unlink",
     'MIGRATION_PROBLEMS',
   ],
-  'a command whose reason nobody told': [
+  'a command that failed without explanation': [
     copyFailed,
     ['create full clone of drive scsi0 (local:9000/base-9000-disk-0.qcow2)', `TASK ERROR: ${copyFailed}`],
     copyFailed,
     'TASK_FAILED',
   ],
-  'a worker that vanished: its last words are not the reason': [
+  'a killed worker with unrelated log output': [
     'unexpected status',
     ['create full clone', "can't tell why this line is here", 'transferred 61.4 MiB of 1.0 GiB (6.00%)'],
     'unexpected status',
     'TASK_UNEXPECTED',
   ],
-  'an exit status that says it, whatever the log says': [
+  'a specific exit status that overrides the log': [
     "can't lock file '/var/lock/qemu-server/lock-170.conf' - got timeout",
     ['trying to acquire lock...', 'ERROR: something else'],
     "can't lock file '/var/lock/qemu-server/lock-170.conf' - got timeout",
     'LOCK_TIMEOUT',
   ],
-  'no log at all': ['migration aborted', [], 'migration aborted', 'MIGRATION_ABORTED'],
+  'an empty log': ['migration aborted', [], 'migration aborted', 'MIGRATION_ABORTED'],
 };
 
-test.each(Object.entries(cases))('the line that tells: %s', (_name, [exitStatus, log, words, code]) => {
-  expect(findFailureReason(exitStatus, log)).toBe(words);
+test.each(Object.entries(cases))('extracts the failure reason for %s', (_name, [exitStatus, log, reason, code]) => {
+  expect(findFailureReason(exitStatus, log)).toBe(reason);
   expect(classifyExitStatus(exitStatus, log).code).toBe(code);
 });
 
-test('progress that is written over and over into one line, control characters and places are left out', () => {
+test('strips progress output, control characters and source locations', () => {
   const line =
     '7446528 bytes (7.4 MB, 7.1 MiB) copied, 1 s, 7.4 MB/s11640832 bytes (12 MB, 11 MiB) copied, 2 s, 5.8 MB/s\u001B[31mdd: error writing: Input/output error at /usr/share/perl5/PVE/Tools.pm line 117, <GEN3929> line 4.';
   expect(findFailureReason('migration aborted', [line])).toBe('[31mdd: error writing: Input/output error');
@@ -164,12 +164,12 @@ const recordedFailures = recorded.flatMap(({ note, response }) => {
   return end === undefined ? [] : [{ note, log, end }];
 });
 
-test.each(recordedFailures)('a recorded failure says more than that it failed: $note', ({ log, end }) => {
-  const words = findFailureReason(end, log);
-  expect(words).not.toMatch(
+test.each(recordedFailures)('finds a specific reason for the recorded failure $note', ({ log, end }) => {
+  const reason = findFailureReason(end, log);
+  expect(reason).not.toMatch(
     /^migration aborted|check log|exit code \d+$|^\d{4}-|TASK ERROR|ERROR:|line \d+\.$/,
   );
-  expect(words).not.toBe('');
+  expect(reason).not.toBe('');
 });
 
 const noise = fc.constantFrom(
@@ -182,21 +182,21 @@ const noise = fc.constantFrom(
   'trying to acquire lock...',
 );
 
-test('lines that tell nothing change nothing, wherever they stand', () => {
+test('ignores irrelevant lines anywhere in the log', () => {
   const known = fc.constantFrom(...Object.values(cases));
   const added = fc.array(fc.tuple(fc.nat(20), noise), { maxLength: 10 });
   fc.assert(
-    fc.property(known, added, ([exitStatus, log, words], lines) => {
+    fc.property(known, added, ([exitStatus, log, reason], lines) => {
       const more = lines.reduce(
         (list, [at, line]) => list.toSpliced(at % (list.length + 1), 0, line),
         [...log],
       );
-      expect(findFailureReason(exitStatus, more)).toBe(words);
+      expect(findFailureReason(exitStatus, more)).toBe(reason);
     }),
   );
 });
 
-test('what tells is always a part of what was said, and one line of it', () => {
+test('always returns a single non-empty line from the exit status or log', () => {
   const line = fc.oneof(
     noise,
     fc.string(),
@@ -204,11 +204,11 @@ test('what tells is always a part of what was said, and one line of it', () => {
   );
   fc.assert(
     fc.property(fc.constantFrom('migration aborted', copyFailed), fc.array(line), (exitStatus, log) => {
-      const words = findFailureReason(exitStatus, log);
+      const reason = findFailureReason(exitStatus, log);
       const normal = (text: string) => text.replaceAll(/[\s\p{Cc}]+/gu, '');
-      expect([exitStatus, ...log].map(normal).some((said) => said.includes(normal(words)))).toBe(true);
-      expect(words).not.toMatch(/\p{Cc}/u);
-      expect(words).not.toBe('');
+      expect([exitStatus, ...log].map(normal).some((input) => input.includes(normal(reason)))).toBe(true);
+      expect(reason).not.toMatch(/\p{Cc}/u);
+      expect(reason).not.toBe('');
     }),
   );
 });

@@ -14,27 +14,27 @@ const running = status({ status: 'running' });
 const noSuchTask = errorResponse(400, 'Parameter verification failed.', { errors: { upid: 'no such task' } });
 const nodeDown = errorResponse(595, 'No route to host');
 
-describe('a task', () => {
+describe('waitForTask', () => {
   test.each([
     ['OK', { outcome: 'ok', failure: undefined }],
     ['WARNINGS: 2', { outcome: 'warnings', failure: undefined }],
     ['VM is locked (backup)', { outcome: 'failed', failure: { code: 'LOCKED', retryable: 'safe' } }],
-    ['what nobody has seen', { outcome: 'failed', failure: { code: 'TASK_FAILED', retryable: 'never' } }],
+    ['unrecognized error', { outcome: 'failed', failure: { code: 'TASK_FAILED', retryable: 'never' } }],
     [
       'unexpected status',
       { outcome: 'unknown', failure: { code: 'TASK_UNEXPECTED', retryable: 'unknown-outcome' } },
     ],
-  ])('that ends with %s', async (exitStatus, expected) => {
+  ])('classifies the exit status %s', async (exitStatus, expected) => {
     const { result } = await run([running, running, ended(exitStatus)], ['one', 'two']);
     expect(result).toMatchObject({ upid, exitStatus, logTail: ['one', 'two'], ...expected });
   });
 
-  test('that ends without telling how may have done its work', async () => {
+  test('reports an unknown outcome if the exit status is missing', async () => {
     const { result } = await run([status({ status: 'stopped' })]);
     expect(result).toMatchObject({ outcome: 'unknown', exitStatus: 'unexpected status' });
   });
 
-  test('whose reason stands only in the log', async () => {
+  test('reads the failure reason from the log', async () => {
     const log = [
       'create full clone',
       'qemu-img: error while writing: No space left on device',
@@ -44,19 +44,19 @@ describe('a task', () => {
     expect(result.failure).toEqual({ code: 'STORAGE_FULL', retryable: 'never' });
   });
 
-  test('a migration that failed late stays one that has moved the guest', async () => {
+  test('keeps MIGRATION_PROBLEMS even if the log has a more specific reason', async () => {
     const { result } = await run([ended('migration problems')], ['ERROR: No space left on device']);
     expect(result.failure).toEqual({ code: 'MIGRATION_PROBLEMS', retryable: 'unknown-outcome' });
   });
 
-  test('is asked for fast at first, then every 5 s at most', async () => {
+  test('polls quickly at first and backs off to every 5 s', async () => {
     const { pauses } = await run([...Array<TransportResponse>(20).fill(running), ended('OK')]);
     expect(pauses.slice(0, 3)).toEqual([250, 375, 563]);
     expect(Math.max(...pauses)).toBe(5_000);
     expect(pauses.slice(-3)).toEqual([5_000, 5_000, 5_000]);
   });
 
-  test('tells of its progress as the log grows, each step once', async () => {
+  test('reports each progress update once', async () => {
     const log = [
       'create full clone of drive scsi0 (local:9000/base-9000-disk-0.qcow2)',
       'transferred 0.0 B of 10.0 GiB (0.00%)',
@@ -78,36 +78,36 @@ describe('a task', () => {
   });
 });
 
-describe('waiting survives', () => {
-  test('a task that is not found just after its start', async () => {
+describe('waitForTask with transient errors', () => {
+  test('keeps polling if a new task is not found yet', async () => {
     const { result } = await run([noSuchTask, noSuchTask, running, ended('OK')]);
     expect(result.outcome).toBe('ok');
   });
 
-  test('a node that is silent for a while', async () => {
+  test('survives temporary node outages and reports each once', async () => {
     const silent = Array<TransportResponse>(30).fill(nodeDown);
-    const told: string[] = [];
-    const onUnreachable = (reason: string) => void told.push(reason);
+    const reasons: string[] = [];
+    const onUnreachable = (reason: string) => void reasons.push(reason);
     const statuses = [running, ...silent, running, ...silent, ended('OK')];
     const { result } = await run(statuses, [], { onUnreachable });
     expect(result.outcome).toBe('ok');
-    expect(told).toEqual(['No route to host', 'No route to host']);
+    expect(reasons).toEqual(['No route to host', 'No route to host']);
   });
 
-  test('a node that is silent from the start, and says so', async () => {
-    const told: string[] = [];
-    const onUnreachable = (reason: string) => void told.push(reason);
+  test('reports a node that is unreachable on the first poll', async () => {
+    const reasons: string[] = [];
+    const onUnreachable = (reason: string) => void reasons.push(reason);
     expect((await run([nodeDown, ended('OK')], [], { onUnreachable })).result.outcome).toBe('ok');
-    expect(told).toEqual(['No route to host']);
+    expect(reasons).toEqual(['No route to host']);
   });
 
-  test('a log that cannot be read', async () => {
+  test('tolerates an unreadable log', async () => {
     const { result } = await run([running, ended('OK')], null);
     expect(result).toMatchObject({ outcome: 'ok', logTail: [] });
   });
 });
 
-describe('waiting ends without knowing', () => {
+describe('waitForTask reports an unknown outcome', () => {
   test('when the task is never found', async () => {
     const { result } = await run([noSuchTask]);
     expect(result).toMatchObject({
@@ -117,13 +117,13 @@ describe('waiting ends without knowing', () => {
     });
   });
 
-  test('when the task was there and is gone', async () => {
+  test('when a running task disappears', async () => {
     const { result, pauses } = await run([running, noSuchTask]);
     expect(result.outcome).toBe('unknown');
     expect(pauses).toHaveLength(1);
   });
 
-  test('when the node stays silent', async () => {
+  test('when the node stays unreachable', async () => {
     const { result } = await run([running, nodeDown], [], { unreachableTimeoutMs: 60_000 });
     expect(result).toMatchObject({
       outcome: 'unknown',
@@ -133,13 +133,13 @@ describe('waiting ends without knowing', () => {
   });
 });
 
-test('what waiting does not mend is thrown', async () => {
+test('throws permanent errors instead of polling again', async () => {
   const forbidden = errorResponse(403, 'Permission check failed (/nodes/pve1, Sys.Audit)');
   const error = await run([running, forbidden]).catch((thrown: unknown) => thrown);
   expect(isProxmoxError(error, 'FORBIDDEN')).toBe(true);
 });
 
-test('waiting can be given up', async () => {
+test('stops polling on abort', async () => {
   const controller = new AbortController();
   const waiting = run([running, running], [], { signal: controller.signal });
   controller.abort(new Error('enough'));
@@ -150,7 +150,10 @@ type RunOptions = Pick<WaitForTaskOptions, 'signal' | 'unreachableTimeoutMs' | '
   growing?: boolean;
 };
 
-/** Runs to the end on a driven clock. The last status is repeated for ever; a growing log shows one line more a poll. */
+/**
+ * Runs `waitForTask` on a manual clock. The last status repeats indefinitely; a growing log gains one line
+ * per poll.
+ */
 async function run(
   statuses: readonly TransportResponse[],
   log: readonly string[] | null = [],
@@ -182,7 +185,7 @@ async function run(
     pauses.push(clock.now() - before);
   }
   if (await failed) await waiting;
-  if (result === undefined) throw new Error('nobody waits, and no result');
+  if (result === undefined) throw new Error('Polling stopped without a result');
   return { result, progress, pauses };
 }
 

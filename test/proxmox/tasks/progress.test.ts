@@ -13,11 +13,11 @@ test.each([
     'drive-scsi0: transferred 1.0 GiB of 2.0 GiB (50.00%) in 3s',
     { transferred: GiB, total: 2 * GiB, percent: 50 },
   ],
-])('%s', (line, expected) => {
+])('parses the progress line "%s"', (line, expected) => {
   expect(createProgressReader().read(line)).toEqual(expected);
 });
 
-test('a recorded migration: where dd is, against the size that was announced, up to the whole', () => {
+test('computes the progress of a recorded migration from its announced size', () => {
   expect(readLog(recordedMigration())).toEqual([
     { transferred: 567283712, total: GiB, percent: 52.83 },
     { transferred: GiB, total: GiB, percent: 100 },
@@ -25,7 +25,7 @@ test('a recorded migration: where dd is, against the size that was announced, up
   ]);
 });
 
-test('a migration whose size is not announced tells how much is done, and of what at its end', () => {
+test('reports the total only at the end if a migration announces no size', () => {
   const log = [
     '567283712 bytes (567 MB) copied, 3 s',
     '1+0 records in',
@@ -35,7 +35,7 @@ test('a migration whose size is not announced tells how much is done, and of wha
   expect(readLog(log)).toEqual([{ transferred: 567283712 }, { transferred: GiB, total: GiB, percent: 100 }]);
 });
 
-test('a migration of ZFS tells its progress against what it estimated', () => {
+test('computes ZFS migration progress from the estimated size', () => {
   const log = [
     'full send of rpool/data/vm-100-disk-0@__migration__ estimated size is 2.00G',
     'total estimated size is 2.00G',
@@ -49,11 +49,11 @@ test('a migration of ZFS tells its progress against what it estimated', () => {
   ]);
 });
 
-test('other lines tell none', () => {
+test('ignores lines without progress output', () => {
   fc.assert(fc.property(fc.string(), (line) => createProgressReader().read(line) === undefined));
 });
 
-test('never less than nothing, never more than all', () => {
+test('keeps progress between 0 and 100 percent', () => {
   const figure = fc.nat(4 * GiB);
   fc.assert(
     fc.property(figure, figure, fc.boolean(), (size, copied, ended) => {

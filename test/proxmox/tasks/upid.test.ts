@@ -22,7 +22,7 @@ const upid = fc.record({
   user: word('abc@!-_.', 1),
 });
 
-test('what is written can be read again', () => {
+test('round-trips generated UPIDs', () => {
   fc.assert(
     fc.property(upid, (task) => {
       const text = formatUpid(task);
@@ -32,17 +32,17 @@ test('what is written can be read again', () => {
   );
 });
 
-test('every recorded task id is written again as it was', () => {
+test('round-trips every recorded UPID', () => {
   const found = new Set(JSON.stringify(recorded).match(/UPID:(?:[^":\\]*:){7}/g));
   expect(found.size).toBeGreaterThan(80);
   for (const text of found) expect(formatUpid(parseUpid(text))).toBe(text);
 });
 
-test('anything else is refused with a word about the form, never read as something', () => {
+test('rejects malformed UPIDs', () => {
   fc.assert(
     fc.property(fc.string(), (text) => {
       expect(isUpid(text)).toBe(false);
-      expect(() => parseUpid(text)).toThrow(/is not a task id/);
+      expect(() => parseUpid(text)).toThrow(/not a valid Proxmox task ID/);
     }),
   );
   expect(isUpid('UPID:pve1:0035D677:03AB00C3:66DC5987:qmclone:9000:svc@pve')).toBe(false);

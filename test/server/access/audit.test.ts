@@ -26,7 +26,7 @@ async function start(): Promise<StartedHub> {
 
 const bearer = (token: string) => ({ authorization: `Bearer ${token}` });
 
-async function make({ store }: StartedHub, role: Role) {
+async function createToken({ store }: StartedHub, role: Role) {
   const tokens = createTokenService({ store, clock: systemClock });
   const { row, text } = await tokens.create({
     name: `a ${role}`,
@@ -38,39 +38,39 @@ async function make({ store }: StartedHub, role: Role) {
 
 const readRows = ({ store }: StartedHub) => store.prisma.auditEvent.findMany({ orderBy: { id: 'asc' } });
 
-it('a mutation leaves who asked from where for what, its outcome and its run', async () => {
+it('records the actor, client address, action, outcome and run of a mutation', async () => {
   const hub = await start();
-  const { id, headers } = await make(hub, 'OPERATOR');
+  const { id, headers } = await createToken(hub, 'OPERATOR');
   const replicate =
     'mutation ($input: ReplicateInput!) { replicate(input: $input) { run { databaseId } userErrors { code } } }';
   await hub.query(replicate, { input: { clusterId: 'cluster1', vmids: [111] } }, headers);
   await hub.query(replicate, { input: { clusterId: 'nowhere' } }, headers);
-  const asked = { who: 'a OPERATOR', tokenId: id, role: 'OPERATOR', origin: '127.0.0.1', what: 'replicate' };
+  const request = { actor: 'a OPERATOR', tokenId: id, role: 'OPERATOR', clientAddress: '127.0.0.1', action: 'replicate' };
   const [done, failed, ...others] = await readRows(hub);
   const { id: runId } = await hub.store.prisma.replicationRun.findFirstOrThrow();
-  expect(done).toMatchObject({ ...asked, outcome: 'DONE', code: null, runId });
+  expect(done).toMatchObject({ ...request, outcome: 'DONE', code: null, runId });
   expect(JSON.parse(done?.input ?? '')).toMatchObject({ clusterId: 'cluster1', vmids: [111] });
-  expect(failed).toMatchObject({ ...asked, outcome: 'FAILED', code: 'CLUSTER_NOT_FOUND', runId: null });
+  expect(failed).toMatchObject({ ...request, outcome: 'FAILED', code: 'CLUSTER_NOT_FOUND', runId: null });
   expect(others).toEqual([]);
 });
 
-it('a change of a token leaves a row, and its text is in none', async () => {
+it('records token creation and revocation without the token secret', async () => {
   const hub = await start();
   const input = { name: 'ci', role: 'VIEWER', expiresAt: '2999-01-01T00:00:00Z' };
   const create = 'mutation ($input: CreateTokenInput!) { createToken(input: $input) { token } }';
   await hub.query(create, { input }, bearer(apiToken));
   await hub.query('mutation { revokeToken(input: { id: 1 }) { userErrors { code } } }', {}, bearer(apiToken));
   const rows = await readRows(hub);
-  expect(rows.map(({ who, what, outcome }) => [who, what, outcome])).toEqual([
+  expect(rows.map(({ actor, action, outcome }) => [actor, action, outcome])).toEqual([
     ['API_TOKEN', 'createToken', 'DONE'],
     ['API_TOKEN', 'revokeToken', 'DONE'],
   ]);
   expect(JSON.stringify(rows)).not.toMatch(/thub_/);
 });
 
-it('every 401 and 403 and what is forbidden leaves a row; the same again is counted', async () => {
+it('records denied requests and aggregates identical denials', async () => {
   const hub = await start();
-  const viewer = await make(hub, 'VIEWER');
+  const viewer = await createToken(hub, 'VIEWER');
   for (let time = 0; time < 5; time += 1) await fetch(`${hub.url}/api/templates?x=secret`);
   await hub.query('{ webhooks { url } }', {}, viewer.headers);
   await hub.query(
@@ -81,10 +81,10 @@ it('every 401 and 403 and what is forbidden leaves a row; the same again is coun
   await hub.store.prisma.apiToken.update({ where: { id: viewer.id }, data: { clusters: '["cluster1"]' } });
   await fetch(`${hub.url}/metrics`, { headers: viewer.headers });
   const rows = async () =>
-    (await readRows(hub)).map(({ who, origin, what, outcome, code, count }) => [
-      who,
-      origin,
-      what,
+    (await readRows(hub)).map(({ actor, clientAddress, action, outcome, code, count }) => [
+      actor,
+      clientAddress,
+      action,
       outcome,
       code,
       count,
@@ -92,16 +92,16 @@ it('every 401 and 403 and what is forbidden leaves a row; the same again is coun
   const from = '127.0.0.1';
   await expect.poll(rows, { timeout: 5000 }).toEqual(
     expect.arrayContaining([
-      ['unknown', from, 'GET /api/templates', 'REFUSED', 'UNAUTHENTICATED', 5],
-      ['a VIEWER', from, 'webhooks', 'REFUSED', 'FORBIDDEN', 1],
-      ['a VIEWER', from, 'scanCluster', 'REFUSED', 'FORBIDDEN', 1],
-      ['a VIEWER', from, 'GET /metrics', 'REFUSED', 'FORBIDDEN', 1],
+      ['unknown', from, 'GET /api/templates', 'DENIED', 'UNAUTHENTICATED', 5],
+      ['a VIEWER', from, 'webhooks', 'DENIED', 'FORBIDDEN', 1],
+      ['a VIEWER', from, 'scanCluster', 'DENIED', 'FORBIDDEN', 1],
+      ['a VIEWER', from, 'GET /metrics', 'DENIED', 'FORBIDDEN', 1],
     ]),
   );
   expect(await rows()).toHaveLength(4);
 });
 
-it('a flood of different refusals takes a hundred rows a minute and one for all others', async () => {
+it('records up to 100 distinct denials per minute and aggregates the rest in one row', async () => {
   const hub = await start();
   for (let path = 0; path < 150; path += 1) await fetch(`${hub.url}/${path}`);
   const counts = async () => (await readRows(hub)).map(({ count }) => count);
@@ -113,22 +113,22 @@ it('logs each audit event', async () => {
   const hub = await start();
   const lines: object[] = [];
   const logger = { info: (fields: object) => void lines.push(fields), warn: () => undefined };
-  const book = createAuditLog({ store: hub.store, clock: systemClock, logger });
-  const asked = { caller: systemCaller, origin: null, what: 'scanCluster', input: { clusterId: 'lab' } };
-  await book.record(
-    asked,
+  const audit = createAuditLog({ store: hub.store, clock: systemClock, logger });
+  const request = { caller: systemCaller, clientAddress: null, action: 'scanCluster', input: { clusterId: 'lab' } };
+  await audit.record(
+    request,
     async () => 5,
     () => ({ outcome: 'DONE' }),
   );
-  expect((await readRows(hub)).map(({ what, outcome }) => [what, outcome])).toEqual([
+  expect((await readRows(hub)).map(({ action, outcome }) => [action, outcome])).toEqual([
     ['scanCluster', 'DONE'],
   ]);
   expect(lines).toEqual([
-    expect.objectContaining({ who: 'command line', what: 'scanCluster', outcome: 'DONE' }),
+    expect.objectContaining({ actor: 'command line', action: 'scanCluster', outcome: 'DONE' }),
   ]);
 });
 
-it('what cannot be written down is not done', async () => {
+it('does not run a mutation if its audit event cannot be written', async () => {
   const hub = await start();
   await hub.store.prisma.$executeRawUnsafe('DROP TABLE audit_events');
   const scan = 'mutation { replicate(input: { clusterId: "cluster1" }) { run { id } } }';
@@ -139,7 +139,7 @@ it('what cannot be written down is not done', async () => {
 
 it('scopes an idempotency key to its caller and audits the key as sent', async () => {
   const hub = await start();
-  const [first, second] = [await make(hub, 'OPERATOR'), await make(hub, 'OPERATOR')];
+  const [first, second] = [await createToken(hub, 'OPERATOR'), await createToken(hub, 'OPERATOR')];
   const replicate =
     'mutation { replicate(input: { clusterId: "cluster1", idempotencyKey: "nightly" }) { run { databaseId } } }';
   const response = await hub.query(replicate, {}, first.headers);

@@ -5,22 +5,25 @@ import { systemClock } from '../../../src/lib/clock.ts';
 import type { Store } from '../../../src/store/store.ts';
 import { audience, type TestIssuer } from '../../support/issuer.ts';
 
-/** Whoever asks, and what they may. */
+/** A caller's credentials and expected access. */
 export interface TestCaller {
   readonly name: string;
   readonly token: string | undefined;
-  /** Undefined of who is not let in. */
+  /** Undefined if authentication must fail. */
   readonly role?: Role;
   readonly clusters?: readonly string[];
 }
 
 export const apiToken = 'the-administrator-of-the-environment';
 
-/** Makes tokens of all kinds. The more powerful come first: their answers are known when the others ask. */
+/**
+ * Creates callers with every kind of credential. Privileged callers come first, so that their responses are
+ * already cached when the others send the same request.
+ */
 export async function createCallers(store: Store, issuer: TestIssuer): Promise<TestCaller[]> {
   const tokens = createTokenService({ store, clock: systemClock });
   const later = new Date(Date.now() + 3_600_000);
-  const make = async (name: string, role: Role, clusters?: readonly string[]): Promise<TestCaller> => {
+  const createCaller = async (name: string, role: Role, clusters?: readonly string[]): Promise<TestCaller> => {
     const clusterIds = clusters && [...clusters];
     const { text: token } = await tokens.create({ name, role, clusterIds, expiresAt: later });
     return { name, token, role, clusters };
@@ -35,13 +38,13 @@ export async function createCallers(store: Store, issuer: TestIssuer): Promise<T
   const forger = await generateKeyPair('RS256');
   const { kid = '' } = await issuer.publicKey();
   return [
-    { name: 'who has API_TOKEN', token: apiToken, role: 'ADMIN' },
-    await make('an admin', 'ADMIN'),
-    await make('an operator', 'OPERATOR'),
-    await make('a viewer', 'VIEWER'),
-    await make('an admin of cluster2', 'ADMIN', ['cluster2']),
-    await make('an operator of cluster2', 'OPERATOR', ['cluster2']),
-    await make('a viewer of cluster2', 'VIEWER', ['cluster2']),
+    { name: 'API_TOKEN', token: apiToken, role: 'ADMIN' },
+    await createCaller('an admin', 'ADMIN'),
+    await createCaller('an operator', 'OPERATOR'),
+    await createCaller('a viewer', 'VIEWER'),
+    await createCaller('an admin of cluster2', 'ADMIN', ['cluster2']),
+    await createCaller('an operator of cluster2', 'OPERATOR', ['cluster2']),
+    await createCaller('a viewer of cluster2', 'VIEWER', ['cluster2']),
     { name: 'an admin by JWT', token: await issuer.sign(all), role: 'ADMIN' },
     {
       name: 'an operator of cluster2 by JWT',
@@ -49,12 +52,12 @@ export async function createCallers(store: Store, issuer: TestIssuer): Promise<T
       role: 'OPERATOR',
       clusters: ['cluster2'],
     },
-    { name: 'nobody with a token', token: undefined },
+    { name: 'an anonymous caller', token: undefined },
     { name: 'a wrong API_TOKEN', token: 'the-administrator-of-the-environmenT' },
-    { name: 'a token with another secret', token: `thub_1_${'0'.repeat(64)}` },
+    { name: 'a token with a wrong secret', token: `thub_1_${'0'.repeat(64)}` },
     { name: 'a revoked token', token: revoked.text },
     { name: 'an expired token', token: expired.text },
-    { name: 'a token that was rotated since', token: rotated.text },
+    { name: 'a rotated token', token: rotated.text },
     {
       name: 'a forged JWT',
       token: await new SignJWT({ ...all, iss: issuer.url, aud: audience, sub: 'eve' })

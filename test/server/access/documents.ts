@@ -3,23 +3,23 @@ import { join } from 'node:path';
 import { findDashboard } from '../../../src/server/routes/dashboard.ts';
 import type { AccessFixtures } from './fixtures.ts';
 
-/** Writes something about the things of a cluster. */
-type About<Written> = (things: AccessFixtures) => Written;
+/** Builds a request from the fixtures of one cluster. */
+type RequestBuilder<Written> = (fixtures: AccessFixtures) => Written;
 
 const templateFields =
   '{ name clusterId clusterIp node class { name cluster { clusterId } } replicas { name } source { name } placements { node } }';
 
-/** What the planner leaves to the resolvers. */
+/** Fields that the planner leaves to the resolvers. */
 const placementFields = '{ name clusterId placements { node template { name } step { name } } }';
 
 function globalId(type: string, id: number | string): string {
   return Buffer.from(`${type}:${id}`).toString('base64');
 }
 
-/** Of each field of Query a document that shows things of a cluster, where they are to be seen. */
-export const queries: Readonly<Record<string, About<string>>> = {
+/** One document per Query field. Each returns cluster data if the caller has access. */
+export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
   apiTokens: () => '{ apiTokens { totalCount nodes { name } } }',
-  auditEvents: () => '{ auditEvents(who: "an admin of before") { totalCount nodes { who what } } }',
+  auditEvents: () => '{ auditEvents(actor: "an admin user") { totalCount nodes { actor action } } }',
   class: ({ classId }) =>
     `{ class(databaseId: ${classId}) { name cluster { clusterId } baseTemplates { name } } }`,
   classes: () => '{ classes { name cluster { clusterId } } }',
@@ -57,8 +57,8 @@ export const queries: Readonly<Record<string, About<string>>> = {
   webhooks: () => '{ webhooks { url clusterId } }',
 };
 
-/** Of each field of Mutation an input about a cluster. */
-export const mutations: Readonly<Record<string, About<Record<string, unknown>>>> = {
+/** One input per Mutation field. */
+export const mutations: Readonly<Record<string, RequestBuilder<Record<string, unknown>>>> = {
   addStudents: ({ classId }) => ({ classId, count: 1 }),
   attachClassMachine: ({ classId }) => ({ classId, vmid: 900 }),
   cancelReplicationRun: ({ runId }) => ({ runId: String(runId) }),
@@ -68,7 +68,7 @@ export const mutations: Readonly<Record<string, About<Record<string, unknown>>>>
   deleteClass: ({ classId }) => ({ classId }),
   deleteWebhook: () => ({ id: '1' }),
   deployClass: ({ classId }) => ({ classId }),
-  examineCluster: ({ clusterId }) => ({ clusterId }),
+  diagnoseCluster: ({ clusterId }) => ({ clusterId }),
   pauseReplication: ({ clusterId }) => ({ clusterId }),
   planLinks: ({ clusterId }) => ({ fromClusterId: clusterId }),
   promoteVersion: () => ({ family: 'x', version: '1', channel: 'stable' }),
@@ -99,16 +99,16 @@ export const mutations: Readonly<Record<string, About<Record<string, unknown>>>>
   updateWebhook: () => ({ id: '1', active: false }),
 };
 
-/** Of each field of Subscription a document whose first answer shows things of a cluster. */
-export const subscriptions: Readonly<Record<string, About<string>>> = {
+/** One document per Subscription field. The first event of each contains cluster data. */
+export const subscriptions: Readonly<Record<string, RequestBuilder<string>>> = {
   activity: ({ cursor }) =>
     `subscription { activity(after: "${cursor}") { templates { name clusterId } families { name } runs { clusterId } steps { name } changes { name } } }`,
   replicationRun: ({ runId }) => `subscription { replicationRun(id: ${runId}) { clusterId } }`,
   templateChanged: () => 'subscription { templateChanged(after: 0) { clusterId name node } }',
 };
 
-/** Of each route a path, after another method than GET; the same name is in both clusters. */
-export const routes: Readonly<Record<string, About<string>>> = {
+/** One path per route, prefixed with the method unless it is GET. "same-name" exists in both clusters. */
+export const routes: Readonly<Record<string, RequestBuilder<string>>> = {
   '/': () => '/',
   '/assets/*': () => `/assets/${readdirSync(join(findDashboard() ?? '', 'assets'))[0]}`,
   '/templates': () => '/templates',

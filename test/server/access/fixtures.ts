@@ -1,9 +1,9 @@
 import type { Store } from '../../../src/store/store.ts';
 
-/** What there is of one cluster, to be asked for. */
+/** IDs of the fixtures in one cluster. */
 export interface AccessFixtures {
   readonly clusterId: string;
-  /** Where the stream of activity was before there were these things. */
+  /** The activity cursor from before the fixtures were created. */
   readonly cursor: string;
   readonly classId: number;
   readonly runId: number;
@@ -16,7 +16,9 @@ function writeFamily(clusterId: string): string {
   return JSON.stringify({ name: `family-of-${clusterId}`, originals, version: { from: 'CREATED' } });
 }
 
-/** Adds of everything something to a cluster; names and texts of it have the cluster's id in them. */
+/**
+ * Adds rows of every kind to a cluster. Their names contain the cluster ID so that tests can detect leaks.
+ */
 export async function addAccessFixtures(
   { prisma, changes }: Store,
   clusterId: string,
@@ -27,16 +29,16 @@ export async function addAccessFixtures(
   await prisma.node.create({ data: { clusterId, name: node, state: 'ONLINE' } });
   const storage = { clusterId, node, name: `storage-of-${clusterId}`, type: 'dir', content: 'images' };
   await prisma.storage.create({ data: { ...storage, shared: false, active: true, enabled: true } });
-  const verdict = { clusterId, sourceVmid: 4711, node: `${node}-3`, status: 'NOT_WANTED' } as const;
-  await prisma.planVerdict.create({ data: { ...verdict, reasonCode: 'EXCLUDED_NODE', reason: clusterId } });
-  const made = await prisma.class.create({
+  const decision = { clusterId, sourceVmid: 4711, node: `${node}-3`, status: 'EXCLUDED' } as const;
+  await prisma.placementDecision.create({ data: { ...decision, reasonCode: 'EXCLUDED_NODE', reason: clusterId } });
+  const created = await prisma.class.create({
     data: { name: `class of ${clusterId}`, clusterId, sourceVmid: 4711, vmidFirst: 10_000, vmidLast: 10_099 },
   });
   const family = await prisma.family.create({
     data: { name: `family-of-${clusterId}`, spec: writeFamily(clusterId) },
   });
   const version = await prisma.familyVersion.create({
-    data: { familyId: family.id, name: '1', appearedAt: new Date() },
+    data: { familyId: family.id, name: '1', firstSeenAt: new Date() },
   });
   const clone = { clusterId, vmid: 4800, node, name: `clone on ${clusterId}`, linked: true };
   await prisma.versionClone.create({ data: { ...clone, versionId: version.id } });
@@ -47,7 +49,7 @@ export async function addAccessFixtures(
       node,
       clusterId,
       clusterIp,
-      classId: made.id,
+      classId: created.id,
       versionId: version.id,
     },
   });
@@ -72,7 +74,7 @@ export async function addAccessFixtures(
       clusterId,
       sourceVmid: 4711,
       targetNode: `${node}-2`,
-      way: 'LOCAL',
+      method: 'LOCAL',
       name: `step of ${clusterId}`,
       token: `token-${clusterId}`,
     },
@@ -80,7 +82,7 @@ export async function addAccessFixtures(
   await prisma.templateChange.create({
     data: {
       at: new Date(),
-      kind: 'APPEARED',
+      kind: 'DISCOVERED',
       clusterId,
       templateId: template.id,
       vmid: 4711,
@@ -88,5 +90,5 @@ export async function addAccessFixtures(
       node,
     },
   });
-  return { clusterId, cursor, classId: made.id, runId: run.id, templateId: template.id, vmid: 4711 };
+  return { clusterId, cursor, classId: created.id, runId: run.id, templateId: template.id, vmid: 4711 };
 }

@@ -2,28 +2,28 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 
-const word = z.enum(['yes', 'no', 'anyone']);
-const row = z.tuple([z.string(), word, word, word, z.enum(['all', 'theirs', 'no'])]);
+const permission = z.enum(['yes', 'no', 'anyone']);
+const row = z.tuple([z.string(), permission, permission, permission, z.enum(['all', 'theirs', 'no'])]);
 
-/** What docs/security.md says of a query, a mutation, a subscription or a route. */
+/** The documented permissions of a query, mutation, subscription or route. */
 export interface PermissionRow {
-  readonly what: string;
-  readonly VIEWER: z.output<typeof word>;
-  readonly OPERATOR: z.output<typeof word>;
-  readonly ADMIN: z.output<typeof word>;
-  /** What there is for a token that is limited to clusters, where its role suffices. */
+  readonly action: string;
+  readonly VIEWER: z.output<typeof permission>;
+  readonly OPERATOR: z.output<typeof permission>;
+  readonly ADMIN: z.output<typeof permission>;
+  /** The access of a cluster-restricted token that has the required role. */
   readonly limited: 'all' | 'theirs' | 'no';
 }
 
-/** Reads the table of docs/security.md. */
+/** Parses the permission table in the documentation. */
 export function readPermissionTable(): PermissionRow[] {
   const text = readFileSync(join(import.meta.dirname, '..', '..', '..', 'docs', 'security.md'), 'utf8');
   const lines = [...text.matchAll(/^\| `([^`]+)` +\|(.*)\|$/gm)];
-  return lines.map(([, what, cells = '']) => {
+  return lines.map(([, action, cells = '']) => {
     const [name, VIEWER, OPERATOR, ADMIN, limited] = row.parse([
-      what,
+      action,
       ...cells.split('|').map((cell) => cell.trim()),
     ]);
-    return { what: name, VIEWER, OPERATOR, ADMIN, limited };
+    return { action: name, VIEWER, OPERATOR, ADMIN, limited };
   });
 }

@@ -18,20 +18,20 @@ const schema = createSchema();
 let issuer: TestIssuer;
 let hub: StartedHub;
 let callers: TestCaller[];
-let things: { cluster1: AccessFixtures; cluster2: AccessFixtures };
+let fixtures: { cluster1: AccessFixtures; cluster2: AccessFixtures };
 beforeAll(async () => {
   issuer = await startIssuer();
-  // Of each mutation this asks more in a minute than people do.
+  // These tests would exceed the default rate limits.
   const perMinute = { requests: 0, mutations: 0 };
   const settings = { apiToken, perMinute, signOn: createOidcConfig(issuer) };
   hub = await startHub({ settings, services: createStubServices() });
-  things = {
+  fixtures = {
     cluster1: await addAccessFixtures(hub.store, 'cluster1'),
     cluster2: await addAccessFixtures(hub.store, 'cluster2'),
   };
   const url = 'https://example.org/cluster1';
   await hub.store.prisma.webhook.create({ data: { url, secret: 'of the receiver', clusterId: 'cluster1' } });
-  const event = { at: new Date(), who: 'an admin of before', what: 'replicate' };
+  const event = { at: new Date(), actor: 'an admin user', action: 'replicate' };
   await hub.store.prisma.auditEvent.create({ data: event });
   callers = await createCallers(hub.store, issuer);
 });
@@ -40,8 +40,8 @@ afterAll(async () => {
   await issuer.close();
 });
 
-async function send(caller: TestCaller, place: string, init: RequestInit = {}) {
-  const [path, method = 'GET'] = place.split(' ').toReversed();
+async function send(caller: TestCaller, route: string, init: RequestInit = {}) {
+  const [path, method = 'GET'] = route.split(' ').toReversed();
   const headers = {
     ...(caller.token !== undefined && { authorization: `Bearer ${caller.token}` }),
     ...(init.body !== undefined && { 'content-type': 'application/json' }),
@@ -51,24 +51,24 @@ async function send(caller: TestCaller, place: string, init: RequestInit = {}) {
   return { status: response.status, text: await response.text() };
 }
 
-const answer = z.object({
+const responseSchema = z.object({
   data: z.record(z.string(), z.unknown()).nullish(),
   errors: z.array(z.object({ extensions: z.object({ code: z.string() }) })).optional(),
 });
 
-/** What a document is answered: its data as a text, and the code of the first error. */
-async function ask(caller: TestCaller, query: string, variables: object = {}) {
+/** Sends an operation and returns its data as JSON with the code of the first error. */
+async function sendOperation(caller: TestCaller, query: string, variables: object = {}) {
   const { status, text } = await send(caller, '/graphql', {
     method: 'POST',
     body: JSON.stringify({ query, variables }),
   });
   if (status === 401) return { data: '', code: 'UNAUTHENTICATED' };
-  const { data, errors } = answer.parse(JSON.parse(text));
+  const { data, errors } = responseSchema.parse(JSON.parse(text));
   return { data: JSON.stringify(data), code: errors?.[0]?.extensions.code };
 }
 
-/** What the table promises a caller: refused, all, or what is theirs. */
-function promise(caller: TestCaller, row: PermissionRow): 'unknown' | 'no' | 'all' | 'theirs' {
+/** Returns the access that the permission table specifies for a caller. */
+function expectedAccess(caller: TestCaller, row: PermissionRow): 'unknown' | 'no' | 'all' | 'theirs' {
   if (row.ADMIN === 'anyone') return 'all';
   if (!caller.role) return 'unknown';
   if (row[caller.role] === 'no') return 'no';
@@ -76,26 +76,26 @@ function promise(caller: TestCaller, row: PermissionRow): 'unknown' | 'no' | 'al
 }
 
 function listRows(kind: string): PermissionRow[] {
-  return table.filter(({ what }) => (kind === '/' ? what.startsWith('/') : what.startsWith(`${kind}.`)));
+  return table.filter(({ action }) => (kind === '/' ? action.startsWith('/') : action.startsWith(`${kind}.`)));
 }
 
-function fieldOf({ what }: PermissionRow): string {
-  return what.slice(what.indexOf('.') + 1);
+function fieldOf({ action }: PermissionRow): string {
+  return action.slice(action.indexOf('.') + 1);
 }
 
-describe('the table of docs/security.md has', () => {
+describe('the documented permission table', () => {
   test.each([
     ['Query', queries],
     ['Mutation', mutations],
     ['Subscription', subscriptions],
-  ])('each field of %s, and no other', (type, documents) => {
+  ])('lists exactly the fields of %s', (type, documents) => {
     const described = schema.getType(type);
     const names = described && 'getFields' in described ? Object.keys(described.getFields()) : [];
     expect(listRows(type).map(fieldOf).toSorted()).toEqual(names.toSorted());
     expect(Object.keys(documents).toSorted()).toEqual(names.toSorted());
   });
 
-  test('each route, and no other', async () => {
+  test('lists exactly the registered routes', async () => {
     const settings = { host: '127.0.0.1', port: 0, signOn: createOidcConfig(issuer) };
     const logger = createLogger({ level: 'fatal', format: 'json' });
     const closing = new AbortController();
@@ -105,49 +105,49 @@ describe('the table of docs/security.md has', () => {
     app.addHook('onRoute', ({ url }) => void paths.add(url));
     await app.ready();
     await app.close();
-    const rows = listRows('/').map(({ what }) => what);
+    const rows = listRows('/').map(({ action }) => action);
     expect(rows.toSorted()).toEqual([...paths].toSorted());
     expect(Object.keys(routes).toSorted()).toEqual([...paths].toSorted());
   });
 });
 
-/** Asks three times, so that an answer that is kept is given to the third, and then to whoever asks next. */
-async function askAgain<Answer>(work: () => Promise<Answer>): Promise<Answer[]> {
+/** Sends a request three times, so that its response is cached for the third request and the next caller. */
+async function repeatRequest<Result>(work: () => Promise<Result>): Promise<Result[]> {
   return [await work(), await work(), await work()];
 }
 
-test.each(listRows('Query'))('$what', async (row) => {
+test.each(listRows('Query'))('enforces the documented permissions of $action', async (row) => {
   const write = queries[fieldOf(row)];
   for (const caller of callers) {
-    const promised = promise(caller, row);
-    for (const about of [things.cluster1, things.cluster2]) {
-      const given = await askAgain(() => ask(caller, write?.(about) ?? ''));
-      expect(new Set(given.map((one) => JSON.stringify(one))).size, caller.name).toBe(1);
-      const [{ data, code } = { data: '', code: '' }] = given;
-      if (promised === 'unknown') expect(code, caller.name).toBe('UNAUTHENTICATED');
-      else if (promised === 'no') expect([code, data], caller.name).toEqual(['FORBIDDEN', 'null']);
-      else if (promised === 'all') expect(data, caller.name).toMatch(/cluster[12]|an admin/);
+    const expected = expectedAccess(caller, row);
+    for (const fixture of [fixtures.cluster1, fixtures.cluster2]) {
+      const responses = await repeatRequest(() => sendOperation(caller, write?.(fixture) ?? ''));
+      expect(new Set(responses.map((response) => JSON.stringify(response))).size, caller.name).toBe(1);
+      const [{ data, code } = { data: '', code: '' }] = responses;
+      if (expected === 'unknown') expect(code, caller.name).toBe('UNAUTHENTICATED');
+      else if (expected === 'no') expect([code, data], caller.name).toEqual(['FORBIDDEN', 'null']);
+      else if (expected === 'all') expect(data, caller.name).toMatch(/cluster[12]|an admin/);
       else expect(data, caller.name).not.toMatch(/cluster1|10\.220\.15/);
-      if (promised === 'theirs' && about === things.cluster2) expect(data).toMatch(/cluster2/);
+      if (expected === 'theirs' && fixture === fixtures.cluster2) expect(data).toMatch(/cluster2/);
     }
   }
 });
 
 const payload = z.object({ payload: z.object({ userErrors: z.array(z.object({ code: z.string() })) }) });
 
-test.each(listRows('Mutation'))('$what', async (row) => {
+test.each(listRows('Mutation'))('enforces the documented permissions of $action', async (row) => {
   const field = fieldOf(row);
   const type = `${field.charAt(0).toUpperCase()}${field.slice(1)}Input`;
   const document = `mutation ($input: ${type}!) { payload: ${field}(input: $input) { userErrors { code } } }`;
   for (const caller of callers) {
-    const promised = promise(caller, row);
-    for (const about of [things.cluster1, things.cluster2]) {
-      const { data, code } = await ask(caller, document, { input: mutations[field]?.(about) });
-      if (promised === 'unknown') expect(code, caller.name).toBe('UNAUTHENTICATED');
-      else if (promised === 'no') expect([code, data], caller.name).toEqual(['FORBIDDEN', 'null']);
+    const expected = expectedAccess(caller, row);
+    for (const fixture of [fixtures.cluster1, fixtures.cluster2]) {
+      const { data, code } = await sendOperation(caller, document, { input: mutations[field]?.(fixture) });
+      if (expected === 'unknown') expect(code, caller.name).toBe('UNAUTHENTICATED');
+      else if (expected === 'no') expect([code, data], caller.name).toEqual(['FORBIDDEN', 'null']);
       else {
         const [error] = payload.parse(JSON.parse(data)).payload.userErrors;
-        const isTheirs = promised === 'all' || about === things.cluster2;
+        const isTheirs = expected === 'all' || fixture === fixtures.cluster2;
         if (isTheirs) expect(error?.code, caller.name).toBe(stubErrorCode);
         else expect(error?.code, caller.name).toMatch(/^(CLUSTER|CLASS|RUN)_NOT_FOUND$/);
       }
@@ -155,21 +155,21 @@ test.each(listRows('Mutation'))('$what', async (row) => {
   }
 });
 
-test.each(listRows('Subscription'))('$what', async (row) => {
+test.each(listRows('Subscription'))('enforces the documented permissions of $action', async (row) => {
   for (const caller of callers) {
-    const promised = promise(caller, row);
-    for (const about of [things.cluster1, things.cluster2]) {
-      const query = subscriptions[fieldOf(row)]?.(about);
+    const expected = expectedAccess(caller, row);
+    for (const fixture of [fixtures.cluster1, fixtures.cluster2]) {
+      const query = subscriptions[fieldOf(row)]?.(fixture);
       const { status, text } = await firstEvents(caller, query ?? '');
-      if (promised === 'unknown') expect(status, caller.name).toBe(401);
-      else if (promised === 'all') expect(text, caller.name).toMatch(about.clusterId);
+      if (expected === 'unknown') expect(status, caller.name).toBe(401);
+      else if (expected === 'all') expect(text, caller.name).toMatch(fixture.clusterId);
       else expect(text, caller.name).not.toMatch(/cluster1/);
-      if (promised === 'theirs' && about === things.cluster2) expect(text).toMatch(/cluster2/);
+      if (expected === 'theirs' && fixture === fixtures.cluster2) expect(text).toMatch(/cluster2/);
     }
   }
 });
 
-/** What a stream tells in its first moments. */
+/** Returns the status of a subscription and the events of its first 150 ms. */
 async function firstEvents(caller: TestCaller, query: string) {
   const end = new AbortController();
   const response = await fetch(`${hub.url}/graphql`, {
@@ -195,19 +195,19 @@ async function firstEvents(caller: TestCaller, query: string) {
   return { status: response.status, text };
 }
 
-test.each(listRows('/'))('$what', async (row) => {
+test.each(listRows('/'))('enforces the documented permissions of $action', async (row) => {
   for (const caller of callers) {
-    const promised = promise(caller, row);
-    const path = routes[row.what]?.(things.cluster2) ?? '';
-    const [first, , third] = await askAgain(() => send(caller, path));
+    const expected = expectedAccess(caller, row);
+    const path = routes[row.action]?.(fixtures.cluster2) ?? '';
+    const [first, , third] = await repeatRequest(() => send(caller, path));
     expect(third?.status).toBe(first?.status);
-    for (const { status, text } of [first, third].filter((one) => one !== undefined)) {
-      if (promised === 'unknown') expect(status, caller.name).toBe(401);
-      else if (promised === 'no') expect(status, caller.name).toBe(403);
-      // Who comes back from the issuer without having gone there.
-      else if (row.what === '/auth/callback') expect(status, caller.name).toBe(400);
+    for (const { status, text } of [first, third].filter((response) => response !== undefined)) {
+      if (expected === 'unknown') expect(status, caller.name).toBe(401);
+      else if (expected === 'no') expect(status, caller.name).toBe(403);
+      // The callback fails because no login was started.
+      else if (row.action === '/auth/callback') expect(status, caller.name).toBe(400);
       else expect([200, 302, 303], caller.name).toContain(status);
-      if (promised === 'theirs') expect(text, caller.name).not.toMatch(/cluster1|10\.220\.15/);
+      if (expected === 'theirs') expect(text, caller.name).not.toMatch(/cluster1|10\.220\.15/);
     }
   }
 });

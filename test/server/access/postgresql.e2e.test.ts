@@ -23,28 +23,28 @@ afterAll(async () => {
   await server.stop();
 });
 
-it('on PostgreSQL a token of another process lets in, shows its clusters, and is refused once revoked', async () => {
+it('honors the scope and revocation of a token that another process manages on PostgreSQL', async () => {
   const tokens = createTokenService({ store: other, clock: systemClock });
   const expiresAt = new Date(Date.now() + 60_000);
   const input = { name: 'ci', role: 'OPERATOR', clusterIds: ['cluster2'], expiresAt } as const;
   const { row, text } = await tokens.create({ ...input, clusterIds: [...input.clusterIds] });
   const headers = { authorization: `Bearer ${text}` };
-  const ask = () => fetch(`${hub.url}/api/templates`, { headers });
+  const send = () => fetch(`${hub.url}/api/templates`, { headers });
   await expect.poll(async () => (await fetch(`${hub.url}/api/templates`)).status).toBe(401);
-  const shown = await (await ask()).text();
+  const shown = await (await send()).text();
   expect(shown).toMatch(/cluster2/);
   expect(shown).not.toMatch(/cluster1|10\.220\.15/);
   const scan = 'mutation { scanCluster(input: { clusterId: "cluster2" }) { userErrors { code } } }';
   await hub.query(scan, {}, headers);
   await tokens.revoke(row.id);
-  await expect.poll(async () => (await ask()).status, { timeout: 2000 }).toBe(401);
+  await expect.poll(async () => (await send()).status, { timeout: 2000 }).toBe(401);
   const rows = () => hub.store.prisma.auditEvent.findMany({ orderBy: { id: 'asc' } });
   await expect
-    .poll(async () => (await rows()).map(({ who, what, outcome }) => [who, what, outcome]))
+    .poll(async () => (await rows()).map(({ actor, action, outcome }) => [actor, action, outcome]))
     .toEqual(
       expect.arrayContaining([
         ['ci', 'scanCluster', 'FAILED'],
-        ['unknown', 'GET /api/templates', 'REFUSED'],
+        ['unknown', 'GET /api/templates', 'DENIED'],
       ]),
     );
 });

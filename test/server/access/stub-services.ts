@@ -2,10 +2,10 @@ import type { Services } from '../../../src/graphql/services.ts';
 import { JobError } from '../../../src/jobs/errors.ts';
 import { JobEvents } from '../../../src/jobs/events.ts';
 
-/** What a mutation answers that was let through to its service. */
-export const stubErrorCode = 'STOPPED';
+/** The error code of a mutation that passed authorization and reached its service. */
+export const stubErrorCode = 'SHUTTING_DOWN';
 
-/** Services that do nothing, and say so: whoever gets there was let through. */
+/** Creates services whose mutations all fail with `stubErrorCode`. */
 export function createStubServices(): Services {
   const reach = (): Promise<never> => Promise.reject(new JobError(stubErrorCode, 'reached'));
   return {

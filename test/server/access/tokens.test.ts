@@ -25,26 +25,26 @@ async function start(options: StartOptions = {}): Promise<StartedHub> {
 
 const hour = 3_600_000;
 
-function make({ store }: StartedHub, role: Role = 'VIEWER', life = hour): Promise<IssuedToken> {
+function issueToken({ store }: StartedHub, role: Role = 'VIEWER', lifetimeMs = hour): Promise<IssuedToken> {
   const tokens = createTokenService({ store, clock: systemClock });
-  return tokens.create({ name: 'test', role, expiresAt: new Date(Date.now() + life) });
+  return tokens.create({ name: 'test', role, expiresAt: new Date(Date.now() + lifetimeMs) });
 }
 
 const bearer = (token: string) => ({ authorization: `Bearer ${token}` });
 
 describe('tokens over GraphQL', () => {
-  it('are made, shown once, listed, rotated and revoked by an administrator', async () => {
+  it('lets an administrator create, list, rotate and revoke a token', async () => {
     const hub = await start();
     const admin = bearer(apiToken);
     const expiresAt = new Date(Date.now() + hour).toISOString();
-    const made = await hub.query(
+    const created = await hub.query(
       'mutation ($input: CreateTokenInput!) { createToken(input: $input) { token apiToken { id databaseId state } userErrors { code } } }',
       { input: { name: 'ci', role: 'VIEWER', clusterIds: ['cluster1'], expiresAt } },
       admin,
     );
     const { createToken } = z
       .object({ createToken: z.object({ token: z.string(), apiToken: z.object({ id: z.string() }) }) })
-      .parse(made.data);
+      .parse(created.data);
     const list = '{ apiTokens { totalCount nodes { name role clusterIds state lastUsedAt } } }';
     expect((await hub.query(list, {}, admin)).data).toEqual({
       apiTokens: {
@@ -61,23 +61,23 @@ describe('tokens over GraphQL', () => {
       admin,
     );
     const { rotateToken } = z.object({ rotateToken: z.object({ token: z.string() }) }).parse(rotated.data);
-    const ask = async (token: string) =>
+    const readStatus = async (token: string) =>
       (await fetch(`${hub.url}/api/templates/stats`, { headers: bearer(token) })).status;
-    expect([await ask(createToken.token), await ask(rotateToken.token)]).toEqual([401, 200]);
+    expect([await readStatus(createToken.token), await readStatus(rotateToken.token)]).toEqual([401, 200]);
     await hub.query(
       'mutation ($id: ID!) { revokeToken(input: { id: $id }) { apiToken { state } } }',
       { id: '1' },
       admin,
     );
-    expect(await ask(rotateToken.token)).toBe(401);
+    expect(await readStatus(rotateToken.token)).toBe(401);
   });
 });
 
-it('the last use of a token is written, and not more than once a minute', async () => {
+it('records the last use of a token at most once a minute', async () => {
   let now = Date.now();
   const clock: Clock = { now: () => now, sleep: systemClock.sleep };
   const hub = await start({ clock });
-  const { row, text } = await make(hub);
+  const { row, text } = await issueToken(hub);
   const useAt = async (moment: number) => {
     now = moment;
     await fetch(`${hub.url}/livez`);
@@ -92,10 +92,10 @@ it('the last use of a token is written, and not more than once a minute', async 
   await expect.poll(await useAt(first + 60_000)).toBe(first + 60_000);
 });
 
-describe('what is watched with a token', () => {
+describe('a token-authenticated subscription', () => {
   it.each([
     ['is revoked', (hub: StartedHub, id: number) => tokensOf(hub).revoke(id)],
-    ['gets another secret', (hub: StartedHub, id: number) => tokensOf(hub).rotate(id)],
+    ['is rotated', (hub: StartedHub, id: number) => tokensOf(hub).rotate(id)],
     [
       'expires',
       ({ store }: StartedHub, id: number) =>
@@ -108,11 +108,11 @@ describe('what is watched with a token', () => {
     ],
   ])('ends with `complete` within 5 s when the token %s', async (_name, change) => {
     const hub = await start();
-    const { row, text } = await make(hub);
-    const others = await make(hub);
+    const { row, text } = await issueToken(hub);
+    const others = await issueToken(hub);
     const watched = watch(hub, text);
     const other = watch(hub, others.text);
-    await Promise.all([watched.begun, other.begun]);
+    await Promise.all([watched.started, other.started]);
     const before = Date.now();
     await change(hub, row.id);
     expect(await watched.ended).toBe('complete');
@@ -127,29 +127,29 @@ function tokensOf({ store }: StartedHub) {
   return createTokenService({ store, clock: systemClock });
 }
 
-/** Watches changes of templates. */
+/** Subscribes to template changes. */
 function watch(hub: StartedHub, token: string) {
   const client = createClient({
     url: `${hub.url}/graphql`,
     headers: bearer(token),
     retryAttempts: 0,
   });
-  const begun = Promise.withResolvers<void>();
+  const started = Promise.withResolvers<void>();
   let how: string | undefined;
   const ended = new Promise<string>((resolve) => {
-    const end = (word: string) => {
-      how = word;
-      resolve(word);
+    const end = (reason: string) => {
+      how = reason;
+      resolve(reason);
     };
     client.subscribe(
       { query: 'subscription { templateChanged(after: 0) { kind } }' },
-      { next: () => begun.resolve(), error: (error) => end(String(error)), complete: () => end('complete') },
+      { next: () => started.resolve(), error: (error) => end(String(error)), complete: () => end('complete') },
     );
   });
-  return { begun: begun.promise, ended, hasEnded: () => how !== undefined, stop: () => client.dispose() };
+  return { started: started.promise, ended, hasEnded: () => how !== undefined, stop: () => client.dispose() };
 }
 
-describe('a server without any token', () => {
+describe('a server without authentication', () => {
   const get = async (hub: StartedHub, headers: Record<string, string> = {}) =>
     (await fetch(`${hub.url}/api/templates/stats`, { headers })).status;
 
@@ -161,27 +161,27 @@ describe('a server without any token', () => {
     [{ origin: 'https://example.org' }, 403],
     [{ origin: 'http://10.0.0.9:8080' }, 403],
     [{ origin: 'null' }, 403],
-  ])('answers to %j with %i', async (headers, status) => {
+  ])('responds to the headers %j with status %i', async (headers, status) => {
     expect(await get(await start({ settings: {} }), headers)).toBe(status);
   });
 
   it.each(['0.0.0.0', '::', '192.0.2.1'])('does not listen on %s', async (host) => {
     await expect(startHub({ empty: true, settings: { host } })).rejects.toMatchObject({
-      code: 'SERVER_OPEN',
+      code: 'AUTH_NOT_CONFIGURED',
     });
   });
 
-  it('answers pages of its own', async () => {
+  it('accepts same-origin requests', async () => {
     const hub = await start({ settings: {} });
     expect(await get(hub, { origin: hub.url })).toBe(200);
   });
 
-  it('is closed by the first one, whoever makes it, and stays so when that is revoked', async () => {
+  it('requires authentication once a token exists, even after that token is revoked', async () => {
     const hub = await start({ settings: {} });
     const watched = watch(hub, 'none');
-    await watched.begun;
+    await watched.started;
     expect(await get(hub)).toBe(200);
-    const { row, text } = await make(hub);
+    const { row, text } = await issueToken(hub);
     expect([await get(hub), await get(hub, bearer(text))]).toEqual([401, 200]);
     expect(await watched.ended).toBe('complete');
     await tokensOf(hub).revoke(row.id);
@@ -189,7 +189,7 @@ describe('a server without any token', () => {
   });
 });
 
-it('a browser is asked for a password by one challenge alone, others for a bearer token', async () => {
+it('sends a Basic challenge to browsers and a Bearer challenge to other clients', async () => {
   const hub = await start();
   const challenge = async (accept: string) =>
     (await fetch(`${hub.url}/graphiql`, { headers: { accept } })).headers.get('www-authenticate');
@@ -197,12 +197,12 @@ it('a browser is asked for a password by one challenge alone, others for a beare
   expect(await challenge('application/json')).toBe('Bearer realm="Template Hub"');
 });
 
-it('a run that removes guests is not retried by an operator', async () => {
+it('forbids an operator to retry a removal run', async () => {
   const hub = await start({ createServices: createStubServices });
   const data = { clusterId: 'cluster1', trigger: 'TIMER', kind: 'REMOVAL', status: 'FINISHED' } as const;
   const { id } = await hub.store.prisma.replicationRun.create({ data });
   const retry = `mutation { retryReplicationRun(input: { runId: ${id} }) { userErrors { code } } }`;
-  const { errors, data: answer } = await hub.query(retry, {}, bearer((await make(hub, 'OPERATOR')).text));
+  const { errors, data: response } = await hub.query(retry, {}, bearer((await issueToken(hub, 'OPERATOR')).text));
   expect(errors?.[0]?.extensions).toMatchObject({ code: 'FORBIDDEN' });
-  expect(answer).toBeNull();
+  expect(response).toBeNull();
 });

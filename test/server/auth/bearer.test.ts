@@ -19,17 +19,17 @@ afterAll(async () => {
   await issuer.close();
 });
 
-async function whoAsks(token: string, { url }: StartedHub = hub) {
+async function readSession(token: string, { url }: StartedHub = hub) {
   const response = await fetch(`${url}/auth/session`, { headers: { authorization: `Bearer ${token}` } });
   return { status: response.status, body: await response.json() };
 }
 
 const admin = { groups: ['hub-admins'], clusters: '*' };
 
-describe('a bearer token of the issuer', () => {
-  it('as the provider gives it lets in, with the role and clusters of its claims', async () => {
+describe('OIDC bearer tokens', () => {
+  it('accepts an issued token and takes the role and clusters from its claims', async () => {
     const token = await issuer.obtain({ groups: ['hub operators'], clusters: ['cluster2'] });
-    expect(await whoAsks(token)).toEqual({
+    expect(await readSession(token)).toEqual({
       status: 200,
       body: { name: 'hub', role: 'OPERATOR', clusterIds: ['cluster2'] },
     });
@@ -39,32 +39,32 @@ describe('a bearer token of the issuer', () => {
   });
 
   it.each([
-    ['the highest role of several', { groups: ['staff', 'hub-admins', 'x'], clusters: '*' }, 'ADMIN'],
-    ['the role of a single text', { groups: 'staff', clusters: ['*'] }, 'VIEWER'],
-  ])('gives %s', async (_name, claims, role) => {
-    expect((await whoAsks(await issuer.sign(claims))).body).toMatchObject({ role, clusterIds: null });
+    ['the highest of several roles', { groups: ['staff', 'hub-admins', 'x'], clusters: '*' }, 'ADMIN'],
+    ['the role in a single-string claim', { groups: 'staff', clusters: ['*'] }, 'VIEWER'],
+  ])('grants %s', async (_name, claims, role) => {
+    expect((await readSession(await issuer.sign(claims))).body).toMatchObject({ role, clusterIds: null });
   });
 
   it.each([
-    ['no role', { clusters: '*' }, /no role here: the claim "groups"/],
-    ['groups of others', { groups: ['Hub-Admins'], clusters: '*' }, /no role here/],
-    ['no cluster', { groups: 'staff' }, /no cluster for you: the claim "clusters"/],
-  ])('with %s is refused with words, and is in the audit by name', async (name, claims, words) => {
-    const { status, body } = await whoAsks(await issuer.sign({ ...claims, sub: name }));
-    expect([status, body]).toEqual([403, { error: expect.stringMatching(words) }]);
-    const row = () => hub.store.prisma.auditEvent.findFirst({ where: { who: name } });
-    await expect.poll(row).toMatchObject({ outcome: 'REFUSED', code: 'FORBIDDEN' });
+    ['no role', { clusters: '*' }, /"groups" claim maps to a role/],
+    ['unmapped groups', { groups: ['Hub-Admins'], clusters: '*' }, /maps to a role/],
+    ['no cluster', { groups: 'staff' }, /"clusters" claim lists no clusters/],
+  ])('denies a token with %s and records the user in the audit log', async (name, claims, message) => {
+    const { status, body } = await readSession(await issuer.sign({ ...claims, sub: name }));
+    expect([status, body]).toEqual([403, { error: expect.stringMatching(message) }]);
+    const row = () => hub.store.prisma.auditEvent.findFirst({ where: { actor: name } });
+    await expect.poll(row).toMatchObject({ outcome: 'DENIED', code: 'FORBIDDEN' });
   });
 
   it.each([
-    ['another audience', { aud: 'urn:others' }, /made for others/],
-    ['another issuer', { iss: 'https://example.org' }, /another issuer/],
-    ['an end that is past', { exp: Math.floor(Date.now() / 1000) - 60 }, /has expired/],
-    ['no end', { exp: undefined }, /none that the issuer signed/],
-    ['a beginning to come', { nbf: Math.floor(Date.now() / 1000) + 60 }, /none that the issuer signed/],
-  ])('with %s is refused', async (_name, claims, words) => {
-    const { status, body } = await whoAsks(await issuer.sign({ ...admin, ...claims }));
-    expect([status, body]).toEqual([401, { error: expect.stringMatching(words) }]);
+    ['another audience', { aud: 'urn:others' }, /audience/],
+    ['another issuer', { iss: 'https://example.org' }, /not issued by/],
+    ['an expiry in the past', { exp: Math.floor(Date.now() / 1000) - 60 }, /has expired/],
+    ['no expiry', { exp: undefined }, /invalid or was not signed/],
+    ['a not-before time in the future', { nbf: Math.floor(Date.now() / 1000) + 60 }, /invalid or was not signed/],
+  ])('rejects a token with %s', async (_name, claims, message) => {
+    const { status, body } = await readSession(await issuer.sign({ ...admin, ...claims }));
+    expect([status, body]).toEqual([401, { error: expect.stringMatching(message) }]);
   });
 
   it.each([
@@ -75,11 +75,11 @@ describe('a bearer token of the issuer', () => {
     [{ typ: 'Offline' }, 401],
     [{ typ: 'Logout' }, 401],
     [{ token_use: 'id' }, 401],
-  ])('with the type claim %j gets status %i', async (claims, status) => {
-    expect((await whoAsks(await issuer.sign({ ...admin, ...claims }))).status).toBe(status);
+  ])('responds to the type claim %j with status %i', async (claims, status) => {
+    expect((await readSession(await issuer.sign({ ...admin, ...claims }))).status).toBe(status);
   });
 
-  it('is refused when it expires, though it was good a moment before', async () => {
+  it('rejects a previously accepted token after it expires', async () => {
     let now = Date.now();
     const clock = { now: () => now, sleep: () => new Promise<void>(() => undefined) };
     const other = await startHub({
@@ -88,27 +88,27 @@ describe('a bearer token of the issuer', () => {
       empty: true,
     });
     const token = await issuer.sign(admin);
-    const first = await whoAsks(token, other);
+    const first = await readSession(token, other);
     now += 66_000;
-    expect([first.status, (await whoAsks(token, other)).status]).toEqual([200, 401]);
+    expect([first.status, (await readSession(token, other)).status]).toEqual([200, 401]);
     await other.close();
   });
 
-  it('is not taken where no audience is set', async () => {
+  it('rejects tokens if no audience is configured', async () => {
     const signOn = createOidcConfig(issuer, { audience: [] });
     const other = await startHub({ settings: { signOn }, empty: true });
-    expect((await whoAsks(await issuer.sign({ ...admin, aud: 'hub' }), other)).status).toBe(401);
+    expect((await readSession(await issuer.sign({ ...admin, aud: 'hub' }), other)).status).toBe(401);
     await other.close();
   });
 });
 
-describe('a forged token', () => {
+describe('forged JWTs', () => {
   const claims = () => ({ ...admin, iss: issuer.url, aud: audience, sub: 'eve' });
   const write = () => new SignJWT(claims()).setIssuedAt().setExpirationTime('1m');
 
   it.each<[string, () => Promise<string>]>([
     [
-      'signed with a key of its own',
+      "signed with an attacker's key",
       async () => {
         const { privateKey } = await generateKeyPair('RS256');
         const { kid = '' } = await issuer.publicKey();
@@ -116,7 +116,7 @@ describe('a forged token', () => {
       },
     ],
     [
-      'that brings its key along',
+      'with an embedded key',
       async () => {
         const { privateKey } = await generateKeyPair('RS256');
         const header = { alg: 'RS256', jku: 'http://127.0.0.1:1/', jwk: await issuer.publicKey() };
@@ -127,7 +127,7 @@ describe('a forged token', () => {
     ],
     ['without a signature', async () => new UnsecuredJWT(claims()).setExpirationTime('1m').encode()],
     [
-      'signed with the public key as a secret',
+      'signed with the public key as an HMAC secret',
       async () => {
         const jwk = await issuer.publicKey();
         const pem = createPublicKey({ key: jwk, format: 'jwk' }).export({ type: 'spki', format: 'pem' });
@@ -136,31 +136,31 @@ describe('a forged token', () => {
       },
     ],
     [
-      'with other claims under a good signature',
+      'with modified claims',
       async () => {
         const [head, , signature] = (await issuer.sign({ groups: 'staff', clusters: '*' })).split('.');
         const body = Buffer.from(JSON.stringify({ ...claims(), exp: 9_999_999_999 })).toString('base64url');
         return [head, body, signature].join('.');
       },
     ],
-    ['of nothing', async () => 'eyJ..'],
-  ])('%s is refused', async (_name, forge) => {
-    const { status, body } = await whoAsks(await forge());
-    expect([status, body]).toEqual([401, { error: expect.stringMatching(/none that the issuer signed/) }]);
+    ['with empty segments', async () => 'eyJ..'],
+  ])('rejects a token %s', async (_name, forge) => {
+    const { status, body } = await readSession(await forge());
+    expect([status, body]).toEqual([401, { error: expect.stringMatching(/invalid or was not signed/) }]);
   });
 });
 
-it('keys that the issuer changed are taken up, and the former are no longer good', async () => {
+it('accepts the new key and rejects the old one after the issuer rotates its keys', async () => {
   const own = await startIssuer();
   const other = await startHub({ settings: { apiToken, signOn: createOidcConfig(own) }, empty: true });
-  expect((await whoAsks(await own.sign(admin), other)).status).toBe(200);
-  const former = await own.sign({ ...admin, sub: 'ben' });
+  expect((await readSession(await own.sign(admin), other)).status).toBe(200);
+  const oldToken = await own.sign({ ...admin, sub: 'ben' });
   await own.rotate();
-  // It is asked for keys twice a minute at most.
+  // The key set is fetched at most once every 30 seconds.
   vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 31_000 });
   try {
-    expect((await whoAsks(await own.sign(admin), other)).status).toBe(200);
-    expect((await whoAsks(former, other)).status).toBe(401);
+    expect((await readSession(await own.sign(admin), other)).status).toBe(200);
+    expect((await readSession(oldToken, other)).status).toBe(401);
   } finally {
     vi.useRealTimers();
   }
@@ -168,7 +168,7 @@ it('keys that the issuer changed are taken up, and the former are no longer good
   await own.close();
 });
 
-it('an issuer that is away is told once; others are served, and it is asked again', async () => {
+it('logs an issuer outage once, keeps accepting API tokens, and recovers', async () => {
   const gone = await startIssuer();
   await gone.close();
   const lines: string[] = [];
@@ -185,14 +185,14 @@ it('an issuer that is away is told once; others are served, and it is asked agai
     empty: true,
   });
   const token = await gone.sign(admin);
-  const told = () => lines.filter((line) => line.includes('issuer of single sign-on'));
-  expect([(await whoAsks(token, other)).status, (await whoAsks(token, other)).status]).toEqual([503, 503]);
-  expect((await whoAsks(apiToken, other)).status).toBe(200);
+  const issuerLogs = () => lines.filter((line) => line.includes('OIDC issuer'));
+  expect([(await readSession(token, other)).status, (await readSession(token, other)).status]).toEqual([503, 503]);
+  expect((await readSession(apiToken, other)).status).toBe(200);
   expect((await fetch(`${other.url}/auth/login`)).status).toBe(503);
-  expect(told()).toEqual([expect.stringContaining('"level":"warn"')]);
+  expect(issuerLogs()).toEqual([expect.stringContaining('"level":"warn"')]);
   const back = await startIssuer({ port: Number(new URL(gone.url).port) });
-  expect((await whoAsks(await back.sign(admin), other)).status).toBe(200);
-  expect(told().slice(1)).toEqual([expect.stringContaining('answers again')]);
+  expect((await readSession(await back.sign(admin), other)).status).toBe(200);
+  expect(issuerLogs().slice(1)).toEqual([expect.stringContaining('available again')]);
   await other.close();
   await back.close();
 });

@@ -36,58 +36,58 @@ async function signIn(user = 'ada', to = '/api/templates/stats') {
   return { browser, end };
 }
 
-const whoAsks = async (browser: Browser): Promise<unknown> => {
+const readSession = async (browser: Browser): Promise<unknown> => {
   const response = await browser.send(`${hub.url}/auth/session`);
   return response.status === 200 ? response.json() : response.status;
 };
 
-describe('a browser', () => {
-  it('is sent to the issuer with a page that it may not see yet, and back to it', async () => {
+describe('browser sign-in', () => {
+  it('redirects to the issuer and back to the requested page', async () => {
     const browser = new Browser();
     const page = `${hub.url}/graphiql?query=%7Bstats%7D`;
     const { url, status, way } = await browser.open(page);
     expect([url, status]).toEqual([page, 200]);
-    const asked = new URL(way.find((place) => place.startsWith(`${issuer.url}/auth?`)) ?? '');
-    expect(Object.fromEntries(asked.searchParams)).toMatchObject({
+    const authorizationUrl = new URL(way.find((visited) => visited.startsWith(`${issuer.url}/auth?`)) ?? '');
+    expect(Object.fromEntries(authorizationUrl.searchParams)).toMatchObject({
       response_type: 'code',
       code_challenge_method: 'S256',
       redirect_uri: `${hub.url}/auth/callback`,
     });
-    expect(await whoAsks(browser)).toEqual({ name: 'ada.l (ada)', role: 'ADMIN', clusterIds: null });
+    expect(await readSession(browser)).toEqual({ name: 'ada.l (ada)', role: 'ADMIN', clusterIds: null });
   });
 
-  it('keeps a cookie that no script reads, without Secure on plain HTTP', async () => {
+  it('sets an HttpOnly session cookie, without Secure on plain HTTP', async () => {
     const { browser } = await signIn();
-    const line = browser.set.find((one) => one.startsWith('template-hub-session='));
+    const line = browser.set.find((cookie) => cookie.startsWith('template-hub-session='));
     expect(line).toMatch(/; Max-Age=43200; Path=\/; HttpOnly; SameSite=Lax$/);
     expect([...browser.cookies.keys()]).not.toContain('template-hub-login');
   });
 
-  it('sees the clusters that its user has, and nothing else', async () => {
+  it("restricts the session to the user's clusters", async () => {
     const { browser, end } = await signIn('ben', '/api/templates');
     expect(end.text).toContain('10.220.12.6');
     expect(end.text).not.toContain('10.220.15.249');
-    expect(await whoAsks(browser)).toEqual({ name: 'ben', role: 'VIEWER', clusterIds: ['cluster2'] });
+    expect(await readSession(browser)).toEqual({ name: 'ben', role: 'VIEWER', clusterIds: ['cluster2'] });
     expect((await browser.send(`${hub.url}/metrics`)).status).toBe(403);
   });
 
-  it('of somebody without a role is told so, has no session, and is in the audit by name', async () => {
+  it('denies a user without a role and records the user in the audit log', async () => {
     const { browser, end } = await signIn('eve');
-    expect([end.status, end.text]).toEqual([403, expect.stringContaining('you have no role here')]);
-    expect(await whoAsks(browser)).toBe(401);
-    const refused = () => hub.store.prisma.auditEvent.findFirst({ where: { who: 'eve' } });
-    await expect.poll(refused).toMatchObject({ outcome: 'REFUSED', what: 'GET /auth/callback' });
+    expect([end.status, end.text]).toEqual([403, expect.stringContaining('maps to a role')]);
+    expect(await readSession(browser)).toBe(401);
+    const rejected = () => hub.store.prisma.auditEvent.findFirst({ where: { actor: 'eve' } });
+    await expect.poll(rejected).toMatchObject({ outcome: 'DENIED', action: 'GET /auth/callback' });
   });
 
-  it('has its login in the audit', async () => {
+  it('records the login in the audit log', async () => {
     await signIn();
     const login = await hub.store.prisma.auditEvent.findFirst({
-      where: { what: 'login', who: 'ada.l (ada)' },
+      where: { action: 'login', actor: 'ada.l (ada)' },
     });
-    expect(login).toMatchObject({ outcome: 'DONE', role: 'ADMIN', origin: '127.0.0.1' });
+    expect(login).toMatchObject({ outcome: 'DONE', role: 'ADMIN', clientAddress: '127.0.0.1' });
   });
 
-  it('is signed out here and at the issuer; a copy of its cookie is worth nothing', async () => {
+  it("revokes the session on logout and redirects to the issuer's logout endpoint", async () => {
     const { browser } = await signIn();
     const copy = new Browser();
     for (const [name, value] of browser.cookies) copy.cookies.set(name, value);
@@ -99,11 +99,11 @@ describe('a browser', () => {
       303,
       expect.stringContaining(`${issuer.url}/session/end?client_id=hub`),
     ]);
-    expect([await whoAsks(browser), await whoAsks(copy)]).toEqual([401, 401]);
+    expect([await readSession(browser), await readSession(copy)]).toEqual([401, 401]);
   });
 });
 
-describe('a login', () => {
+describe('OIDC login', () => {
   it.each([
     ['https://example.org/', '/'],
     ['//example.org/', '/'],
@@ -114,45 +114,45 @@ describe('a login', () => {
     ['/auth/login', '/'],
     [`/graphiql?query=${'x'.repeat(5000)}`, '/'],
     ['/api/templates?a=b', '/api/templates?a=b'],
-  ])('with the way back %j ends at %s', async (to, path) => {
+  ])('redirects the return path %j to %s', async (to, path) => {
     issuer.user = 'ada';
     const { end } = await signIn('ada', to);
-    const after = end.way[end.way.findIndex((place) => place.startsWith(`${hub.url}/auth/callback`)) + 1];
+    const after = end.way[end.way.findIndex((visited) => visited.startsWith(`${hub.url}/auth/callback`)) + 1];
     expect(after).toBe(hub.url + path);
   });
 
-  it('counts as a mutation', async () => {
+  it('counts a login toward the mutation rate limit', async () => {
     const settings = { signOn: createOidcConfig(issuer), perMinute: { requests: 0, mutations: 1 } };
     const limited = await startHub({ settings, empty: true });
     onTestFinished(() => limited.close());
     const login = async () => (await new Browser().open(`${limited.url}/auth/login?to=/health/live`)).status;
     expect([await login(), await login()]).toEqual([200, 429]);
-    expect(await limited.store.prisma.auditEvent.count({ where: { what: 'login' } })).toBe(1);
+    expect(await limited.store.prisma.auditEvent.count({ where: { action: 'login' } })).toBe(1);
   });
 
-  it('that another browser began signs nobody in', async () => {
+  it('rejects the callback of a login that another browser started', async () => {
     const other = new Browser();
-    const begun = await other.send(`${hub.url}/auth/login`);
-    const back = await other.open(begun.headers.get('location') ?? '');
-    const callback = back.way.find((place) => place.startsWith(`${hub.url}/auth/callback`)) ?? '';
+    const started = await other.send(`${hub.url}/auth/login`);
+    const back = await other.open(started.headers.get('location') ?? '');
+    const callback = back.way.find((visited) => visited.startsWith(`${hub.url}/auth/callback`)) ?? '';
     const victim = new Browser();
     expect((await victim.open(callback)).status).toBe(400);
     await victim.send(`${hub.url}/auth/login`);
     expect((await victim.open(callback)).status).toBe(400);
-    expect(await whoAsks(victim)).toBe(401);
+    expect(await readSession(victim)).toBe(401);
   });
 
-  it('that the issuer refuses is refused', async () => {
+  it('returns 403 if the issuer denies the login', async () => {
     const browser = new Browser();
-    const begun = await browser.send(`${hub.url}/auth/login`);
-    const state = new URL(begun.headers.get('location') ?? '').searchParams.get('state');
-    const refused = `${hub.url}/auth/callback?error=access_denied&state=${state}&iss=${issuer.url}`;
-    expect((await browser.open(refused)).status).toBe(403);
+    const started = await browser.send(`${hub.url}/auth/login`);
+    const state = new URL(started.headers.get('location') ?? '').searchParams.get('state');
+    const rejected = `${hub.url}/auth/callback?error=access_denied&state=${state}&iss=${issuer.url}`;
+    expect((await browser.open(rejected)).status).toBe(403);
   });
 });
 
-describe('behind a proxy that ends TLS', () => {
-  it('cookies are Secure and of this host alone, and the issuer sends back to the name of the proxy', async () => {
+describe('behind a TLS-terminating proxy', () => {
+  it('sets Secure host-only cookies and uses the proxy host in the redirect URI', async () => {
     const settings = { apiToken, signOn: createOidcConfig(issuer), trustProxy: ['127.0.0.1'] };
     const other = await startHub({ settings, empty: true });
     const proxied = { 'x-forwarded-proto': 'https', 'x-forwarded-host': 'hub.example.org' };
@@ -163,23 +163,23 @@ describe('behind a proxy that ends TLS', () => {
     expect(browser.set).toEqual([
       expect.stringMatching(/^__Host-template-hub-session=.*; Path=\/; HttpOnly; Secure; SameSite=Lax$/),
     ]);
-    const ask = async (origin: string) => {
+    const readStatus = async (origin: string) => {
       const method = 'POST';
       const sent = { ...proxied, origin, 'content-type': 'application/json' };
       const body = '{"query":"{ __typename }"}';
       return (await browser.send(`${other.url}/graphql`, { method, headers: sent, body })).status;
     };
-    expect(await ask('https://hub.example.org')).toBe(200);
-    expect(await ask('http://hub.example.org')).toBe(403);
+    expect(await readStatus('https://hub.example.org')).toBe(200);
+    expect(await readStatus('http://hub.example.org')).toBe(403);
     const login = await browser.send(`${other.url}/auth/login`, { headers: proxied });
-    const asked = new URL(login.headers.get('location') ?? '');
-    expect(asked.searchParams.get('redirect_uri')).toBe('https://hub.example.org/auth/callback');
+    const authorizationUrl = new URL(login.headers.get('location') ?? '');
+    expect(authorizationUrl.searchParams.get('redirect_uri')).toBe('https://hub.example.org/auth/callback');
     await other.close();
   });
 });
 
 describe('a session', () => {
-  it('outlives a restart of the server, and ends after 12 hours', async () => {
+  it('survives a server restart and expires after 12 hours', async () => {
     let now = Date.now();
     const clock = { now: () => now, sleep: systemClock.sleep };
     const folder = mkdtempSync(join(tmpdir(), 'template-hub-'));
@@ -191,31 +191,31 @@ describe('a session', () => {
     await browser.open(`${first.url}/auth/login?to=/health/live`);
     await first.close();
     const second = await start();
-    const ask = async () => (await browser.send(`${second.url}/auth/session`)).status;
-    expect(await ask()).toBe(200);
+    const readStatus = async () => (await browser.send(`${second.url}/auth/session`)).status;
+    expect(await readStatus()).toBe(200);
     now += 12 * 3_600_000;
-    expect(await ask()).toBe(401);
+    expect(await readStatus()).toBe(401);
     await second.close();
     rmSync(folder, { recursive: true });
   });
 
-  // Only a key that the store has made can be changed while it is open.
-  it('ends when the key of the secrets is changed', async () => {
+  // Only a generated key can be rotated while the database is open.
+  it('becomes invalid when the secret key is rotated', async () => {
     const other = await startHub({ settings: { apiToken }, empty: true });
     const sessions = [new Browser(), new Browser()];
     const headers = { authorization: `Bearer ${apiToken}` };
     for (const browser of sessions)
       await browser.send(`${other.url}/auth/session`, { method: 'POST', headers });
-    const ask = async (browser?: Browser) => (await browser?.send(`${other.url}/auth/session`))?.status;
-    expect(await ask(sessions[0])).toBe(200);
+    const readStatus = async (browser?: Browser) => (await browser?.send(`${other.url}/auth/session`))?.status;
+    expect(await readStatus(sessions[0])).toBe(200);
     other.store.vault.rotate?.();
-    expect(await ask(sessions[1])).toBe(401);
+    expect(await readStatus(sessions[1])).toBe(401);
     await other.close();
   });
 });
 
-describe('a cookie', () => {
-  it('that was changed, or never was sealed, lets nobody in', async () => {
+describe('a session cookie', () => {
+  it('is rejected if tampered with or unencrypted', async () => {
     const { browser } = await signIn();
     const name = 'template-hub-session';
     const good = decodeURIComponent(browser.cookies.get(name) ?? '');
@@ -232,15 +232,15 @@ describe('a cookie', () => {
     ];
     for (const other of others) {
       browser.cookies.set(name, encodeURIComponent(other));
-      expect(await whoAsks(browser), other).toBe(401);
+      expect(await readSession(browser), other).toBe(401);
     }
     browser.cookies.set(name, encodeURIComponent(good));
-    expect(await whoAsks(browser)).toMatchObject({ role: 'ADMIN' });
+    expect(await readSession(browser)).toMatchObject({ role: 'ADMIN' });
   });
 
-  it('changes things from pages of this server only', async () => {
+  it('authorizes POST requests only from the same origin', async () => {
     const { browser } = await signIn();
-    const ask = async (headers: Record<string, string>) =>
+    const readStatus = async (headers: Record<string, string>) =>
       (
         await browser.send(`${hub.url}/graphql`, {
           method: 'POST',
@@ -248,12 +248,12 @@ describe('a cookie', () => {
           body: '{"query":"{ stats { totalTemplates } }"}',
         })
       ).status;
-    expect(await ask({ origin: hub.url })).toBe(200);
-    expect(await ask({})).toBe(403);
-    expect(await ask({ origin: 'https://example.org' })).toBe(403);
-    expect(await ask({ origin: 'null' })).toBe(403);
-    // Cookies go to every port of a host.
-    expect(await ask({ origin: 'http://127.0.0.1:1' })).toBe(403);
+    expect(await readStatus({ origin: hub.url })).toBe(200);
+    expect(await readStatus({})).toBe(403);
+    expect(await readStatus({ origin: 'https://example.org' })).toBe(403);
+    expect(await readStatus({ origin: 'null' })).toBe(403);
+    // Browsers send cookies to every port of a host.
+    expect(await readStatus({ origin: 'http://127.0.0.1:1' })).toBe(403);
     const out = await browser.send(`${hub.url}/auth/logout`, { method: 'POST', headers: { origin: 'null' } });
     expect(out.status).toBe(403);
     const mutation = encodeURIComponent(
@@ -263,50 +263,50 @@ describe('a cookie', () => {
   });
 });
 
-describe('a token that was given once', () => {
+describe('sign-in with an API token', () => {
   const tokens = () => createTokenService({ store: hub.store, clock: systemClock });
-  const giveToken = async (token: string) => {
+  const signInWithToken = async (token: string) => {
     const browser = new Browser();
     const headers = { authorization: `Bearer ${token}` };
     const { status } = await browser.send(`${hub.url}/auth/session`, { method: 'POST', headers });
     return { browser, status };
   };
 
-  it('lets a browser in by cookie until it is revoked, and ends its streams', async () => {
+  it('ends the session and its subscriptions when the token is revoked', async () => {
     const { row, text } = await tokens().create({
-      name: 'of a browser',
+      name: 'browser token',
       role: 'OPERATOR',
       clusterIds: ['cluster2'],
       expiresAt: new Date(Date.now() + 60_000),
     });
-    const { browser, status } = await giveToken(text);
+    const { browser, status } = await signInWithToken(text);
     expect(status).toBe(200);
     expect(browser.set.join()).not.toContain(text.slice(-20));
-    expect(await whoAsks(browser)).toEqual({
-      name: 'of a browser',
+    expect(await readSession(browser)).toEqual({
+      name: 'browser token',
       role: 'OPERATOR',
       clusterIds: ['cluster2'],
     });
     const { ended } = await watch(browser);
     await tokens().revoke(row.id);
     expect(await ended).toContain('event: complete');
-    expect(await whoAsks(browser)).toBe(401);
+    expect(await readSession(browser)).toBe(401);
   });
 
-  it('may be the one of the environment', async () => {
-    const { browser } = await giveToken(apiToken);
-    expect(await whoAsks(browser)).toEqual({ name: 'API_TOKEN', role: 'ADMIN', clusterIds: null });
+  it('accepts API_TOKEN from the environment', async () => {
+    const { browser } = await signInWithToken(apiToken);
+    expect(await readSession(browser)).toEqual({ name: 'API_TOKEN', role: 'ADMIN', clusterIds: null });
   });
 
-  it('must be one of this hub', async () => {
+  it('rejects unknown tokens and JWTs', async () => {
     const jwt = await issuer.sign({ groups: ['staff'], clusters: ['cluster1'] });
-    const given = [await giveToken('x'), await giveToken(jwt)];
-    expect(given.map(({ status }) => status)).toEqual([401, 400]);
-    expect(given.flatMap(({ browser }) => browser.set)).toEqual([]);
+    const results = [await signInWithToken('x'), await signInWithToken(jwt)];
+    expect(results.map(({ status }) => status)).toEqual([401, 400]);
+    expect(results.flatMap(({ browser }) => browser.set)).toEqual([]);
   });
 });
 
-/** Watches changes of templates until somebody ends it. */
+/** Subscribes to template changes. `ended` resolves with the body when the stream closes. */
 async function watch(browser: Browser): Promise<{ readonly ended: Promise<string> }> {
   const query = encodeURIComponent('subscription { templateChanged(after: 0) { kind } }');
   const headers = { accept: 'text/event-stream' };
@@ -315,7 +315,7 @@ async function watch(browser: Browser): Promise<{ readonly ended: Promise<string
   return { ended: response.text() };
 }
 
-it('what is watched ends when its session does', async () => {
+it('completes the subscriptions of a session on logout', async () => {
   const { browser } = await signIn();
   const { ended } = await watch(browser);
   await browser.send(`${hub.url}/auth/logout`, { method: 'POST', headers: { origin: hub.url } });

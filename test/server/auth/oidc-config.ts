@@ -2,7 +2,7 @@ import type { OidcConfig } from '../../../src/config/oidc.ts';
 import { Secret } from '../../../src/config/secret.ts';
 import { audience, client, type TestIssuer } from '../../support/issuer.ts';
 
-/** A hub's settings for the issuer of the tests. */
+/** Creates the OIDC configuration for the test issuer. */
 export function createOidcConfig(
   { url }: Pick<TestIssuer, 'url'>,
   changes: Partial<OidcConfig> = {},

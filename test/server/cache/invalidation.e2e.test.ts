@@ -1,4 +1,4 @@
-/** Several servers on one PostgreSQL answer from memory, while one of them writes. */
+/** Tests response cache invalidation across several servers that share a PostgreSQL database. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { Registry } from 'prom-client';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -21,33 +21,33 @@ afterAll(async () => {
   await postgres.stop();
 });
 
-const answer = z.object({ templates: z.object({ nodes: z.tuple([z.object({ vmid: z.int() })]) }) });
+const responseSchema = z.object({ templates: z.object({ nodes: z.tuple([z.object({ vmid: z.int() })]) }) });
 
-async function readNumber(hub: StartedHub): Promise<number> {
+async function readVmid(hub: StartedHub): Promise<number> {
   const { data } = await hub.query('{ templates(first: 1) { nodes { vmid } } }');
-  return answer.parse(data).templates.nodes[0].vmid;
+  return responseSchema.parse(data).templates.nodes[0].vmid;
 }
 
-/** How often answers were found in memory. */
+/** Returns the number of response cache hits. */
 async function countHits(registry: Registry): Promise<number> {
   const text = await registry.metrics();
-  return Number(/answer_lookups_total\{outcome="hit"\} (\d+)/.exec(text)?.[1] ?? 0);
+  return Number(/response_cache_lookups_total\{outcome="hit"\} (\d+)/.exec(text)?.[1] ?? 0);
 }
 
-test('none of them answers what was replaced more than a second ago, and the one that writes is never behind', async () => {
+test('cached responses are at most one second stale, and never stale on the writing server', async () => {
   const [writer] = hubs;
   if (writer === undefined) throw new Error('no hub');
   const { template, server } = writer.store.prisma;
   const { id } = await template.create({ data: { name: 'counted', vmid: 100 } });
-  /** When each number was there for all to see. */
+  /** The commit time of each VMID value. */
   const written = [performance.now()];
-  const over = new AbortController();
+  const stop = new AbortController();
   const ages = hubs.map(async (hub) => {
     let oldest = 0;
-    while (!over.signal.aborted) {
-      const asked = performance.now();
-      const replaced = written[(await readNumber(hub)) - 100 + 1];
-      if (replaced !== undefined) oldest = Math.max(oldest, asked - replaced);
+    while (!stop.signal.aborted) {
+      const requestedAt = performance.now();
+      const replaced = written[(await readVmid(hub)) - 100 + 1];
+      if (replaced !== undefined) oldest = Math.max(oldest, requestedAt - replaced);
       await delay(20);
     }
     return oldest;
@@ -55,8 +55,8 @@ test('none of them answers what was replaced more than a second ago, and the one
   for (let number = 1; number <= 25; number += 1) {
     await template.update({ where: { id }, data: { vmid: 100 + number } });
     written.push(performance.now());
-    expect(await readNumber(writer)).toBe(100 + number);
-    // A heart-beat is no reason to forget an answer.
+    expect(await readVmid(writer)).toBe(100 + number);
+    // A server heartbeat must not invalidate cached responses.
     const seen = { clusterIds: '[]', expiresAt: new Date() };
     await server.upsert({
       where: { owner: 'x' },
@@ -65,7 +65,7 @@ test('none of them answers what was replaced more than a second ago, and the one
     });
     await delay(100);
   }
-  over.abort();
+  stop.abort();
   expect(Math.max(...(await Promise.all(ages)))).toBeLessThan(oldestMs);
   for (const registry of registries) expect(await countHits(registry)).toBeGreaterThan(20);
 }, 60_000);

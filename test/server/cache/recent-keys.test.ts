@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RecentKeys } from '../../../src/server/cache/response-cache.ts';
 
-test('the latest keys are known, and never more than twice as many', () => {
+test('retains the most recent keys and never exceeds twice its size', () => {
   const keys = fc.array(fc.integer({ min: 0, max: 30 }).map(String), { maxLength: 200 });
   fc.assert(
     fc.property(keys, fc.integer({ min: 1, max: 10 }), (added, size) => {
@@ -10,13 +10,13 @@ test('the latest keys are known, and never more than twice as many', () => {
       for (const key of added) recent.add(key);
       const latest = [...new Set(added.toReversed())].slice(0, size);
       for (const key of latest) expect(recent.has(key)).toBe(true);
-      const known = [...new Set(added)].filter((key) => recent.has(key));
-      expect(known.length).toBeLessThanOrEqual(2 * size);
+      const retained = [...new Set(added)].filter((key) => recent.has(key));
+      expect(retained.length).toBeLessThanOrEqual(2 * size);
     }),
   );
 });
 
-test('what was never added is not known', () => {
+test('does not contain a key that was never added', () => {
   const recent = new RecentKeys(2);
   recent.add('a');
   expect(recent.has('b')).toBe(false);

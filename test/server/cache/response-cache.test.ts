@@ -8,7 +8,7 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-test('an answer is never older than the last write', async () => {
+test('responses always reflect the latest write', async () => {
   for (let round = 1; round <= 50; round += 1) {
     const name = `round ${round}`;
     await hub.store.prisma.template.update({ where: { id: 1 }, data: { name } });
@@ -21,18 +21,18 @@ test('an answer is never older than the last write', async () => {
   }
 });
 
-test('an answer that was being made during a write is not kept', async () => {
-  const ask = () =>
+test('does not cache a response that was computed during a write', async () => {
+  const send = () =>
     hub.query(
       '{ templates(first: 30) { nodes { name source { name } replicas { name source { name } } } } }',
     );
-  const during = ask();
+  const during = send();
   await hub.store.prisma.template.update({ where: { id: 1 }, data: { name: 'written meanwhile' } });
   await during;
-  expect(JSON.stringify(await ask())).toContain('written meanwhile');
+  expect(JSON.stringify(await send())).toContain('written meanwhile');
 });
 
-test('who has an answer already is told so, until something is written', async () => {
+test('returns 304 for a matching ETag until the data changes', async () => {
   for (const path of [
     '/api/templates/stats',
     `/graphql?query=${encodeURIComponent('{ stats { totalTemplates } }')}`,
@@ -50,28 +50,28 @@ test('who has an answer already is told so, until something is written', async (
   }
 });
 
-test('errors and mutations are not kept', async () => {
+test('sends no ETag with an error response', async () => {
   const failing = '{ template(id: "nonsense") { name } }';
   const response = await fetch(`${hub.url}/graphql?query=${encodeURIComponent(failing)}`);
   expect(response.headers.get('etag')).toBeNull();
 });
 
-test('an answer that was begun before all was forgotten is given, and not kept', async () => {
+test('returns a response without caching it if the cache was cleared during computation', async () => {
   const versions = { get: () => 1 };
   const cache = createResponseCache({
     revision: { current: () => versions },
     tables: hub.store.tables,
     maxBytes: 10_000,
   });
-  const reply = { status: 200, headers: {}, body: 'x', keep: true, models: ['Template'] };
-  const answer = async (work = async () => reply) => cache.compute('key', work);
-  await answer();
-  const forgetting = async () => {
+  const reply = { status: 200, headers: {}, body: 'x', cacheable: true, models: ['Template'] };
+  const compute = async (work = async () => reply) => cache.compute('key', work);
+  await compute();
+  const clearing = async () => {
     cache.clear();
     return reply;
   };
-  expect(await answer(forgetting)).toMatchObject({ status: 200, body: 'x' });
+  expect(await compute(clearing)).toMatchObject({ status: 200, body: 'x' });
   expect(cache.find('key')).toBeUndefined();
-  await answer();
+  await compute();
   expect(cache.find('key')).toBeDefined();
 });

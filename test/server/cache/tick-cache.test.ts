@@ -7,21 +7,21 @@ function count() {
   return createTickCache(() => (version += 1));
 }
 
-test('requests of one turn ask once', async () => {
+test('reads the value once for all requests in an event loop tick', async () => {
   const { current, onRequest } = count();
-  const answers = [1, 2, 3].map(() => {
+  const values = [1, 2, 3].map(() => {
     onRequest();
     return current();
   });
-  expect(answers).toEqual([1, 1, 1]);
+  expect(values).toEqual([1, 1, 1]);
   await nextTurn();
   expect(current()).toBe(2);
 });
 
-test('a request is never told what was asked for after the last turn’s requests', async () => {
+test('does not give a request a value that was cached between ticks', async () => {
   const { current, onRequest } = count();
   onRequest();
-  // Where Node goes on with what waited for the end of the turn.
+  // Continue in the check phase, after the requests of this tick.
   await nextTurn();
   expect(current()).toBe(1);
   onRequest();

@@ -4,14 +4,14 @@ import { startHub, type StartedHub } from '../start-hub.ts';
 let hub: StartedHub;
 afterEach(() => hub.close());
 
-/** The question about the nearest template, as GraphiQL opens with it. */
+/** Extracts the nearestTemplate example from the GraphiQL page. */
 async function readExample(): Promise<string> {
   const page = await (await fetch(`${hub.url}/graphiql`)).text();
   const found = /nearestTemplate\(vmid: \d+, node: \\*"\w+\\*"\)/.exec(page);
-  return found?.[0].replaceAll('\\', '') ?? 'the page has none';
+  return found?.[0].replaceAll('\\', '') ?? 'example not found';
 }
 
-test("GraphiQL's example of the nearest template is about a template and another node that are there", async () => {
+test('the GraphiQL nearestTemplate example uses an existing template and node', async () => {
   hub = await startHub({ settings: { graphiql: true } });
   const nodes = ['pve1', 'pve2'].map((name) => ({ name, clusterId: 'cluster1' }));
   await hub.store.prisma.node.createMany({ data: nodes });
@@ -22,7 +22,7 @@ test("GraphiQL's example of the nearest template is about a template and another
   });
 });
 
-test("GraphiQL's example can be asked where there is nothing yet", async () => {
+test('the GraphiQL nearestTemplate example runs on an empty database', async () => {
   hub = await startHub({ empty: true, settings: { graphiql: true } });
   const example = await readExample();
   expect(await hub.query(`{ ${example} { vmid node } }`)).toEqual({ data: { nearestTemplate: null } });

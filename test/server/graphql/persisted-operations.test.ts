@@ -2,10 +2,10 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { startHub, type StartedHub } from '../start-hub.ts';
 
 const documents = new Map([['count', 'query Count { stats { totalTemplates } }']]);
-const answer = { data: { stats: { totalTemplates: 36 } } };
+const expected = { data: { stats: { totalTemplates: 36 } } };
 
 describe.each([
-  ['as an addition', false],
+  ['alongside arbitrary queries', false],
   ['as an allow-list', true],
 ])('persisted operations %s', (_name, only) => {
   let hub: StartedHub;
@@ -24,16 +24,16 @@ describe.each([
     return response.json();
   };
 
-  test('are named in either way that clients know', async () => {
-    expect(await post({ documentId: 'count' })).toEqual(answer);
+  test('finds an operation by documentId or by the persistedQuery extension', async () => {
+    expect(await post({ documentId: 'count' })).toEqual(expected);
     expect(await post({ extensions: { persistedQuery: { version: 1, sha256Hash: 'count' } } })).toEqual(
-      answer,
+      expected,
     );
     const response = await fetch(`${hub.url}/graphql?documentId=count`);
-    expect(await response.json()).toEqual(answer);
+    expect(await response.json()).toEqual(expected);
   });
 
-  test('an unknown name is told so', async () => {
+  test('returns PERSISTED_QUERY_NOT_FOUND for an unknown ID', async () => {
     expect(await post({ documentId: 'other' })).toMatchObject({
       errors: [{ extensions: { code: 'PERSISTED_QUERY_NOT_FOUND' } }],
     });
@@ -46,10 +46,10 @@ describe.each([
     });
   });
 
-  test('other documents are executed unless there is an allow-list', async () => {
-    expect(await post({ query: documents.get('count') })).toEqual(answer);
+  test('executes unlisted documents only if the allow-list is off', async () => {
+    expect(await post({ query: documents.get('count') })).toEqual(expected);
     const other = await post({ query: '{ stats { totalTemplates } }' });
     if (only) expect(other).toMatchObject({ errors: [{ extensions: { code: 'PERSISTED_QUERY_ONLY' } }] });
-    else expect(other).toEqual(answer);
+    else expect(other).toEqual(expected);
   });
 });

@@ -1,4 +1,4 @@
-/** The example dashboard and alert rules ask for what /metrics really tells. */
+/** Checks that the example dashboard and alert rules use only metrics and labels that /metrics exports. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Registry } from 'prom-client';
@@ -30,7 +30,7 @@ function readAlerts(): [string, string][] {
 }
 
 let hub: StartedHub;
-let told: string;
+let exported: string;
 
 beforeAll(async () => {
   const registry = new Registry();
@@ -43,7 +43,7 @@ beforeAll(async () => {
   await prisma.cluster.create({
     data: { id: 'cluster3', name: 'Third', host: '10.0.0.3', status: 'DEGRADED' },
   });
-  await makePlacements(hub.store);
+  await createPlacements(hub.store);
   const { id: runId } = await prisma.replicationRun.create({
     data: { clusterId: 'cluster1', trigger: 'BOOT', status: 'FINISHED', outcome: 'FAILED', bytesDone: 7n },
   });
@@ -53,7 +53,7 @@ beforeAll(async () => {
       clusterId: 'cluster1',
       sourceVmid: 1,
       targetNode: 'a',
-      way: 'LOCAL',
+      method: 'LOCAL',
       name: 'a',
       token: 't',
     },
@@ -62,19 +62,19 @@ beforeAll(async () => {
   for (const code of ['OK', 'UNAUTHENTICATED', 'TLS_UNTRUSTED'] as const)
     observe({ clusterId: 'cluster1', method: 'GET', path: '/version', code, seconds: 0.1 });
   await fetch(`${hub.url}/api/templates`);
-  told = await (await fetch(`${hub.url}/metrics`)).text();
+  exported = await (await fetch(`${hub.url}/metrics`)).text();
 });
 
 afterAll(() => hub.close());
 
-/** An original, an outdated replica since an hour, and a node where making one failed. */
-async function makePlacements({ prisma }: StartedHub['store']): Promise<void> {
-  const place = { clusterId: 'cluster3', clusterIp: '10.0.0.3', name: 'debian' };
+/** Creates an original, a replica that has been outdated for an hour, and a failed placement. */
+async function createPlacements({ prisma }: StartedHub['store']): Promise<void> {
+  const location = { clusterId: 'cluster3', clusterIp: '10.0.0.3', name: 'debian' };
   for (const name of ['n1', 'n2', 'n3'])
     await prisma.node.create({ data: { clusterId: 'cluster3', name, state: 'ONLINE' } });
-  await prisma.template.create({ data: { ...place, vmid: 900, node: 'n1' } });
+  await prisma.template.create({ data: { ...location, vmid: 900, node: 'n1' } });
   const replica = { vmid: 901, node: 'n2', isReplica: true, sourceVmid: 900, state: 'OUTDATED' as const };
-  const { id: templateId } = await prisma.template.create({ data: { ...place, ...replica } });
+  const { id: templateId } = await prisma.template.create({ data: { ...location, ...replica } });
   const at = new Date(Date.now() - 3_600_000);
   await prisma.templateChange.create({
     data: { at, kind: 'OUTDATED', templateId, clusterId: 'cluster3', vmid: 901, name: 'debian' },
@@ -82,26 +82,26 @@ async function makePlacements({ prisma }: StartedHub['store']): Promise<void> {
   const { id: runId } = await prisma.replicationRun.create({
     data: { clusterId: 'cluster3', trigger: 'BOOT', status: 'FINISHED', outcome: 'PARTIAL' },
   });
-  const step = { way: 'LOCAL', name: 'debian', token: 'f', phase: 'FAILED' as const };
+  const step = { method: 'LOCAL', name: 'debian', token: 'f', phase: 'FAILED' as const };
   await prisma.replicationStep.create({
     data: { ...step, runId, clusterId: 'cluster3', sourceVmid: 900, targetNode: 'n3' },
   });
 }
 
-/** Label names that a metric is told with. */
+/** Returns the label names of an exported metric. */
 function findLabels(metric: string): Set<string> {
-  const lines = told
+  const lines = exported
     .split('\n')
     .filter((line) => line.startsWith(`${metric}{`) || line.startsWith(`${metric} `));
-  expect(lines, `${metric} is not told by /metrics`).not.toEqual([]);
+  expect(lines, `/metrics does not export ${metric}`).not.toEqual([]);
   return new Set(lines.flatMap((line) => [...line.matchAll(/([a-z_]+)="/g)].map(([, label = '']) => label)));
 }
 
 describe.each([
   ['dashboard', readDashboard()],
   ['alert rules', readAlerts()],
-])('%s', (_name, expressions) => {
-  it.each(expressions)('%s: %s', (_title, expression) => {
+])('example %s', (_name, expressions) => {
+  it.each(expressions)('%s uses only exported metrics and labels: %s', (_title, expression) => {
     const metrics = [...expression.matchAll(/\b(?:template_hub|nodejs|process)_[a-z0-9_]+/g)].map(
       ([name]) => name,
     );
@@ -113,12 +113,12 @@ describe.each([
     );
     for (const label of [...selected, ...grouped]) expect(labels).toContain(label);
     for (const [, label, value] of expression.matchAll(/([a-z_]+)="([^"]*)"/g))
-      expect(told).toContain(`${label}="${value}"`);
+      expect(exported).toContain(`${label}="${value}"`);
   });
 });
 
 it.each([
-  ['template_hub_store_up', 1],
+  ['template_hub_database_up', 1],
   ['template_hub_cluster_up{cluster="cluster1"}', 1],
   ['template_hub_cluster_up{cluster="cluster2"}', 0],
   ['template_hub_cluster_status{cluster="cluster1",status="ONLINE"}', 1],
@@ -127,18 +127,18 @@ it.each([
   ['template_hub_runs{cluster="cluster1",kind="REPLICATION",state="FAILED"}', 1],
   ['template_hub_steps{cluster="cluster1",phase="PLANNED"}', 1],
   ['template_hub_copied_bytes{cluster="cluster1"}', 7],
-  ['template_hub_webhook_deliveries{state="waiting"}', 0],
+  ['template_hub_webhook_deliveries{state="pending"}', 0],
   ['template_hub_leases', 0],
   ['template_hub_placements{cluster="cluster3",state="PRESENT"}', 1],
   ['template_hub_placements{cluster="cluster3",state="OUTDATED"}', 1],
   ['template_hub_placements{cluster="cluster3",state="FAILED"}', 1],
   ['template_hub_replica_lag_seconds{cluster="cluster1"}', 0],
-])('%s is %i', (series, value) => {
-  expect(told.split('\n')).toContain(`${series} ${value}`);
+])('exports %s with the value %i', (series, value) => {
+  expect(exported.split('\n')).toContain(`${series} ${value}`);
 });
 
-it('tells how long the oldest replica has been outdated', () => {
-  expect(told).toMatch(/^template_hub_replica_lag_seconds\{cluster="cluster3"\} 36\d\d(\.\d+)?$/m);
+it('exports how long the oldest replica has been outdated', () => {
+  expect(exported).toMatch(/^template_hub_replica_lag_seconds\{cluster="cluster3"\} 36\d\d(\.\d+)?$/m);
 });
 
 it.each([
@@ -150,14 +150,14 @@ it.each([
   ['/healthy', 'page'],
   ['/metrics', 'metrics'],
   ['/graphiql', 'page'],
-])('the route %s is of the class %s', (route, expected) => {
+])('classifies the route %s as %s', (route, expected) => {
   expect(classifyRoute(route)).toBe(expected);
 });
 
-it('tells the build, the event loop and the templates', () => {
-  expect(told).toMatch(/template_hub_build_info\{version="[\d.]+",node="v\d/);
-  expect(told).toContain('nodejs_eventloop_lag_p99_seconds');
-  expect(told).toMatch(/template_hub_templates\{cluster="cluster1",state="PRESENT",replica="\w+"\} \d/);
+it('exports build, event loop and template metrics', () => {
+  expect(exported).toMatch(/template_hub_build_info\{version="[\d.]+",node="v\d/);
+  expect(exported).toContain('nodejs_eventloop_lag_p99_seconds');
+  expect(exported).toMatch(/template_hub_templates\{cluster="cluster1",state="PRESENT",replica="\w+"\} \d/);
 });
 
 it.each([
@@ -168,6 +168,6 @@ it.each([
   ['GET', '/nodes/pve1/qemu/9000/config', 'guest'],
   ['POST', '/nodes/pve1/qemu/9000/clone', 'change'],
   ['GET', '/nodes/pve1/storage', 'node'],
-])('%s %s is of the class %s: paths are no labels', (method, path, expected) => {
+])('classifies the Proxmox request %s %s as %s', (method, path, expected) => {
   expect(classifyRequest(method, path)).toBe(expected);
 });

@@ -14,7 +14,7 @@ import { sqlPlanner } from '../../support/sql-planner.ts';
 
 vi.setConfig({ testTimeout: 90_000 });
 
-/** Requests of several levels: a client that leaves is gone between two statements. */
+/** Nested operations, so that a client can disconnect between two SQL statements. */
 const documents = [
   '{ templates(first: 40) { totalCount nodes { name placements { node status } replicas { vmid } source { name } } } }',
   '{ clusters { name nodes { name } replicationPolicy { mode } } replicationRuns { nodes { waitingFor { reason } steps { name } } } }',
@@ -29,11 +29,11 @@ const requests = [
   }),
   'GET /api/templates HTTP/1.1\r\nhost: localhost\r\n\r\n',
   'GET /api/templates/stats HTTP/1.1\r\nhost: localhost\r\n\r\n',
-  // Half a body.
+  // A truncated body.
   'POST /graphql HTTP/1.1\r\nhost: localhost\r\ncontent-type: application/json\r\ncontent-length: 500\r\n\r\n{"query":',
 ];
-/** When clients leave after they have asked, milliseconds. */
-const patience = [0, 1, 2, 5, 13, 34];
+/** Delays between sending a request and disconnecting, in milliseconds. */
+const disconnectDelays = [0, 1, 2, 5, 13, 34];
 
 async function fill({ prisma }: Store): Promise<void> {
   const cluster = { id: 'lab', name: 'lab', host: 'h' };
@@ -45,8 +45,8 @@ async function fill({ prisma }: Store): Promise<void> {
   await prisma.replicationRun.create({ data: { clusterId: 'lab', trigger: 'BOOT' } });
 }
 
-/** Asks, and breaks the connection off without waiting for the answer. */
-async function askAndLeave(port: number, text: string, afterMs: number): Promise<void> {
+/** Sends a request and resets the connection without waiting for the response. */
+async function sendAndDisconnect(port: number, text: string, afterMs: number): Promise<void> {
   const socket = connect(port, '127.0.0.1');
   socket.on('error', () => undefined);
   await new Promise((resolve) => socket.once('connect', resolve));
@@ -55,8 +55,8 @@ async function askAndLeave(port: number, text: string, afterMs: number): Promise
   socket.resetAndDestroy();
 }
 
-/** The log lines of a server whose clients all leave in the middle of their requests. */
-async function serveLeavers(url: string): Promise<string> {
+/** Runs a server whose clients all disconnect mid-request, and returns its warning and error log. */
+async function serveDisconnectingClients(url: string): Promise<string> {
   const store = await openStore({ url });
   await fill(store);
   const output = new PassThrough();
@@ -66,8 +66,8 @@ async function serveLeavers(url: string): Promise<string> {
   const logger = createLogger({ level: 'warn', format: 'json', output });
   const server = createHubServer({ settings, store, services: {}, logger, clock: systemClock });
   const { port } = await server.listen();
-  for (const afterMs of patience)
-    await Promise.all(requests.flatMap((text) => [0, 1].map(() => askAndLeave(port, text, afterMs))));
+  for (const afterMs of disconnectDelays)
+    await Promise.all(requests.flatMap((text) => [0, 1].map(() => sendAndDisconnect(port, text, afterMs))));
   const alive = await fetch(`http://127.0.0.1:${port}/api/templates/stats`);
   expect(alive.status).toBe(200);
   await server.close();
@@ -75,16 +75,16 @@ async function serveLeavers(url: string): Promise<string> {
   return log;
 }
 
-test('a client that leaves in the middle of a request is no fault of the server, on SQLite', async () => {
+test('logs no errors when clients disconnect mid-request on SQLite', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'hub-leavers-'));
-  expect(await serveLeavers(`file:${join(folder, 'hub.db')}`)).toBe('');
+  expect(await serveDisconnectingClients(`file:${join(folder, 'hub.db')}`)).toBe('');
   rmSync(folder, { recursive: true });
 });
 
-test('and on PostgreSQL', async () => {
+test('logs no errors when clients disconnect mid-request on PostgreSQL', async () => {
   const server = await startPostgres();
   try {
-    expect(await serveLeavers(await server.createDatabase('leavers'))).toBe('');
+    expect(await serveDisconnectingClients(await server.createDatabase('leavers'))).toBe('');
   } finally {
     await server.stop();
   }

@@ -13,8 +13,8 @@ afterAll(() => hub.close());
 
 const large = '{ templates(first: 36) { nodes { id name vmid node state clusterIp createdAt updatedAt } } }';
 
-/** Asks as a client does that reads bytes itself. */
-function ask(query: string, headers: Record<string, string> = {}) {
+/** Sends a query and returns the response without decompressing it. */
+function send(query: string, headers: Record<string, string> = {}) {
   return new Promise<{ status: number; headers: IncomingHttpHeaders; body: Buffer }>((resolve, reject) => {
     const url = `${hub.url}/graphql?query=${encodeURIComponent(query)}`;
     const sent = sendRequest(url, { headers }, (response) => {
@@ -36,14 +36,14 @@ function ask(query: string, headers: Record<string, string> = {}) {
 test.each([
   ['br', 'gzip, deflate, br', brotliDecompressSync],
   ['gzip', 'gzip;q=1.0, br;q=0', gunzipSync],
-])('a large answer is sent as %s, cold and kept, and is the same', async (encoding, accepted, decode) => {
+])('compresses a large response with %s, whether cached or not', async (encoding, accepted, decode) => {
   const query = `${large} # ${encoding}`;
-  const plain = await ask(query);
+  const plain = await send(query);
   expect(plain.headers['content-encoding']).toBeUndefined();
   expect(plain.headers['vary']).toBe('Accept-Encoding');
-  // Before it is kept, when it is, and afterwards.
+  // Repeat the request to cover both cache misses and cache hits.
   for (const round of [1, 2, 3, 4]) {
-    const sent = await ask(query, { 'accept-encoding': accepted });
+    const sent = await send(query, { 'accept-encoding': accepted });
     expect(sent.headers, `round ${round}`).toMatchObject({
       'content-encoding': encoding,
       vary: 'Accept-Encoding',
@@ -54,35 +54,35 @@ test.each([
     expect(decode(sent.body)).toEqual(plain.body);
     expect(sent.body.length).toBeLessThan(plain.body.length / 4);
   }
-  const { etag = '' } = (await ask(query, { 'accept-encoding': accepted })).headers;
+  const { etag = '' } = (await send(query, { 'accept-encoding': accepted })).headers;
   for (const taken of [accepted, 'identity']) {
-    const known = await ask(query, { 'accept-encoding': taken, 'if-none-match': etag });
-    expect(known).toMatchObject({ status: 304, headers: { vary: 'Accept-Encoding' } });
-    expect(known.headers['content-encoding']).toBeUndefined();
-    expect(known.body).toHaveLength(0);
+    const cached = await send(query, { 'accept-encoding': taken, 'if-none-match': etag });
+    expect(cached).toMatchObject({ status: 304, headers: { vary: 'Accept-Encoding' } });
+    expect(cached.headers['content-encoding']).toBeUndefined();
+    expect(cached.body).toHaveLength(0);
   }
 });
 
-test('an answer that is kept is compressed once', () => {
+test('compresses a cached response once per encoding', () => {
   const headers = { 'content-type': 'application/json' };
-  const known = createCachedResponse({
+  const cached = createCachedResponse({
     status: 200,
     headers,
     body: JSON.stringify(Array(1000).fill('the same')),
   });
-  const form = known.getVariant('br');
+  const form = cached.getVariant('br');
   expect(form.head.headers['content-encoding']).toBe('br');
-  expect(known.getVariant('gzip, br')).toBe(form);
-  expect(known.getVariant('gzip')).not.toBe(form);
-  expect(known.getVariant('gzip')).toBe(known.getVariant('gzip, deflate'));
+  expect(cached.getVariant('gzip, br')).toBe(form);
+  expect(cached.getVariant('gzip')).not.toBe(form);
+  expect(cached.getVariant('gzip')).toBe(cached.getVariant('gzip, deflate'));
 });
 
-test('small answers and streams are sent as they are', async () => {
+test('does not compress small responses or event streams', async () => {
   const headers = { 'accept-encoding': 'br, gzip' };
-  const small = await ask('{ stats { totalTemplates } }', headers);
+  const small = await send('{ stats { totalTemplates } }', headers);
   expect(small.headers['content-encoding']).toBeUndefined();
   expect(small.headers.vary).toBeUndefined();
-  const stream = await ask(large, { ...headers, accept: 'text/event-stream' });
+  const stream = await send(large, { ...headers, accept: 'text/event-stream' });
   expect(stream.headers['content-encoding'] ?? 'none').toBe('none');
   expect(stream.body.toString()).toMatch(/^:\n\nevent: next\ndata: \{"data"/);
 });
@@ -99,6 +99,6 @@ test.each([
   ['GZIP;q=0.5, BR', 'br'],
   ['br;q=0.0, gzip', 'gzip'],
   ['brotli, gzipped', undefined],
-])('Accept-Encoding: %s', (accepted, encoding) => {
+])('negotiates the encoding for Accept-Encoding: %s', (accepted, encoding) => {
   expect(negotiateEncoding(accepted)).toBe(encoding);
 });

@@ -1,4 +1,4 @@
-/** What is sent in pieces holds nobody up, and waits for nobody who does not read. */
+/** Streamed responses must not block other requests or wait indefinitely for a stalled client. */
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -7,7 +7,7 @@ import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { watchStatements } from '../../support/watch-statements.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 
-/** Clusters by their templates. All of `long` is far more than the buffers of sockets hold. */
+/** Template count and name per cluster. The list for `long` is much larger than the socket buffers. */
 const clusters = {
   short: { templates: 12_000, name: 'template' },
   long: { templates: 3000, name: 'x'.repeat(8000) },
@@ -30,20 +30,20 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-/** Notes each statement that reads rows for an answer, with the turn of the event loop that it was in. */
-function watchPages(): { readonly turns: number[]; end(): void } {
-  const turns: number[] = [];
-  let turn = 0;
+/** Records the event loop tick in which each page of rows is read. */
+function watchPages(): { readonly ticks: number[]; end(): void } {
+  const ticks: number[] = [];
+  let tick = 0;
   const unwatch = watchStatements((text) => {
-    if (text.includes('string_agg')) turns.push(turn);
+    if (text.includes('string_agg')) ticks.push(tick);
   });
   const count = () => {
-    turn += 1;
+    tick += 1;
     next = setImmediate(count);
   };
   let next = setImmediate(count);
   return {
-    turns,
+    ticks,
     end: () => {
       clearImmediate(next);
       unwatch();
@@ -51,22 +51,22 @@ function watchPages(): { readonly turns: number[]; end(): void } {
   };
 }
 
-test('between the parts of a large list others are answered', async () => {
+test('serves other requests between the chunks of a large list', async () => {
   const watched = watchPages();
   const ends: string[] = [];
-  const read = async (what: string, response: Response) => {
+  const read = async (name: string, response: Response) => {
     await response.text();
-    ends.push(what);
+    ends.push(name);
   };
   const list = await fetch(`${hub.url}/api/templates?cluster_id=short`);
   await Promise.all([read('list', list), fetch(`${hub.url}/livez`).then((small) => read('small', small))]);
   watched.end();
   expect(ends).toEqual(['small', 'list']);
-  expect(watched.turns).toHaveLength(12);
-  expect(new Set(watched.turns).size).toBe(12);
+  expect(watched.ticks).toHaveLength(12);
+  expect(new Set(watched.ticks).size).toBe(12);
 });
 
-test('of a large list whose head alone is asked for no more than the first rows are read', async () => {
+test('reads only the first page of a large list for a HEAD request', async () => {
   const watched = watchPages();
   const response = await fetch(`${hub.url}/api/templates?cluster_id=short`, { method: 'HEAD' });
   await fetch(`${hub.url}/livez`);
@@ -74,13 +74,13 @@ test('of a large list whose head alone is asked for no more than the first rows 
   expect(response.status).toBe(200);
   expect(response.headers.get('content-type')).toMatch(/^application\/json/);
   expect(response.headers.get('content-length')).toBeNull();
-  expect(watched.turns).toHaveLength(1);
+  expect(watched.ticks).toHaveLength(1);
 });
 
-test('a stream whose head alone is asked for takes no place from others', async () => {
+test('does not count a HEAD request toward the stream limit', async () => {
   const path = `/graphql?query=${encodeURIComponent('subscription { templateChanged { kind } }')}`;
-  const first = await ask('HEAD', path);
-  const second = await ask('HEAD', path);
+  const first = await sendRaw('HEAD', path);
+  const second = await sendRaw('HEAD', path);
   expect([first.text, second.text].map((text) => text.slice(0, 12))).toEqual([
     'HTTP/1.1 200',
     'HTTP/1.1 200',
@@ -89,8 +89,8 @@ test('a stream whose head alone is asked for takes no place from others', async 
   second.socket.destroy();
 });
 
-test('who does not read a large list is dropped', async () => {
-  const { socket, text } = await ask('GET', '/api/templates?cluster_id=long');
+test('disconnects a client that stops reading a large list', async () => {
+  const { socket, text } = await sendRaw('GET', '/api/templates?cluster_id=long');
   socket.pause();
   for (let second = 0; second < 30; second += 1) {
     await clock.advance(1000);
@@ -98,16 +98,16 @@ test('who does not read a large list is dropped', async () => {
   }
   let received = text.length;
   socket.on('data', (chunk: Buffer) => (received += chunk.length));
-  // What the system had taken over already is read; then comes the end of the connection instead of the list's.
+  // The client drains the kernel buffers. The connection then closes before the list is complete.
   socket.resume();
   await once(socket, 'close');
   expect(received).toBeLessThan(clusters.long.templates * clusters.long.name.length);
 });
 
-/** Asks by hand: the connection stays until somebody ends it. @returns it, and what came first */
-async function ask(method: string, path: string): Promise<{ socket: Socket; text: string }> {
+/** Sends a raw HTTP request and returns the open socket with the first chunk of the response. */
+async function sendRaw(method: string, path: string): Promise<{ socket: Socket; text: string }> {
   const socket = connect(Number(new URL(hub.url).port), '127.0.0.1');
-  // Being cut off is expected here.
+  // The server is expected to reset the connection.
   socket.on('error', () => undefined);
   socket.write(`${method} ${path} HTTP/1.1\r\nHost: localhost\r\nAccept: text/event-stream, */*\r\n\r\n`);
   const [first] = await once(socket, 'data');

@@ -8,34 +8,34 @@ afterEach(async () => {
   for (const hub of hubs.splice(0)) await hub.close();
 });
 
-async function ask(hub: StartedHub, path: string) {
+async function get(hub: StartedHub, path: string) {
   const response = await fetch(`${hub.url}${path}`);
   return { status: response.status, body: await response.json() };
 }
 
-it('/livez and /readyz need no token and tell no details; /health asks for it', async () => {
+it('serves /livez and /readyz without a token or details, but protects /health and /metrics', async () => {
   const apiToken = 'a-token-of-thirty-two-characters';
   const hub = await startHub({ settings: { apiToken } });
   hubs.push(hub);
-  expect(await ask(hub, '/livez')).toEqual({ status: 200, body: { status: 'ok' } });
-  expect(await ask(hub, '/readyz')).toEqual({ status: 200, body: { status: 'ok' } });
-  expect((await ask(hub, '/health')).status).toBe(401);
-  expect((await ask(hub, '/metrics')).status).toBe(401);
+  expect(await get(hub, '/livez')).toEqual({ status: 200, body: { status: 'ok' } });
+  expect(await get(hub, '/readyz')).toEqual({ status: 200, body: { status: 'ok' } });
+  expect((await get(hub, '/health')).status).toBe(401);
+  expect((await get(hub, '/metrics')).status).toBe(401);
 });
 
-it('a cluster that was not reached makes the hub degraded, and /health says which', async () => {
+it('reports degraded if a cluster is unreachable and identifies the cluster in /health', async () => {
   const hub = await startHub({ services: { replicator: new FakeReplicator() } });
   hubs.push(hub);
   const statusSince = new Date('2026-01-01T00:00:00.000Z');
   const data = { lastScanAt: new Date(), lastErrorCode: null, status: 'ONLINE' as const };
   await hub.store.prisma.cluster.updateMany({ data });
-  expect(await ask(hub, '/readyz')).toEqual({ status: 200, body: { status: 'ok' } });
+  expect(await get(hub, '/readyz')).toEqual({ status: 200, body: { status: 'ok' } });
   await hub.store.prisma.cluster.update({
     where: { id: 'cluster2' },
     data: { lastErrorCode: 'UNREACHABLE', status: 'UNREACHABLE', statusSince },
   });
-  expect(await ask(hub, '/readyz')).toEqual({ status: 200, body: { status: 'degraded' } });
-  expect(await ask(hub, '/health')).toMatchObject({
+  expect(await get(hub, '/readyz')).toEqual({ status: 200, body: { status: 'degraded' } });
+  expect(await get(hub, '/health')).toMatchObject({
     status: 200,
     body: {
       status: 'degraded',
@@ -53,27 +53,27 @@ it('a cluster that was not reached makes the hub degraded, and /health says whic
   });
 });
 
-it('a database that was replaced by one of another version is told: wrong ones are not ready, newer ones degraded', async () => {
+it('reports degraded for a newer database schema and unavailable for missing migrations', async () => {
   const hub = await startHub({ empty: true });
   hubs.push(hub);
-  const book = (sql: string) => hub.store.prisma.$executeRawUnsafe(sql);
-  expect(await ask(hub, '/readyz')).toEqual({ status: 200, body: { status: 'ok' } });
-  await book(
+  const execute = (sql: string) => hub.store.prisma.$executeRawUnsafe(sql);
+  expect(await get(hub, '/readyz')).toEqual({ status: 200, body: { status: 'ok' } });
+  await execute(
     `INSERT INTO _prisma_migrations (id, checksum, finished_at, migration_name) VALUES ('x', 'y', CURRENT_TIMESTAMP, '99990101000000_later')`,
   );
-  expect(await ask(hub, '/readyz')).toEqual({ status: 200, body: { status: 'degraded' } });
-  expect(await ask(hub, '/health')).toMatchObject({
+  expect(await get(hub, '/readyz')).toEqual({ status: 200, body: { status: 'degraded' } });
+  expect(await get(hub, '/health')).toMatchObject({
     body: { reason: expect.stringContaining('99990101000000_later') },
   });
-  await book(`DELETE FROM _prisma_migrations`);
-  expect(await ask(hub, '/readyz')).toEqual({ status: 503, body: { status: 'unavailable' } });
-  expect(await ask(hub, '/health')).toMatchObject({
+  await execute(`DELETE FROM _prisma_migrations`);
+  expect(await get(hub, '/readyz')).toEqual({ status: 503, body: { status: 'unavailable' } });
+  expect(await get(hub, '/health')).toMatchObject({
     status: 503,
     body: { reason: expect.stringContaining('is not applied') },
   });
 });
 
-describe('judging clusters', () => {
+describe('computeClusterHealth', () => {
   const cluster = {
     id: 'lab',
     lastScanStartedAt: null,
@@ -90,11 +90,11 @@ describe('judging clusters', () => {
     [{ status: 'NEVER_SCANNED' as const, lastScanAt: null }, 0, 'degraded'],
     [{ status: 'UNREACHABLE' as const }, 0, 'degraded'],
     [{ status: 'DEGRADED' as const }, 0, 'degraded'],
-  ])('%j after %i ms is %s', (facts, now, expected) => {
+  ])('reports a cluster with %j after %i ms as %s', (facts, now, expected) => {
     expect(computeClusterHealth([{ ...cluster, ...facts }], { now, scanInterval: 300_000 })).toBe(expected);
   });
 
-  it('nothing is old where nothing is scanned by timer', () => {
+  it('ignores the age of the last scan if scheduled scans are disabled', () => {
     expect(computeClusterHealth([cluster], { now: 1e12, scanInterval: 0 })).toBe('ok');
   });
 });

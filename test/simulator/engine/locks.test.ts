@@ -3,40 +3,40 @@ import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { LockTable } from '../../../src/simulator/engine/locks.ts';
 
 describe('locks', () => {
-  test('shared holders go together, an exclusive one waits for all of them', async () => {
+  test('grants an exclusive lock only after all shared holders release it', async () => {
     const clock = new ManualClock();
     const locks = new LockTable(clock);
     const first = await locks.acquire('a', { mode: 'shared', timeout: 1000 });
     const second = await locks.acquire('a', { mode: 'shared', timeout: 1000 });
-    const told: string[] = [];
+    const events: string[] = [];
     const third = locks.acquire('a', {
       timeout: 1000,
-      onWait: () => told.push('waits'),
-      onGranted: () => told.push('has it'),
+      onWait: () => events.push('waits'),
+      onGranted: () => events.push('granted'),
     });
     await clock.advance(500);
     first?.();
     await clock.advance(100);
-    expect(told).toEqual(['waits']);
+    expect(events).toEqual(['waits']);
     second?.();
     expect(await third).toBeTypeOf('function');
-    expect(told).toEqual(['waits', 'has it']);
+    expect(events).toEqual(['waits', 'granted']);
     expect(clock.sleeping).toBe(0);
   });
 
-  test('who waits in vain gets nothing, and those behind it go on', async () => {
+  test('returns undefined on timeout and grants the lock to the next waiter', async () => {
     const clock = new ManualClock();
     const locks = new LockTable(clock);
     const holder = await locks.acquire('a', { timeout: 0 });
-    const impatient = locks.acquire('a', { timeout: 1000 });
-    const patient = locks.acquire('a', { timeout: 5000 });
+    const shortWait = locks.acquire('a', { timeout: 1000 });
+    const longWait = locks.acquire('a', { timeout: 5000 });
     await clock.advance(1000);
-    expect(await impatient).toBeUndefined();
+    expect(await shortWait).toBeUndefined();
     holder?.();
-    expect(await patient).toBeTypeOf('function');
+    expect(await longWait).toBeTypeOf('function');
   });
 
-  test('a signal ends the waiting', async () => {
+  test('stops waiting when the signal aborts', async () => {
     const clock = new ManualClock();
     const locks = new LockTable(clock);
     await locks.acquire('a', { timeout: 0 });

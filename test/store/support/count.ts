@@ -1,4 +1,6 @@
-/** A process of its own that counts a lease's fence up: reads it, then writes one more. Arguments: URL, rounds. */
+/**
+ * Child process that increments a counter in read-then-write transactions. Arguments: database URL, rounds.
+ */
 import { openStore } from '../../../src/store/store.ts';
 
 const [url = '', rounds = '0'] = process.argv.slice(2);

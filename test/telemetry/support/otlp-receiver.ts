@@ -10,7 +10,7 @@ const value = z.union([
 
 const attributes = z
   .array(z.object({ key: z.string(), value }))
-  .transform((list) => Object.fromEntries(list.map((one) => [one.key, one.value])));
+  .transform((list) => Object.fromEntries(list.map((item) => [item.key, item.value])));
 
 const span = z.object({
   traceId: z.string(),
@@ -30,32 +30,29 @@ const batch = z.object({
   ),
 });
 
-/** A span as it was received. */
 export type ReceivedSpan = z.output<typeof span>;
 
-/** What traces are sent to, on loopback. */
 export interface OtlpReceiver {
   readonly url: string;
   readonly spans: ReceivedSpan[];
-  /** All that was received, as it came. */
+  /** Returns all received request bodies. */
   text(): string;
-  /** The span above another one. */
   findParent(of: ReceivedSpan): ReceivedSpan | undefined;
   close(): Promise<void>;
 }
 
-/** Starts a receiver of OTLP over HTTP, in JSON. */
+/** Starts an OTLP/HTTP JSON receiver on loopback. */
 export async function startOtlpReceiver(): Promise<OtlpReceiver> {
   const spans: ReceivedSpan[] = [];
   const texts: string[] = [];
-  const take = async (request: IncomingMessage, response: ServerResponse) => {
+  const handle = async (request: IncomingMessage, response: ServerResponse) => {
     const body = await json(request);
     texts.push(JSON.stringify(body));
     const { resourceSpans } = batch.parse(body);
     spans.push(...resourceSpans.flatMap(({ scopeSpans }) => scopeSpans.flatMap((scope) => scope.spans)));
     response.setHeader('content-type', 'application/json').end('{}');
   };
-  const server = createServer((request, response) => void take(request, response)).listen(0, '127.0.0.1');
+  const server = createServer((request, response) => void handle(request, response)).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = z.object({ port: z.number() }).parse(server.address());
   return {
@@ -63,7 +60,7 @@ export async function startOtlpReceiver(): Promise<OtlpReceiver> {
     spans,
     text: () => texts.join('\n'),
     findParent: ({ traceId, parentSpanId }) =>
-      spans.find((one) => one.traceId === traceId && one.spanId === parentSpanId),
+      spans.find((item) => item.traceId === traceId && item.spanId === parentSpanId),
     close: async () => {
       server.closeAllConnections();
       server.close();

@@ -14,27 +14,27 @@ import { createWebhookService, type WebhookService } from '../../../src/webhooks
 import { createTestDatabase } from '../../support/database.ts';
 import { sendToLoopback } from './send-to-loopback.ts';
 
-export const secret = 'a secret of the tests that nobody else knows';
+export const secret = 'webhook secret for tests';
 
-/** A store with webhooks, a driven clock, and senders. */
+/** Webhook test fixture with a database, a manual clock and senders. */
 export interface Outbox {
   readonly store: Store;
   readonly clock: ManualClock;
   readonly service: WebhookService;
-  /** What was logged, as one text. */
+  /** Returns all log output. */
   log(): string;
-  /** Starts a sender; it is stopped at the end. */
+  /** Starts a sender, which `close` stops. */
   startSender(options?: Partial<WebhookSenderOptions>): WebhookSender;
-  /** Writes changes as a scan does; answers their ids. */
+  /** Records template changes and returns their IDs. */
   addChanges(...changes: Partial<Prisma.TemplateChangeCreateManyInput>[]): Promise<number[]>;
   createWebhook(url: string): Promise<Webhook>;
   deliveries(): Promise<WebhookDelivery[]>;
-  /** Lets time pass until something is the case. */
-  until(isSo: () => boolean | Promise<boolean>): Promise<void>;
+  /** Advances the clock until the condition is true. */
+  until(condition: () => boolean | Promise<boolean>): Promise<void>;
   close(): Promise<void>;
 }
 
-/** Opens a store of a test's own, or another server's view of one. */
+/** Opens the fixture on a temporary database, or on `url` to share a database with another server. */
 export async function openOutbox(url?: string): Promise<Outbox> {
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-webhooks-'));
   const store = await openStore({
@@ -68,7 +68,7 @@ export async function openOutbox(url?: string): Promise<Outbox> {
     addChanges: (...changes) => addChanges(store, clock, changes),
     createWebhook: (address) => service.create({ url: address, secret }),
     deliveries: () => store.prisma.webhookDelivery.findMany({ orderBy: { id: 'asc' } }),
-    until: (isSo) => passTime(clock, isSo),
+    until: (condition) => passTime(clock, condition),
     close: async () => {
       await Promise.all(senders.map((sender) => sender.stop()));
       await store.close();
@@ -85,26 +85,28 @@ async function addChanges(
   const at = new Date(clock.now());
   const ids: number[] = [];
   for (const change of changes) {
-    const whole = {
+    const defaults = {
       at,
-      kind: 'APPEARED' as const,
+      kind: 'DISCOVERED' as const,
       clusterId: 'lab',
       vmid: 100,
       name: 'debian',
       node: 'pve1',
     };
-    const { id } = await prisma.templateChange.create({ data: { ...whole, ...change } });
+    const { id } = await prisma.templateChange.create({ data: { ...defaults, ...change } });
     ids.push(id);
   }
   return ids;
 }
 
-/** A moment of the network for each quarter of a second of the clock. */
-async function passTime(clock: ManualClock, isSo: () => boolean | Promise<boolean>): Promise<void> {
+/**
+ * Advances the clock in 250 ms steps until the condition is true, yielding to network I/O after each step.
+ */
+async function passTime(clock: ManualClock, condition: () => boolean | Promise<boolean>): Promise<void> {
   for (let round = 0; round < 100_000; round += 1) {
-    if (await isSo()) return;
+    if (await condition()) return;
     await clock.advance(250);
     await delay(1);
   }
-  throw new Error('it never came about');
+  throw new Error('Timed out waiting for the condition');
 }

@@ -2,7 +2,6 @@ import { createHmac } from 'node:crypto';
 import { createServer, type IncomingHttpHeaders, type IncomingMessage, type ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
 
-/** What a receiver was sent. */
 export interface ReceivedRequest {
   readonly delivery: string;
   readonly event: string;
@@ -12,22 +11,22 @@ export interface ReceivedRequest {
   readonly headers: IncomingHttpHeaders;
 }
 
-/** What a receiver does with a request; `hang` never answers. */
+/** A status code, a redirect, or `hang` to never respond. */
 export type ReceiverResponse = number | 'hang' | { readonly status: number; readonly location: string };
 
-/** Somebody's HTTP server on loopback. */
+/** A loopback HTTP server that records webhook requests. */
 export interface Receiver {
   readonly url: string;
   readonly requests: ReceivedRequest[];
-  /** Asked for each request, with how many came before; 204 unless told. */
+  /** Chooses the response to a request. `before` is the number of earlier requests. Defaults to 204. */
   react: (request: ReceivedRequest, before: number) => ReceiverResponse | Promise<ReceiverResponse>;
   close(): Promise<void>;
 }
 
-/** Starts a receiver, at a certain port where one was there before. */
+/** Starts a receiver, by default on a free port. */
 export async function startReceiver(port = 0): Promise<Receiver> {
   const requests: ReceivedRequest[] = [];
-  const server = createServer((request, response) => void answer(request, response));
+  const server = createServer((request, response) => void respond(request, response));
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
   const address = server.address();
   if (address === null || typeof address === 'string') throw new Error('no port');
@@ -42,13 +41,13 @@ export async function startReceiver(port = 0): Promise<Receiver> {
   };
   return receiver;
 
-  async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async function respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const received = await readRequest(request);
     requests.push(received);
     const reaction = await receiver.react(received, requests.length - 1);
     if (reaction === 'hang') return;
     const { status, ...more } = typeof reaction === 'number' ? { status: reaction } : reaction;
-    response.writeHead(status, more).end('an answer that nobody reads');
+    response.writeHead(status, more).end('ignored response body');
   }
 }
 
@@ -64,7 +63,7 @@ async function readRequest(request: IncomingMessage): Promise<ReceivedRequest> {
   };
 }
 
-/** Checks a signature as a receiver does; written apart from the sender, by the documentation alone. */
+/** Verifies a signature as the documentation describes, independently of the sender's code. */
 export function isSigned(
   { headers, body }: Pick<ReceivedRequest, 'headers' | 'body'>,
   secret: string,

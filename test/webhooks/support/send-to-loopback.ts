@@ -1,5 +1,5 @@
 import { createAddressRule } from '../../../src/lib/address-rule.ts';
 import { createWebhookTransport } from '../../../src/webhooks/transport.ts';
 
-/** Sends as a server does whose administrator allows webhooks to this machine. */
+/** A webhook transport that allows loopback addresses. */
 export const sendToLoopback = createWebhookTransport(createAddressRule(['127.0.0.0/8', '::1']));

@@ -27,50 +27,49 @@ Example:
   hub class deploy 1
 `;
 
-/** `hub class …`: a teacher's machine, bases and students' machines. */
-export function registerClass(program: Command, surroundings: CliContext): void {
+export function registerClass(program: Command, context: CliContext): void {
   const group = program
     .command('class')
-    .description("classes: a teacher's machine, bases, students' machines");
-  addApiOptions(group.command('list').description('all classes')).action((options: ApiOptions) =>
-    printClasses(options, surroundings),
+    .description('manage classes of teacher and student VMs');
+  addApiOptions(group.command('list').description('list classes')).action((options: ApiOptions) =>
+    printClasses(options, context),
   );
   const show = group
     .command('show')
-    .description('a class with its machines')
-    .argument('<class>', 'number of the class', parsePositiveInt);
-  addApiOptions(show).action((id: number, options: ApiOptions) => printClass(id, options, surroundings));
+    .description('show a class and its VMs')
+    .argument('<class>', 'class ID', parsePositiveInt);
+  addApiOptions(show).action((id: number, options: ApiOptions) => printClass(id, options, context));
   const create = group
     .command('create')
-    .description('book a class; deploy makes its machines')
-    .argument('<name>', 'its name')
-    .requiredOption('--cluster <id>', 'the cluster it lives on')
-    .requiredOption('--source <vmid>', 'the original template', parseVmidArgument)
-    .option('--teacher <name>', "the teacher's name")
-    .option('--students <number>', 'how many students', parsePositiveInt)
-    .option('--node <name...>', "nodes for students' machines; all when absent")
-    .option('--pool <id>', 'pool that its machines belong to')
-    .option('--pattern <pattern>', "names of students' machines, for instance <class>-<nn>")
-    .option('--start', "start students' machines when they are made")
-    .option('--no-teacher-machine', 'without a machine for the teacher')
+    .description('create a class without deploying its VMs')
+    .argument('<name>', 'class name')
+    .requiredOption('--cluster <id>', 'cluster to deploy to')
+    .requiredOption('--source <vmid>', 'VMID of the original template', parseVmidArgument)
+    .option('--teacher <name>', 'teacher name')
+    .option('--students <number>', 'number of students', parsePositiveInt)
+    .option('--node <name...>', 'nodes for student VMs (default: all)')
+    .option('--pool <id>', 'resource pool for the VMs')
+    .option('--pattern <pattern>', 'name pattern for student VMs, such as <class>-<nn>')
+    .option('--start', 'start student VMs after creating them')
+    .option('--no-teacher-machine', 'do not create a teacher VM')
     .addHelpText('after', createExample);
   addApiOptions(create).action((name: string, options: CreateOptions) =>
-    createClass(name, options, surroundings),
+    createClass(name, options, context),
   );
-  registerClassOperations(group, surroundings);
+  registerClassOperations(group, context);
 }
 
-async function printClasses(options: ApiOptions, surroundings: CliContext): Promise<void> {
-  const classes = await withApi(options, surroundings, listClasses);
-  if (options.json) return writeJson(surroundings.stdout, classes);
-  writeBlocks(surroundings, describeClasses(classes));
+async function printClasses(options: ApiOptions, context: CliContext): Promise<void> {
+  const classes = await withApi(options, context, listClasses);
+  if (options.json) return writeJson(context.stdout, classes);
+  writeBlocks(context, describeClasses(classes));
 }
 
-async function printClass(id: number, options: ApiOptions, surroundings: CliContext): Promise<void> {
-  const found = await withApi(options, surroundings, (api) => findClass(api, id));
-  if (!found) throw new CommandFailed('CLASS_NOT_FOUND', `there is no class ${id}`);
-  if (options.json) return writeJson(surroundings.stdout, found);
-  writeBlocks(surroundings, describeClassDetails(found));
+async function printClass(id: number, options: ApiOptions, context: CliContext): Promise<void> {
+  const found = await withApi(options, context, (api) => findClass(api, id));
+  if (!found) throw new CommandFailed('CLASS_NOT_FOUND', `Class ${id} not found. See: hub class list`);
+  if (options.json) return writeJson(context.stdout, found);
+  writeBlocks(context, describeClassDetails(found));
 }
 
 const createDocument = graphql(
@@ -90,15 +89,15 @@ const createDocument = graphql(
   [classFields],
 );
 
-async function createClass(name: string, options: CreateOptions, surroundings: CliContext): Promise<void> {
+async function createClass(name: string, options: CreateOptions, context: CliContext): Promise<void> {
   const { cluster, source, teacher, students, node, pool, pattern, teacherMachine, start } = options;
-  const given = { teacher, students, nodes: node, pool, namePattern: pattern, teacherMachine, start };
-  const input = { name, clusterId: cluster, sourceVmid: source, ...given };
-  const answer = await withApi(options, { ...surroundings, needsClusters: true }, (api) =>
+  const settings = { teacher, students, nodes: node, pool, namePattern: pattern, teacherMachine, start };
+  const input = { name, clusterId: cluster, sourceVmid: source, ...settings };
+  const result = await withApi(options, { ...context, needsClusters: true }, (api) =>
     api.request(createDocument, { input }),
   );
-  throwOnUserErrors(answer.createClass.userErrors);
-  const made = answer.createClass.class;
-  if (options.json) return writeJson(surroundings.stdout, made);
-  if (made) writeBlocks(surroundings, describeClassDetails(made));
+  throwOnUserErrors(result.createClass.userErrors);
+  const created = result.createClass.class;
+  if (options.json) return writeJson(context.stdout, created);
+  if (created) writeBlocks(context, describeClassDetails(created));
 }

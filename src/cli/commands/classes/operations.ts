@@ -114,62 +114,61 @@ const deleteDocument = graphql(
 
 type OperationPayload = ResultOf<typeof deployDocument>['payload'];
 
-/** One mutation that works on a class. */
 interface ClassOperation {
   readonly classId: number;
   readonly send: (
     api: ApiClient,
     flags: { confirm?: string; dryRun: boolean },
   ) => Promise<{ payload: OperationPayload }>;
-  /** Of work that removes machines that somebody may work with: the students meant, all when there are none. */
+  /** For destructive operations, the student numbers affected. An empty list means the whole class. */
   readonly removes?: readonly number[];
 }
 
-/** `hub class deploy|add-students|reset|delete`: each plans, does it as a run, and shows it. */
-export function registerClassOperations(group: Command, surroundings: CliContext): void {
-  addOperation(group, 'deploy', 'make what is missing of a class; repeating it mends the class')
-    .option('--students <number>', 'as many students from now on', parsePositiveInt)
-    .option('--full-clones', 'allow full copies where linked clones cannot be made')
+/** Registers `hub class deploy`, `add-students`, `reset` and `delete`. */
+export function registerClassOperations(group: Command, context: CliContext): void {
+  addOperation(group, 'deploy', "create a class's missing VMs; safe to repeat")
+    .option('--students <number>', 'change the number of students', parsePositiveInt)
+    .option('--full-clones', 'allow full clones if linked clones are not possible')
     .action((classId: number, options: OperationOptions) => {
       const input = { classId, students: options.students, allowFullClones: options.fullClones };
       const send: ClassOperation['send'] = (api, flags) =>
         api.request(deployDocument, { input: { ...input, ...flags } });
-      return runOperation({ classId, send }, options, surroundings);
+      return runOperation({ classId, send }, options, context);
     });
-  addOperation(group, 'add-students', 'machines for more students')
-    .argument('<count>', 'how many more', parsePositiveInt)
+  addOperation(group, 'add-students', 'add student VMs to a class')
+    .argument('<count>', 'number of students to add', parsePositiveInt)
     .action((classId: number, count: number, options: OperationOptions) => {
       const send: ClassOperation['send'] = (api, flags) =>
         api.request(addDocument, { input: { classId, count, ...flags } });
-      return runOperation({ classId, send }, options, surroundings);
+      return runOperation({ classId, send }, options, context);
     });
-  addOperation(group, 'reset', "replace students' machines by fresh ones")
-    .argument('<number...>', "the students' numbers", collectCounts)
-    .option('--refresh-base', 'from the original as it is now')
+  addOperation(group, 'reset', 'replace student VMs with fresh clones')
+    .argument('<number...>', 'student numbers', collectCounts)
+    .option('--refresh-base', 'rebuild the base template from the current original')
     .option(...yesOption)
     .action((classId: number, numbers: number[], options: OperationOptions) => {
       const input = { classId, numbers, refreshBase: options.refreshBase ?? false };
       const send: ClassOperation['send'] = (api, flags) =>
         api.request(resetDocument, { input: { ...input, ...flags } });
-      return runOperation({ classId, send, removes: numbers }, options, surroundings);
+      return runOperation({ classId, send, removes: numbers }, options, context);
     });
-  addOperation(group, 'delete', 'remove what was made for a class; everything else stays')
+  addOperation(group, 'delete', 'delete a class and the guests created for it')
     .option(...yesOption)
     .action((classId: number, options: OperationOptions) => {
       const send: ClassOperation['send'] = (api, flags) =>
         api.request(deleteDocument, { input: { classId, ...flags } });
-      return runOperation({ classId, send, removes: [] }, options, surroundings);
+      return runOperation({ classId, send, removes: [] }, options, context);
     });
 }
 
-const yesOption = ['--yes', 'do not ask; needed where there is no terminal'] as const;
+const yesOption = ['--yes', 'skip confirmation (required without a terminal)'] as const;
 
 function addOperation(group: Command, name: string, description: string): Command {
   const command = group
     .command(name)
     .description(description)
-    .argument('<class>', 'number of the class', parsePositiveInt);
-  return addApiOptions(addWatchOptions(command).option('--dry-run', 'only say what would be done'));
+    .argument('<class>', 'class ID', parsePositiveInt);
+  return addApiOptions(addWatchOptions(command).option('--dry-run', 'show the plan without making changes'));
 }
 
 function collectCounts(text: string, before: readonly number[] | undefined): number[] {
@@ -177,56 +176,56 @@ function collectCounts(text: string, before: readonly number[] | undefined): num
 }
 
 async function runOperation(
-  work: ClassOperation,
+  operation: ClassOperation,
   options: OperationOptions,
-  surroundings: CliContext,
+  context: CliContext,
 ): Promise<void> {
-  await withApi(options, { ...surroundings, runsJobs: true }, async (api) => {
-    const confirm = await confirmOperation(api, work, { options, surroundings });
+  await withApi(options, { ...context, runsJobs: true }, async (api) => {
+    const confirm = await confirmOperation(api, operation, { options, context });
     const flags = { dryRun: options.dryRun ?? false, ...(confirm !== undefined && { confirm }) };
-    const { payload } = await work.send(api, flags);
+    const { payload } = await operation.send(api, flags);
     throwOnUserErrors(payload.userErrors);
-    await printOutcome(api, payload, { options, surroundings });
+    await printOutcome(api, payload, { options, context });
   });
 }
 
 interface Invocation {
   readonly options: OperationOptions;
-  readonly surroundings: CliContext;
+  readonly context: CliContext;
 }
 
-/** What the API wants to hear where guests go: the name of the class, which a person has said by `--yes` or by typing. */
+/** Confirms a destructive operation and returns the class name, which the API requires as confirmation. */
 async function confirmOperation(
   api: ApiClient,
-  work: ClassOperation,
-  { options, surroundings }: Invocation,
+  operation: ClassOperation,
+  { options, context }: Invocation,
 ): Promise<string | undefined> {
-  const { removes, classId } = work;
+  const { removes, classId } = operation;
   if (removes === undefined || options.dryRun) return undefined;
   const found = await findClass(api, classId);
-  if (found === null) throw new CommandFailed('CLASS_NOT_FOUND', `there is no class ${classId}`);
+  if (found === null) throw new CommandFailed('CLASS_NOT_FOUND', `Class ${classId} not found. See: hub class list`);
   const { name, machines } = found;
   const students = removes.map((number) => machines.find((machine) => machine.number === number)?.name);
   const [only, ...others] = students.flatMap((student) => student ?? []);
   const action =
     removes.length === 0
-      ? `remove all that was made for class ${name}`
-      : `replace ${students.length} machines of class ${name}`;
+      ? `remove all guests created for class ${name}`
+      : `replace ${students.length} of the student VMs in class ${name}`;
   const names = only !== undefined && others.length === 0 ? [name, only] : [name];
-  await confirmByName({ options, action, names }, surroundings);
+  await confirmByName({ options, action, names }, context);
   return name;
 }
 
 async function printOutcome(
   api: ApiClient,
   payload: OperationPayload,
-  { options, surroundings }: Invocation,
+  { options, context }: Invocation,
 ): Promise<void> {
-  const { stdout } = surroundings;
-  if (!options.json && payload.plan) writeBlocks(surroundings, describeClassPlan(payload.plan));
-  const runs = payload.run ? await followRuns(api, [payload.run], { options, surroundings }) : [];
+  const { stdout } = context;
+  if (!options.json && payload.plan) writeBlocks(context, describeClassPlan(payload.plan));
+  const runs = payload.run ? await followRuns(api, [payload.run], { options, context }) : [];
   const found = payload.class ? await findClass(api, payload.class.databaseId) : null;
   if (options.json) writeJson(stdout, { class: found, plan: payload.plan, run: runs[0] ?? null });
-  else if (found && !options.dryRun) writeBlocks(surroundings, describeClassDetails(found));
+  else if (found && !options.dryRun) writeBlocks(context, describeClassDetails(found));
   assertRunsSucceeded(runs);
 }

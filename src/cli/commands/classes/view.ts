@@ -5,10 +5,10 @@ import { createTable, toDateCell, type Cell } from '../../output/table.ts';
 import { styled, type Line } from '../../output/text.ts';
 import type { Block } from '../../output/writer.ts';
 
-/** What a class was to be rid of and is not: fields of the API's `Class`. */
+/** Selects the guests of a class that are incomplete or pending removal. */
 const leftoverFields = graphql(`
   fragment HangingFields on Class {
-    leaving {
+    pendingRemovals {
       role
       number
       name
@@ -18,7 +18,7 @@ const leftoverFields = graphql(`
       reason
       since
     }
-    halfMade {
+    incompleteGuests {
       vmid
       name
       node
@@ -29,33 +29,32 @@ const leftoverFields = graphql(`
 
 type LeftoverGuests = ResultOf<typeof leftoverFields>;
 
-/** As rows of the table of a class's guests. */
-function leftoverRows({ leaving, halfMade }: LeftoverGuests): Cell[][] {
+function leftoverRows({ pendingRemovals, incompleteGuests }: LeftoverGuests): Cell[][] {
   return [
-    ...leaving.map(({ role, number, name, vmid, node }): Cell[] => [
+    ...pendingRemovals.map(({ role, number, name, vmid, node }): Cell[] => [
       role.toLowerCase(),
       number,
       name,
       vmid,
       node,
-      'leaving',
+      'pending removal',
     ]),
-    ...halfMade.map(({ name, vmid, node }): Cell[] => [null, null, name, vmid, node, 'half made']),
+    ...incompleteGuests.map(({ name, vmid, node }): Cell[] => [null, null, name, vmid, node, 'incomplete']),
   ];
 }
 
-/** Why each of them is still there. */
-function leftoverWarnings({ leaving, halfMade }: LeftoverGuests): Line[] {
+/** Explains why each leftover guest still exists. */
+function leftoverWarnings({ pendingRemovals, incompleteGuests }: LeftoverGuests): Line[] {
   return [
-    ...leaving.map(({ vmid, reasonCode, reason }) =>
-      warningLine(reason === null ? `${vmid} is to go` : `${vmid} is to go: ${reasonCode ?? ''}: ${reason}`),
+    ...pendingRemovals.map(({ vmid, reasonCode, reason }) =>
+      warningLine(reason === null ? `${vmid} is pending removal` : `${vmid} is pending removal: ${reasonCode ?? ''}: ${reason}`),
     ),
-    ...halfMade.map(({ vmid, message }) => warningLine(`${vmid} is half made: ${message}`)),
+    ...incompleteGuests.map(({ vmid, message }) => warningLine(`${vmid} is incomplete: ${message}`)),
   ];
 }
 
-function warningLine(words: string): Line {
-  return [styled('yellow', '!'), ` ${words}`];
+function warningLine(message: string): Line {
+  return [styled('yellow', '!'), ` ${message}`];
 }
 
 export const classFields = graphql(
@@ -99,7 +98,7 @@ export type ClassView = ResultOf<typeof classFields>;
 
 export const classPlanFields = graphql(`
   fragment ClassPlanFields on ClassPlan {
-    make {
+    create {
       role
       number
       name
@@ -123,7 +122,7 @@ export const classPlanFields = graphql(`
       reason
       message
     }
-    takeBack {
+    rollBack {
       name
       node
       vmid
@@ -135,7 +134,6 @@ export const classPlanFields = graphql(`
 
 export type ClassPlanView = ResultOf<typeof classPlanFields>;
 
-/** All classes. */
 export async function listClasses(api: ApiClient): Promise<ClassView[]> {
   const document = graphql(
     `
@@ -150,7 +148,6 @@ export async function listClasses(api: ApiClient): Promise<ClassView[]> {
   return (await api.request(document, {})).classes;
 }
 
-/** One class by its number, or null. */
 export async function findClass(api: ApiClient, databaseId: number): Promise<ClassView | null> {
   const document = graphql(
     `
@@ -165,36 +162,36 @@ export async function findClass(api: ApiClient, databaseId: number): Promise<Cla
   return (await api.request(document, { databaseId })).class;
 }
 
-/** Classes for people: a table, and how many machines they have. */
+/** Formats classes as a table with totals. */
 export function describeClasses(classes: readonly ClassView[]): Block[] {
-  if (classes.length === 0) return ['There are no classes. Make one with: hub class create'];
-  const machines = classes.reduce((sum, one) => sum + one.machines.length, 0);
+  if (classes.length === 0) return ['No classes found. Create one with: hub class create'];
+  const machines = classes.reduce((sum, classView) => sum + classView.machines.length, 0);
   return [
     createTable(
-      ['class', 'name', 'teacher', 'cluster', 'source', 'state', 'machines', 'created'],
+      ['class', 'name', 'teacher', 'cluster', 'source', 'state', 'vms', 'created'],
       classes.map(classRow),
     ),
-    `${pluralize(classes.length, 'class', 'classes')}, ${pluralize(machines, 'machine')}`,
+    `${pluralize(classes.length, 'class', 'classes')}, ${pluralize(machines, 'VM')}`,
   ];
 }
 
-function classRow(one: ClassView): Cell[] {
+function classRow(classView: ClassView): Cell[] {
   return [
-    one.databaseId,
-    one.name,
-    one.teacher,
-    one.cluster?.clusterId,
-    one.sourceVmid,
-    formatState(one.state),
-    one.machines.length,
-    toDateCell(one.createdAt),
+    classView.databaseId,
+    classView.name,
+    classView.teacher,
+    classView.cluster?.clusterId,
+    classView.sourceVmid,
+    formatState(classView.state),
+    classView.machines.length,
+    toDateCell(classView.createdAt),
   ];
 }
 
-/** A class with its bases and machines. */
-export function describeClassDetails(one: ClassView): Block[] {
-  const bases = one.baseTemplates.map((base): Cell[] => ['base', null, base.name, base.vmid, base.node]);
-  const machines = one.machines.map((machine): Cell[] => [
+/** Formats a class with its base templates and VMs. */
+export function describeClassDetails(classView: ClassView): Block[] {
+  const bases = classView.baseTemplates.map((base): Cell[] => ['base', null, base.name, base.vmid, base.node]);
+  const machines = classView.machines.map((machine): Cell[] => [
     machine.role.toLowerCase(),
     machine.number,
     machine.name,
@@ -203,37 +200,37 @@ export function describeClassDetails(one: ClassView): Block[] {
     formatState(machine.state),
     machine.assignedTo,
   ]);
-  const rows = [...bases, ...machines, ...leftoverRows(one)];
+  const rows = [...bases, ...machines, ...leftoverRows(classView)];
   return [
-    ...describeClasses([one]).slice(0, 1),
+    ...describeClasses([classView]).slice(0, 1),
     ...(rows.length > 0
       ? ['', createTable(['role', 'n', 'name', 'vmid', 'node', 'state', 'assigned to'], rows)]
       : []),
-    `${pluralize(one.machines.length, 'machine')}, ${pluralize(bases.length, 'base')}`,
-    ...leftoverWarnings(one),
+    `${pluralize(classView.machines.length, 'VM')}, ${pluralize(bases.length, 'base')}`,
+    ...leftoverWarnings(classView),
   ];
 }
 
-/** A plan for people. */
+/** Formats a class plan with one line per action. */
 export function describeClassPlan(plan: ClassPlanView): string[] {
-  const make = plan.make.map((guest) => {
-    const how = guest.full ? `full copy, ${formatBytes(guest.bytes)}` : 'linked clone';
-    return `  make    ${guest.role.toLowerCase()} ${guest.name ?? ''} on ${guest.node} (${how})`;
+  const create = plan.create.map((guest) => {
+    const cloneType = guest.full ? `full clone, ${formatBytes(guest.bytes)}` : 'linked clone';
+    return `  create  ${guest.role.toLowerCase()} ${guest.name ?? ''} on ${guest.node} (${cloneType})`;
   });
   const remove = plan.remove.map((guest) => `  remove  ${guest.vmid} ${guest.name ?? ''} on ${guest.node}`);
   const keep = plan.keep.map(
     ({ vmid, name, node, reason, message }) =>
       `  keep    ${vmid} ${name ?? ''} on ${node}: ${reason}: ${message}`,
   );
-  const takeBack = plan.takeBack.map(
+  const rollBack = plan.rollBack.map(
     ({ vmid, name, node, message }) => `  undo    ${vmid} ${name} on ${node}: ${message}`,
   );
   const lines = [
-    ...make,
+    ...create,
     ...remove,
-    ...takeBack,
+    ...rollBack,
     ...keep,
     ...plan.warnings.map((warning) => `  warning: ${warning}`),
   ];
-  return lines.length > 0 ? lines : ['  nothing is to be done'];
+  return lines.length > 0 ? lines : ['  nothing to do'];
 }

@@ -6,15 +6,14 @@ import { registerPin } from './pin.ts';
 import { registerProbe } from './probe.ts';
 import { describeClusterNotes, describeClusters, listClusters } from './view.ts';
 
-/** `hub cluster …`: which clusters there are, and how to reach them. */
-export function registerCluster(program: Command, surroundings: CliContext): void {
-  const group = program.command('cluster').description('which clusters there are, and how to reach them');
-  const list = group.command('list').description('the configured clusters as the last scan saw them');
+export function registerCluster(program: Command, context: CliContext): void {
+  const group = program.command('cluster').description('list, probe and pin clusters');
+  const list = group.command('list').description('list clusters as of their last scan');
   addApiOptions(list).action(async (options: ApiOptions) => {
-    const clusters = await withApi(options, surroundings, listClusters);
-    if (options.json) return writeJson(surroundings.stdout, clusters);
-    writeBlocks(surroundings, [...describeClusters(clusters), ...describeClusterNotes(clusters)]);
+    const clusters = await withApi(options, context, listClusters);
+    if (options.json) return writeJson(context.stdout, clusters);
+    writeBlocks(context, [...describeClusters(clusters), ...describeClusterNotes(clusters)]);
   });
-  registerProbe(group, surroundings);
-  registerPin(group, surroundings);
+  registerProbe(group, context);
+  registerPin(group, context);
 }

@@ -25,77 +25,74 @@ interface PinOptions extends SettingOptions {
   readonly json?: boolean;
 }
 
-const pinHelp = `
-From then on only this very certificate is accepted. Compare the fingerprint
-with "pvenode cert info" on a node, or give it with --expect.
-`;
+const pinHelp = `\nAfter pinning, only this certificate is accepted. Verify the fingerprint with\n"pvenode cert info" on a node, or pass it with --expect.\n`;
 
-/** `hub cluster pin`: writes the fingerprint of a cluster's certificate into the clusters file. */
-export function registerPin(group: Command, surroundings: CliContext): void {
+export function registerPin(group: Command, context: CliContext): void {
   const command = group
     .command('pin')
-    .description("write the fingerprint of a cluster's certificate into the clusters file")
-    .argument('<cluster>', 'id of a configured cluster')
-    .option('--expect <sha256>', 'only if the certificate has this fingerprint')
-    .option('--replace', 'even if another fingerprint is pinned')
+    .description("save a cluster's certificate fingerprint in the clusters file")
+    .argument('<cluster>', 'cluster ID')
+    .option('--expect <sha256>', 'fail unless the certificate has this fingerprint')
+    .option('--replace', 'replace an existing pinned fingerprint')
     .option('--json', 'print JSON')
     .addHelpText('after', pinHelp);
-  addStoreOptions(command).action((id: string, options: PinOptions) => pin(id, options, surroundings));
+  addStoreOptions(command).action((id: string, options: PinOptions) => pin(id, options, context));
 }
 
-async function pin(id: string, options: PinOptions, surroundings: CliContext): Promise<void> {
-  const [cluster] = selectConfiguredClusters(loadSettings(surroundings, options), id);
+async function pin(id: string, options: PinOptions, context: CliContext): Promise<void> {
+  const [cluster] = selectConfiguredClusters(loadSettings(context, options), id);
   if (!cluster) return;
-  const shown = await fetchFingerprints(cluster, surroundings.signal);
-  assertExpectedFingerprints(shown, { cluster, options });
-  const chosen = chooseClustersFile(overrideEnvironment(surroundings.environment, options));
-  const file = resolve(surroundings.folder, chosen.file);
-  const isWritten = writeFingerprint(file, id, shown);
-  const { stdout } = surroundings;
+  const received = await fetchFingerprints(cluster, context.signal);
+  assertExpectedFingerprints(received, { cluster, options });
+  const chosen = chooseClustersFile(overrideEnvironment(context.environment, options));
+  const file = resolve(context.folder, chosen.file);
+  const isWritten = writeFingerprint(file, id, received);
+  const { stdout } = context;
   if (options.json) {
-    const [fingerprint, ...others] = shown;
-    const all = others.length > 0 ? shown : fingerprint;
+    const [fingerprint, ...others] = received;
+    const all = others.length > 0 ? received : fingerprint;
     return writeJson(stdout, { clusterId: id, fingerprint: all, file: isWritten ? file : null });
   }
-  const from = 'The cluster comes from the environment: set PVE_FINGERPRINT to';
+  const from = 'This cluster is configured by environment variables. Set PVE_FINGERPRINT to';
   writeLine(stdout, isWritten ? `${file}: ${id} is pinned to` : from);
-  for (const fingerprint of shown) writeLine(stdout, fingerprint);
+  for (const fingerprint of received) writeLine(stdout, fingerprint);
 }
 
-/** Of each node that the configuration names; they may share a certificate. */
+/** Fetches the distinct certificate fingerprints of a cluster's configured hosts. */
 async function fetchFingerprints(
   { host, port, alternatives = [] }: ClusterConfig,
   signal: AbortSignal,
 ): Promise<string[]> {
-  const places = [{ host, port }, ...alternatives];
-  const certificates = await Promise.all(places.map((place) => fetchServerCertificate({ ...place, signal })));
+  const endpoints = [{ host, port }, ...alternatives];
+  const certificates = await Promise.all(endpoints.map((endpoint) => fetchServerCertificate({ ...endpoint, signal })));
   return [...new Set(certificates.map(({ sha256 }) => sha256))];
 }
 
 function assertExpectedFingerprints(
-  shown: readonly string[],
+  received: readonly string[],
   { cluster, options }: { cluster: ClusterConfig; options: PinOptions },
 ): void {
-  const told = shown.join(', ');
-  if (options.expect !== undefined && !areAllExpected(shown, options.expect.split(/[,;]/)))
+  const formatted = received.join(', ');
+  if (options.expect !== undefined && !areAllExpected(received, options.expect.split(/[,;]/)))
     throw new CommandFailed(
       'FINGERPRINT_MISMATCH',
-      `the certificate has another fingerprint than expected: ${told}`,
+      `The certificate fingerprint does not match --expect. Received: ${formatted}`,
     );
   const { id, tls } = cluster;
-  if (options.replace || tls.mode !== 'fingerprint' || areAllExpected(shown, [tls.sha256].flat())) return;
-  const message = `another fingerprint is pinned than the certificate has: ${told}. If it was renewed: hub cluster pin ${id} --replace`;
+  if (options.replace || tls.mode !== 'fingerprint' || areAllExpected(received, [tls.sha256].flat())) return;
+  const message = `The certificate does not match the pinned fingerprint. Received: ${formatted}. If it was renewed, run: hub cluster pin ${id} --replace`;
   throw new CommandFailed('FINGERPRINT_MISMATCH', message);
 }
 
-function areAllExpected(shown: readonly string[], expected: readonly string[]): boolean {
-  const known = expected.map(parseFingerprint);
-  return shown.every((fingerprint) => known.includes(fingerprint));
+function areAllExpected(received: readonly string[], expected: readonly string[]): boolean {
+  const normalized = expected.map(parseFingerprint);
+  return received.every((fingerprint) => normalized.includes(fingerprint));
 }
 
 /**
- * Writes a cluster's fingerprint (a list where its nodes have several) into a clusters file, JSON or YAML, leaving everything else (a YAML file's comments as
- * well) as it is; a symbolic link stays one. False when the file, or the cluster in it, is not there.
+ * Saves a cluster's fingerprints in a JSON or YAML clusters file, preserving comments and symbolic links.
+ *
+ * @returns False if the file or the cluster entry does not exist.
  */
 export function writeFingerprint(file: string, clusterId: string, fingerprints: readonly string[]): boolean {
   if (!existsSync(file)) return false;
@@ -112,11 +109,11 @@ export function writeFingerprint(file: string, clusterId: string, fingerprints: 
   return true;
 }
 
-/** The new file beside it is always made anew: what lies there may be a link to something else. */
+/** Replaces a file atomically. An existing temporary file is deleted first, in case it is a symbolic link. */
 function replaceFile(file: string, text: string): void {
-  const beside = `${file}.new`;
-  rmSync(beside, { force: true });
-  writeFileSync(beside, text, { mode: statSync(file).mode, flag: 'wx' });
-  copyOwnership(beside, file);
-  renameSync(beside, file);
+  const temporaryFile = `${file}.new`;
+  rmSync(temporaryFile, { force: true });
+  writeFileSync(temporaryFile, text, { mode: statSync(file).mode, flag: 'wx' });
+  copyOwnership(temporaryFile, file);
+  renameSync(temporaryFile, file);
 }

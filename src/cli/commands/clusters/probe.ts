@@ -20,81 +20,80 @@ interface ProbeOptions extends SettingOptions {
   readonly json?: boolean;
 }
 
-/** What a look from inside shows. */
+/** Cluster information that requires authentication. */
 interface ClusterDetails extends Pick<ClusterResources, 'nodes' | 'storages'> {
   readonly version: string;
 }
 
-/** `hub cluster probe`: who answers at a host, before anything is trusted or sent. */
-export function registerProbe(group: Command, surroundings: CliContext): void {
+export function registerProbe(group: Command, context: CliContext): void {
   const command = group
     .command('probe')
-    .description('show the certificate at a host, and of a configured one version, nodes and storages')
-    .argument('<host>', 'name or address (with :port), or the id of a configured cluster')
-    .option('--pve-port <number>', 'port of the API (default: 8006)', parsePortArgument)
+    .description("show a host's certificate and, if configured, its version, nodes and storages")
+    .argument('<host>', 'host[:port], or the ID of a configured cluster')
+    .option('--pve-port <number>', 'Proxmox API port (default: 8006)', parsePortArgument)
     .option('--json', 'print JSON');
   addStoreOptions(command).action((host: string, options: ProbeOptions) =>
-    probe(host, options, surroundings),
+    probe(host, options, context),
   );
 }
 
-async function probe(asked: string, options: ProbeOptions, surroundings: CliContext): Promise<void> {
-  const { clusters } = loadSettings(surroundings, options);
-  const { cluster, place } = resolveTarget(asked, clusters, options.pvePort);
-  const certificate = await fetchCertificate(place, clusters, surroundings.signal);
-  const { stdout } = surroundings;
+async function probe(target: string, options: ProbeOptions, context: CliContext): Promise<void> {
+  const { clusters } = loadSettings(context, options);
+  const { cluster, endpoint } = resolveTarget(target, clusters, options.pvePort);
+  const certificate = await fetchCertificate(endpoint, clusters, context.signal);
+  const { stdout } = context;
   if (!options.json) for (const line of describeCertificate(certificate, cluster)) writeLine(stdout, line);
-  const inside = cluster ? await fetchClusterDetails(cluster, surroundings) : undefined;
-  const { pem: _pem, ...shown } = certificate;
-  if (options.json) return writeJson(stdout, { certificate: shown, clusterId: cluster?.id, ...inside });
-  writeBlocks(surroundings, inside ? describeClusterDetails(inside) : unconfiguredHostHint);
+  const details = cluster ? await fetchClusterDetails(cluster, context) : undefined;
+  const { pem: _pem, ...summary } = certificate;
+  if (options.json) return writeJson(stdout, { certificate: summary, clusterId: cluster?.id, ...details });
+  writeBlocks(context, details ? describeClusterDetails(details) : unconfiguredHostHint);
 }
 
-/** A name that nobody knows is most often an id with a typing error. */
+/** Fetches a host's certificate. An unresolvable host name is treated as a mistyped cluster ID. */
 async function fetchCertificate(
-  place: Endpoint,
+  endpoint: Endpoint,
   clusters: readonly ClusterConfig[],
   signal: AbortSignal,
 ): Promise<ServerCertificate> {
   try {
-    return await fetchServerCertificate({ ...place, signal });
+    return await fetchServerCertificate({ ...endpoint, signal });
   } catch (error) {
-    const { host } = place;
+    const { host } = endpoint;
     if (!(error instanceof TransportError) || !/^(ENOTFOUND|EAI_AGAIN)$/.test(error.code)) throw error;
     if (clusters.some((cluster) => cluster.host === host)) throw error;
     const ids = clusters.map(({ id }) => id);
-    const message = `${host} is no configured cluster (${ids.join(', ') || 'there is none'}), and no host of this name has an address${didYouMean(host, ids)}`;
+    const message = `${host} is neither a configured cluster (${ids.join(', ') || 'none'}) nor a resolvable host name${didYouMean(host, ids)}`;
     throw new CommandFailed('CLUSTER_NOT_FOUND', message);
   }
 }
 
-/** The configured cluster that an id or a place names, or the place alone. */
+/** Resolves a cluster ID or host to an endpoint and the matching configured cluster, if any. */
 function resolveTarget(
-  asked: string,
+  target: string,
   clusters: readonly ClusterConfig[],
   port: number | undefined,
-): { cluster?: ClusterConfig; place: Endpoint } {
-  const named = clusters.find(({ id }) => id === asked);
-  if (named) return { cluster: named, place: { host: named.host, port: port ?? named.port } };
-  const endpoint = parseEndpoint(asked);
-  if (!endpoint)
+): { cluster?: ClusterConfig; endpoint: Endpoint } {
+  const named = clusters.find(({ id }) => id === target);
+  if (named) return { cluster: named, endpoint: { host: named.host, port: port ?? named.port } };
+  const parsed = parseEndpoint(target);
+  if (!parsed)
     throw new UsageError(
-      `${asked} is neither the id of a configured cluster nor a host such as pve1 or [::1]:8006`,
+      `${target} is neither a configured cluster ID nor a host such as pve1 or [::1]:8006`,
     );
-  const wanted = endpoint.port ?? port;
-  const cluster = clusters.find((one) => one.host === endpoint.host && one.port === (wanted ?? one.port));
-  return { cluster, place: { host: endpoint.host, port: wanted ?? cluster?.port } };
+  const targetPort = parsed.port ?? port;
+  const cluster = clusters.find((entry) => entry.host === parsed.host && entry.port === (targetPort ?? entry.port));
+  return { cluster, endpoint: { host: parsed.host, port: targetPort ?? cluster?.port } };
 }
 
 const unconfiguredHostHint = [
-  'Compare the fingerprint with "pvenode cert info" on a node. Version, nodes and',
-  'storages are shown once the host is in the clusters file, with an account and',
+  'Verify the fingerprint with "pvenode cert info" on a node. To see the version,',
+  'nodes and storages, add the host to the clusters file with credentials and',
   'this fingerprint.',
 ];
 
-/** Credentials are sent only where the configuration trusts the certificate. */
-function fetchClusterDetails(cluster: ClusterConfig, surroundings: CliContext): Promise<ClusterDetails> {
-  return withDiagnosticClient(cluster, surroundings, async (client) => {
+/** Fetches the version, nodes and storages. Credentials are sent only if the certificate is trusted. */
+function fetchClusterDetails(cluster: ClusterConfig, context: CliContext): Promise<ClusterDetails> {
+  return withDiagnosticClient(cluster, context, async (client) => {
     const { version } = await getVersion(client);
     const { nodes, storages } = await listClusterResources(client);
     return { version, nodes, storages };
@@ -121,14 +120,14 @@ function describeClusterDetails({ version, nodes, storages }: ClusterDetails): B
     ),
     createTable(
       ['storage', 'node', 'type', 'shared', 'content', 'used', 'size'],
-      storages.map((one) => [
-        one.storage,
-        one.node,
-        one.type,
-        one.shared,
-        one.content.join(' '),
-        formatSize(one.used),
-        formatSize(one.total),
+      storages.map((entry) => [
+        entry.storage,
+        entry.node,
+        entry.type,
+        entry.shared,
+        entry.content.join(' '),
+        formatSize(entry.used),
+        formatSize(entry.total),
       ]),
     ),
   ];

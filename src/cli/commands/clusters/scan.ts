@@ -28,28 +28,26 @@ const scanDocument = graphql(
   [clusterFields],
 );
 
-/** What scanning one cluster came to. */
 export interface ScanOutcome {
   readonly clusterId: string;
   readonly cluster: ClusterView | null;
   readonly error?: string;
 }
 
-/** `hub scan`: looks what is there. */
-export function registerScan(program: Command, surroundings: CliContext): void {
+export function registerScan(program: Command, context: CliContext): void {
   const command = program
     .command('scan')
-    .description('look at the clusters and record what is there')
-    .option('--cluster <id>', 'only this cluster');
+    .description('scan clusters and update the inventory')
+    .option('--cluster <id>', 'limit to this cluster');
   addApiOptions(command).action(async (options: ScanOptions) => {
-    const outcomes = await withApi(options, { ...surroundings, needsClusters: true }, (api) =>
+    const outcomes = await withApi(options, { ...context, needsClusters: true }, (api) =>
       scanClusters(api, options.cluster),
     );
-    printScan(outcomes, options, surroundings);
+    printScan(outcomes, options, context);
   });
 }
 
-/** Scans one cluster, or every configured one side by side. */
+/** Scans one cluster, or all configured clusters concurrently. */
 export async function scanClusters(api: ApiClient, clusterId?: string): Promise<ScanOutcome[]> {
   const ids =
     clusterId === undefined ? (await listClusters(api)).map((cluster) => cluster.clusterId) : [clusterId];
@@ -58,26 +56,26 @@ export async function scanClusters(api: ApiClient, clusterId?: string): Promise<
 }
 
 async function scanCluster(api: ApiClient, clusterId: string): Promise<ScanOutcome> {
-  const answer = await api.request(scanDocument, { input: { clusterId } });
-  const { cluster, userErrors } = answer.scanCluster;
+  const result = await api.request(scanDocument, { input: { clusterId } });
+  const { cluster, userErrors } = result.scanCluster;
   const isUnreachable = userErrors[0]?.code === 'CLUSTER_UNREACHABLE';
   if (!isUnreachable) throwOnUserErrors(userErrors);
   return { clusterId, cluster, error: userErrors[0]?.message ?? cluster?.lastErrorMessage ?? undefined };
 }
 
-/** Prints what was scanned, and fails when a cluster could not be. */
+/** Prints scan results. @throws {CommandFailed} `CLUSTER_UNREACHABLE` if any scan failed. */
 export function printScan(
   outcomes: readonly ScanOutcome[],
   options: ApiOptions,
-  surroundings: CliContext,
+  context: CliContext,
 ): void {
-  if (options.json) writeJson(surroundings.stdout, outcomes);
+  if (options.json) writeJson(context.stdout, outcomes);
   const clusters = outcomes.flatMap((outcome) => outcome.cluster ?? []);
-  if (!options.json) writeBlocks(surroundings, describeClusters(clusters));
-  const faults = outcomes.filter((outcome) => outcome.error !== undefined);
-  if (faults.length === 0) return;
+  if (!options.json) writeBlocks(context, describeClusters(clusters));
+  const failures = outcomes.filter((outcome) => outcome.error !== undefined);
+  if (failures.length === 0) return;
   throw new CommandFailed(
     'CLUSTER_UNREACHABLE',
-    faults.map((one) => `${one.clusterId}: ${one.error ?? ''}`).join('\n'),
+    failures.map((failure) => `${failure.clusterId}: ${failure.error ?? ''}`).join('\n'),
   );
 }

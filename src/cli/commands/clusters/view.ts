@@ -37,7 +37,7 @@ export const clusterFields = graphql(`
 
 export type ClusterView = ResultOf<typeof clusterFields>;
 
-/** The configured clusters as the last scan saw them. */
+/** Lists the configured clusters as of their last scan. */
 export async function listClusters(api: ApiClient): Promise<ClusterView[]> {
   const document = graphql(
     `
@@ -52,7 +52,7 @@ export async function listClusters(api: ApiClient): Promise<ClusterView[]> {
   return (await api.request(document, {})).clusters;
 }
 
-/** Clusters for people: a table, and how much there is of everything. */
+/** Formats clusters as a table with totals. */
 export function describeClusters(clusters: readonly ClusterView[]): Block[] {
   if (clusters.length === 0) return [];
   const nodes = clusters.reduce((sum, cluster) => sum + cluster.nodes.length, 0);
@@ -66,7 +66,7 @@ export function describeClusters(clusters: readonly ClusterView[]): Block[] {
   ];
 }
 
-/** What is to be said of each cluster besides, a line each: what its last scan failed with, and who paused it when. */
+/** Formats each cluster's last scan error and pause details. */
 export function describeClusterNotes(clusters: readonly ClusterView[]): Block[] {
   return clusters.flatMap(({ clusterId, lastErrorMessage, pausedAt, pausedBy }) => {
     const by = pausedBy === null ? '' : ` by ${pausedBy}`;
@@ -93,13 +93,13 @@ function clusterRow(cluster: ClusterView): Cell[] {
   ];
 }
 
-/** Of a cluster that was not reached nobody knows which nodes are up. */
+/** Formats the number of online nodes, which is unknown for an unreachable cluster. */
 function describeNodes({ status, nodes }: ClusterView): Cell {
   if (status === 'UNREACHABLE') return `${nodes.length} unknown`;
   return `${nodes.filter((node) => node.state === 'ONLINE').length}/${nodes.length} online`;
 }
 
-/** What is out of the ordinary; nothing where all is well. */
+/** Formats an abnormal cluster state. Returns null for a healthy cluster. */
 function describeState({ status, paused, quorate }: ClusterView): Cell {
   if (status === 'UNREACHABLE') return styled('red', formatEnum(status));
   if (quorate === false) return styled('red', 'no quorum');
@@ -108,28 +108,28 @@ function describeState({ status, paused, quorate }: ClusterView): Cell {
 }
 
 /**
- * The cluster that a command is about: the one that is named, or the only one there is.
+ * Returns the specified cluster, or the only cluster if none is specified.
  *
- * @throws {CommandFailed} CLUSTER_NOT_FOUND, NO_CLUSTERS
- * @throws {UsageError} when there are several and none is named
+ * @throws {CommandFailed} `CLUSTER_NOT_FOUND` or `NO_CLUSTERS`.
+ * @throws {UsageError} If several clusters exist and none is specified.
  */
-export async function selectCluster(api: ApiClient, given: string | undefined): Promise<ClusterView> {
+export async function selectCluster(api: ApiClient, requestedId: string | undefined): Promise<ClusterView> {
   const clusters = await listClusters(api);
   const ids = clusters.map(({ clusterId }) => clusterId);
-  const found = given === undefined ? clusters : clusters.filter(({ clusterId }) => clusterId === given);
+  const found = requestedId === undefined ? clusters : clusters.filter(({ clusterId }) => clusterId === requestedId);
   const [first, ...more] = found;
   if (clusters.length === 0) throw noClustersError();
   if (first === undefined)
-    throw new CommandFailed('CLUSTER_NOT_FOUND', describeUnknownCluster(given ?? '', ids));
-  if (more.length > 0) throw new UsageError(`Say which cluster: ${ids.join(', ')}.`);
+    throw new CommandFailed('CLUSTER_NOT_FOUND', describeUnknownCluster(requestedId ?? '', ids));
+  if (more.length > 0) throw new UsageError(`Specify a cluster: ${ids.join(', ')}.`);
   return first;
 }
 
 /**
- * Whether what was asked about exists: asked where nothing was found, since rows may be left of clusters that nobody
- * configures any more.
+ * Checks that a filter's cluster and node exist. Call this only after an empty result, because the database
+ * may still have rows for clusters that are no longer configured.
  *
- * @throws {CommandFailed} CLUSTER_NOT_FOUND, NODE_NOT_FOUND
+ * @throws {CommandFailed} `CLUSTER_NOT_FOUND` or `NODE_NOT_FOUND`.
  */
 export async function assertClusterAndNodeExist(
   api: ApiClient,
@@ -142,7 +142,7 @@ export async function assertClusterAndNodeExist(
     throw new CommandFailed('CLUSTER_NOT_FOUND', describeUnknownCluster(cluster, ids));
   }
   const chosen = clusters.filter(({ clusterId }) => cluster === undefined || clusterId === cluster);
-  const nodes = chosen.flatMap((one) => one.nodes.map(({ name }) => name));
+  const nodes = chosen.flatMap((entry) => entry.nodes.map(({ name }) => name));
   if (node !== undefined && !nodes.includes(node))
-    throw new CommandFailed('NODE_NOT_FOUND', `There is no node "${node}"${didYouMean(node, nodes)}`);
+    throw new CommandFailed('NODE_NOT_FOUND', `Unknown node "${node}"${didYouMean(node, nodes)}`);
 }

@@ -13,81 +13,79 @@ interface BackupCommandOptions extends SettingOptions {
   readonly json?: boolean;
 }
 
-/** `hub backup <file>`: the store as it is now, while a server may go on. */
-export function registerBackup(program: Command, surroundings: CliContext): void {
+export function registerBackup(program: Command, context: CliContext): void {
   const command = program
     .command('backup')
-    .description('write the store to a file, while a server may go on working on it')
-    .argument('<file>', 'where to')
-    .option('--force', 'replace the file where there is one')
+    .description('back up the database (safe while serving)')
+    .argument('<file>', 'backup file to write')
+    .option('--force', 'overwrite an existing file')
     .option('--json', 'print JSON');
   addDatabaseOption(command).action((file: string, options: BackupCommandOptions) =>
-    backUp(resolve(surroundings.folder, file), options, surroundings),
+    backUp(resolve(context.folder, file), options, context),
   );
 }
 
-async function backUp(file: string, options: BackupCommandOptions, surroundings: CliContext): Promise<void> {
-  const location = findDatabase(surroundings, options);
+async function backUp(file: string, options: BackupCommandOptions, context: CliContext): Promise<void> {
+  const location = findDatabase(context, options);
   if (location.provider === 'postgresql') throw usePostgresqlToolError('pg_dump', location.url, file);
   const { backUpSqlite } = await import('../../../store/sqlite/backup.ts');
   const bytes = await backUpSqlite({ database: location.file, file, force: options.force ?? false });
   const path = getKeyFilePath(location.file);
   const key = existsSync(path) ? { keyFile: path } : undefined;
-  if (options.json) return writeJson(surroundings.stdout, { database: location.file, file, bytes, ...key });
-  writeLine(surroundings.stdout, `Wrote ${file} (${formatBytes(bytes)}), and read it through: it is sound.`);
+  if (options.json) return writeJson(context.stdout, { database: location.file, file, bytes, ...key });
+  writeLine(context.stdout, `Wrote and verified ${file} (${formatBytes(bytes)}).`);
   if (key)
-    writeLine(surroundings.stdout, `The key of its secrets is not in it; keep it elsewhere: ${key.keyFile}`);
-  writeLine(surroundings.stdout, `Bring it back with: hub restore ${file}`);
+    writeLine(context.stdout, `The encryption key is not included. Back it up separately: ${key.keyFile}`);
+  writeLine(context.stdout, `Restore with: hub restore ${file}`);
 }
 
 interface RestoreCommandOptions extends SettingOptions {
   readonly json?: boolean;
 }
 
-/** `hub restore <file>`: a backup in the place of the store. */
-export function registerRestore(program: Command, surroundings: CliContext): void {
+export function registerRestore(program: Command, context: CliContext): void {
   const command = program
     .command('restore')
-    .description('put a backup in the place of the store; what is there stays beside it')
-    .argument('<file>', 'the backup; it is only read')
+    .description('restore a backup, keeping the old database file')
+    .argument('<file>', 'backup file to read')
     .option('--json', 'print JSON');
   addDatabaseOption(command).action((file: string, options: RestoreCommandOptions) =>
-    restore(resolve(surroundings.folder, file), options, surroundings),
+    restore(resolve(context.folder, file), options, context),
   );
 }
 
 async function restore(
   file: string,
   options: RestoreCommandOptions,
-  surroundings: CliContext,
+  context: CliContext,
 ): Promise<void> {
-  const location = findDatabase(surroundings, options);
+  const location = findDatabase(context, options);
   if (location.provider === 'postgresql') throw usePostgresqlToolError('pg_restore', location.url, file);
   const database = location.file;
   const { restoreSqlite } = await import('../../../store/sqlite/backup.ts');
-  const restored = await restoreSqlite({ file, database, now: surroundings.clock.now() });
-  if (options.json) return writeJson(surroundings.stdout, { database, file, ...restored });
+  const restored = await restoreSqlite({ file, database, now: context.clock.now() });
+  if (options.json) return writeJson(context.stdout, { database, file, ...restored });
   const { templates, bytes, pending, kept } = restored;
-  const what = `${pluralize(templates, 'template')}, ${formatBytes(bytes)}`;
+  const summary = `${pluralize(templates, 'template')}, ${formatBytes(bytes)}`;
   const lines = [
-    `Restored ${database} from ${file}: ${what}.`,
-    ...(kept === undefined ? [] : [`What was there is now ${kept}`]),
-    ...(pending === 0 ? [] : [`The next start brings it up to date: ${pluralize(pending, 'migration')}.`]),
-    'Tokens and webhooks are those of the backup. What changed on the clusters since,',
-    'the next scan finds. Go on with: hub serve',
+    `Restored ${database} from ${file}: ${summary}.`,
+    ...(kept === undefined ? [] : [`Moved the previous database to ${kept}`]),
+    ...(pending === 0 ? [] : [`${pluralize(pending, 'migration')} will be applied on the next start.`]),
+    'Tokens and webhooks were restored from the backup. The next scan will detect',
+    'any changes on the clusters. Start the server with: hub serve',
   ];
-  for (const line of lines) writeLine(surroundings.stdout, line);
+  for (const line of lines) writeLine(context.stdout, line);
 }
 
-/** PostgreSQL brings tools of its own: which of them to call, and how. The password is left out. */
+/** Creates an error that shows the equivalent PostgreSQL command, without the password. */
 function usePostgresqlToolError(tool: 'pg_dump' | 'pg_restore', url: string, file: string): CommandFailed {
-  const place = `"${stripPassword(url)}"`;
-  const words =
+  const quotedUrl = `"${stripPassword(url)}"`;
+  const command =
     tool === 'pg_dump'
-      ? `pg_dump --format=custom --file=${file} ${place}`
-      : `pg_restore --clean --if-exists --no-owner --exit-on-error \\\n    --single-transaction --dbname=${place} ${file}`;
-  const when = tool === 'pg_dump' ? 'it may be called while a server runs' : 'stop every server first';
-  const message = `The store is PostgreSQL, which has its own tool; ${when}:\n  ${words}\nIt takes the password from PGPASSWORD or ~/.pgpass.`;
+      ? `pg_dump --format=custom --file=${file} ${quotedUrl}`
+      : `pg_restore --clean --if-exists --no-owner --exit-on-error \\\n    --single-transaction --dbname=${quotedUrl} ${file}`;
+  const advice = tool === 'pg_dump' ? 'servers can keep running' : 'stop every server first';
+  const message = `Use ${tool} for a PostgreSQL database; ${advice}:\n  ${command}\nIt reads the password from PGPASSWORD or ~/.pgpass.`;
   return new CommandFailed('STORE_POSTGRESQL', message);
 }
 

@@ -18,27 +18,26 @@ interface DbCopyOptions {
   readonly json?: boolean;
 }
 
-/** `hub db copy`: from SQLite to PostgreSQL, and back. */
-export function registerDb(program: Command, surroundings: CliContext): void {
+export function registerDb(program: Command, context: CliContext): void {
   program
     .command('db')
-    .description('move the store to another database')
+    .description('copy data between SQLite and PostgreSQL')
     .command('copy')
-    .description('copy all that a store holds to another database, and compare every row')
-    .option('--from <url>', 'file:… or postgresql://…, instead of DATABASE_URL')
-    .option('--to <url>', 'the same, of where it is to be')
-    .option('--force', 'replace what is there')
+    .description('copy all data to another database and verify every row')
+    .option('--from <url>', 'source, file:… or postgresql://… (default: DATABASE_URL)')
+    .option('--to <url>', 'target, file:… or postgresql://… (default: DATABASE_URL)')
+    .option('--force', 'overwrite existing data in the target')
     .option('--json', 'print JSON')
-    .action((options: DbCopyOptions) => copy(options, surroundings));
+    .action((options: DbCopyOptions) => copy(options, context));
 }
 
-async function copy(options: DbCopyOptions, surroundings: CliContext): Promise<void> {
-  const [source, target] = [options.from, options.to].map((url) => locate(url, surroundings));
+async function copy(options: DbCopyOptions, context: CliContext): Promise<void> {
+  const [source, target] = [options.from, options.to].map((url) => locate(url, context));
   if (source === undefined || target === undefined || toDatabaseUrl(source) === toDatabaseUrl(target))
     throw new UsageError(
-      'Say where to, or where from: --to <url> or --from <url>; the other is DATABASE_URL.',
+      'Specify a different database with --to <url> or --from <url>. Both default to DATABASE_URL.',
     );
-  for (const location of [source, target]) await assertNotInUse(location, surroundings);
+  for (const location of [source, target]) await assertNotInUse(location, context);
   if (await isSameDatabase(source, target))
     throw new UsageError(
       'Cannot copy a database onto itself. Name a different database with --from or --to.',
@@ -48,16 +47,16 @@ async function copy(options: DbCopyOptions, surroundings: CliContext): Promise<v
     const to = await open(target, { mustExist: false });
     try {
       const { copyStore } = await import('../../../store/copy.ts');
-      // Who has come meanwhile goes on to write where nothing is copied from any more.
+      // A client that connected during the copy would keep writing to the old database.
       const confirm = async () => {
         await from.close();
-        await assertNotInUse(source, surroundings);
+        await assertNotInUse(source, context);
       };
       const copied = await copyStore({ from, to, force: options.force ?? false, confirm });
-      if (options.json) return writeJson(surroundings.stdout, copied);
-      const what = `${pluralize(copied.rows, 'row')} of ${pluralize(copied.tables, 'table')}`;
-      writeLine(surroundings.stdout, `Copied ${what}, and compared them: all are there.`);
-      printNextSteps({ source, target }, surroundings);
+      if (options.json) return writeJson(context.stdout, copied);
+      const summary = `${pluralize(copied.rows, 'row')} in ${pluralize(copied.tables, 'table')}`;
+      writeLine(context.stdout, `Copied and verified ${summary}.`);
+      printNextSteps({ source, target }, context);
     } finally {
       await to.close();
     }
@@ -66,13 +65,12 @@ async function copy(options: DbCopyOptions, surroundings: CliContext): Promise<v
   }
 }
 
-function locate(url: string | undefined, surroundings: CliContext): DatabaseLocation {
+function locate(url: string | undefined, context: CliContext): DatabaseLocation {
   if (url !== undefined && urlContainsSecret(url)) throw new UsageError(passwordInUrlMessage);
-  return findDatabase(surroundings, url === undefined ? {} : { database: url });
+  return findDatabase(context, url === undefined ? {} : { database: url });
 }
 
-const passwordInUrlMessage = `An address on the command line must hold no password: the list of processes shows it to everybody.
-Set DATABASE_URL to it and leave the option out; of a second one PGPASSWORD or ~/.pgpass has the password.`;
+const passwordInUrlMessage = `A URL argument must not contain a password, because it is visible in the process list.\nSet DATABASE_URL and omit the option, or use PGPASSWORD or ~/.pgpass.`;
 
 function toDatabaseUrl(location: DatabaseLocation): string {
   return location.provider === 'sqlite' ? `file:${location.file}` : location.url;
@@ -92,7 +90,7 @@ async function isSameDatabase(source: DatabaseLocation, target: DatabaseLocation
   return from !== undefined && from.dev === to?.dev && from.ino === to.ino;
 }
 
-/** Opens a store for work that takes long. */
+/** Opens a database with timeouts disabled, because copying can be slow. */
 async function open(location: DatabaseLocation, { mustExist }: { mustExist: boolean }): Promise<Store> {
   const { openStore } = await import('../../../store/store.ts');
   if (location.provider === 'sqlite') return openStore({ url: toDatabaseUrl(location), mustExist });
@@ -100,7 +98,7 @@ async function open(location: DatabaseLocation, { mustExist }: { mustExist: bool
   return openStore({ url: withoutTimeouts(location.url) });
 }
 
-/** @throws {DatabaseError | CommandFailed} where somebody works on it. */
+/** @throws {DatabaseError | CommandFailed} If another process is using the database. */
 async function assertNotInUse(location: DatabaseLocation, { clock }: CliContext): Promise<void> {
   if (location.provider === 'postgresql') return assertNoSessions(location.url, clock);
   const { lockSqlite } = await import('../../../store/sqlite/backup.ts');
@@ -108,28 +106,27 @@ async function assertNotInUse(location: DatabaseLocation, { clock }: CliContext)
   release();
 }
 
-/** Looks whether anybody is connected, and milliseconds between two: PostgreSQL needs a moment to see that one has gone. */
+/** Session checks are retried because PostgreSQL takes a moment to notice a disconnect. */
 const [maxSessionChecks, pauseMs] = [10, 100];
 
-/** @throws {HubError} where anybody is connected: a server of another version may not say that it is there. */
+/** Rejects a database with open sessions. Servers of other versions may not register themselves. */
 async function assertNoSessions(url: string, clock: Clock): Promise<void> {
   const { listPostgresqlSessions, usesPgBouncer } = await import('../../../store/postgresql/connection.ts');
   if (usesPgBouncer(url)) throw new UsageError(poolerMessage);
   const { explainPostgresqlError } = await import('../../../store/errors.ts');
   let sessions: string[] = [];
-  for (let look = 1; look <= maxSessionChecks; look += 1) {
+  for (let attempt = 1; attempt <= maxSessionChecks; attempt += 1) {
     sessions = await listPostgresqlSessions(url).catch((error: unknown) => {
       throw explainPostgresqlError(url, error);
     });
     if (sessions.length === 0) return;
     await clock.sleep(pauseMs);
   }
-  const message = `Somebody is connected to ${redactUrl(url)}: ${sessions.join(', ')}.\nStop all servers and leave psql first; nothing was changed.`;
+  const message = `Database ${redactUrl(url)} is in use by: ${sessions.join(', ')}.\nStop all servers and close psql sessions first. Nothing was changed.`;
   throw new CommandFailed('DATABASE_IN_USE', message);
 }
 
-const poolerMessage = `A copy cannot go through a pgbouncer, which keeps connections open that others might use.
-Name PostgreSQL itself, without pgbouncer=true.`;
+const poolerMessage = `Cannot copy through PgBouncer, because other clients could use its pooled connections.\nConnect directly to PostgreSQL, without pgbouncer=true.`;
 
 function printNextSteps(
   { source, target }: { source: DatabaseLocation; target: DatabaseLocation },
@@ -137,6 +134,6 @@ function printNextSteps(
 ): void {
   const keyFile = source.provider === 'sqlite' ? getKeyFilePath(source.file) : undefined;
   if (keyFile !== undefined && existsSync(keyFile))
-    writeLine(stdout, `Its secrets are encrypted: set SECRET_KEY to the first line of ${keyFile}`);
+    writeLine(stdout, `The copied secrets are encrypted. Set SECRET_KEY to the first line of ${keyFile}`);
   writeLine(stdout, `Start the server with DATABASE_URL=${redactUrl(toDatabaseUrl(target))}`);
 }

@@ -11,30 +11,29 @@ interface SecretOptions extends SettingOptions {
 }
 
 const rotateHelp = `
-The key lies beside a SQLite database, unless SECRET_KEY gives it; then set
-SECRET_KEY to another one and SECRET_KEY_FORMER to what it was, run this, and
-start the servers with both. Later SECRET_KEY_FORMER can go.
+The key file next to a SQLite database is rotated automatically. If you use
+SECRET_KEY, set it to the new key and SECRET_KEY_PREVIOUS to the old key, run
+this command, and restart the servers with both. Then remove the old key.
 `;
 
-/** `hub secret …`: what the secrets in the database are sealed with. */
-export function registerSecret(program: Command, surroundings: CliContext): void {
-  const group = program.command('secret').description('what the secrets in the database are sealed with');
+export function registerSecret(program: Command, context: CliContext): void {
+  const group = program.command('secret').description('manage the encryption key for stored secrets');
   const rotate = group
     .command('rotate')
-    .description('seal the secrets in the database with another key')
+    .description('re-encrypt stored secrets with a new key')
     .option('--json', 'print JSON')
     .addHelpText('after', rotateHelp);
-  addStoreOptions(rotate).action((options: SecretOptions) => rotateKey(options, surroundings));
+  addStoreOptions(rotate).action((options: SecretOptions) => rotateKey(options, context));
 }
 
-async function rotateKey(options: SecretOptions, surroundings: CliContext): Promise<void> {
-  const environment = overrideEnvironment(surroundings.environment, options);
-  const { folder, stdout } = surroundings;
+async function rotateKey(options: SecretOptions, context: CliContext): Promise<void> {
+  const environment = overrideEnvironment(context.environment, options);
+  const { folder, stdout } = context;
   const { databaseUrl, secretKeys } = loadStoreConfig({ environment, folder });
   if (secretKeys.length === 1)
     throw new CommandFailed(
-      'NO_OTHER_KEY',
-      'SECRET_KEY_FORMER is not set: set it to what SECRET_KEY was before',
+      'PREVIOUS_KEY_MISSING',
+      'SECRET_KEY_PREVIOUS is not set. Set it to the old value of SECRET_KEY.',
     );
   const { openStore } = await import('../../../store/store.ts');
   const { encryptWebhookSecrets } = await import('../../../webhooks/secrets.ts');
@@ -42,11 +41,11 @@ async function rotateKey(options: SecretOptions, surroundings: CliContext): Prom
   const store = await openStore({ url: databaseUrl, folder, mustExist: true, secretKeys: keys });
   try {
     if (!store.vault.canEncrypt)
-      throw new CommandFailed('NO_KEY', 'there is no key: set SECRET_KEY (openssl rand -hex 32)');
+      throw new CommandFailed('NO_KEY', 'No encryption key is configured. Set SECRET_KEY (openssl rand -hex 32).');
     store.vault.rotate?.();
     const { sealed, unreadable } = await encryptWebhookSecrets(store);
     if (options.json) writeJson(stdout, { sealed, unreadable });
-    else writeLine(stdout, `Sealed with the new key: ${pluralize(sealed, 'secret')}.`);
+    else writeLine(stdout, `Encrypted ${pluralize(sealed, 'secret')} with the new key.`);
     if (unreadable.length > 0) throw undecryptableSecretsError(unreadable);
   } finally {
     await store.close();
@@ -54,6 +53,6 @@ async function rotateKey(options: SecretOptions, surroundings: CliContext): Prom
 }
 
 function undecryptableSecretsError(ids: readonly number[]): CommandFailed {
-  const message = `no key opens the secrets of the webhooks ${ids.join(', ')}: give them others with hub webhook update <id> --secret-file <path>`;
+  const message = `No configured key can decrypt the secrets of webhooks ${ids.join(', ')}. Set new secrets with: hub webhook update <id> --secret-file <path>`;
   return new CommandFailed('SECRET_KEY_MISSING', message);
 }

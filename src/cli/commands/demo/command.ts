@@ -4,31 +4,30 @@ import type { CliContext } from '../../context.ts';
 import { UsageError } from '../../errors.ts';
 import type { DemoOptions } from './runner.ts';
 
-/** `hub demo`: simulated clusters and a server on them. */
-export function registerDemo(program: Command, surroundings: CliContext): void {
+export function registerDemo(program: Command, context: CliContext): void {
   program
     .command('demo')
-    .description('simulate two clusters on this machine and replicate their templates')
-    .option('--port <number>', "the server's port; 0 for any free one", parsePortArgument, 8080)
-    .option('--folder <path>', 'where the demo keeps its state (default: data/demo)')
-    .option('--exit-when-settled', 'end when nothing is left to do, after a second boot that must find it so')
-    .option('--forget-database', 'delete the store before that second boot')
-    .option('--json', 'end with one line of JSON')
+    .description('run a demo with two simulated clusters')
+    .option('--port <number>', 'server port, or 0 for any free port', parsePortArgument, 8080)
+    .option('--data-dir <path>', 'directory for demo state (default: data/demo)')
+    .option('--exit-when-settled', 'replicate, restart to verify the result, then exit')
+    .option('--forget-database', 'delete the database before the restart')
+    .option('--json', 'print the result as one line of JSON')
     .addHelpText(
       'after',
       `
-With --exit-when-settled a new temporary folder is used unless one is given.
+--exit-when-settled uses a temporary directory unless --data-dir is set.
 
 Examples:
-  hub demo                                     and look at the address it shows
-  hub demo --exit-when-settled --json          one line of figures, then the end
+  hub demo                                     run until Ctrl-C
+  hub demo --exit-when-settled --json          print a summary and exit
 `,
     )
     .action(async (options: DemoOptions) => {
       if (options.forgetDatabase && !options.exitWhenSettled) {
-        throw new UsageError('--forget-database goes with --exit-when-settled: it is about the second boot');
+        throw new UsageError('--forget-database requires --exit-when-settled');
       }
       const { runDemo } = await import('./runner.ts');
-      await runDemo(options, surroundings);
+      await runDemo(options, context);
     });
 }

@@ -19,69 +19,68 @@ import {
 } from './summary.ts';
 
 export interface DemoOptions {
-  /** The server's port; 0 for any free one. */
+  /** Server port, or 0 for any free port. */
   readonly port: number;
   readonly exitWhenSettled?: boolean;
   readonly json?: boolean;
   readonly forgetDatabase?: boolean;
-  readonly folder?: string;
+  readonly dataDir?: string;
 }
 
-/** How much faster time passes in the simulated clusters: for who watches, for who waits, and at the end. */
-const speedFactors = { watched: 2.5, awaited: 50, ending: 5000 };
+/** Simulated clock speed, as a multiple of real time. */
+const speedFactors = { interactive: 2.5, unattended: 50, shutdown: 5000 };
 
 type RunningSimulator = Awaited<ReturnType<typeof startSimulator>>;
 
-/** What all parts of a demo work with. */
 interface Demo {
   readonly options: DemoOptions;
-  readonly place: DemoDirectory;
+  readonly directory: DemoDirectory;
   readonly running: RunningSimulator;
-  readonly surroundings: CliContext;
+  readonly context: CliContext;
   boot(): Promise<DemoServer>;
 }
 
-/** Starts the simulated clusters and the server on them, and stays until it is asked to end or everything is settled. */
-export async function runDemo(options: DemoOptions, surroundings: CliContext): Promise<void> {
-  const isAwaited = options.exitWhenSettled ?? false;
-  const place = openDemoDirectory({
-    folder: surroundings.folder,
-    given: options.folder,
-    temporary: isAwaited,
+/** Runs the simulator and a server until interrupted or, with `exitWhenSettled`, until replication ends. */
+export async function runDemo(options: DemoOptions, context: CliContext): Promise<void> {
+  const isUnattended = options.exitWhenSettled ?? false;
+  const directory = openDemoDirectory({
+    folder: context.folder,
+    path: options.dataDir,
+    temporary: isUnattended,
   });
   try {
-    const world = await place.readWorld();
+    const world = await directory.readWorld();
     const clock = createScaledClock(
-      surroundings.clock,
-      isAwaited ? speedFactors.awaited : speedFactors.watched,
+      context.clock,
+      isUnattended ? speedFactors.unattended : speedFactors.interactive,
     );
     const running = await startSimulator({
       world,
       host: '127.0.0.1',
       port: 0,
       clock,
-      random: surroundings.random,
+      random: context.random,
     });
     try {
       const { addresses } = running;
-      const boot = () => startDemoServer({ place, world, addresses, port: options.port, surroundings });
-      const demo = { options, place, running, surroundings, boot };
-      await (isAwaited ? settleTwice(demo) : runInteractive(demo));
+      const boot = () => startDemoServer({ directory, world, addresses, port: options.port, context });
+      const demo = { options, directory, running, context, boot };
+      await (isUnattended ? settleTwice(demo) : runInteractive(demo));
     } finally {
-      // A task that is cut off leaves a lock behind that only root could take off, as in real life.
-      clock.setSpeed(speedFactors.ending);
+      // As in Proxmox, an interrupted task leaves a lock that only root can remove.
+      clock.setSpeed(speedFactors.shutdown);
       await running.simulator.control({ do: 'wait-all-tasks' });
-      place.saveWorld(running.simulator.snapshot());
+      directory.saveWorld(running.simulator.snapshot());
       await running.close();
     }
   } finally {
-    place.cleanUp();
+    directory.cleanUp();
   }
 }
 
-/** The demo for people: addresses, progress, and then it stays. */
+/** Prints the URLs and replication progress, then keeps serving until interrupted. */
 async function runInteractive(demo: Demo): Promise<void> {
-  const { stdout, clock, signal } = demo.surroundings;
+  const { stdout, clock, signal } = demo.context;
   const started = await demo.boot();
   try {
     printIntroduction(demo, started.url);
@@ -92,11 +91,11 @@ async function runInteractive(demo: Demo): Promise<void> {
       view.end();
     }
     if (signal.aborted) return;
-    demo.place.saveWorld(demo.running.simulator.snapshot());
+    demo.directory.saveWorld(demo.running.simulator.snapshot());
     const outcome = { ...(await readOutcome(started)), clones: countClones(demo.running) };
-    writeBlocks(demo.surroundings, [
+    writeBlocks(demo.context, [
       ...describeOutcome(outcome),
-      'Stop with Ctrl-C; the next demo goes on from here.',
+      'Press Ctrl-C to stop. The next demo resumes from this state.',
     ]);
     await waitForAbort(signal);
   } finally {
@@ -104,36 +103,36 @@ async function runInteractive(demo: Demo): Promise<void> {
   }
 }
 
-/** The demo for programs: settles, boots again on the same clusters, and compares. */
+/** Replicates, restarts the server, and verifies that it finds the same replicas. */
 async function settleTwice(demo: Demo): Promise<void> {
-  const { stdout, stderr, clock } = demo.surroundings;
+  const { stdout, stderr, clock } = demo.context;
   const view = createProgressView(demo.options.json ? stderr : stdout, clock);
   const [first, second] = await bootTwice(demo, view).finally(() => view.end());
   if (!isDeepStrictEqual(second.replicas, first.replicas)) {
-    throw new CommandFailed('DEMO_DIFFERS', 'the second boot does not show the replicas of the first');
+    throw new CommandFailed('DEMO_DIFFERS', 'Demo verification failed: the replicas differ after the restart.');
   }
   if (demo.options.json)
     writeJson(stdout, { ...first.counts, clones: first.clones, restarted: { clones: second.clones } });
   else
-    writeBlocks(demo.surroundings, [
+    writeBlocks(demo.context, [
       ...describeOutcome(first),
-      `A second boot made ${second.clones} copies.`,
+      `Clones created after the restart: ${second.clones}.`,
     ]);
 }
 
 async function bootTwice(demo: Demo, view: ProgressView) {
   const first = await settleOnce(demo, view);
-  if (demo.options.forgetDatabase) demo.place.deleteDatabase();
+  if (demo.options.forgetDatabase) demo.directory.deleteDatabase();
   return [first, await settleOnce(demo, view)] as const;
 }
 
 async function settleOnce(demo: Demo, view: ProgressView) {
-  const { signal } = demo.surroundings;
+  const { signal } = demo.context;
   const before = countClones(demo.running);
   const started = await demo.boot();
   try {
     await settle(started, view, signal);
-    if (signal.aborted) throw new CommandFailed('INTERRUPTED', 'asked to end before everything was settled');
+    if (signal.aborted) throw new CommandFailed('INTERRUPTED', 'Interrupted before replication finished.');
     const outcome = await readOutcome(started);
     const replicas = await listReplicas(started.hub);
     return { ...outcome, replicas, clones: countClones(demo.running) - before };
@@ -142,7 +141,7 @@ async function settleOnce(demo: Demo, view: ProgressView) {
   }
 }
 
-/** Shows every step until nothing is left to do, or the demo is asked to end. */
+/** Displays step progress until replication finishes or `signal` aborts. */
 async function settle({ hub }: DemoServer, view: ProgressView, signal: AbortSignal): Promise<void> {
   const show = (step: StepRow) =>
     view.show({ ...step, targetNode: formatStepTarget(step), percent: measureStep(step) });
@@ -162,7 +161,7 @@ async function settle({ hub }: DemoServer, view: ProgressView, signal: AbortSign
   }
 }
 
-/** What a run has yet to do belongs to the sum of all as well; nothing is told of it as it is planned. */
+/** Adds planned steps to the progress total. They are queried because planning emits no step events. */
 async function showPlanned({ prisma }: Store, runId: number, show: (step: StepRow) => void): Promise<void> {
   for (const step of await prisma.replicationStep.findMany({ where: { runId, phase: 'PLANNED' } }))
     show(step);
@@ -174,21 +173,20 @@ function countClones({ simulator }: RunningSimulator): number {
 
 function printIntroduction(demo: Demo, url: string): void {
   const lines = [
-    `Template Hub demo: open ${url} and watch. Its clusters are simulated, none is real.`,
+    `Template Hub demo: open ${url} in a browser. All clusters are simulated.`,
     `  GraphiQL   ${url}/graphql`,
     `  REST       curl '${url}/api/templates'`,
     `             curl '${url}/api/templates/stats'`,
-    `  state      ${demo.place.folder} (log: demo.log)`,
+    `  state      ${demo.directory.folder} (log: demo.log)`,
     '',
   ];
-  for (const line of lines) writeLine(demo.surroundings.stdout, line);
+  for (const line of lines) writeLine(demo.context.stdout, line);
 }
 
-/** How the demo ended. */
 interface Outcome {
   readonly counts: DemoCounts;
-  readonly impossible: BlockedCounts;
-  readonly arrivals: readonly string[];
+  readonly blocked: BlockedCounts;
+  readonly transfers: readonly string[];
   readonly clones: number;
 }
 
@@ -196,26 +194,26 @@ async function readOutcome({ hub }: DemoServer): Promise<Omit<Outcome, 'clones'>
   const plan = (await hub.replicator?.plan({})) ?? [];
   return {
     counts: await countDemo(hub, plan),
-    impossible: countBlocked(plan),
-    arrivals: await describeTransfers(hub),
+    blocked: countBlocked(plan),
+    transfers: await describeTransfers(hub),
   };
 }
 
-/** Where everything is, and what is not, as it is. */
-function describeOutcome({ counts, impossible, arrivals, clones }: Outcome): string[] {
+/** Summarizes the synced, missing and blocked placements. */
+function describeOutcome({ counts, blocked, transfers, clones }: Outcome): string[] {
   const { originals, replicas, clusters, nodes, missing } = counts;
-  const isWhole = missing === 0 && impossible.size === 0;
-  const possible = isWhole ? 'is where it should be' : 'is where it can be now';
+  const isComplete = missing === 0 && blocked.size === 0;
+  const status = isComplete ? 'templates are synced' : 'unblocked placements are synced';
   const first =
-    missing === 0 ? `Every template ${possible}` : `${pluralize(missing, 'replica')} still missing`;
-  const there = `${pluralize(originals, 'original')} and ${pluralize(replicas, 'replica')}`;
-  const reasons = [...impossible].map(
-    ([reason, places]) => `  ${pluralize(places, 'place')} not possible: ${reason}`,
+    missing === 0 ? `All ${status}` : `${pluralize(missing, 'replica')} still missing`;
+  const totals = `${pluralize(originals, 'original')} and ${pluralize(replicas, 'replica')}`;
+  const reasons = [...blocked].map(
+    ([reason, count]) => `  ${pluralize(count, 'placement')} blocked: ${reason}`,
   );
   return [
-    `${first} (${clones} ${clones === 1 ? 'copy' : 'copies'} made):`,
-    `  ${there} on ${pluralize(nodes, 'node')} of ${pluralize(clusters, 'cluster')}`,
-    ...arrivals.map((arrival) => `  ${arrival}`),
+    `${first} (${pluralize(clones, 'clone')} created):`,
+    `  ${totals} on ${pluralize(nodes, 'node')} in ${pluralize(clusters, 'cluster')}`,
+    ...transfers.map((transfer) => `  ${transfer}`),
     ...reasons,
   ];
 }

@@ -1,18 +1,18 @@
 import type { Clock } from '../../../lib/clock.ts';
 
-/** A clock whose haste may be changed, also for those who sleep by it. */
+/** A clock with an adjustable speed. Speed changes also apply to pending sleeps. */
 export interface ScaledClock extends Clock {
-  /** From now on it runs `factor` times as fast as the other. */
+  /** Sets the speed as a multiple of the underlying clock's speed. */
   setSpeed(factor: number): void;
 }
 
-/** A clock that runs `factor` times as fast as another: what takes a minute in the simulated world takes seconds here. */
+/** Creates a clock that runs `factor` times as fast as `clock`. */
 export function createScaledClock(clock: Clock, factor: number): ScaledClock {
   let base = { at: clock.now(), real: clock.now(), factor };
   let changed = new AbortController();
   const now = () => base.at + (clock.now() - base.real) * base.factor;
 
-  /** Ends early when the haste changes. */
+  /** Sleeps, but returns early if the speed changes. */
   async function sleepUnchanged(ms: number, signal: AbortSignal | undefined): Promise<void> {
     const change = changed.signal;
     try {

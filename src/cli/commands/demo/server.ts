@@ -19,29 +19,27 @@ import { loadTracing } from '../../../telemetry/tracing-loader.ts';
 import type { CliContext } from '../../context.ts';
 import { simulatedClusterConfigs, simulatedLinkConfigs, type SimulatedAddress } from './simulated-config.ts';
 
-/** A Template Hub that was started for the demo. */
 export interface DemoServer {
   readonly hub: TemplateHub;
   readonly url: string;
   stop(): Promise<void>;
 }
 
-/** What a server for the demo needs to know. */
 interface DemoServerOptions {
-  readonly place: DemoDirectory;
+  readonly directory: DemoDirectory;
   readonly world: World;
   readonly addresses: readonly SimulatedAddress[];
   readonly port: number;
-  readonly surroundings: CliContext;
+  readonly context: CliContext;
 }
 
-/** Starts the server on the demo's store; it logs into the demo's folder, since the terminal shows progress. */
+/** Starts the demo server. Logs go to a file because the terminal displays progress. */
 export async function startDemoServer(options: DemoServerOptions): Promise<DemoServer> {
-  const { place, surroundings } = options;
-  const output = createWriteStream(place.logFile, { flags: 'a', mode: privateFileMode });
+  const { directory, context } = options;
+  const output = createWriteStream(directory.logFile, { flags: 'a', mode: privateFileMode });
   await once(output, 'open');
   const logger = createLogger({ level: 'debug', format: 'json', output });
-  const { clock, random, environment } = surroundings;
+  const { clock, random, environment } = context;
   const tracing = await loadTracing(environment, logger);
   const hub = await createTemplateHub({ config: buildConfig(options), logger, clock, random, tracing });
   const { url } = await hub.start();
@@ -57,21 +55,20 @@ export async function startDemoServer(options: DemoServerOptions): Promise<DemoS
   };
 }
 
-/** Whoever looks at the demo's families finds some. */
+/** Sample families for the demo. */
 const families = ['debian', 'ubuntu'].map((name) => ({
   name,
   originals: { names: [`${name}-*`] },
   version: { pattern: `${name}-(?<version>.+)`, order: 'NUMBER' },
 }));
 
-/** What goes from one cluster to the other, and where it is put there. */
 const linkRules = { templates: { include: { names: ['alpine-*'] } }, storage: 'ceph' };
 
-function buildConfig({ place, world, addresses, port }: DemoServerOptions): Config {
+function buildConfig({ directory, world, addresses, port }: DemoServerOptions): Config {
   return {
     host: '127.0.0.1',
     port,
-    databaseUrl: `file:${place.databaseFile}`,
+    databaseUrl: `file:${directory.databaseFile}`,
     clusters: simulatedClusterConfigs(world, addresses),
     links: simulatedLinkConfigs(world, addresses, linkRules),
     families,
@@ -92,29 +89,29 @@ function buildConfig({ place, world, addresses, port }: DemoServerOptions): Conf
   };
 }
 
-/** The folder a demo lives in: the store, and beside it the simulated clusters as they were left. */
+/** The directory that contains the demo's database, log and saved simulator state. */
 export interface DemoDirectory {
   readonly folder: string;
   readonly databaseFile: string;
   readonly logFile: string;
   readWorld(): Promise<World>;
   saveWorld(world: World): void;
-  /** Deletes the store, not the clusters. */
+  /** Deletes the database but keeps the simulator state. */
   deleteDatabase(): void;
-  /** Deletes the folder where it was made for this demo only. */
+  /** Deletes the directory if it is temporary. */
   cleanUp(): void;
 }
 
-/** Opens the given folder, `data/demo`, or with `temporary` a new one that is deleted in the end. */
+/** Opens the demo directory. Defaults to `data/demo`, or to a new directory if `temporary` is set. */
 export function openDemoDirectory(options: {
   folder: string;
-  given?: string;
+  path?: string;
   temporary: boolean;
 }): DemoDirectory {
-  const isTemporary = options.temporary && options.given === undefined;
+  const isTemporary = options.temporary && options.path === undefined;
   const folder = isTemporary
     ? mkdtempSync(join(tmpdir(), 'template-hub-demo-'))
-    : resolve(options.folder, options.given ?? join('data', 'demo'));
+    : resolve(options.folder, options.path ?? join('data', 'demo'));
   mkdirSync(folder, { recursive: true, mode: privateDirectoryMode });
   const worldFile = join(folder, 'simulated-clusters.json');
   const databaseFile = join(folder, 'template-hub.db');

@@ -2,17 +2,17 @@ import type { ClusterConfig, LinkConfig } from '../../../config/config.ts';
 import { Secret } from '../../../config/secret.ts';
 import type { World, WorldCluster } from '../../../simulator/world/schema.ts';
 
-/** Where a simulated cluster, or one of its nodes, listens. */
+/** The listening address of a simulated cluster or node. */
 export interface SimulatedAddress {
   readonly cluster: string;
   readonly node?: string;
   readonly host: string;
   readonly port: number;
-  /** SHA-256, colons between the bytes. */
+  /** SHA-256 fingerprint in colon-separated hex. */
   readonly fingerprint: string;
 }
 
-/** How to connect to each cluster of a simulated world: certificates pinned, a token or password of the world. */
+/** Builds the configuration for each simulated cluster, with credentials and a pinned certificate. */
 export function simulatedClusterConfigs(
   world: World,
   addresses: readonly SimulatedAddress[],
@@ -23,7 +23,7 @@ export function simulatedClusterConfigs(
   });
 }
 
-/** An online node's own address where there is one: no two clusters may share a host. */
+/** Prefers the address of an online node, because clusters must not share a host. */
 function chooseAddress(
   cluster: WorldCluster,
   addresses: readonly SimulatedAddress[],
@@ -52,8 +52,8 @@ function chooseCredentials(cluster: WorldCluster): Pick<ClusterConfig, 'token' |
 }
 
 /**
- * The ways between the clusters of a simulated world: a token that bears another cluster's id is there for what comes from
- * that one. `rules` say what goes over each of them.
+ * Builds links between simulated clusters. A token named after another cluster defines a link from that
+ * cluster. `rules` applies to every link.
  */
 export function simulatedLinkConfigs(
   world: World,
@@ -67,7 +67,7 @@ export function simulatedLinkConfigs(
       if (!source || !entry || secret === undefined) return [];
       const token = new Secret(`${user}!${id}=${secret}`);
       const { host, port, fingerprint } = entry;
-      return [{ from: source.id, to: target.id, token, fingerprint, entries: [{ host, port }], rules }];
+      return [{ from: source.id, to: target.id, token, fingerprint, endpoints: [{ host, port }], rules }];
     }),
   );
 }

@@ -18,43 +18,42 @@ interface SimulatorOptions {
 }
 
 const examples = `
-Example: simulated clusters in one terminal, a server on them in another
+Example: run the simulator in one terminal and the server in another
   hub simulator --world demo --speed 20 --write-clusters clusters.json
   hub serve
 `;
 
-/** `hub simulator`: simulated clusters alone, for tests of other programs. */
-export function registerSimulator(program: Command, surroundings: CliContext): void {
+export function registerSimulator(program: Command, context: CliContext): void {
   program
     .command('simulator')
-    .description('serve a simulated Proxmox VE over HTTPS on loopback')
+    .description('run a local Proxmox VE API simulator')
     .requiredOption('--world <world>', 'a YAML or JSON file, or demo, small, classroom, two-sites, 32-nodes')
     .option(
       '--port <number>',
-      'port of the first cluster, the next has the next; 0 for free ones',
+      'first of consecutive ports, one per cluster; 0 for any free ports',
       parsePortArgument,
       0,
     )
-    .option('--speed <factor>', 'how many times faster time passes there', parseSpeed, 1)
-    .option('--write-clusters <file>', 'write the clusters file that leads there, credentials included')
-    .option('--json', 'say the addresses as one line of JSON')
+    .option('--speed <factor>', 'simulated time multiplier', parseSpeed, 1)
+    .option('--write-clusters <file>', 'write a matching clusters file with credentials')
+    .option('--json', 'print the addresses as one line of JSON')
     .addHelpText('after', examples)
-    .action((options: SimulatorOptions) => serveSimulator(options, surroundings));
+    .action((options: SimulatorOptions) => serveSimulator(options, context));
 }
 
 function parseSpeed(text: string): number {
   const speed = Number(text);
   if (speed > 0 && speed <= 1000) return speed;
-  throw new InvalidArgumentError('It must be a number up to 1000.');
+  throw new InvalidArgumentError('Expected a positive number up to 1000.');
 }
 
-async function serveSimulator(options: SimulatorOptions, surroundings: CliContext): Promise<void> {
+async function serveSimulator(options: SimulatorOptions, context: CliContext): Promise<void> {
   const { findWorld, readWorld } = await import('../../../simulator/world/schema.ts');
   const { startSimulator } = await import('../../../simulator/simulator.ts');
-  const { random, folder } = surroundings;
+  const { random, folder } = context;
   const isName = /^[\w-]+$/.test(options.world);
   const world = await readWorld(isName ? findWorld(options.world) : resolve(folder, options.world));
-  const clock = createScaledClock(surroundings.clock, options.speed);
+  const clock = createScaledClock(context.clock, options.speed);
   const running = await startSimulator({ world, host: '127.0.0.1', port: options.port, clock, random });
   try {
     if (options.writeClusters !== undefined) {
@@ -63,14 +62,14 @@ async function serveSimulator(options: SimulatorOptions, surroundings: CliContex
         mode: privateFileMode,
       });
     }
-    printAddresses(running.addresses, options.json ?? false, surroundings);
-    await waitForAbort(surroundings.signal);
+    printAddresses(running.addresses, options.json ?? false, context);
+    await waitForAbort(context.signal);
   } finally {
     await running.close();
   }
 }
 
-/** A cluster as an entry of a clusters file. */
+/** Converts a cluster to a clusters file entry with plaintext credentials. */
 function toClusterEntry({ id, name, host, port, user, password, token, tls }: ClusterConfig) {
   const fingerprint = tls.mode === 'fingerprint' ? tls.sha256 : undefined;
   return { id, name, host, port, user, password: password?.reveal(), token: token?.reveal(), fingerprint };
@@ -84,9 +83,9 @@ interface Address {
 }
 
 function printAddresses(addresses: readonly Address[], asJson: boolean, { stdout }: CliContext): void {
-  const shown = addresses.map(({ cluster, node, url, fingerprint }) => ({ cluster, node, url, fingerprint }));
-  if (asJson) return writeJson(stdout, { addresses: shown });
-  for (const { cluster, node, url, fingerprint } of shown) {
+  const summaries = addresses.map(({ cluster, node, url, fingerprint }) => ({ cluster, node, url, fingerprint }));
+  if (asJson) return writeJson(stdout, { addresses: summaries });
+  for (const { cluster, node, url, fingerprint } of summaries) {
     writeLine(stdout, `${node ? `${cluster}/${node}` : cluster}  ${url}  fingerprint ${fingerprint}`);
   }
 }

@@ -1,20 +1,19 @@
 import type { TemplateHub } from '../../../app/main.ts';
 import type { PlanPreview } from '../../../features/replication/index.ts';
 
-/** Where the demo stands, counted in the store. */
 export interface DemoCounts {
   readonly clusters: number;
   readonly nodes: number;
   readonly originals: number;
   readonly replicas: number;
-  /** Replicas that are wanted on an online node and not there. */
+  /** Number of required replicas that are missing from online nodes. */
   readonly missing: number;
 }
 
-/** Replicas that cannot be made now, by the reason. */
+/** Number of blocked placements by reason. */
 export type BlockedCounts = ReadonlyMap<string, number>;
 
-/** One replica as it can be compared between two boots. */
+/** The replica fields that are compared across a restart. */
 export interface ReplicaSummary {
   readonly clusterId: string | null;
   readonly vmid: number;
@@ -22,10 +21,10 @@ export interface ReplicaSummary {
   readonly sourceVmid: number | null;
 }
 
-/** States of a plan's line in which the replica is wanted but not there. */
-const missingStates = new Set(['WANTED', 'BEING_MADE', 'FAILED', 'NOT_POSSIBLE']);
+/** Placement states in which a required replica does not exist. */
+const missingStates = new Set(['PLANNED', 'IN_PROGRESS', 'FAILED', 'BLOCKED']);
 
-/** Counts what is there, and of the plan what a further run would still want. */
+/** Counts the inventory and the replicas that are still missing according to `plan`. */
 export async function countDemo(hub: TemplateHub, plan: readonly PlanPreview[]): Promise<DemoCounts> {
   const { prisma } = hub.store;
   const present = { state: { not: 'MISSING' } } as const;
@@ -40,7 +39,7 @@ export async function countDemo(hub: TemplateHub, plan: readonly PlanPreview[]):
   };
 }
 
-/** Replicas in the order of cluster and VMID. */
+/** Lists replicas sorted by cluster and VMID. */
 export async function listReplicas(hub: TemplateHub): Promise<ReplicaSummary[]> {
   return hub.store.prisma.template.findMany({
     where: { isReplica: true, state: { not: 'MISSING' } },
@@ -49,28 +48,27 @@ export async function listReplicas(hub: TemplateHub): Promise<ReplicaSummary[]> 
   });
 }
 
-/** Counts the replicas of a plan that are wanted and cannot be made now. */
 export function countBlocked(plan: readonly PlanPreview[]): BlockedCounts {
   const reasons = new Map<string, number>();
   for (const { lines } of plan) {
     for (const { state, reason } of lines) {
-      if (state !== 'NOT_POSSIBLE') continue;
-      const words = reason ?? 'nobody knows why';
-      reasons.set(words, (reasons.get(words) ?? 0) + 1);
+      if (state !== 'BLOCKED') continue;
+      const label = reason ?? 'unknown reason';
+      reasons.set(label, (reasons.get(label) ?? 0) + 1);
     }
   }
   return reasons;
 }
 
-/** What came from another cluster, in words. */
+/** Describes each template that was transferred from another cluster. */
 export async function describeTransfers({ store }: TemplateHub): Promise<string[]> {
-  const arrived = await store.prisma.template.findMany({
+  const transferred = await store.prisma.template.findMany({
     where: { sourceClusterId: { not: null }, state: { not: 'MISSING' } },
     select: { name: true, clusterId: true, sourceClusterId: true },
     orderBy: { id: 'asc' },
   });
-  return arrived.map(
-    ({ name, clusterId, sourceClusterId }) => `${name} came from ${sourceClusterId} to ${clusterId}`,
+  return transferred.map(
+    ({ name, clusterId, sourceClusterId }) => `${name} transferred from ${sourceClusterId} to ${clusterId}`,
   );
 }
 
@@ -79,8 +77,8 @@ async function findOnlineNodes(hub: TemplateHub): Promise<ReadonlySet<string>> {
   return new Set(nodes.map((node) => `${node.clusterId}/${node.name}`));
 }
 
-function countMissing(answers: readonly PlanPreview[], online: ReadonlySet<string>): number {
-  const lines = answers.flatMap((answer) => answer.lines);
+function countMissing(plans: readonly PlanPreview[], online: ReadonlySet<string>): number {
+  const lines = plans.flatMap((plan) => plan.lines);
   return lines.filter(
     (line) => missingStates.has(line.state) && online.has(`${line.clusterId}/${line.targetNode}`),
   ).length;

@@ -39,73 +39,71 @@ Examples:
   hub replicate run --vmid 9000 --node pve2 --server http://127.0.0.1:8080
 `;
 
-/** `hub replicate …`: copies of what is missing. */
-export function registerReplicate(program: Command, surroundings: CliContext): void {
-  const group = program.command('replicate').description('copy templates to the nodes that lack them');
-  registerPlan(group, surroundings);
-  const run = addRequestOptions(group.command('run').description('copy what is missing, showing progress'))
-    .option('--retry', 'also what Proxmox refused before')
-    .option('--no-wait', 'only ask for it: a server does it')
+export function registerReplicate(program: Command, context: CliContext): void {
+  const group = program.command('replicate').description('plan, run and manage replication');
+  registerPlan(group, context);
+  const run = addRequestOptions(group.command('run').description('create missing replicas and show progress'))
+    .option('--retry', 'retry copies that Proxmox previously rejected')
+    .option('--no-wait', 'queue the run for a server and exit')
     .addHelpText('after', runExamples);
-  addApiOptions(addWatchOptions(run)).action((options: RunOptions) => startRun(options, surroundings));
+  addApiOptions(addWatchOptions(run)).action((options: RunOptions) => startRun(options, context));
   const status = group
     .command('status')
-    .description('the latest runs, or one with its steps')
-    .argument('[run]', 'number of the run', parsePositiveInt)
-    .option('--cluster <id>', 'of this cluster')
-    .option('--limit <number>', 'how many runs, at most 100', parsePositiveInt, 10);
+    .description("list recent runs, or show a run's steps")
+    .argument('[run]', 'run ID', parsePositiveInt)
+    .option('--cluster <id>', 'filter by cluster')
+    .option('--limit <number>', 'number of runs to show, up to 100', parsePositiveInt, 10);
   addApiOptions(status).action((runId: number | undefined, options: StatusOptions) =>
-    runId === undefined ? printLatest(options, surroundings) : printRun(runId, options, surroundings),
+    runId === undefined ? printLatest(options, context) : printRun(runId, options, context),
   );
-  for (const verb of ['cancel', 'retry'] as const) registerRunControl(group, verb, surroundings);
-  for (const verb of ['pause', 'resume'] as const) registerPause(group, verb, surroundings);
-  registerRemove(group, surroundings);
-  registerPolicy(group, surroundings);
+  for (const verb of ['cancel', 'retry'] as const) registerRunControl(group, verb, context);
+  for (const verb of ['pause', 'resume'] as const) registerPause(group, verb, context);
+  registerRemove(group, context);
+  registerPolicy(group, context);
 }
 
-async function startRun(options: RunOptions, surroundings: CliContext): Promise<void> {
+async function startRun(options: RunOptions, context: CliContext): Promise<void> {
   const { cluster: clusterId, vmid: vmids, node: nodes, retry } = options;
   const request = { clusterId, vmids, nodes, retry };
-  await withApi(options, { ...surroundings, runsJobs: options.wait, needsClusters: true }, async (api) => {
-    const asked = await requestRuns(api, request);
-    const runs = options.wait ? await followRuns(api, asked, { options, surroundings }) : asked;
-    if (options.wait && !options.json) await printIdleRuns(api, runs, { request, surroundings });
+  await withApi(options, { ...context, runsJobs: options.wait, needsClusters: true }, async (api) => {
+    const queued = await requestRuns(api, request);
+    const runs = options.wait ? await followRuns(api, queued, { options, context }) : queued;
+    if (options.wait && !options.json) await printIdleRuns(api, runs, { request, context });
     const busy = options.json || !options.wait ? runs : runs.filter((run) => !isIdle(run));
-    if (options.json || busy.length > 0) printRuns(busy, { options, surroundings });
+    if (options.json || busy.length > 0) printRuns(busy, { options, context });
     if (options.wait) assertRunsSucceeded(runs);
   });
 }
 
-/** It ended well, and nothing was to be done. */
 function isIdle({ outcome, stepsTotal }: RunView): boolean {
   return outcome === 'SUCCEEDED' && stepsTotal === 0;
 }
 
-/** Of runs that had nothing to do: what is in place, and what is not possible and why. */
+/** Prints the plan for each run that had no steps, to show whether placements are synced or blocked. */
 async function printIdleRuns(
   api: ApiClient,
   runs: readonly RunView[],
-  { request, surroundings }: { request: RunRequest; surroundings: CliContext },
+  { request, context }: { request: RunRequest; context: CliContext },
 ): Promise<void> {
   const idle = runs.filter(isIdle);
   if (idle.length === 0) return;
-  // What is named may be in one of the clusters only.
+  // Plan all clusters together, because a requested VMID or node may exist in only one of them.
   const plans = await fetchPlans(api, request);
   for (const { databaseId, clusterId } of idle)
-    writeBlocks(surroundings, [
-      `Run ${databaseId} of ${clusterId} had nothing to do.`,
+    writeBlocks(context, [
+      `Run ${databaseId} on ${clusterId} had nothing to do.`,
       ...plans.filter((plan) => plan.clusterId === clusterId).flatMap((plan) => describePlan(plan, false)),
     ]);
 }
 
-async function printLatest(options: StatusOptions, surroundings: CliContext): Promise<void> {
+async function printLatest(options: StatusOptions, context: CliContext): Promise<void> {
   const filter = { clusterId: options.cluster, first: Math.min(options.limit, 100) };
-  const runs = await withApi(options, surroundings, (api) => listRuns(api, filter));
-  printRuns(runs, { options, surroundings });
+  const runs = await withApi(options, context, (api) => listRuns(api, filter));
+  printRuns(runs, { options, context });
 }
 
-async function printRun(runId: number, options: StatusOptions, surroundings: CliContext): Promise<void> {
-  const run = await withApi(options, surroundings, (api) => fetchRun(api, runId));
-  if (options.json) return writeJson(surroundings.stdout, run);
-  writeBlocks(surroundings, describeRunDetails(run));
+async function printRun(runId: number, options: StatusOptions, context: CliContext): Promise<void> {
+  const run = await withApi(options, context, (api) => fetchRun(api, runId));
+  if (options.json) return writeJson(context.stdout, run);
+  writeBlocks(context, describeRunDetails(run));
 }

@@ -33,7 +33,7 @@ const runCommands = {
       `,
       [runFields],
     ),
-    description: 'stop a run and take back what is half made',
+    description: 'cancel a run and roll back incomplete steps',
   },
   retry: {
     document: graphql(
@@ -52,28 +52,28 @@ const runCommands = {
       `,
       [runFields],
     ),
-    description: 'do again what failed in a run, showing progress',
+    description: 'retry the failed steps of a run',
   },
 } as const;
 
-/** `hub replicate cancel` and `hub replicate retry`. */
+/** Registers `hub replicate cancel` or `hub replicate retry`. */
 export function registerRunControl(
   group: Command,
   verb: keyof typeof runCommands,
-  surroundings: CliContext,
+  context: CliContext,
 ): void {
   const { document, description } = runCommands[verb];
   const command = group
     .command(verb)
     .description(description)
-    .argument('<run>', 'number of the run', parsePositiveInt);
+    .argument('<run>', 'run ID', parsePositiveInt);
   addApiOptions(addWatchOptions(command)).action((runId: number, options: ApiOptions & WatchOptions) =>
-    withApi(options, { ...surroundings, runsJobs: true }, async (api) => {
+    withApi(options, { ...context, runsJobs: true }, async (api) => {
       const { payload } = await api.request(document, { input: { runId: encodeRunId(runId) } });
       throwOnUserErrors(payload.userErrors);
-      const asked = payload.run ? [payload.run] : [];
-      const runs = await followRuns(api, asked, { options, surroundings });
-      printRuns(runs, { options, surroundings });
+      const queued = payload.run ? [payload.run] : [];
+      const runs = await followRuns(api, queued, { options, context });
+      printRuns(runs, { options, context });
       if (verb === 'retry') assertRunsSucceeded(runs);
     }),
   );
@@ -97,10 +97,10 @@ const pauseCommands = {
       `,
       [clusterFields],
     ),
-    description: 'hold the replication of a cluster: what is under way is finished, nothing begins',
-    say: (id: string) => [
-      `Replication of ${id} is paused: what is under way is finished, nothing begins.`,
-      `Let it go on with: hub replicate resume ${id}`,
+    description: 'pause replication after active steps finish',
+    describeResult: (id: string) => [
+      `Paused replication on ${id}. Active steps will finish; no new steps will start.`,
+      `Resume with: hub replicate resume ${id}`,
     ],
   },
   resume: {
@@ -120,30 +120,30 @@ const pauseCommands = {
       `,
       [clusterFields],
     ),
-    description: 'let the replication of a cluster go on',
-    say: (id: string) => [`Replication of ${id} goes on. See: hub replicate plan --cluster ${id}`],
+    description: 'resume replication on a cluster',
+    describeResult: (id: string) => [`Resumed replication on ${id}. See: hub replicate plan --cluster ${id}`],
   },
 } as const;
 
-/** `hub replicate pause` and `hub replicate resume`. */
+/** Registers `hub replicate pause` or `hub replicate resume`. */
 export function registerPause(
   group: Command,
   verb: keyof typeof pauseCommands,
-  surroundings: CliContext,
+  context: CliContext,
 ): void {
-  const { document, description, say } = pauseCommands[verb];
+  const { document, description, describeResult } = pauseCommands[verb];
   const command = group
     .command(verb)
     .description(description)
-    .argument('[cluster]', 'id of the cluster, where there are several');
-  addApiOptions(command).action(async (given: string | undefined, options: ApiOptions) => {
-    const cluster = await withApi(options, { ...surroundings, needsClusters: true }, async (api) => {
-      const { clusterId } = await selectCluster(api, given);
+    .argument('[cluster]', 'cluster ID (required if there are several)');
+  addApiOptions(command).action(async (requestedId: string | undefined, options: ApiOptions) => {
+    const cluster = await withApi(options, { ...context, needsClusters: true }, async (api) => {
+      const { clusterId } = await selectCluster(api, requestedId);
       const { payload } = await api.request(document, { input: { clusterId } });
       throwOnUserErrors(payload.userErrors);
       return payload.cluster;
     });
-    if (options.json) writeJson(surroundings.stdout, cluster);
-    else if (cluster) writeBlocks(surroundings, say(cluster.clusterId));
+    if (options.json) writeJson(context.stdout, cluster);
+    else if (cluster) writeBlocks(context, describeResult(cluster.clusterId));
   });
 }

@@ -5,7 +5,7 @@ import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { addRequestOptions } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, noClustersError } from '../../errors.ts';
-import { formatBytes, formatEnum, formatState } from '../../output/format.ts';
+import { formatBytes, getPlacementLabel, formatPlacementState } from '../../output/format.ts';
 import { createTable, type Cell } from '../../output/table.ts';
 import { createNote, styled } from '../../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
@@ -20,36 +20,35 @@ interface PlanOptions extends ApiOptions {
   readonly retry?: boolean;
 }
 
-/** `hub replicate plan`: what a run would do. */
-export function registerPlan(group: Command, surroundings: CliContext): void {
+export function registerPlan(group: Command, context: CliContext): void {
   const command = addRequestOptions(
-    group.command('plan').description('what a run would do, and why not more'),
+    group.command('plan').description('show what a run would do and what is blocked'),
   )
-    .option('--all', 'show what is in place or not wanted as well')
-    .option('--retry', 'as if nothing had been refused before');
-  addApiOptions(command).action((options: PlanOptions) => printPlan(options, surroundings));
+    .option('--all', 'include synced and excluded placements')
+    .option('--retry', 'include copies that Proxmox previously rejected');
+  addApiOptions(command).action((options: PlanOptions) => printPlan(options, context));
 }
 
-async function printPlan(options: PlanOptions, surroundings: CliContext): Promise<void> {
+async function printPlan(options: PlanOptions, context: CliContext): Promise<void> {
   const { cluster: clusterId, vmid: vmids, node: nodes, retry } = options;
-  const plans = await withApi(options, { ...surroundings, needsClusters: true }, (api) =>
+  const plans = await withApi(options, { ...context, needsClusters: true }, (api) =>
     fetchPlans(api, { clusterId, vmids, nodes, retry }),
   );
-  if (options.json) writeJson(surroundings.stdout, plans);
+  if (options.json) writeJson(context.stdout, plans);
   else
     writeBlocks(
-      surroundings,
+      context,
       plans.flatMap((plan) => describePlan(plan, options.all ?? false)),
     );
-  const held = plans.filter((plan) => plan.errorCode !== null);
-  const [first] = held;
-  if (first) throw new CommandFailed(first.errorCode ?? 'NO_PLAN', held.map(describePlanError).join('\n'));
+  const failed = plans.filter((plan) => plan.errorCode !== null);
+  const [first] = failed;
+  if (first) throw new CommandFailed(first.errorCode ?? 'NO_PLAN', failed.map(describePlanError).join('\n'));
 }
 
 function describePlanError({ clusterId, errorCode, errorMessage }: PlanView): string {
   const advice =
     errorCode === 'PAUSED'
-      ? `\nLet it go on: hub replicate resume ${clusterId} (should its policy say so: hub replicate policy ${clusterId})`
+      ? `\nResume with: hub replicate resume ${clusterId} (if paused by policy, see: hub replicate policy ${clusterId})`
       : '';
   return `No plan for ${clusterId}: ${errorMessage ?? errorCode ?? ''}${advice}`;
 }
@@ -61,7 +60,7 @@ export const planFields = graphql(
       clusterId
       errorCode
       errorMessage
-      remarks
+      warnings
       lines {
         sourceVmid
         sourceName
@@ -69,9 +68,9 @@ export const planFields = graphql(
         targetNode
         state
         vmid
-        way
+        method
         targetStorage
-        copyVmid
+        cloneSourceVmid
         bytes
         reasonCode
         reason
@@ -94,51 +93,48 @@ export const planFields = graphql(
 export type PlanView = ResultOf<typeof planFields>;
 type PlanLine = PlanView['lines'][number];
 
-/** A plan for people: what would be made, the sum of it, and what is not possible and why. `all` = also what is in place. */
+/** Formats a plan's copies, removals and blockers. `all` includes synced and excluded placements. */
 export function describePlan(plan: PlanView, all: boolean): Block[] {
   if (plan.errorCode !== null && plan.lines.length === 0) return [];
-  const asked = plan.lines.filter((line) => line.reasonCode !== 'NOT_REQUESTED');
-  const shown = asked.filter((line) => (all ? !isBlockedOrFailed(line) : needsCopy(line)));
-  const sum = summarizePlan(asked, plan);
+  const requested = plan.lines.filter((line) => line.reasonCode !== 'NOT_REQUESTED');
+  const visible = requested.filter((line) => (all ? !isBlockedOrFailed(line) : needsCopy(line)));
+  const sum = summarizePlan(requested, plan);
   return [
     [styled('bold', plan.clusterId), `: ${sum}`],
-    createTable(['vmid', 'name', 'to', 'state', 'how', 'storage', 'size'], shown.map(planRow)),
+    createTable(['vmid', 'name', 'to', 'state', 'method', 'storage', 'size'], visible.map(planRow)),
     ...describeRemovals(plan),
-    ...describeReasons(asked.filter((line) => all || !needsNoAction(line))),
-    ...describeWarnings(asked),
-    ...describePolicyWarnings(plan.remarks),
+    ...describeReasons(requested.filter((line) => all || !needsNoAction(line))),
+    ...describeWarnings(requested),
+    ...describePolicyWarnings(plan.warnings),
   ];
 }
 
-/** Something is to be made. */
-function needsCopy({ state, way }: PlanLine): boolean {
-  return state === 'WANTED' || state === 'BEING_MADE' || (state === 'OUTDATED' && way !== null);
+function needsCopy({ state, method }: PlanLine): boolean {
+  return state === 'PLANNED' || state === 'IN_PROGRESS' || (state === 'OUTDATED' && method !== null);
 }
 
-/** It is wanted, and nothing can be done about it now. */
 function isBlockedOrFailed({ state }: PlanLine): boolean {
-  return state === 'NOT_POSSIBLE' || state === 'FAILED';
+  return state === 'BLOCKED' || state === 'FAILED';
 }
 
-/** Nothing is to be done about it. */
 function needsNoAction({ state }: PlanLine): boolean {
-  return state === 'PRESENT' || state === 'NOT_WANTED';
+  return state === 'PRESENT' || state === 'EXCLUDED';
 }
 
 function summarizePlan(lines: readonly PlanLine[], { remove, keep }: PlanView): string {
   const work = lines.filter(needsCopy);
   const bytes = work.reduce((sum, line) => sum + (line.bytes ?? 0n), 0n);
-  const [impossible, failed] = ['NOT_POSSIBLE', 'FAILED'].map(
-    (wanted) => lines.filter(({ state }) => state === wanted).length,
+  const [blocked, failed] = ['BLOCKED', 'FAILED'].map(
+    (expected) => lines.filter(({ state }) => state === expected).length,
   );
   const parts = [
-    ...(work.length > 0 ? [`${work.length} to make, ${formatBytes(bytes)}`] : []),
+    ...(work.length > 0 ? [`${work.length} to copy, ${formatBytes(bytes)}`] : []),
     ...(remove.length > 0 ? [`${remove.length} to remove`] : []),
     ...(keep.length > 0 ? [`${keep.length} kept`] : []),
     ...(failed ? [`${failed} failed`] : []),
-    ...(impossible ? [`${impossible} not possible`] : []),
+    ...(blocked ? [`${blocked} blocked`] : []),
   ];
-  return parts.join('; ') || 'everything is in place';
+  return parts.join('; ') || 'everything is synced';
 }
 
 function planRow(line: PlanLine): Cell[] {
@@ -146,14 +142,14 @@ function planRow(line: PlanLine): Cell[] {
     line.sourceVmid,
     line.sourceName,
     line.targetNode,
-    formatState(line.state),
-    line.way,
+    formatPlacementState(line.state),
+    line.method,
     line.targetStorage,
     line.bytes === null ? null : formatBytes(line.bytes),
   ];
 }
 
-/** Why something is not possible, or not as one would think: a sentence for each reason on a node, with the templates. */
+/** Formats one note per state, node and reason, listing the affected templates. */
 function describeReasons(lines: readonly PlanLine[]): Block[] {
   const groups = new Map<string, PlanLine[]>();
   for (const line of lines) {
@@ -169,16 +165,15 @@ function describeGroup(group: readonly PlanLine[]): Block[] {
   if (!first) return [];
   const names = group.map(({ sourceName, sourceVmid }) => `${sourceName} (${sourceVmid})`).join(', ');
   const mark = first.state === 'FAILED' ? styled('red', '✗') : styled('yellow', '!');
-  const words = `${formatEnum(first.state)}: ${names} on ${first.targetNode}: ${first.reason ?? ''}`;
-  return [createNote(mark, words)];
+  const message = `${getPlacementLabel(first.state)}: ${names} on ${first.targetNode}: ${first.reason ?? ''}`;
+  return [createNote(mark, message)];
 }
 
-/** What deserves a look of the policy as a whole. */
-export function describePolicyWarnings(remarks: readonly string[]): Block[] {
-  return remarks.map((remark) => createNote(styled('yellow', '!'), remark));
+export function describePolicyWarnings(warnings: readonly string[]): Block[] {
+  return warnings.map((remark) => createNote(styled('yellow', '!'), remark));
 }
 
-/** What deserves a look although it is made, each sentence once. */
+/** Formats placement warnings without duplicates. */
 function describeWarnings(lines: readonly PlanLine[]): Block[] {
   const messages = new Set(lines.flatMap(({ warnings }) => warnings.map(({ message }) => message)));
   return [...messages].map((message) => createNote(styled('yellow', '!'), `warning: ${message}`));
@@ -201,7 +196,7 @@ const planDocument = graphql(
   [planFields],
 );
 
-/** What a request would do, one plan a cluster. */
+/** Fetches one plan per cluster without starting a run. */
 export async function fetchPlans(api: ApiClient, request: RunRequest): Promise<PlanView[]> {
   const { replicate } = await api.request(planDocument, { input: { ...request, dryRun: true } });
   throwOnUserErrors(replicate.userErrors);

@@ -34,7 +34,7 @@ function selectFields(schema: unknown): string {
   return fields.join(' ');
 }
 
-/** A policy in force, in the form of the clusters file, as commands print it with `--json`. */
+/** A cluster's effective policy in clusters file format, as printed by `--json`. */
 export interface PolicyView {
   readonly clusterId: string;
   readonly source: string;
@@ -56,7 +56,7 @@ const policiesDocument = graphql(
   [policyFields],
 );
 
-/** The policies in force, one a cluster; without those that the server does not know, since it runs offline. */
+/** Lists each cluster's effective policy, omitting those that are unavailable in offline mode. */
 export async function listPolicies(api: ApiClient): Promise<PolicyView[]> {
   const { clusters } = await api.request(policiesDocument, {});
   return clusters.flatMap(({ clusterId, replicationPolicy }) =>
@@ -64,17 +64,17 @@ export async function listPolicies(api: ApiClient): Promise<PolicyView[]> {
   );
 }
 
-/** A policy of the API in the form of the clusters file. */
-export function toPolicyView(clusterId: string, told: ResultOf<typeof policyFields>): PolicyView {
-  const { source, storedAt, storage, ...rest } = told;
-  const written = {
+/** Converts a policy from API format to clusters file format. */
+export function toPolicyView(clusterId: string, apiPolicy: ResultOf<typeof policyFields>): PolicyView {
+  const { source, storedAt, storage, ...rest } = apiPolicy;
+  const raw = {
     ...Object.fromEntries(Object.entries(rest).map(([name, value]) => [name, fromEnumValue(name, value)])),
     storage: Object.fromEntries(storage.map((choice) => [choice.node, choice.storage])),
   };
-  return { clusterId, source, storedAt, policy: validatePolicy(dropNulls(written)) };
+  return { clusterId, source, storedAt, policy: validatePolicy(dropNulls(raw)) };
 }
 
-/** A policy in the form of the clusters file as input of the API. */
+/** Converts a policy from clusters file format to API input. */
 export function toPolicyInput(policy: ReplicationPolicy) {
   return {
     ...policy,
@@ -102,7 +102,7 @@ function fromEnumValue(name: string, value: unknown): unknown {
   return type.options.find((option) => String(option).toUpperCase() === value) ?? value;
 }
 
-/** In the API what is absent is null; in the clusters file there is no null. */
+/** Removes null properties recursively. The clusters file omits values that the API returns as null. */
 function dropNulls(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(dropNulls);
   if (typeof value !== 'object' || value === null) return value;
@@ -111,14 +111,14 @@ function dropNulls(value: unknown): unknown {
 }
 
 const sourceLabels: Readonly<Record<string, string>> = {
-  DEFAULT: 'as by default',
-  CLUSTERS_FILE: 'of the clusters file',
-  STORED: 'set',
+  DEFAULT: 'default policy',
+  CLUSTERS_FILE: 'from the clusters file',
+  STORED: 'saved',
 };
 
-/** A policy for people, in the form of the clusters file; without `all` only what is not as by default. */
-export function describePolicy(shown: PolicyView, { all, now }: { all: boolean; now: number }): Block[] {
-  const { clusterId, source, storedAt, policy } = shown;
+/** Formats a policy as YAML. Default values are omitted unless `all` is set. */
+export function describePolicy(view: PolicyView, { all, now }: { all: boolean; now: number }): Block[] {
+  const { clusterId, source, storedAt, policy } = view;
   const when = storedAt === null ? '' : ` ${formatRelative(new Date(storedAt), now)}`;
   const entries = Object.entries(policy).filter(([key, value]) => all || !isDefault(key, value));
   const lines = entries.length > 0 ? stringify(Object.fromEntries(entries)).trimEnd().split('\n') : [];

@@ -32,9 +32,8 @@ interface PolicyOptions extends ApiOptions {
 }
 
 const setExamples = `
-Values are YAML; an empty one brings the default back. With --file the file is
-the whole policy, in the form of "replication" in the clusters file; - reads it
-from the standard input.
+Values are YAML. An empty value restores the default. --file takes a complete
+policy in the format of "replication" in the clusters file; use - for stdin.
 
 Examples:
   hub replicate policy set lab outdated=keep limits.perCluster=2
@@ -43,77 +42,75 @@ Examples:
   hub replicate policy set lab --file policy.yaml
 `;
 
-/** `hub replicate policy …`: how the templates of a cluster are replicated. */
-export function registerPolicy(group: Command, surroundings: CliContext): void {
+export function registerPolicy(group: Command, context: CliContext): void {
   const policy = group
     .command('policy')
-    .description('how the templates of a cluster are replicated: show, set or reset it');
+    .description('show, set or reset replication policies');
   const show = policy
     .command('show', { isDefault: true })
-    .description('the policy in force, where it differs from the default')
-    .argument('[cluster]', 'id of the cluster; all when absent')
-    .option('--all', 'what is as by default as well');
-  addApiOptions(show).action((given: string | undefined, options: PolicyOptions) =>
-    showPolicy(given, options, surroundings),
+    .description('show the non-default settings of the effective policy')
+    .argument('[cluster]', 'cluster ID (default: all clusters)')
+    .option('--all', 'include default values');
+  addApiOptions(show).action((requestedId: string | undefined, options: PolicyOptions) =>
+    showPolicy(requestedId, options, context),
   );
   const set = policy
     .command('set')
-    .description('set a policy: it stands over the clusters file, from the next plan on')
-    .argument('<cluster>', 'id of the cluster')
-    .argument('[change...]', 'key=value, as changes of what holds now')
-    .option('--file <path>', 'the whole policy instead')
-    .option('--dry-run', 'only show the plan that it would lead to')
+    .description('save a policy that overrides the clusters file')
+    .argument('<cluster>', 'cluster ID')
+    .argument('[change...]', 'key=value changes to the current policy')
+    .option('--file <path>', 'replace the whole policy with this file')
+    .option('--dry-run', 'show the resulting plan without saving')
     .addHelpText('after', setExamples);
-  addApiOptions(set).action((given: string, changes: readonly string[], options: PolicyOptions) =>
-    setPolicy(given, changes, { options, surroundings }),
+  addApiOptions(set).action((requestedId: string, changes: readonly string[], options: PolicyOptions) =>
+    setPolicy(requestedId, changes, { options, context }),
   );
   const reset = policy
     .command('reset')
-    .description('take a policy that was set away: the clusters file’s, or the default, holds again')
-    .argument('<cluster>', 'id of the cluster');
-  addApiOptions(reset).action((given: string, options: PolicyOptions) =>
-    resetPolicy(given, options, surroundings),
+    .description('revert to the clusters file or default policy')
+    .argument('<cluster>', 'cluster ID');
+  addApiOptions(reset).action((requestedId: string, options: PolicyOptions) =>
+    resetPolicy(requestedId, options, context),
   );
 }
 
-/** Opens the API for commands that only decide. */
 function withPolicyApi<T>(
   options: ApiOptions,
-  surroundings: CliContext,
+  context: CliContext,
   work: (api: ApiClient) => Promise<T>,
 ): Promise<T> {
-  return withApi(options, { ...surroundings, needsClusters: true }, work);
+  return withApi(options, { ...context, needsClusters: true }, work);
 }
 
 async function showPolicy(
-  given: string | undefined,
+  requestedId: string | undefined,
   options: PolicyOptions,
-  surroundings: CliContext,
+  context: CliContext,
 ): Promise<void> {
-  const policies = await withPolicyApi(options, surroundings, async (api) => {
-    if (given === undefined) return listPolicies(api);
-    return [await findPolicy(api, given)];
+  const policies = await withPolicyApi(options, context, async (api) => {
+    if (requestedId === undefined) return listPolicies(api);
+    return [await findPolicy(api, requestedId)];
   });
-  if (options.json) return writeJson(surroundings.stdout, policies);
-  printPolicies(policies, options, surroundings);
+  if (options.json) return writeJson(context.stdout, policies);
+  printPolicies(policies, options, context);
 }
 
-async function findPolicy(api: ApiClient, given: string): Promise<PolicyView> {
-  const { clusterId } = await selectCluster(api, given);
-  const found = (await listPolicies(api)).find((one) => one.clusterId === clusterId);
+async function findPolicy(api: ApiClient, requestedId: string): Promise<PolicyView> {
+  const { clusterId } = await selectCluster(api, requestedId);
+  const found = (await listPolicies(api)).find((view) => view.clusterId === clusterId);
   if (found) return found;
-  throw new CommandFailed('OFFLINE', 'The server runs offline: it knows no policies.');
+  throw new CommandFailed('OFFLINE', 'Policies are unavailable because the server is in offline mode.');
 }
 
 function printPolicies(
   policies: readonly PolicyView[],
   options: PolicyOptions,
-  surroundings: CliContext,
+  context: CliContext,
 ): void {
-  const place = { all: options.all ?? false, now: surroundings.clock.now() };
+  const renderOptions = { all: options.all ?? false, now: context.clock.now() };
   writeBlocks(
-    surroundings,
-    policies.flatMap((one) => describePolicy(one, place)),
+    context,
+    policies.flatMap((view) => describePolicy(view, renderOptions)),
   );
 }
 
@@ -127,7 +124,7 @@ const setDocument = graphql(
         plan {
           ...PlanFields
         }
-        remarks
+        warnings
         userErrors {
           code
           message
@@ -157,21 +154,21 @@ const resetDocument = graphql(
 async function setPolicy(
   clusterId: string,
   changes: readonly string[],
-  { options, surroundings }: { options: PolicyOptions; surroundings: CliContext },
+  { options, context }: { options: PolicyOptions; context: CliContext },
 ): Promise<void> {
   if (clusterId.includes('='))
-    throw new UsageError(`Name the cluster first: hub replicate policy set <cluster> ${clusterId}`);
+    throw new UsageError(`Specify the cluster first: hub replicate policy set <cluster> ${clusterId}`);
   if ((changes.length === 0) === (options.file === undefined))
-    throw new UsageError('Say what is to change, as key=value, or give the whole policy with --file.');
-  await withPolicyApi(options, surroundings, async (api) => {
+    throw new UsageError('Specify either key=value changes or a complete policy with --file.');
+  await withPolicyApi(options, context, async (api) => {
     const before = await findPolicy(api, clusterId);
-    const wanted =
+    const updated =
       options.file === undefined
         ? applyPolicyChanges(before.policy, changes)
-        : parsePolicy(await readPolicyFile(options.file, surroundings));
-    const input = { clusterId, policy: toPolicyInput(wanted), dryRun: options.dryRun ?? false };
+        : parsePolicy(await readPolicyFile(options.file, context));
+    const input = { clusterId, policy: toPolicyInput(updated), dryRun: options.dryRun ?? false };
     const { payload } = await api.request(setDocument, { input });
-    printPolicyResult(clusterId, payload, { options, surroundings });
+    printPolicyResult(clusterId, payload, { options, context });
   });
 }
 
@@ -182,43 +179,42 @@ function readPolicyFile(file: string, { folder }: CliContext): Promise<string> |
 async function resetPolicy(
   clusterId: string,
   options: PolicyOptions,
-  surroundings: CliContext,
+  context: CliContext,
 ): Promise<void> {
-  await withPolicyApi(options, surroundings, async (api) => {
+  await withPolicyApi(options, context, async (api) => {
     const { payload } = await api.request(resetDocument, { input: { clusterId } });
-    printPolicyResult(clusterId, { ...payload, plan: null, remarks: [] }, { options, surroundings });
+    printPolicyResult(clusterId, { ...payload, plan: null, warnings: [] }, { options, context });
   });
 }
 
 function printPolicyResult(
   clusterId: string,
-  { policy, plan, remarks, userErrors }: ResultOf<typeof setDocument>['payload'],
-  { options, surroundings }: { options: PolicyOptions; surroundings: CliContext },
+  { policy, plan, warnings, userErrors }: ResultOf<typeof setDocument>['payload'],
+  { options, context }: { options: PolicyOptions; context: CliContext },
 ): void {
   throwOnUserErrors(userErrors);
-  const shown = policy ? [toPolicyView(clusterId, policy)] : [];
-  if (options.json) return writeJson(surroundings.stdout, { ...shown[0], remarks, ...(plan && { plan }) });
+  const views = policy ? [toPolicyView(clusterId, policy)] : [];
+  if (options.json) return writeJson(context.stdout, { ...views[0], warnings, ...(plan && { plan }) });
   if (!plan) {
-    printPolicies(shown, options, surroundings);
-    return writeBlocks(surroundings, describePolicyWarnings(remarks));
+    printPolicies(views, options, context);
+    return writeBlocks(context, describePolicyWarnings(warnings));
   }
-  writeBlocks(surroundings, [...describePlan(plan, false), 'Nothing was set (--dry-run).']);
+  writeBlocks(context, [...describePlan(plan, false), 'Nothing was saved (--dry-run).']);
   if (plan.errorCode !== null)
     throw new CommandFailed(plan.errorCode, `No plan for ${clusterId}: ${plan.errorMessage ?? ''}`);
 }
 
 /**
- * A policy with changes such as `limits.perCluster=2`, `storage.pve2=nvme` or `outdated=keep`; values are YAML, and an
- * empty one takes the key away, so that its default holds.
+ * Applies changes such as `limits.perCluster=2`. Values are YAML; an empty value restores the default.
  *
- * @throws {UsageError} when a change has another form
- * @throws {CommandFailed} INVALID_POLICY with all faults
+ * @throws {UsageError} If a change is not in `key=value` form.
+ * @throws {CommandFailed} `INVALID_POLICY`, listing every validation issue.
  */
 function applyPolicyChanges(policy: ReplicationPolicy, changes: readonly string[]): ReplicationPolicy {
   return validatePolicyOrFail(changes.reduce<unknown>(applyChange, policy));
 }
 
-/** A policy of a file, YAML or JSON. @throws {CommandFailed} INVALID_POLICY with all faults */
+/** Parses a YAML or JSON policy. @throws {CommandFailed} `INVALID_POLICY` */
 function parsePolicy(text: string): ReplicationPolicy {
   return validatePolicyOrFail(parseYaml(text) ?? {});
 }
@@ -226,14 +222,14 @@ function parsePolicy(text: string): ReplicationPolicy {
 function applyChange(policy: unknown, change: string): unknown {
   const [, path, value] = /^([\w.*-]+)=(.*)$/s.exec(change) ?? [];
   if (path === undefined || value === undefined)
-    throw new UsageError(`"${change}" is no change: write key=value, for example outdated=keep`);
+    throw new UsageError(`Invalid change "${change}". Use key=value, such as outdated=keep.`);
   return setAtPath(policy, path.split('.'), value === '' ? undefined : parseYaml(value));
 }
 
-function setAtPath(value: unknown, [key = '', ...deeper]: readonly string[], wanted: unknown): unknown {
+function setAtPath(value: unknown, [key = '', ...deeper]: readonly string[], updated: unknown): unknown {
   const object: Record<string, unknown> =
     typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : {};
-  object[key] = deeper.length > 0 ? setAtPath(object[key], deeper, wanted) : wanted;
+  object[key] = deeper.length > 0 ? setAtPath(object[key], deeper, updated) : updated;
   if (object[key] === undefined) delete object[key];
   return object;
 }
@@ -243,22 +239,22 @@ function parseYaml(text: string): unknown {
     return parse(text);
   } catch (error) {
     const [reason] = error instanceof Error ? error.message.split('\n') : [String(error)];
-    throw new CommandFailed('INVALID_POLICY', `The policy is neither YAML nor JSON: ${reason ?? ''}`, {
+    throw new CommandFailed('INVALID_POLICY', `The policy is not valid YAML or JSON: ${reason ?? ''}`, {
       cause: error,
     });
   }
 }
 
-function validatePolicyOrFail(written: unknown): ReplicationPolicy {
+function validatePolicyOrFail(raw: unknown): ReplicationPolicy {
   try {
-    return validatePolicy(written);
+    return validatePolicy(raw);
   } catch (error) {
     if (!(error instanceof InvalidPolicyError)) throw error;
-    const faults = error.faults.map(({ path, message }) => `  ${path.join('.') || 'policy'}: ${message}`);
+    const issues = error.issues.map(({ path, message }) => `  ${path.join('.') || 'policy'}: ${message}`);
     const message = [
-      'The policy cannot be set as it is:',
-      ...faults,
-      'See docs/replication.md for its keys.',
+      'Invalid policy:',
+      ...issues,
+      'See docs/guides/replication-policies.md for the available settings.',
     ];
     throw new CommandFailed('INVALID_POLICY', message.join('\n'), { cause: error });
   }

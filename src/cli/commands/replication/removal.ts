@@ -24,18 +24,18 @@ export const removalFields = graphql(`
     name
     node
     sourceVmid
-    why
-    goesAt
+    cause
+    removeAfter
   }
 `);
 export const deferredRemovalFields = graphql(`
-  fragment KeptFields on KeptReplica {
+  fragment KeptFields on DeferredRemoval {
     vmid
     name
     node
     sourceVmid
-    why
-    goesAt
+    cause
+    removeAfter
     reasonCode
     reason
   }
@@ -46,11 +46,11 @@ interface Removals {
   readonly keep: readonly ResultOf<typeof deferredRemovalFields>[];
 }
 
-/** What goes and what stays, line by line. */
+/** Formats planned and deferred removals, one per line. */
 export function describeRemovals({ remove, keep }: Removals): string[] {
   return [
     ...remove.map(
-      ({ vmid, name, node, why }) => `  remove  ${vmid} ${name} on ${node} (${removalCauses[why] ?? why})`,
+      ({ vmid, name, node, cause }) => `  remove  ${vmid} ${name} on ${node} (${removalCauses[cause] ?? cause})`,
     ),
     ...keep.map(
       ({ vmid, name, node, reasonCode, reason }) =>
@@ -60,11 +60,11 @@ export function describeRemovals({ remove, keep }: Removals): string[] {
 }
 
 const removalCauses: Readonly<Record<string, string>> = {
-  REPLACED: 'a newer one takes its place',
-  ORPHANED: 'its original is gone',
+  REPLACED: 'replaced by a newer replica',
+  ORPHANED: 'its original no longer exists',
   RETIRED: 'its version was retired',
-  RETIRED_ORIGINAL: 'the ORIGINAL of a version that was retired',
-  REQUESTED: 'asked for',
+  RETIRED_ORIGINAL: 'ORIGINAL of a retired version',
+  REQUESTED: 'requested',
 };
 
 interface RemoveOptions extends ApiOptions, WatchOptions {
@@ -73,17 +73,16 @@ interface RemoveOptions extends ApiOptions, WatchOptions {
   readonly yes?: boolean;
 }
 
-/** `hub replicate remove`: replicas that are not wanted any more. */
-export function registerRemove(group: Command, surroundings: CliContext): void {
+export function registerRemove(group: Command, context: CliContext): void {
   const command = group
     .command('remove')
-    .description('remove replicas that Template Hub made; originals are never removed')
+    .description('remove managed replicas (never originals)')
     .argument('<vmid...>', 'VMIDs of the replicas', collectVmids)
-    .option('--cluster <id>', 'their cluster, where there are several')
-    .option('--dry-run', 'only say what would go and what would stay')
-    .option('--yes', 'do not ask; needed where there is no terminal');
+    .option('--cluster <id>', 'cluster ID (required if there are several)')
+    .option('--dry-run', 'show what would be removed or kept')
+    .option('--yes', 'skip confirmation (required without a terminal)');
   addApiOptions(addWatchOptions(command)).action((vmids: number[], options: RemoveOptions) =>
-    removeReplicas(vmids, options, surroundings),
+    removeReplicas(vmids, options, context),
   );
 }
 
@@ -113,24 +112,24 @@ const removeDocument = graphql(
 async function removeReplicas(
   vmids: number[],
   options: RemoveOptions,
-  surroundings: CliContext,
+  context: CliContext,
 ): Promise<void> {
-  await withApi(options, { ...surroundings, runsJobs: !options.dryRun, needsClusters: true }, async (api) => {
+  await withApi(options, { ...context, runsJobs: !options.dryRun, needsClusters: true }, async (api) => {
     const { clusterId } = await selectCluster(api, options.cluster);
-    const looked = await requestRemoval(api, { clusterId, vmids, dryRun: true });
-    const { remove, keep } = looked;
-    if (!options.json) writeBlocks(surroundings, describeRemovals(looked));
+    const preview = await requestRemoval(api, { clusterId, vmids, dryRun: true });
+    const { remove, keep } = preview;
+    if (!options.json) writeBlocks(context, describeRemovals(preview));
     if (options.dryRun) {
-      if (options.json) writeJson(surroundings.stdout, { remove, keep });
+      if (options.json) writeJson(context.stdout, { remove, keep });
       return;
     }
     if (remove.length === 0)
-      throw new CommandFailed('NOTHING_TO_REMOVE', 'None of these can be removed; nothing was done.');
-    const action = `remove ${pluralize(remove.length, 'replica')} of cluster ${clusterId}`;
-    await confirmByName({ options, action, names: [clusterId] }, surroundings);
+      throw new CommandFailed('NOTHING_TO_REMOVE', 'None of these replicas can be removed. Nothing was changed.');
+    const action = `remove ${pluralize(remove.length, 'replica')} from cluster ${clusterId}`;
+    await confirmByName({ options, action, names: [clusterId] }, context);
     const { run } = await requestRemoval(api, { clusterId, vmids, confirm: clusterId });
-    const runs = run ? await followRuns(api, [run], { options, surroundings }) : [];
-    printRuns(runs, { options, surroundings });
+    const runs = run ? await followRuns(api, [run], { options, context }) : [];
+    printRuns(runs, { options, context });
     assertRunsSucceeded(runs);
   });
 }

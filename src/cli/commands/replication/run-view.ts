@@ -69,7 +69,7 @@ const runDocument = graphql(
           targetNode
           targetStorage
           vmid
-          way
+          method
           percent
           bytesDone
           bytesTotal
@@ -87,12 +87,12 @@ const runDocument = graphql(
   [runFields],
 );
 
-/** The API's id of a run of this number. */
+/** Converts a run's database ID to its global GraphQL ID. */
 export function encodeRunId(runId: number): string {
   return Buffer.from(`ReplicationRun:${runId}`).toString('base64');
 }
 
-/** The latest runs, newest first. */
+/** Lists recent runs, newest first. */
 export async function listRuns(
   api: ApiClient,
   filter: { clusterId?: string; first: number },
@@ -103,7 +103,7 @@ export async function listRuns(
 /** Fetches a run with its steps. @throws {CommandFailed} `RUN_NOT_FOUND` */
 export async function fetchRun(api: ApiClient, runId: number): Promise<RunDetails> {
   const { replicationRun: run } = await api.request(runDocument, { id: encodeRunId(runId) });
-  if (!run) throw new CommandFailed('RUN_NOT_FOUND', `There is no run ${runId}. See: hub replicate status`);
+  if (!run) throw new CommandFailed('RUN_NOT_FOUND', `Run ${runId} not found. See: hub replicate status`);
   const steps = run.steps.map(({ remoteClusterId, remoteNode, targetNode, ...step }) => ({
     ...step,
     targetNode: formatStepTarget({ remoteClusterId, remoteNode, targetNode }),
@@ -111,16 +111,16 @@ export async function fetchRun(api: ApiClient, runId: number): Promise<RunDetail
   return { ...run, steps };
 }
 
-/** Runs for people: a table, and what holds those that wait. */
+/** Formats runs as a table, with a note for each waiting run. */
 export function describeRuns(runs: readonly RunView[]): Block[] {
-  if (runs.length === 0) return ['There are no runs yet.'];
+  if (runs.length === 0) return ['No runs yet.'];
   return [
     createTable(
-      ['run', 'cluster', 'for', 'by', 'status', 'steps', 'failed', 'copied', 'asked for'],
+      ['run', 'cluster', 'kind', 'trigger', 'status', 'steps', 'failed', 'copied', 'created'],
       runs.map(runRow),
     ),
     ...runs.flatMap(({ databaseId, waitingFor }) =>
-      waitingFor ? [createNote(styled('yellow', '!'), `run ${databaseId} waits: ${waitingFor.message}`)] : [],
+      waitingFor ? [createNote(styled('yellow', '!'), `run ${databaseId} is waiting: ${waitingFor.message}`)] : [],
     ),
   ];
 }
@@ -139,7 +139,7 @@ function runRow(run: RunView): Cell[] {
   ];
 }
 
-/** A run with its steps: a table, what failed with the reasons, a line each, and sums. */
+/** Formats a run with its steps, totals and errors. */
 export function describeRunDetails(run: RunDetails): Block[] {
   if (run.steps.length === 0) return describeRuns([run]);
   const bytes = run.steps.reduce((sum, step) => sum + step.bytesDone, 0n);
@@ -165,7 +165,7 @@ function stepRow(step: RunStep): Cell[] {
   ];
 }
 
-/** Why steps failed or are tried again, a line each. */
+/** Formats the error of each failed or retrying step. */
 function describeFailures(steps: readonly RunStep[]): Block[] {
   return steps.flatMap(({ name, targetNode, errorMessage, phase }): Block[] => {
     if (errorMessage === null || phase === 'DONE') return [];

@@ -26,7 +26,7 @@ const requestDocument = graphql(
   [runFields],
 );
 
-/** Which templates and nodes are meant; nothing given = all that is wanted. */
+/** Filters for a replication run. An empty request covers everything that the policy requires. */
 export interface RunRequest {
   readonly clusterId?: string;
   readonly vmids?: number[];
@@ -34,7 +34,7 @@ export interface RunRequest {
   readonly retry?: boolean;
 }
 
-/** Asks for replication. */
+/** Queues a replication run for each matching cluster. */
 export async function requestRuns(api: ApiClient, input: RunRequest): Promise<RunView[]> {
   const { replicate } = await api.request(requestDocument, { input });
   throwOnUserErrors(replicate.userErrors);
@@ -44,12 +44,11 @@ export async function requestRuns(api: ApiClient, input: RunRequest): Promise<Ru
 
 interface WatchInvocation {
   readonly options: WatchOptions & { readonly json?: boolean; readonly server?: string };
-  readonly surroundings: CliContext;
+  readonly context: CliContext;
 }
 
-/** Options of commands that watch runs. */
 export interface WatchOptions {
-  /** Milliseconds. */
+  /** Maximum time to wait, in milliseconds. */
   readonly timeout?: number;
 }
 
@@ -57,27 +56,27 @@ export interface WatchOptions {
 export function addWatchOptions(command: Command): Command {
   return command.option(
     '--timeout <duration>',
-    'watch no longer than this, such as 90s or 10m; the run goes on',
+    'stop waiting after this time, such as 90s or 10m; does not cancel the run',
     parseDurationArgument,
   );
 }
 
 /**
- * Shows runs until they end; with `--json` on the error output, since the other is for the result.
+ * Displays progress until the runs finish. With `--json`, progress goes to stderr.
  *
- * @throws {CommandFailed} INTERRUPTED or TIMEOUT when they had not ended by then; they go on.
+ * @throws {CommandFailed} `INTERRUPTED` or `TIMEOUT`. The runs are not cancelled.
  */
 export async function followRuns(
   api: ApiClient,
   runs: readonly RunView[],
-  following: WatchInvocation,
+  invocation: WatchInvocation,
 ): Promise<readonly RunDetails[]> {
-  const { options, surroundings } = following;
-  const { stdout, stderr, clock } = surroundings;
+  const { options, context } = invocation;
+  const { stdout, stderr, clock } = context;
   const view = createProgressView(options.json ? stderr : stdout, clock);
   const runIds = runs.map((run) => run.databaseId);
   try {
-    const watched = await pollRuns(api, runIds, { view, surroundings, timeout: options.timeout });
+    const watched = await pollRuns(api, runIds, { view, context, timeout: options.timeout });
     if (watched.end === 'FINISHED') return watched.runs;
     view.end();
     throw watchEndedError(watched, runIds, options);
@@ -86,7 +85,7 @@ export async function followRuns(
   }
 }
 
-/** Why watching ended before the runs, and what becomes of them. What holds them was told when it was seen. */
+/** Creates the error for a wait that timed out or was interrupted. */
 function watchEndedError(
   { runs, end }: PollResult,
   runIds: readonly number[],
@@ -96,83 +95,79 @@ function watchEndedError(
   const ids = open.length > 0 ? open.map((run) => run.databaseId) : runIds;
   const named = `${ids.length === 1 ? 'run' : 'runs'} ${ids.join(', ')}`;
   const after = `${named} had not finished after ${formatSeconds(timeout / 1000)}`;
-  const what = end === 'TIMEOUT' ? after : `stopped watching ${named}`;
-  const who = server === undefined ? 'The next server or command' : 'The server';
+  const summary = end === 'TIMEOUT' ? after : `stopped watching ${named}`;
+  const executor = server === undefined ? 'The next server or command' : 'The server';
   const lines = [
-    `${what.charAt(0).toUpperCase()}${what.slice(1)}.`,
-    `${who} goes on with what is left. See: hub replicate status ${ids[0] ?? ''}`,
+    `${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`,
+    `${executor} will continue the remaining steps. See: hub replicate status ${ids[0] ?? ''}`,
   ];
   return new CommandFailed(end, lines.join('\n'));
 }
 
 /** Prints runs as a table, or as JSON. */
-export function printRuns(runs: readonly RunView[], { options, surroundings }: WatchInvocation): void {
-  if (options.json) writeJson(surroundings.stdout, runs);
-  else writeBlocks(surroundings, describeRuns(runs));
+export function printRuns(runs: readonly RunView[], { options, context }: WatchInvocation): void {
+  if (options.json) writeJson(context.stdout, runs);
+  else writeBlocks(context, describeRuns(runs));
 }
 
-/** Fails when a run did not do everything that it was asked for. */
+/** @throws {CommandFailed} `RUN_NOT_SUCCEEDED` unless every run succeeded. */
 export function assertRunsSucceeded(runs: readonly RunView[]): void {
-  const poor = runs.filter((run) => run.outcome !== 'SUCCEEDED');
-  if (poor.length === 0) return;
-  throw new CommandFailed('RUN_NOT_SUCCEEDED', poor.map(describeUnsuccessfulRun).join('\n'));
+  const unsuccessful = runs.filter((run) => run.outcome !== 'SUCCEEDED');
+  if (unsuccessful.length === 0) return;
+  throw new CommandFailed('RUN_NOT_SUCCEEDED', unsuccessful.map(describeUnsuccessfulRun).join('\n'));
 }
 
 function describeUnsuccessfulRun(run: RunView): string {
   const { databaseId: id, clusterId, stepsFailed, stepsTotal, errorMessage } = run;
   const failed = stepsFailed > 0 ? `, ${stepsFailed} of ${pluralize(stepsTotal, 'step')} failed` : '';
   const reason = errorMessage ? `: ${errorMessage}` : '';
-  const how = formatEnum(run.outcome ?? run.status);
-  return `Run ${id} of ${clusterId}: ${how}${failed}${reason}\nSee: hub replicate status ${id}; try again: hub replicate retry ${id}`;
+  const result = formatEnum(run.outcome ?? run.status);
+  return `Run ${id} on ${clusterId}: ${result}${failed}${reason}\nSee: hub replicate status ${id}; try again: hub replicate retry ${id}`;
 }
 
-/** Between two looks at a run, milliseconds: short runs are over soon, long ones are looked at less often. */
+/** Polling starts quickly for short runs and slows down for long ones. */
 const pollIntervalMs = { first: 100, last: 500 };
 
-/** What watching came to. */
 export interface PollResult {
-  /** As they were seen last. */
+  /** The last observed state of each run. */
   readonly runs: readonly RunDetails[];
-  /** They have finished; the command was asked to end; or the time was over. */
+  /** The reason that polling stopped. */
   readonly end: 'FINISHED' | 'INTERRUPTED' | 'TIMEOUT';
 }
 
 interface PollOptions {
   readonly view: ProgressView;
-  readonly surroundings: CliContext;
-  /** How long to watch at most, milliseconds. */
+  readonly context: CliContext;
+  /** Maximum time to wait, in milliseconds. */
   readonly timeout?: number;
 }
 
-/**
- * Shows runs until all of them have finished, whichever process does the work, and says at once what holds one. When the
- * command is asked to end, or the time is over, the runs go on.
- */
+/** Polls runs and displays their progress. Polling works whichever process executes the runs. */
 async function pollRuns(
   api: ApiClient,
   runIds: readonly number[],
-  { view, surroundings, timeout }: PollOptions,
+  { view, context, timeout }: PollOptions,
 ): Promise<PollResult> {
-  const { clock, signal } = surroundings;
+  const { clock, signal } = context;
   const deadline = timeout === undefined ? undefined : clock.now() + timeout;
-  const holds = new Map<number, string>();
+  const waitMessages = new Map<number, string>();
   let runs: RunDetails[] = [];
   let interval = pollIntervalMs.first;
   while (!signal.aborted) {
     const seen = await readRuns(api, runIds, signal);
     if (!seen) break;
     runs = seen;
-    showRuns(runs, view, holds);
+    showRuns(runs, view, waitMessages);
     if (runs.every((run) => run.status === 'FINISHED')) return { runs, end: 'FINISHED' };
     const left = deadline === undefined ? interval : deadline - clock.now();
     if (left <= 0) return { runs, end: 'TIMEOUT' };
-    await sleepUnlessAborted(Math.min(left, interval), surroundings);
+    await sleepUnlessAborted(Math.min(left, interval), context);
     interval = Math.min(interval * 1.5, pollIntervalMs.last);
   }
   return { runs, end: 'INTERRUPTED' };
 }
 
-/** Undefined when the command was asked to end meanwhile. */
+/** Fetches the runs, or returns undefined if the command was interrupted. */
 async function readRuns(
   api: ApiClient,
   runIds: readonly number[],
@@ -186,17 +181,16 @@ async function readRuns(
   }
 }
 
-function showRuns(runs: readonly RunDetails[], view: ProgressView, holds: Map<number, string>): void {
+function showRuns(runs: readonly RunDetails[], view: ProgressView, waitMessages: Map<number, string>): void {
   for (const run of runs) {
     for (const step of run.steps) view.show({ ...step, id: step.databaseId });
     const message = run.waitingFor?.message ?? '';
-    if (message !== '' && holds.get(run.databaseId) !== message)
-      view.log(`run ${run.databaseId} waits: ${message}`);
-    holds.set(run.databaseId, message);
+    if (message !== '' && waitMessages.get(run.databaseId) !== message)
+      view.log(`run ${run.databaseId} is waiting: ${message}`);
+    waitMessages.set(run.databaseId, message);
   }
 }
 
-/** Sleeps until the next look, or until the command is asked to end. */
 async function sleepUnlessAborted(ms: number, { clock, signal }: CliContext): Promise<void> {
   try {
     await clock.sleep(ms, signal);

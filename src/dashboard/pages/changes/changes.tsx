@@ -14,7 +14,7 @@ import { downloadFile, exporters, type ExportFormat } from './export.ts';
 import { advanceVisit, groupByDay, parseVisit, serializeVisit } from './history.ts';
 import { changesDocument, collectChanges, readChangeFilter, type ChangeFilter } from './query.ts';
 
-/** What happened to templates, day by day. */
+/** Shows the template change history, grouped by day. */
 export function ChangesPage() {
   usePageTitle(texts.title);
   const [query, change] = useSearchParams();
@@ -22,22 +22,22 @@ export function ChangesPage() {
   const filter = readChangeFilter(query, before);
   const pagination = usePagination(JSON.stringify(filter));
   const variables = { ...filter, first: 50, after: pagination.after };
-  const answer = useQuery(changesDocument, variables, { kinds: ['changes'] });
+  const result = useQuery(changesDocument, variables, { kinds: ['changes'] });
   const isFiltered = Object.values(filter).some((value) => value !== null);
   return (
     <>
       <div class="heading">
         <h1>{texts.title}</h1>
         <div class="actions" role="group" aria-label={texts.export}>
-          <ExportButton filter={filter} form="csv" />
-          <ExportButton filter={filter} form="json" />
+          <ExportButton filter={filter} format="csv" />
+          <ExportButton filter={filter} format="json" />
         </div>
       </div>
       <ChangeFilters query={query} lastVisit={before} isFiltered={isFiltered} change={change} />
-      <QueryResult result={answer}>
+      <QueryResult result={result}>
         {({ templateChanges: page }) =>
           page.totalCount === 0 ? (
-            <p class="empty">{isFiltered ? texts.nothing : texts.none}</p>
+            <p class="empty">{isFiltered ? texts.noResults : texts.none}</p>
           ) : (
             <>
               <Timeline changes={page.nodes} />
@@ -50,33 +50,32 @@ export function ChangesPage() {
   );
 }
 
-/** Keeps in this browser when the changes were looked at. */
+/** Records this visit in local storage for the "Since my last visit" filter. */
 function recordVisit() {
-  const place = 'template-hub-visit';
-  const visit = advanceVisit(parseVisit(localStorage.getItem(place)), Date.now());
-  localStorage.setItem(place, serializeVisit(visit));
+  const storageKey = 'template-hub-visit';
+  const visit = advanceVisit(parseVisit(localStorage.getItem(storageKey)), Date.now());
+  localStorage.setItem(storageKey, serializeVisit(visit));
   return visit;
 }
 
-function ExportButton({ filter, form }: { filter: ChangeFilter; form: ExportFormat }) {
+function ExportButton({ filter, format }: { filter: ChangeFilter; format: ExportFormat }) {
   const save = async () => {
     const { rows, isComplete } = await collectChanges(filter);
-    downloadFile(`template-changes.${form}`, exporters[form](rows));
-    return isComplete ? [] : [{ message: texts.cut(rows.length), field: null }];
+    downloadFile(`template-changes.${format}`, exporters[format](rows));
+    return isComplete ? [] : [{ message: texts.truncated(rows.length), field: null }];
   };
-  return <ActionButton action={save}>{texts.save(form.toUpperCase())}</ActionButton>;
+  return <ActionButton action={save}>{texts.save(format.toUpperCase())}</ActionButton>;
 }
 
 interface ChangeFiltersProps {
-  /** What stands in the page's address. */
+  /** URL query parameters. */
   readonly query: Readonly<Record<string, string>>;
-  /** End of the visit before, epoch milliseconds; undefined at the first. */
+  /** End of the previous visit, in epoch milliseconds. Undefined on the first visit. */
   readonly lastVisit: number | undefined;
   readonly isFiltered: boolean;
   change(changed: Record<string, string | undefined>): void;
 }
 
-/** Narrows the changes; what is chosen stands in the page's address. */
 function ChangeFilters({ query, lastVisit, isFiltered, change }: ChangeFiltersProps) {
   const isSinceVisit = query['since'] === 'visit';
   return (
@@ -121,7 +120,6 @@ function ChangeFilters({ query, lastVisit, isFiltered, change }: ChangeFiltersPr
   );
 }
 
-/** Changes under the days on which they happened. */
 function Timeline({ changes }: { changes: readonly ChangeRow[] }) {
   return groupByDay(changes).map(({ start, rows }) => (
     <section key={start} aria-labelledby={`day-${start}`}>

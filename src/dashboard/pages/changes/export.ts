@@ -2,7 +2,7 @@ import type { ChangeRow } from '../../live/fragments.ts';
 
 const columns = ['at', 'kind', 'name', 'vmid', 'clusterId', 'node', 'fromNode', 'detail', 'runId'] as const;
 
-/** Changes as a file, by its ending. */
+/** Serializers by file extension. */
 export const exporters = {
   csv: (changes: readonly ChangeRow[]) =>
     [columns.join(','), ...changes.map((change) => columns.map((name) => quote(change[name])).join(','))]
@@ -18,13 +18,12 @@ export const exporters = {
 
 export type ExportFormat = keyof typeof exporters;
 
-/** A field as RFC 4180 has it. */
+/** Quotes a CSV field according to RFC 4180. */
 function quote(value: string | number | null): string {
   const text = String(value ?? '');
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
-/** Has the browser save a text as a file. */
 export function downloadFile(name: string, text: string): void {
   const url = URL.createObjectURL(new Blob([text]));
   const link = document.createElement('a');

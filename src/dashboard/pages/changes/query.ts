@@ -35,13 +35,12 @@ export const changesDocument = graphql(
   [changeFields],
 );
 
-/** Which changes are asked for. */
 export type ChangeFilter = Omit<VariablesOf<typeof changesDocument>, 'first' | 'after'>;
 
-/** The most changes that a file is written of: more would keep server and browser busy for long. */
+/** Limits the load that an export puts on the server and the browser. */
 const maxExportRows = 10_000;
 
-/** Asks for all changes that fit, the newest first, up to `maxExportRows`. */
+/** Fetches up to `maxExportRows` matching changes, newest first. */
 export function collectChanges(filter: ChangeFilter): Promise<{ rows: ChangeRow[]; isComplete: boolean }> {
   return collectPages(async (after) => {
     const { templateChanges } = await send(changesDocument, { ...filter, first: 100, after });
@@ -49,7 +48,7 @@ export function collectChanges(filter: ChangeFilter): Promise<{ rows: ChangeRow[
   }, maxExportRows);
 }
 
-/** What the page's address says of it; `visit` is the end of the visit before, epoch milliseconds. */
+/** Reads the filter from URL parameters. `visit` is the end of the previous visit, in epoch milliseconds. */
 export function readChangeFilter(
   { kind, cluster, vmid, since }: Readonly<Record<string, string>>,
   visit: number | undefined,

@@ -2,15 +2,15 @@ import { parseList, parseVmidRange, parseInteger } from '../../actions/input-par
 import type { VariablesOf } from '../../live/graphql.ts';
 import type { createClassDocument } from './documents.ts';
 
-/** What a class is to be like; nothing is left out, so that no field can be forgotten. */
+/** All fields are required so that the compiler reports any field missing from the form. */
 export type ClassInput = Required<Omit<VariablesOf<typeof createClassDocument>['input'], 'dryRun'>>;
 
-/** A class as it is typed, each field named by its place in the input. */
+/** Form values, keyed by their path in the mutation input. */
 export interface ClassForm {
   readonly name: string;
   readonly teacher: string;
   readonly description: string;
-  /** Id of the original that it is made from. */
+  /** Global ID of the source template. */
   readonly source: string;
   readonly students: string;
   readonly teacherMachine: boolean;
@@ -45,7 +45,7 @@ export const emptyClass: ClassForm = {
   'vmids.last': '',
 };
 
-/** The class that the fields say, made from an original. */
+/** Converts the form values and source template to the `createClass` input. */
 export function toClassInput(
   form: ClassForm,
   { clusterId, vmid }: { clusterId: string; vmid: number },

@@ -14,7 +14,6 @@ import {
   type ClassView,
 } from './documents.ts';
 
-/** What is to be done with a class. */
 export type ClassAction =
   | { readonly kind: 'deploy' }
   | { readonly kind: 'add'; readonly count: number }
@@ -27,7 +26,7 @@ interface ClassSheetProps {
   onClose(): void;
 }
 
-/** Machines that go without the name of their class being typed; the server wants it for more. */
+/** The server requires the class name as confirmation to remove more guests than this. */
 const confirmationThreshold = 5;
 
 const titles = {
@@ -37,17 +36,17 @@ const titles = {
   delete: texts.delete,
 };
 
-/** Makes, renews or removes machines of a class, after telling which. */
+/** Previews and starts a class action: deploy, add students, reset or delete. */
 export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
   const [allowFullClones, setAllow] = useState<true>();
   const isDeletion = action.kind === 'delete';
-  const ask = async ({
+  const submit = async ({
     dryRun,
     idempotencyKey,
     confirm,
   }: ActionRequest): Promise<ActionResult<ClassPlan | null>> => {
-    const order = { classId: classView.databaseId, dryRun, idempotencyKey: dryRun ? null : idempotencyKey };
-    const { plan, run, userErrors } = await request(action, { ...order, confirm, allowFullClones });
+    const baseInput = { classId: classView.databaseId, dryRun, idempotencyKey: dryRun ? null : idempotencyKey };
+    const { plan, run, userErrors } = await request(action, { ...baseInput, confirm, allowFullClones });
     return { plan, userErrors, runNumber: run?.databaseId };
   };
   return (
@@ -56,9 +55,9 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
       title={titles[action.kind]}
       start={isDeletion ? texts.delete : undefined}
       isDestructive={isDeletion || action.kind === 'reset'}
-      submit={ask}
+      submit={submit}
       hasWork={(plan) =>
-        plan !== null && (isDeletion || plan.make.length + plan.remove.length + plan.takeBack.length > 0)
+        plan !== null && (isDeletion || plan.create.length + plan.remove.length + plan.rollBack.length > 0)
       }
       nameToConfirm={(plan) =>
         isDeletion || (plan && plan.remove.length > confirmationThreshold) ? classView.name : undefined
@@ -87,37 +86,37 @@ interface ClassRequest {
   readonly allowFullClones?: boolean;
 }
 
-async function request(action: ClassAction, { confirm, allowFullClones, ...order }: ClassRequest) {
+async function request(action: ClassAction, { confirm, allowFullClones, ...baseInput }: ClassRequest) {
   if (action.kind === 'deploy') {
-    return (await send(deployDocument, { input: { ...order, allowFullClones } })).answer;
+    return (await send(deployDocument, { input: { ...baseInput, allowFullClones } })).result;
   }
   if (action.kind === 'add') {
-    return (await send(addDocument, { input: { ...order, count: action.count } })).answer;
+    return (await send(addDocument, { input: { ...baseInput, count: action.count } })).result;
   }
-  if (action.kind === 'delete') return (await send(deleteDocument, { input: { ...order, confirm } })).answer;
+  if (action.kind === 'delete') return (await send(deleteDocument, { input: { ...baseInput, confirm } })).result;
   const { numbers, refreshBase } = action;
-  const input = { ...order, confirm, numbers: [...numbers], refreshBase };
-  return (await send(resetDocument, { input })).answer;
+  const input = { ...baseInput, confirm, numbers: [...numbers], refreshBase };
+  return (await send(resetDocument, { input })).result;
 }
 
-/** What would be made for a class, what would go, and what would stay and why. */
+/** Lists the guests that a class plan would create, remove, keep or roll back. */
 export function ClassPlanLines({ plan }: { plan: ClassPlan }) {
-  const { make, remove, keep, takeBack, warnings } = plan;
-  const bytes = make.reduce((sum, guest) => sum + Number(guest.bytes), 0);
-  const tell = ({ name, node, vmid }: (typeof remove)[number]) => planTexts.replica(name, node, vmid);
+  const { create, remove, keep, rollBack, warnings } = plan;
+  const bytes = create.reduce((sum, guest) => sum + Number(guest.bytes), 0);
+  const formatGuest = ({ name, node, vmid }: (typeof remove)[number]) => planTexts.replica(name, node, vmid);
   return (
     <>
-      {make.length + remove.length + takeBack.length === 0 && <p>{classPlanTexts.nothing}</p>}
-      {make.length > 0 && <p>{classPlanTexts.make(make.length, formatBytes(bytes))}</p>}
-      <Lines items={make.map(({ role, name, node }) => classPlanTexts.made(role, name, node))} />
+      {create.length + remove.length + rollBack.length === 0 && <p>{classPlanTexts.noChanges}</p>}
+      {create.length > 0 && <p>{classPlanTexts.create(create.length, formatBytes(bytes))}</p>}
+      <Lines items={create.map(({ role, name, node }) => classPlanTexts.creation(role, name, node))} />
       {remove.length > 0 && <p>{classPlanTexts.remove(remove.length)}</p>}
-      <Lines items={remove.map(tell)} />
+      <Lines items={remove.map(formatGuest)} />
       {keep.length > 0 && <p>{classPlanTexts.keep(keep.length)}</p>}
       <Lines
         items={keep.map(({ name, vmid, message }) => classPlanTexts.kept(name ?? String(vmid), message))}
       />
-      {takeBack.length > 0 && <p>{classPlanTexts.takeBack(takeBack.length)}</p>}
-      <Lines items={takeBack.map(tell)} />
+      {rollBack.length > 0 && <p>{classPlanTexts.rollBack(rollBack.length)}</p>}
+      <Lines items={rollBack.map(formatGuest)} />
       {warnings.map((warning) => (
         <p key={warning} class="notice warn">
           {warning}

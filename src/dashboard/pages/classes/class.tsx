@@ -8,28 +8,28 @@ import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { StateIcon } from '../../components/state-icon.tsx';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { classStateLabels, classTexts as texts, machineStateLabels } from '../../texts/classes.ts';
+import { classStateLabels, classTexts as texts, vmStateLabels } from '../../texts/classes.ts';
 import { planTexts } from '../../texts/plan.ts';
 import { RunTable } from '../runs/runs.tsx';
 import { ClassSheet, type ClassAction } from './class-sheet.tsx';
 import { classDocument, type ClassView } from './documents.ts';
 
-/** A class: its machines, and all that can be done with them. */
+/** Shows a class with its guests, runs and actions. */
 export function ClassPage() {
   const number = parseInteger(useRoute().params['id'] ?? '');
-  const answer = useQuery(classDocument, { number }, { kinds: ['classes'] });
+  const result = useQuery(classDocument, { number }, { kinds: ['classes'] });
   const [query, change] = useSearchParams();
-  const [chosen, setWork] = useState<ClassAction>();
-  const classView = answer.data?.class;
+  const [selectedAction, setAction] = useState<ClassAction>();
+  const classView = result.data?.class;
   usePageTitle(classView?.name ?? String(number));
-  const work = chosen ?? (query['deploy'] && canActAs('OPERATOR') ? { kind: 'deploy' as const } : undefined);
+  const action = selectedAction ?? (query['deploy'] && canActAs('OPERATOR') ? { kind: 'deploy' as const } : undefined);
   const close = () => {
-    setWork(undefined);
+    setAction(undefined);
     change({ deploy: undefined });
-    void answer.refetch();
+    void result.refetch();
   };
   return (
-    <QueryResult result={answer}>
+    <QueryResult result={result}>
       {() =>
         classView ? (
           <>
@@ -39,16 +39,16 @@ export function ClassPage() {
                 <ClassTag state={classView.state} />
               </div>
             </div>
-            {classView.state !== 'DELETED' && <ClassActions classView={classView} start={setWork} />}
+            {classView.state !== 'DELETED' && <ClassActions classView={classView} start={setAction} />}
             <Facts classView={classView} />
             <Students
               students={classView.students}
-              start={canActAs('OPERATOR') && classView.state !== 'DELETED' ? setWork : undefined}
+              start={canActAs('OPERATOR') && classView.state !== 'DELETED' ? setAction : undefined}
             />
             <OtherGuests classView={classView} />
             <h2>{texts.runs}</h2>
             {classView.runs.length === 0 ? <p>{texts.noRuns}</p> : <RunTable runs={classView.runs} />}
-            {work && <ClassSheet classView={classView} action={work} onClose={close} />}
+            {action && <ClassSheet classView={classView} action={action} onClose={close} />}
           </>
         ) : (
           <NotFound text={texts.missing} />
@@ -60,12 +60,11 @@ export function ClassPage() {
 
 interface ClassActionsProps {
   readonly classView: ClassView;
-  start(work: ClassAction): void;
+  start(action: ClassAction): void;
 }
 
-/** Buttons for what concerns the class as a whole. */
 function ClassActions({ classView, start }: ClassActionsProps) {
-  const [many, setMany] = useState(1);
+  const [count, setCount] = useState(1);
   const isMissing = classView.state === 'DRAFT' || classView.state === 'DEGRADED';
   return (
     <div class="actions above">
@@ -84,11 +83,11 @@ function ClassActions({ classView, start }: ClassActionsProps) {
                 type="number"
                 min={1}
                 max={1000}
-                aria-label={texts.many}
-                value={many}
-                onInput={({ currentTarget }) => setMany(currentTarget.valueAsNumber || 1)}
+                aria-label={texts.count}
+                value={count}
+                onInput={({ currentTarget }) => setCount(currentTarget.valueAsNumber || 1)}
               />
-              <button type="button" onClick={() => start({ kind: 'add', count: many })}>
+              <button type="button" onClick={() => start({ kind: 'add', count })}>
                 {texts.add}
               </button>
             </span>
@@ -132,9 +131,9 @@ function Facts({ classView }: { classView: ClassView }) {
   );
 }
 
-/** Guests of a class that are no student's. */
+/** Shows the teacher VM, base templates, incomplete guests and pending removals. */
 function OtherGuests({ classView }: { classView: ClassView }) {
-  const { teacherMachine, baseTemplates, halfMade, leaving } = classView;
+  const { teacherMachine, baseTemplates, incompleteGuests, pendingRemovals } = classView;
   return (
     <div class="cards">
       <section class="card">
@@ -150,16 +149,16 @@ function OtherGuests({ classView }: { classView: ClassView }) {
         {baseTemplates.length === 0 && <p>{texts.noBases}</p>}
         <Lines items={baseTemplates.map(({ name, vmid, node }) => texts.guest(name, vmid, node))} />
       </section>
-      {halfMade.length > 0 && (
+      {incompleteGuests.length > 0 && (
         <section class="card">
-          <h2>{texts.halfMade}</h2>
-          <Lines items={halfMade.map(({ name, node, message }) => planTexts.place(name, node, message))} />
+          <h2>{texts.incompleteGuests}</h2>
+          <Lines items={incompleteGuests.map(({ name, node, message }) => planTexts.placement(name, node, message))} />
         </section>
       )}
-      {leaving.length > 0 && (
+      {pendingRemovals.length > 0 && (
         <section class="card">
-          <h2>{texts.leaving}</h2>
-          <Lines items={leaving.map(({ name, node, reason }) => planTexts.place(name, node, reason))} />
+          <h2>{texts.pendingRemovals}</h2>
+          <Lines items={pendingRemovals.map(({ name, node, reason }) => planTexts.placement(name, node, reason))} />
         </section>
       )}
     </div>
@@ -168,30 +167,30 @@ function OtherGuests({ classView }: { classView: ClassView }) {
 
 interface StudentsProps {
   readonly students: ClassView['students'];
-  /** Begins what is to be done; nothing can be selected without it. */
-  start?(work: ClassAction): void;
+  /** Starts an action. If omitted, selection is disabled. */
+  start?(action: ClassAction): void;
 }
 
-/** The students' machines; those that are selected can be made anew. */
+/** Lists the student VMs and lets the user reset a selection. */
 function Students({ students, start }: StudentsProps) {
   const [selected, setSelected] = useState<ReadonlySet<number>>(new Set());
   const [refreshBase, setRefresh] = useState(false);
   const all = new Set(students.flatMap(({ number }) => number ?? []));
   const numbers = [...selected].filter((number) => all.has(number));
   const toggle = (number: number) => {
-    const one = new Set([number]);
-    setSelected(selected.has(number) ? selected.difference(one) : selected.union(one));
+    const item = new Set([number]);
+    setSelected(selected.has(number) ? selected.difference(item) : selected.union(item));
   };
   return (
     <section>
       <h2>{texts.students}</h2>
       {students.length === 0 && <p class="empty">{texts.noStudents}</p>}
       <ul class="students">
-        {students.map((machine) => (
+        {students.map((vm) => (
           <Student
-            key={machine.id}
-            machine={machine}
-            isSelected={machine.number !== null && selected.has(machine.number)}
+            key={vm.id}
+            vm={vm}
+            isSelected={vm.number !== null && selected.has(vm.number)}
             toggle={start && toggle}
           />
         ))}
@@ -232,14 +231,14 @@ function Students({ students, start }: StudentsProps) {
 }
 
 interface StudentProps {
-  readonly machine: ClassView['students'][number];
+  readonly vm: ClassView['students'][number];
   readonly isSelected: boolean;
   toggle?(number: number): void;
 }
 
-function Student({ machine, isSelected, toggle }: StudentProps) {
-  const { number, name, vmid, node, state, assignedTo } = machine;
-  const [word, look] = machineStateLabels[state];
+function Student({ vm, isSelected, toggle }: StudentProps) {
+  const { number, name, vmid, node, state, assignedTo } = vm;
+  const [label, displayState] = vmStateLabels[state];
   return (
     <li>
       <label>
@@ -248,7 +247,7 @@ function Student({ machine, isSelected, toggle }: StudentProps) {
         )}
         <strong>{assignedTo ?? texts.student(number)}</strong>
         <span>
-          <StateIcon state={look} /> {word}
+          <StateIcon state={displayState} /> {label}
         </span>
         <small>{texts.guest(name, vmid, node)}</small>
       </label>
@@ -256,8 +255,7 @@ function Student({ machine, isSelected, toggle }: StudentProps) {
   );
 }
 
-/** How far a class is. */
 export function ClassTag({ state }: Pick<ClassView, 'state'>) {
-  const [word, look] = classStateLabels[state];
-  return <span class={`tag ${look}`}>{word}</span>;
+  const [label, displayState] = classStateLabels[state];
+  return <span class={`tag ${displayState}`}>{label}</span>;
 }

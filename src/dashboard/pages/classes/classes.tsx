@@ -32,11 +32,11 @@ const classesDocument = graphql(`
 
 type ClassRow = ResultOf<typeof classesDocument>['classes'][number];
 
-/** Every class, and a form for a new one. */
+/** Shows the class list, or the new class form if `?new` is set. */
 export function ClassesPage() {
   usePageTitle(texts.title);
   const [query, change] = useSearchParams();
-  const answer = useQuery(classesDocument, {}, { kinds: ['classes'] });
+  const result = useQuery(classesDocument, {}, { kinds: ['classes'] });
   if (query['new'] && canActAs('OPERATOR')) return <NewClass onClose={() => change({ new: undefined })} />;
   return (
     <>
@@ -48,13 +48,13 @@ export function ClassesPage() {
           </button>
         )}
       </div>
-      <QueryResult result={answer}>
+      <QueryResult result={result}>
         {({ classes }) => {
           const deleted = classes.filter(({ state }) => state === 'DELETED');
-          const there = classes.filter(({ state }) => state !== 'DELETED');
+          const existing = classes.filter(({ state }) => state !== 'DELETED');
           return (
             <>
-              {there.length === 0 ? <p class="empty">{texts.none}</p> : <ClassTable rows={there} />}
+              {existing.length === 0 ? <p class="empty">{texts.none}</p> : <ClassTable rows={existing} />}
               {deleted.length > 0 && (
                 <details>
                   <summary>{texts.deleted(deleted.length)}</summary>
@@ -84,7 +84,7 @@ function ClassTable({ rows }: { rows: readonly ClassRow[] }) {
         [
           names.students,
           ({ students }) =>
-            texts.there(students.filter(({ state }) => state === 'PRESENT').length, students.length),
+            texts.existing(students.filter(({ state }) => state === 'PRESENT').length, students.length),
         ],
         [names.created, ({ createdAt }) => <Age at={createdAt} />],
       ]}

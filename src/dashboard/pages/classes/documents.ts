@@ -2,7 +2,6 @@ import { userErrorFields } from '../../actions/action.tsx';
 import { runFields } from '../../live/fragments.ts';
 import { graphql, type FragmentOf, type ResultOf } from '../../live/graphql.ts';
 
-/** All that the page of a class shows. */
 export const classDocument = graphql(
   `
     query Class($number: Int!) {
@@ -45,13 +44,13 @@ export const classDocument = graphql(
           state
           assignedTo
         }
-        halfMade {
+        incompleteGuests {
           vmid
           name
           node
           message
         }
-        leaving {
+        pendingRemovals {
           vmid
           name
           node
@@ -66,13 +65,11 @@ export const classDocument = graphql(
   [runFields],
 );
 
-/** A class with all that its page shows. */
 export type ClassView = NonNullable<ResultOf<typeof classDocument>['class']>;
 
-/** What is shown of a plan for a class. */
 export const classPlanFields = graphql(`
   fragment ClassPlan on ClassPlan {
-    make {
+    create {
       role
       name
       node
@@ -89,7 +86,7 @@ export const classPlanFields = graphql(`
       node
       message
     }
-    takeBack {
+    rollBack {
       vmid
       name
       node
@@ -98,7 +95,6 @@ export const classPlanFields = graphql(`
   }
 `);
 
-/** What would be made, would go and would stay. */
 export type ClassPlan = FragmentOf<typeof classPlanFields>;
 
 const fragments = [classPlanFields, userErrorFields] as const;
@@ -106,7 +102,7 @@ const fragments = [classPlanFields, userErrorFields] as const;
 export const deployDocument = graphql(
   `
     mutation Deploy($input: DeployClassInput!) {
-      answer: deployClass(input: $input) {
+      result: deployClass(input: $input) {
         plan {
           ...ClassPlan
         }
@@ -125,7 +121,7 @@ export const deployDocument = graphql(
 export const addDocument = graphql(
   `
     mutation AddStudents($input: AddStudentsInput!) {
-      answer: addStudents(input: $input) {
+      result: addStudents(input: $input) {
         plan {
           ...ClassPlan
         }
@@ -144,7 +140,7 @@ export const addDocument = graphql(
 export const resetDocument = graphql(
   `
     mutation ResetStudents($input: ResetStudentInput!) {
-      answer: resetStudent(input: $input) {
+      result: resetStudent(input: $input) {
         plan {
           ...ClassPlan
         }
@@ -163,7 +159,7 @@ export const resetDocument = graphql(
 export const deleteDocument = graphql(
   `
     mutation DeleteClass($input: DeleteClassInput!) {
-      answer: deleteClass(input: $input) {
+      result: deleteClass(input: $input) {
         plan {
           ...ClassPlan
         }

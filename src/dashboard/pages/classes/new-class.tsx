@@ -21,10 +21,10 @@ import { emptyClass, toClassInput, type ClassForm, type ClassInput } from './cla
 import { ClassPlanLines } from './class-sheet.tsx';
 import { createClassDocument, type ClassPlan } from './documents.ts';
 
-/** Milliseconds without a key before the plan is asked for: the cluster is looked at each time. */
+/** Previews are debounced because each preview queries the cluster. */
 const debounceMs = 800;
 
-/** A form for a new class, with what would be made for it beside. */
+/** Shows the new class form with a live deployment preview. */
 export function NewClass({ onClose }: { onClose: () => void }) {
   const { state, refetch } = useLiveQuery(originalsQuery);
   return (
@@ -58,22 +58,22 @@ function ClassFields({ sources }: { sources: readonly TemplateRow[] }) {
 
   const input = source && toClassInput(form, { clusterId: source.clusterId ?? '', vmid: source.vmid });
   const preview = usePreview(input, { load: fetchPlan, delay: debounceMs });
-  const complaints = errors.length > 0 ? errors : preview.errors;
+  const fieldErrors = errors.length > 0 ? errors : preview.errors;
 
-  const book = async () => {
+  const create = async () => {
     if (!input) return [];
     const { createClass } = await send(createClassDocument, { input });
-    // The plan of what was booked, and the button that starts it, are on its page.
+    // Open the deploy dialog on the page of the new class.
     if (createClass.class) route(`/classes/${createClass.class.databaseId}?deploy=yes`);
     return createClass.userErrors;
   };
   const submit = (event: SubmitEvent) => {
     event.preventDefault();
-    void run(book);
+    void run(create);
   };
   return (
     <form class="beside" onSubmit={submit}>
-      <FieldErrorsContext.Provider value={complaints}>
+      <FieldErrorsContext.Provider value={fieldErrors}>
         <div>
           <div class="columns">
             <TextField {...bind('name')} isRequired />
@@ -106,9 +106,9 @@ function ClassFields({ sources }: { sources: readonly TemplateRow[] }) {
         </div>
         <aside class="card">
           <ClassPreview {...preview} />
-          <UserErrors errors={complaints} />
+          <UserErrors errors={fieldErrors} />
           <button class="primary" disabled={isBusy}>
-            {texts.book}
+            {texts.create}
           </button>
         </aside>
       </FieldErrorsContext.Provider>
@@ -116,20 +116,19 @@ function ClassFields({ sources }: { sources: readonly TemplateRow[] }) {
   );
 }
 
-/** What would be made for the class, asked of its cluster while somebody types. */
 function ClassPreview({ plan, isLoading }: Preview<ClassPlan>) {
   return (
     <section aria-live="polite">
       <h2>{texts.preview}</h2>
-      {isLoading && <p class="loading">{policyTexts.asking}</p>}
+      {isLoading && <p class="loading">{policyTexts.loading}</p>}
       {plan && <ClassPlanLines plan={plan} />}
       <p>{texts.next}</p>
     </section>
   );
 }
 
-async function fetchPlan(order: ClassInput) {
-  const input = { ...order, name: order.name || texts.title, dryRun: true };
+async function fetchPlan(baseInput: ClassInput) {
+  const input = { ...baseInput, name: baseInput.name || texts.title, dryRun: true };
   const { plan, userErrors } = (await send(createClassDocument, { input })).createClass;
   return { plan, errors: userErrors };
 }

@@ -48,7 +48,7 @@ interface ClusterActionsProps {
   onDone(): Promise<void>;
 }
 
-/** Scans a cluster at once, holds its replication, and lets it go on. */
+/** Renders the buttons that scan a cluster and pause or resume its replication. */
 export function ClusterActions({ cluster, onDone }: ClusterActionsProps) {
   const input = { clusterId: cluster.clusterId };
   const scan = async () => {
@@ -56,12 +56,12 @@ export function ClusterActions({ cluster, onDone }: ClusterActionsProps) {
     await onDone();
     return scanCluster.userErrors;
   };
-  const hold = async () => {
+  const pause = async () => {
     const { pauseReplication } = await send(pauseDocument, { input });
     await onDone();
     return pauseReplication.userErrors;
   };
-  const letGo = async () => {
+  const resume = async () => {
     const { resumeReplication } = await send(resumeDocument, { input });
     await onDone();
     return resumeReplication.userErrors;
@@ -69,7 +69,7 @@ export function ClusterActions({ cluster, onDone }: ClusterActionsProps) {
   return (
     <div class="actions above">
       <ActionButton action={scan}>{texts.scan}</ActionButton>
-      <ActionButton action={cluster.paused ? letGo : hold} isPrimary={cluster.paused}>
+      <ActionButton action={cluster.paused ? resume : pause} isPrimary={cluster.paused}>
         {cluster.paused ? texts.resume : texts.pause}
       </ActionButton>
     </div>

@@ -18,15 +18,15 @@ import { Findings } from './findings.tsx';
 import { Links } from './links.tsx';
 import { PolicyEditor } from './policy-editor.tsx';
 
-/** A cluster: how it is, what it has, and how its templates are replicated. */
+/** Shows the state or the replication policy of a cluster. */
 export function ClusterPage() {
   const { clusterId = '' } = useRoute().params;
   const [query, change] = useSearchParams();
-  const answer = useQuery(clusterDocument, { clusterId }, { kinds: ['clusters'] });
-  usePageTitle(answer.data?.cluster?.name ?? clusterId);
+  const result = useQuery(clusterDocument, { clusterId }, { kinds: ['clusters'] });
+  usePageTitle(result.data?.cluster?.name ?? clusterId);
   const view = query['view'] === 'policy' ? 'policy' : 'state';
   return (
-    <QueryResult result={answer}>
+    <QueryResult result={result}>
       {({ cluster, server }) =>
         cluster === null ? (
           <NotFound text={texts.missing} />
@@ -45,14 +45,14 @@ export function ClusterPage() {
               />
             </div>
             {canActAs('OPERATOR') && cluster.configured && (
-              <ClusterActions cluster={cluster} onDone={answer.refetch} />
+              <ClusterActions cluster={cluster} onDone={result.refetch} />
             )}
             {view === 'state' && <ClusterState cluster={cluster} />}
             {view === 'policy' && cluster.replicationPolicy === null && (
               <p class="empty">{policyTexts.none}</p>
             )}
             {view === 'policy' && cluster.replicationPolicy && (
-              <PolicyEditor cluster={cluster} policy={cluster.replicationPolicy} onSaved={answer.refetch} />
+              <PolicyEditor cluster={cluster} policy={cluster.replicationPolicy} onSaved={result.refetch} />
             )}
           </>
         )
@@ -61,9 +61,8 @@ export function ClusterPage() {
   );
 }
 
-/** What was last seen of a cluster. */
 function ClusterState({ cluster }: { cluster: ClusterView }) {
-  const { clusterId, configured, paused, pausedAt, pausedBy, lastErrorMessage, status, looseGuests } =
+  const { clusterId, configured, paused, pausedAt, pausedBy, lastErrorMessage, status, leftoverGuests } =
     cluster;
   return (
     <>
@@ -85,7 +84,7 @@ function ClusterState({ cluster }: { cluster: ClusterView }) {
         <Storages storages={cluster.storages} />
       )}
       <Links clusterId={clusterId} />
-      {looseGuests.length > 0 && <LeftoverGuests guests={looseGuests} />}
+      {leftoverGuests.length > 0 && <LeftoverGuests guests={leftoverGuests} />}
       {canActAs('OPERATOR') && configured && <Findings clusterId={clusterId} />}
     </>
   );
@@ -102,7 +101,7 @@ function Facts({ cluster }: { cluster: ClusterView }) {
           clusterStatusLabels[status]
         ) : (
           <>
-            {texts.lasting(clusterStatusLabels[status])} <Duration from={statusSince} to={null} />
+            {texts.statusFor(clusterStatusLabels[status])} <Duration from={statusSince} to={null} />
           </>
         )}
       </Fact>
@@ -114,7 +113,7 @@ function Facts({ cluster }: { cluster: ClusterView }) {
           {host}:{port}
         </a>
       </Fact>
-      {pveName !== null && <Fact name={texts.ownName}>{pveName}</Fact>}
+      {pveName !== null && <Fact name={texts.pveName}>{pveName}</Fact>}
       {version !== null && <Fact name={clustersTexts.columns.version}>{version}</Fact>}
       <Fact name={texts.quorum}>{texts.quorate[quorum]}</Fact>
       {certificateExpiresAt !== null && (
@@ -129,7 +128,7 @@ function Facts({ cluster }: { cluster: ClusterView }) {
   );
 }
 
-/** How long a certificate is still valid; the doctor speaks of it from the same day on. */
+/** Shows the remaining certificate lifetime. The 30-day warning threshold matches `hub doctor`. */
 function Certificate({ end }: { end: string }) {
   const left = Date.parse(end) - now.value;
   return (
@@ -178,7 +177,7 @@ function Nodes({ nodes }: Pick<ClusterView, 'nodes'>) {
   );
 }
 
-/** Storages of a cluster; one that nodes share is there once. */
+/** Lists the storages of a cluster. Shared storages appear only once. */
 function Storages({ storages }: Pick<ClusterView, 'storages'>) {
   const names = texts.storages;
   const groups = Map.groupBy(storages, ({ node, name, shared }) => (shared ? name : `${node} ${name}`));
@@ -218,8 +217,8 @@ function Storages({ storages }: Pick<ClusterView, 'storages'>) {
   );
 }
 
-function LeftoverGuests({ guests }: { guests: ClusterView['looseGuests'] }) {
-  const names = texts.loose;
+function LeftoverGuests({ guests }: { guests: ClusterView['leftoverGuests'] }) {
+  const names = texts.leftover;
   return (
     <>
       <h2>{names.title}</h2>
@@ -231,9 +230,9 @@ function LeftoverGuests({ guests }: { guests: ClusterView['looseGuests'] }) {
         columns={[
           [names.name, ({ name, vmid }) => `${name} (${vmid})`],
           [names.node, ({ node }) => node],
-          [names.made, ({ role }) => texts.leftoverRoles[role]],
+          [names.role, ({ role }) => texts.leftoverRoles[role]],
           [names.since, ({ since }) => <Age at={since} />],
-          [names.reason, ({ reason }) => reason ?? texts.leaving],
+          [names.reason, ({ reason }) => reason ?? texts.pendingRemoval],
         ]}
       />
     </>

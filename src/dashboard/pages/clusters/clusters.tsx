@@ -29,13 +29,13 @@ const clustersDocument = graphql(
   [clusterFields],
 );
 
-/** Every cluster and how it is. */
+/** Lists all clusters with their status and coverage. */
 export function ClustersPage() {
   usePageTitle(texts.title);
-  const answer = useQuery(clustersDocument, {}, { kinds: ['clusters', 'templates'] });
+  const result = useQuery(clustersDocument, {}, { kinds: ['clusters', 'templates'] });
   const names = texts.columns;
   return (
-    <QueryResult result={answer}>
+    <QueryResult result={result}>
       {({ clusters, placementCounts, server }) =>
         clusters.length === 0 ? (
           <FirstSteps />
@@ -68,9 +68,9 @@ export function ClustersPage() {
                 [
                   names.covered,
                   (cluster) => {
-                    const own = placementCounts.filter(({ clusterId }) => clusterId === cluster.clusterId);
-                    const { covered, wanted } = sumPlacements(own);
-                    return texts.of(covered, wanted);
+                    const group = placementCounts.filter(({ clusterId }) => clusterId === cluster.clusterId);
+                    const { covered, required } = sumPlacements(group);
+                    return texts.of(covered, required);
                   },
                 ],
                 [names.templates, ({ templateCount }) => templateCount],

@@ -1,7 +1,6 @@
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { policyFields } from './policy-form.ts';
 
-/** All that the page of a cluster shows. */
 export const clusterDocument = graphql(
   `
     query Cluster($clusterId: String!) {
@@ -45,7 +44,7 @@ export const clusterDocument = graphql(
           totalBytes
           availableBytes
         }
-        looseGuests {
+        leftoverGuests {
           vmid
           name
           node
@@ -65,5 +64,4 @@ export const clusterDocument = graphql(
   [policyFields],
 );
 
-/** A cluster with all that its page shows. */
 export type ClusterView = NonNullable<ResultOf<typeof clusterDocument>['cluster']>;

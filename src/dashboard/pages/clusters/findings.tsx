@@ -7,8 +7,8 @@ import { findingsTexts as texts } from '../../texts/clusters.ts';
 
 const diagnoseDocument = graphql(
   `
-    mutation Examine($input: ExamineClusterInput!) {
-      examineCluster(input: $input) {
+    mutation Diagnose($input: DiagnoseClusterInput!) {
+      diagnoseCluster(input: $input) {
         findings {
           level
           subject
@@ -24,17 +24,17 @@ const diagnoseDocument = graphql(
   [userErrorFields],
 );
 
-type Finding = ResultOf<typeof diagnoseDocument>['examineCluster']['findings'][number];
+type Finding = ResultOf<typeof diagnoseDocument>['diagnoseCluster']['findings'][number];
 
 const levelClasses = { OK: 'good', WARNING: 'warn', FAILURE: 'bad' };
 
-/** What `hub doctor` finds of a cluster, on demand: what is to mend first, with the commands that do it. */
+/** Runs the `hub doctor` checks on demand. Lists failures first, with the commands that fix them. */
 export function Findings({ clusterId }: { clusterId: string }) {
   const [findings, setFindings] = useState<readonly Finding[]>();
-  const examine = async () => {
-    const { examineCluster } = await send(diagnoseDocument, { input: { clusterId } });
-    if (examineCluster.userErrors.length === 0) setFindings(examineCluster.findings);
-    return examineCluster.userErrors;
+  const diagnose = async () => {
+    const { diagnoseCluster } = await send(diagnoseDocument, { input: { clusterId } });
+    if (diagnoseCluster.userErrors.length === 0) setFindings(diagnoseCluster.findings);
+    return diagnoseCluster.userErrors;
   };
   const bad = findings?.filter(({ level }) => level !== 'OK') ?? [];
   const good = findings?.filter(({ level }) => level === 'OK') ?? [];
@@ -43,11 +43,11 @@ export function Findings({ clusterId }: { clusterId: string }) {
       <h2>{texts.title}</h2>
       <p>{texts.hint}</p>
       <div class="actions above">
-        <ActionButton action={examine}>{texts.start}</ActionButton>
+        <ActionButton action={diagnose}>{texts.start}</ActionButton>
       </div>
       <div aria-live="polite">
         {bad
-          .toSorted((one, other) => one.level.localeCompare(other.level))
+          .toSorted((a, b) => a.level.localeCompare(b.level))
           .map((finding) => (
             <FindingNotice key={`${finding.subject} ${finding.message}`} finding={finding} />
           ))}

@@ -44,7 +44,7 @@ const linksDocument = graphql(`
 
 type Link = ResultOf<typeof linksDocument>['links'][number];
 
-/** What brings templates to a cluster from others, or from it to others; nothing where nothing does. */
+/** Lists the incoming and outgoing links of a cluster, if it has any. */
 export function Links({ clusterId }: { clusterId: string }) {
   const { data } = useQuery(linksDocument, {}, { kinds: ['clusters', 'runs', 'templates'] });
   const [opened, setOpened] = useState<Link>();
@@ -119,13 +119,12 @@ const planLinksDocument = graphql(
   [userErrorFields],
 );
 
-/** The clusters that a link is between. */
 interface LinkClusters {
   readonly fromClusterId: string;
   readonly toClusterId: string;
 }
 
-/** What the next run would send over a link, and why not more: both clusters are asked. */
+/** Previews the next transfers over a link and their blockers. Planning queries both clusters. */
 function LinkSheet({ link, onClose }: { link: LinkClusters; onClose: () => void }) {
   const { fromClusterId, toClusterId } = link;
   const { plan, errors, isLoading } = usePreview(
@@ -133,10 +132,10 @@ function LinkSheet({ link, onClose }: { link: LinkClusters; onClose: () => void 
     { load: fetchPlan, delay: 0 },
   );
   const sent = plan?.lines.filter(({ bytes }) => bytes !== null) ?? [];
-  const hindered = plan?.lines.filter(({ bytes, reason }) => bytes === null && reason !== null) ?? [];
+  const blocked = plan?.lines.filter(({ bytes, reason }) => bytes === null && reason !== null) ?? [];
   return (
     <Sheet title={texts.link(fromClusterId, toClusterId)} onClose={onClose}>
-      {isLoading && <p class="loading">{policyTexts.asking}</p>}
+      {isLoading && <p class="loading">{policyTexts.loading}</p>}
       <UserErrors errors={errors} />
       {plan && plan.errorMessage !== null && (
         <div class="notice bad">
@@ -145,14 +144,14 @@ function LinkSheet({ link, onClose }: { link: LinkClusters; onClose: () => void 
       )}
       {plan && plan.errorMessage === null && (
         <>
-          {sent.length === 0 && <p>{planTexts.nothing}</p>}
+          {sent.length === 0 && <p>{planTexts.noChanges}</p>}
           <Lines
             items={sent.map(({ sourceName, bytes }) =>
               planTexts.copy(sourceName, toClusterId, formatBytes(bytes ?? 0)),
             )}
           />
           <Lines
-            items={hindered.map(({ sourceName, reason }) => planTexts.place(sourceName, toClusterId, reason))}
+            items={blocked.map(({ sourceName, reason }) => planTexts.placement(sourceName, toClusterId, reason))}
           />
         </>
       )}

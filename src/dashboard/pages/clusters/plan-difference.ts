@@ -3,32 +3,31 @@ import type { Plan } from './policy-form.ts';
 type Line = Plan['lines'][number];
 type Removal = Plan['remove'][number];
 
-/** What is the case at a place in a plan: its state, or that it is copied. */
+/** The state of a placement in a plan, or `COPIED` if the plan copies the template to that node. */
 export type PlanState = Line['state'] | 'COPIED';
 
-/** What another policy would make of a plan. */
 export interface PlanDifference {
-  readonly places: readonly {
+  readonly placements: readonly {
     readonly line: Line;
     readonly before: PlanState | null;
     readonly after: PlanState;
   }[];
-  /** Replicas that would go and did not before. */
+  /** Replicas that only the new plan removes. */
   readonly removed: readonly Removal[];
-  /** Replicas that would stay and were to go before. */
-  readonly spared: readonly Removal[];
+  /** Replicas that only the old plan removes. */
+  readonly retained: readonly Removal[];
 }
 
-/** Compares what two policies would lead to. */
+/** Returns the placements and removals that differ between two plans. */
 export function comparePlans(before: Plan, after: Plan): PlanDifference {
-  const words = new Map(before.lines.map((line) => [placementKey(line), getPlanState(line)]));
-  const places = after.lines
-    .map((line) => ({ line, before: words.get(placementKey(line)) ?? null, after: getPlanState(line) }))
-    .filter((place) => place.before !== place.after);
+  const previousStates = new Map(before.lines.map((line) => [placementKey(line), getPlanState(line)]));
+  const placements = after.lines
+    .map((line) => ({ line, before: previousStates.get(placementKey(line)) ?? null, after: getPlanState(line) }))
+    .filter((placement) => placement.before !== placement.after);
   return {
-    places,
+    placements,
     removed: subtractRemovals(after.remove, before.remove),
-    spared: subtractRemovals(before.remove, after.remove),
+    retained: subtractRemovals(before.remove, after.remove),
   };
 }
 
@@ -36,11 +35,11 @@ function placementKey({ sourceVmid, targetNode }: Line): string {
   return `${sourceVmid} ${targetNode}`;
 }
 
-function getPlanState({ way, state }: Line): PlanState {
-  return way === null ? state : 'COPIED';
+function getPlanState({ method, state }: Line): PlanState {
+  return method === null ? state : 'COPIED';
 }
 
-function subtractRemovals(some: readonly Removal[], others: readonly Removal[]): Removal[] {
-  const known = new Set(others.map(({ vmid }) => vmid));
-  return some.filter(({ vmid }) => !known.has(vmid));
+function subtractRemovals(removals: readonly Removal[], others: readonly Removal[]): Removal[] {
+  const vmids = new Set(others.map(({ vmid }) => vmid));
+  return removals.filter(({ vmid }) => !vmids.has(vmid));
 }

@@ -27,23 +27,22 @@ import {
 interface PolicyEditorProps {
   readonly cluster: Pick<ClusterView, 'clusterId' | 'nodes' | 'storages'>;
   readonly policy: Policy;
-  /** Brings the policy that holds now. */
+  /** Reloads the effective policy. */
   onSaved(): Promise<void>;
 }
 
-/** Milliseconds without a key before the plan is asked for. */
 const debounceMs = 600;
 
-/** The policy of a cluster as a form, with what each change would lead to beside it. */
+/** Shows the policy form with a live preview of how the edits affect the plan. */
 export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
   const { clusterId } = cluster;
-  const [edited, setEdited] = useState<{ form: PolicyForm; of: Policy }>();
+  const [edited, setEdited] = useState<{ form: PolicyForm; base: Policy }>();
   const [isResetting, setResetting] = useState(false);
   const mayEdit = canActAs('ADMIN');
   const saved = toInput(toForm(policy));
   const input = edited ? toInput(edited.form) : saved;
   const isChanged = JSON.stringify(input) !== JSON.stringify(saved);
-  const load = (asked: PolicyInput) => fetchPlan(clusterId, asked);
+  const load = (requested: PolicyInput) => fetchPlan(clusterId, requested);
   const before = usePreview(mayEdit ? saved : undefined, { load, delay: 0 });
   const after = usePreview(isChanged ? input : undefined, { load, delay: debounceMs });
 
@@ -58,8 +57,8 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
     return userErrors;
   };
   const reset = async () => {
-    const answer = await send(resetPolicyDocument, { input: { clusterId } });
-    const { userErrors } = answer.resetReplicationPolicy;
+    const result = await send(resetPolicyDocument, { input: { clusterId } });
+    const { userErrors } = result.resetReplicationPolicy;
     if (userErrors.length === 0) await finish();
     return userErrors;
   };
@@ -72,7 +71,7 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
             <PolicyFields
               cluster={cluster}
               form={edited?.form ?? toForm(policy)}
-              change={(form) => setEdited({ form, of: edited?.of ?? policy })}
+              change={(form) => setEdited({ form, base: edited?.base ?? policy })}
             />
           </fieldset>
         </FieldErrorsContext.Provider>
@@ -84,7 +83,7 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
       {mayEdit && (
         <aside class="card">
           <PlanPreview before={before} after={after} isChanged={isChanged} />
-          {edited && edited.of.storedAt !== policy.storedAt && <p class="notice warn">{texts.meanwhile}</p>}
+          {edited && edited.base.storedAt !== policy.storedAt && <p class="notice warn">{texts.editConflict}</p>}
           <div class="actions">
             <ActionButton action={save} isPrimary isDisabled={!isChanged || after.errors.length > 0}>
               {texts.save}
@@ -118,20 +117,20 @@ async function fetchPlan(clusterId: string, policy: PolicyInput) {
 }
 
 interface PlanPreviewProps {
-  /** Of the policy that holds. */
+  /** Plan for the saved policy. */
   readonly before: Preview<Plan>;
-  /** Of what was typed. */
+  /** Plan for the edited policy. */
   readonly after: Preview<Plan>;
   readonly isChanged: boolean;
 }
 
-/** What would follow from a policy before it is saved: against the one that holds, and as a whole. */
+/** Shows the difference between the saved and edited plans, followed by the full plan. */
 function PlanPreview({ before, after, isChanged }: PlanPreviewProps) {
   const shown = isChanged ? after : before;
   return (
     <section aria-live="polite">
       <h2>{texts.plan}</h2>
-      {shown.isLoading && <p class="loading">{texts.asking}</p>}
+      {shown.isLoading && <p class="loading">{texts.loading}</p>}
       <UserErrors errors={shown.errors.map(prefixFieldLabel)} />
       {!isChanged && <p>{texts.unchanged}</p>}
       {isChanged && before.plan && after.plan && (
@@ -139,7 +138,7 @@ function PlanPreview({ before, after, isChanged }: PlanPreviewProps) {
       )}
       {shown.plan && (
         <details>
-          <summary>{texts.whole}</summary>
+          <summary>{texts.fullPlan}</summary>
           <PlanLines plan={shown.plan} />
         </details>
       )}
@@ -147,31 +146,31 @@ function PlanPreview({ before, after, isChanged }: PlanPreviewProps) {
   );
 }
 
-/** What is wrong, with the name of its field: the field may be far from here. */
-function prefixFieldLabel(complaint: FieldError): FieldError {
+/** Prefixes an error with its field label, because the field may be scrolled out of view. */
+function prefixFieldLabel(error: FieldError): FieldError {
   const found = Object.entries(policyFieldTexts).find(
-    ([name]) => findFieldErrors([complaint], name).length > 0,
+    ([name]) => findFieldErrors([error], name).length > 0,
   );
-  return found ? { ...complaint, message: `${found[1][0]}: ${complaint.message}` } : complaint;
+  return found ? { ...error, message: `${found[1][0]}: ${error.message}` } : error;
 }
 
 function Difference({ difference }: { difference: PlanDifference }) {
-  const { places, removed, spared } = difference;
-  if (places.length + removed.length + spared.length === 0) return <p>{texts.same}</p>;
-  const tell = ({ name, node, vmid }: (typeof removed)[number]) => planTexts.replica(name, node, vmid);
+  const { placements, removed, retained } = difference;
+  if (placements.length + removed.length + retained.length === 0) return <p>{texts.same}</p>;
+  const formatGuest = ({ name, node, vmid }: (typeof removed)[number]) => planTexts.replica(name, node, vmid);
   return (
     <>
-      {places.length > 0 && <p>{texts.places(places.length)}</p>}
+      {placements.length > 0 && <p>{texts.placements(placements.length)}</p>}
       <Lines
-        items={places.map(({ line, before, after }) => {
-          const words = [before ? texts.words[before] : texts.unknown, texts.words[after]] as const;
-          return texts.place(line.sourceName, line.targetNode, words);
+        items={placements.map(({ line, before, after }) => {
+          const states = [before ? texts.states[before] : texts.unknown, texts.states[after]] as const;
+          return texts.placement(line.sourceName, line.targetNode, states);
         })}
       />
       {removed.length > 0 && <p class="notice warn">{texts.removed(removed.length)}</p>}
-      <Lines items={removed.map(tell)} />
-      {spared.length > 0 && <p>{texts.spared(spared.length)}</p>}
-      <Lines items={spared.map(tell)} />
+      <Lines items={removed.map(formatGuest)} />
+      {retained.length > 0 && <p>{texts.retained(retained.length)}</p>}
+      <Lines items={retained.map(formatGuest)} />
     </>
   );
 }

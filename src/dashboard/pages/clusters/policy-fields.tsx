@@ -18,20 +18,19 @@ interface PolicyFieldsProps {
 
 const zones = Intl.supportedValuesOf('timeZone');
 
-/** Every field of a policy. */
 export function PolicyFields({ cluster, form, change }: PolicyFieldsProps) {
   const bind = bindForm(form, change, policyFieldTexts);
-  const selector = (place: 'templates.include' | 'templates.exclude') => (
+  const selector = (prefix: 'templates.include' | 'templates.exclude') => (
     <div class="columns">
-      <TextField {...bind(`${place}.names`)} />
-      <TextField {...bind(`${place}.tags`)} />
-      <TextField {...bind(`${place}.pools`)} />
-      <TextField {...bind(`${place}.vmids`)} />
+      <TextField {...bind(`${prefix}.names`)} />
+      <TextField {...bind(`${prefix}.tags`)} />
+      <TextField {...bind(`${prefix}.pools`)} />
+      <TextField {...bind(`${prefix}.vmids`)} />
     </div>
   );
   return (
     <>
-      <h2>{texts.groups.what}</h2>
+      <h2>{texts.groups.scope}</h2>
       <div class="columns">
         <SelectField {...bind('mode')} labels={choices.mode} />
         <CheckField {...bind('paused')} />
@@ -58,7 +57,7 @@ export function PolicyFields({ cluster, form, change }: PolicyFieldsProps) {
         {form.tags !== 'AS_COPIED' && <TextField {...bind('tags.add')} />}
         {form.tags === 'FOLLOW' && <TextField {...bind('tags.remove')} />}
       </div>
-      <h2>{texts.groups.pace}</h2>
+      <h2>{texts.groups.limits}</h2>
       <div class="columns">
         <TextField {...bind('limits.perCluster')} inputMode="numeric" />
         <TextField {...bind('limits.perSource')} inputMode="numeric" />
@@ -89,29 +88,29 @@ interface StorageFieldProps extends FieldBinding<PolicyForm['storage']> {
   readonly cluster: Pick<ClusterView, 'nodes' | 'storages'>;
 }
 
-/** Where replicas lie on each node: a line a node, and one for all others. */
-function StorageField({ cluster, value, change, ...frame }: StorageFieldProps) {
+/** Renders a target storage input for each node, plus a default for all other nodes. */
+function StorageField({ cluster, value, change, ...groupProps }: StorageFieldProps) {
   const nodes = new Set(['*', ...cluster.nodes.map(({ name }) => name), ...value.map(({ node }) => node)]);
   const choose = (node: string, storage: string) => {
-    const place = value.findIndex((choice) => choice.node === node);
-    if (storage === '') change(value.toSpliced(place, 1));
-    else if (place < 0) change([...value, { node, storage }]);
-    else change(value.with(place, { node, storage }));
+    const index = value.findIndex((choice) => choice.node === node);
+    if (storage === '') change(value.toSpliced(index, 1));
+    else if (index < 0) change([...value, { node, storage }]);
+    else change(value.with(index, { node, storage }));
   };
   return (
-    <FieldGroup {...frame}>
+    <FieldGroup {...groupProps}>
       <div class="columns">
         {[...nodes].map((node) => {
-          const own = cluster.storages.filter((storage) => node === '*' || storage.node === node);
-          const place = value.findIndex((choice) => choice.node === node);
+          const storages = cluster.storages.filter((storage) => node === '*' || storage.node === node);
+          const index = value.findIndex((choice) => choice.node === node);
           return (
             <TextField
               key={node}
-              name={`${frame.name}.${place}`}
+              name={`${groupProps.name}.${index}`}
               label={node === '*' ? texts.otherNodes : node}
-              value={value[place]?.storage ?? ''}
+              value={value[index]?.storage ?? ''}
               change={(storage) => choose(node, storage)}
-              choices={[...new Set(own.map(({ name }) => name))]}
+              choices={[...new Set(storages.map(({ name }) => name))]}
             />
           );
         })}
@@ -122,21 +121,21 @@ function StorageField({ cluster, value, change, ...frame }: StorageFieldProps) {
 
 type Hours = PolicyForm['quietHours'];
 
-/** Times at which nothing is begun: a line each, and the week that they make. */
-function QuietHoursField({ value, change, ...frame }: FieldBinding<Hours>) {
-  const set = (place: number, changed: Partial<Hours[number]>) =>
-    change(value.map((hours, other) => (other === place ? { ...hours, ...changed } : hours)));
+/** Renders the editable quiet hour ranges and a weekly chart. */
+function QuietHoursField({ value, change, ...groupProps }: FieldBinding<Hours>) {
+  const set = (index: number, changed: Partial<Hours[number]>) =>
+    change(value.map((hours, other) => (other === index ? { ...hours, ...changed } : hours)));
   const add = () => change([...value, { from: '08:00', to: '18:00', days: [1, 2, 3, 4, 5] }]);
   return (
-    <FieldGroup {...frame}>
-      {value.map((hours, place) => (
-        <div key={place} class="hours" role="group" aria-label={`${frame.label} ${place + 1}`}>
+    <FieldGroup {...groupProps}>
+      {value.map((hours, index) => (
+        <div key={index} class="hours" role="group" aria-label={`${groupProps.label} ${index + 1}`}>
           <label>
             {texts.from}{' '}
             <input
               type="time"
               value={hours.from}
-              onInput={({ currentTarget }) => set(place, { from: currentTarget.value })}
+              onInput={({ currentTarget }) => set(index, { from: currentTarget.value })}
             />
           </label>
           <label>
@@ -144,7 +143,7 @@ function QuietHoursField({ value, change, ...frame }: FieldBinding<Hours>) {
             <input
               type="time"
               value={hours.to}
-              onInput={({ currentTarget }) => set(place, { to: currentTarget.value })}
+              onInput={({ currentTarget }) => set(index, { to: currentTarget.value })}
             />
           </label>
           {weekDays.map((day) => (
@@ -153,12 +152,12 @@ function QuietHoursField({ value, change, ...frame }: FieldBinding<Hours>) {
                 type="checkbox"
                 aria-label={texts.weekdays[day]}
                 checked={hours.days.includes(day)}
-                onChange={() => set(place, { days: toggle(hours.days, day) })}
+                onChange={() => set(index, { days: toggle(hours.days, day) })}
               />
               {texts.weekdays[day]?.slice(0, 2)}
             </label>
           ))}
-          <button type="button" class="plain" onClick={() => change(value.toSpliced(place, 1))}>
+          <button type="button" class="plain" onClick={() => change(value.toSpliced(index, 1))}>
             {texts.removeHours}
           </button>
         </div>
@@ -174,26 +173,26 @@ function QuietHoursField({ value, change, ...frame }: FieldBinding<Hours>) {
 function toggle(days: readonly number[], day: number): number[] {
   return days.includes(day)
     ? days.filter((other) => other !== day)
-    : [...days, day].toSorted((one, other) => one - other);
+    : [...days, day].toSorted((item, other) => item - other);
 }
 
-/** A line a day from midnight to midnight, quiet hours filled in. */
+/** Renders a 24-hour bar for each weekday with the quiet hours highlighted. */
 function Week({ hours }: { hours: Hours }) {
   const week = layOutWeek(hours);
-  const share = (minutes: number) => `${(minutes / 14.4).toFixed(2)}%`;
+  const toPercent = (minutes: number) => `${(minutes / 14.4).toFixed(2)}%`;
   return (
     <ul class="week" aria-label={texts.week}>
-      {weekDays.map((day, place) => {
-        const stretches = week[place] ?? [];
-        const times = stretches.map(({ from, to }) => `${formatMinutes(from)}–${formatMinutes(to)}`);
+      {weekDays.map((day, index) => {
+        const segments = week[index] ?? [];
+        const times = segments.map(({ from, to }) => `${formatMinutes(from)}–${formatMinutes(to)}`);
         const name = texts.weekdays[day] ?? '';
         return (
           <li key={day} title={texts.quiet(name, times)}>
             <span aria-hidden="true">{name.slice(0, 2)}</span>
             <span class="hidden">{texts.quiet(name, times)}</span>
             <span class="day">
-              {stretches.map(({ from, to }) => (
-                <i key={from} style={{ insetInlineStart: share(from), inlineSize: share(to - from) }} />
+              {segments.map(({ from, to }) => (
+                <i key={from} style={{ insetInlineStart: toPercent(from), inlineSize: toPercent(to - from) }} />
               ))}
             </span>
           </li>
@@ -209,26 +208,29 @@ function formatMinutes(minutes: number): string {
 
 type QuietHours = Policy['quietHours'][number];
 
-/** A part of a day, minutes from its midnight. */
+/** A time range in minutes since midnight. */
 export interface TimeRange {
   readonly from: number;
   readonly to: number;
 }
 
-/** Days as a week shows them, Monday first; 0 is Sunday. */
+/** Weekdays in display order, Monday first. Sunday is 0. */
 const weekDays = [1, 2, 3, 4, 5, 6, 0] as const;
 
 const midnight = 24 * 60;
 
-/** What is quiet of each day of `weekDays`. Hours that end no later than they begin go on into the next day. */
+/**
+ * Returns the quiet ranges for each day in `weekDays`. A range whose end is not after its start continues
+ * into the next day.
+ */
 export function layOutWeek(hours: readonly QuietHours[]): TimeRange[][] {
   return weekDays.map((day) =>
     hours.flatMap(({ from, to, days }) => {
       const [begin, end] = [toMinutes(from), toMinutes(to)];
-      const isOver = begin >= end;
-      const today = days.includes(day) ? [{ from: begin, to: isOver ? midnight : end }] : [];
-      const before = isOver && days.includes((day + 6) % 7) ? [{ from: 0, to: end }] : [];
-      return [...before, ...today].filter((stretch) => stretch.from < stretch.to);
+      const wrapsMidnight = begin >= end;
+      const today = days.includes(day) ? [{ from: begin, to: wrapsMidnight ? midnight : end }] : [];
+      const before = wrapsMidnight && days.includes((day + 6) % 7) ? [{ from: 0, to: end }] : [];
+      return [...before, ...today].filter((segment) => segment.from < segment.to);
     }),
   );
 }

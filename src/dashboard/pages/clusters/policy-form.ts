@@ -3,7 +3,7 @@ import { parseList, parseVmidRange, parseInteger } from '../../actions/input-par
 import { planFields } from '../../components/plan-lines.tsx';
 import { graphql, type FragmentOf, type VariablesOf } from '../../live/graphql.ts';
 
-/** All of a policy: what is left out here would be lost when it is saved. */
+/** Must select every policy field, because omitted fields would be lost on save. */
 export const policyFields = graphql(`
   fragment Policy on ReplicationPolicy {
     source
@@ -73,7 +73,7 @@ export const setPolicyDocument = graphql(
         plan {
           ...Plan
         }
-        remarks
+        warnings
         userErrors {
           ...UserErrors
         }
@@ -96,24 +96,27 @@ export const resetPolicyDocument = graphql(
   [userErrorFields],
 );
 
-/** A policy as it holds, defaults filled in. */
+/** The effective policy, including defaults. */
 export type Policy = FragmentOf<typeof policyFields>;
-/** A whole policy as it is set; nothing is left out, so that none of it can be lost. */
+/** All fields are required so that the compiler reports any field missing from the form. */
 export type PolicyInput = Required<VariablesOf<typeof setPolicyDocument>['input']['policy']>;
 export type Plan = FragmentOf<typeof planFields>;
 
 type Selector = Policy['templates']['exclude'];
 
-/** Whether there is a list of what is taken; without one it is all (of templates none, where the mode is SELECTED). */
+/**
+ * Whether an include list is set. Without a list, everything is included, except that `SELECTED` mode
+ * includes no templates.
+ */
 export type IncludeMode = 'ALL' | 'LISTED';
 
-/** Whether tags stay as they were copied, follow the original's, or are only those that are added. */
+/** Whether replica tags stay as cloned, follow the original, or consist only of the added tags. */
 export type TagRule = 'AS_COPIED' | 'FOLLOW' | 'OWN';
 
-/** A policy as fields, each named by its place in the input. Lists and numbers are texts, as they are typed. */
+/** Form values, keyed by their path in the mutation input. Lists and numbers are raw strings. */
 export type PolicyForm = ReturnType<typeof toForm>;
 
-/** The fields of a policy. */
+/** Converts a policy to form values. */
 export function toForm(policy: Policy) {
   const { templates, nodes, tags, vmidRange, limits } = policy;
   const { include, exclude } = templates;
@@ -157,7 +160,7 @@ export function toForm(policy: Policy) {
   } as const;
 }
 
-/** The policy that the fields say. What does not fit goes as it is: the server says what is wrong with it. */
+/** Converts form values to the mutation input. Validation is left to the server. */
 export function toInput(form: PolicyForm): PolicyInput {
   return {
     paused: form.paused,
@@ -203,22 +206,22 @@ export function toInput(form: PolicyForm): PolicyInput {
 
 const lowercaseOptions = new Set(['sharedStorage', 'fullCloneOnly', 'sameName', 'outdated', 'orphans']);
 
-/** The policy as JSON for `replication` of the clusters file, and for `hub replicate policy set --file`. */
+/** Serializes a policy for the clusters file (`replication`) or `hub replicate policy set --file`. */
 export function toFile({ storage, ...policy }: PolicyInput): string {
   const choices = Object.fromEntries((storage ?? []).map((choice) => [choice.node, choice.storage]));
-  const leaveOut = (name: string, value: unknown) => {
+  const replacer = (name: string, value: unknown) => {
     if (value === null) return undefined;
     return typeof value === 'string' && lowercaseOptions.has(name) ? value.toLowerCase() : value;
   };
-  return JSON.stringify({ ...policy, storage: choices }, leaveOut, 2);
+  return JSON.stringify({ ...policy, storage: choices }, replacer, 2);
 }
 
-function readSelector(form: PolicyForm, place: 'templates.include' | 'templates.exclude'): Selector {
+function readSelector(form: PolicyForm, prefix: 'templates.include' | 'templates.exclude'): Selector {
   return {
-    names: parseList(form[`${place}.names`]),
-    tags: parseList(form[`${place}.tags`]),
-    pools: parseList(form[`${place}.pools`]),
-    vmids: parseList(form[`${place}.vmids`]).map(parseInteger),
+    names: parseList(form[`${prefix}.names`]),
+    tags: parseList(form[`${prefix}.tags`]),
+    pools: parseList(form[`${prefix}.pools`]),
+    vmids: parseList(form[`${prefix}.vmids`]).map(parseInteger),
   };
 }
 

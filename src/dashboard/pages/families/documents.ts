@@ -1,7 +1,6 @@
 import { userErrorFields } from '../../actions/action.tsx';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 
-/** What makes an answer about families old. */
 export const familyRefreshOptions = { kinds: ['families', 'templates'] } as const;
 
 export const familiesDocument = graphql(`
@@ -16,12 +15,11 @@ export const familiesDocument = graphql(`
   }
 `);
 
-/** All that the page of a family shows. */
 export const familyDocument = graphql(`
   query Family($name: String!) {
     family(name: $name) {
       name
-      remarks
+      warnings
       channels {
         name
         version
@@ -30,7 +28,7 @@ export const familyDocument = graphql(`
       versions {
         name
         state
-        appearedAt
+        firstSeenAt
         revokedReason
         clones {
           vmid
@@ -50,7 +48,7 @@ export const familyDocument = graphql(`
       moves {
         channel
         at
-        who
+        actor
         fromVersion
         toVersion
         reason
@@ -79,7 +77,7 @@ export const resolveDocument = graphql(`
 export const promoteDocument = graphql(
   `
     mutation Promote($input: PromoteVersionInput!) {
-      answer: promoteVersion(input: $input) {
+      result: promoteVersion(input: $input) {
         userErrors {
           ...UserErrors
         }
@@ -92,7 +90,7 @@ export const promoteDocument = graphql(
 export const rollbackDocument = graphql(
   `
     mutation Rollback($input: RollbackChannelInput!) {
-      answer: rollbackChannel(input: $input) {
+      result: rollbackChannel(input: $input) {
         userErrors {
           ...UserErrors
         }
@@ -105,7 +103,7 @@ export const rollbackDocument = graphql(
 export const revokeDocument = graphql(
   `
     mutation Revoke($input: RevokeVersionInput!) {
-      answer: revokeVersion(input: $input) {
+      result: revokeVersion(input: $input) {
         userErrors {
           ...UserErrors
         }
@@ -115,7 +113,7 @@ export const revokeDocument = graphql(
   [userErrorFields],
 );
 
-/** What is entered to move a channel or to revoke a version. */
+/** Form values for promoting, rolling back or revoking a version. */
 export interface FamilyForm {
   readonly channel: string;
   readonly reason: string;

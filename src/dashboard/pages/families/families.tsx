@@ -5,14 +5,14 @@ import { useQuery } from '../../live/queries.ts';
 import { familiesTexts as texts } from '../../texts/families.ts';
 import { familiesDocument, familyRefreshOptions } from './documents.ts';
 
-/** Every family, and where its channels point. */
+/** Lists all families with the current version of each channel. */
 export function FamiliesPage() {
   usePageTitle(texts.title);
-  const answer = useQuery(familiesDocument, {}, familyRefreshOptions);
+  const result = useQuery(familiesDocument, {}, familyRefreshOptions);
   return (
     <>
       <h1>{texts.title}</h1>
-      <QueryResult result={answer}>
+      <QueryResult result={result}>
         {({ families }) =>
           families.length === 0 ? (
             <p class="empty">{texts.none}</p>

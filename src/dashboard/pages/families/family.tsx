@@ -24,41 +24,41 @@ import {
 } from './documents.ts';
 import { TemplateResolver } from './resolver.tsx';
 
-/** The channel that moves by itself. */
+/** The server updates this channel automatically. */
 const latest = 'latest';
 
-/** A family: what its channels point to, its versions, and what a clone on a node is made of. */
+/** Shows the channels, versions and channel history of a family. */
 export function FamilyPage() {
   const name = useRoute().params['name'] ?? '';
   usePageTitle(name);
-  const answer = useQuery(familyDocument, { name }, familyRefreshOptions);
-  const [work, setWork] = useState<FamilyAction>();
+  const result = useQuery(familyDocument, { name }, familyRefreshOptions);
+  const [action, setAction] = useState<FamilyAction>();
   const close = () => {
-    setWork(undefined);
-    void answer.refetch();
+    setAction(undefined);
+    void result.refetch();
   };
   return (
-    <QueryResult result={answer}>
+    <QueryResult result={result}>
       {({ family }) =>
         family ? (
           <>
             <h1>{family.name}</h1>
-            {family.remarks.map((remark) => (
-              <p key={remark} class="notice warn">
-                {remark}
+            {family.warnings.map((warning) => (
+              <p key={warning} class="notice warn">
+                {warning}
               </p>
             ))}
             <h2>{texts.channels}</h2>
-            <ChannelTable channels={family.channels} start={setWork} />
+            <ChannelTable channels={family.channels} start={setAction} />
             <h2>{texts.versions}</h2>
             {family.versions.length === 0 ? (
               <p>{texts.noVersions}</p>
             ) : (
-              <VersionTable family={family} start={setWork} />
+              <VersionTable family={family} start={setAction} />
             )}
             <TemplateResolver family={family} />
             {family.moves.length > 0 && <Moves moves={family.moves} />}
-            {work && <FamilySheet family={family} action={work} onClose={close} />}
+            {action && <FamilySheet family={family} action={action} onClose={close} />}
           </>
         ) : (
           <NotFound text={texts.missing} />
@@ -70,7 +70,7 @@ export function FamilyPage() {
 
 interface ChannelTableProps {
   readonly channels: readonly Channel[];
-  start(work: FamilyAction): void;
+  start(action: FamilyAction): void;
 }
 
 function ChannelTable({ channels, start }: ChannelTableProps) {
@@ -113,9 +113,9 @@ function Moves({ moves }: Pick<Family, 'moves'>) {
         getKey={({ at, channel, toVersion }) => `${at} ${channel} ${toVersion}`}
         columns={[
           [names.channel, ({ channel }) => channel],
-          [names.what, ({ fromVersion, toVersion }) => texts.moved(fromVersion, toVersion)],
+          [names.change, ({ fromVersion, toVersion }) => texts.moved(fromVersion, toVersion)],
           [names.at, ({ at }) => <Age at={at} />],
-          [names.who, ({ who }) => who ?? texts.automatic],
+          [names.actor, ({ actor }) => actor ?? texts.automatic],
           [names.reason, ({ reason }) => reason],
         ]}
       />
@@ -125,10 +125,9 @@ function Moves({ moves }: Pick<Family, 'moves'>) {
 
 interface VersionTableProps {
   readonly family: Family;
-  start(work: FamilyAction): void;
+  start(action: FamilyAction): void;
 }
 
-/** The versions of a family: how far each is, where it is, and what points to it. */
 function VersionTable({ family: { versions, channels }, start }: VersionTableProps) {
   const names = texts.versionColumns;
   return (
@@ -142,13 +141,13 @@ function VersionTable({ family: { versions, channels }, start }: VersionTablePro
         [
           names.channels,
           ({ name }) => {
-            const own = channels.filter(({ version }) => version === name);
-            return own.length > 0 && <Channels channels={own} />;
+            const group = channels.filter(({ version }) => version === name);
+            return group.length > 0 && <Channels channels={group} />;
           },
         ],
         [names.coverage, describeCoverage],
         [names.originals, ({ originals }) => <Originals originals={originals} />],
-        [names.appeared, ({ appearedAt }) => <Age at={appearedAt} />],
+        [names.firstSeen, ({ firstSeenAt }) => <Age at={firstSeenAt} />],
         ...(canActAs('OPERATOR')
           ? ([
               [names.actions, (version: Version) => <VersionButtons version={version} start={start} />],
@@ -160,10 +159,10 @@ function VersionTable({ family: { versions, channels }, start }: VersionTablePro
 }
 
 function VersionState({ version: { state, revokedReason, clones } }: { version: Version }) {
-  const [word, look] = versionStateLabels[state];
+  const [label, variant] = versionStateLabels[state];
   return (
     <>
-      <span class={`tag ${look}`}>{word}</span> {revokedReason}
+      <span class={`tag ${variant}`}>{label}</span> {revokedReason}
       {clones.length > 0 && (
         <details>
           <summary>{texts.clones(clones.length)}</summary>
@@ -186,10 +185,10 @@ function Channels({ channels }: Pick<Family, 'channels'>) {
   );
 }
 
-/** Places that have it, of those that should. */
+/** Formats the covered and required placement counts. Returns null if no placements are required. */
 function describeCoverage({ originals }: Version): string | null {
-  const wanted = originals.flatMap(({ placements }) => placements.filter(isRequired));
-  return wanted.length === 0 ? null : texts.covered(wanted.filter(isCovered).length, wanted.length);
+  const required = originals.flatMap(({ placements }) => placements.filter(isRequired));
+  return required.length === 0 ? null : texts.covered(required.filter(isCovered).length, required.length);
 }
 
 function Originals({ originals }: Pick<Version, 'originals'>) {
@@ -206,10 +205,9 @@ function Originals({ originals }: Pick<Version, 'originals'>) {
 
 interface VersionButtonsProps {
   readonly version: Version;
-  start(work: FamilyAction): void;
+  start(action: FamilyAction): void;
 }
 
-/** What can be done with a version as it is: nothing with one that was revoked. */
 function VersionButtons({ version: { name, state }, start }: VersionButtonsProps) {
   if (state === 'REVOKED') return null;
   return (
@@ -226,7 +224,7 @@ function VersionButtons({ version: { name, state }, start }: VersionButtonsProps
   );
 }
 
-/** What is to be done, with a version or, to roll it back, with a channel. */
+/** `subject` is a channel name for `rollback` and a version name otherwise. */
 export interface FamilyAction {
   readonly kind: 'promote' | 'rollback' | 'revoke';
   readonly subject: string;
@@ -238,21 +236,21 @@ interface FamilySheetProps {
   onClose(): void;
 }
 
-/** Moves a channel, or revokes a version, with the reason that is kept. */
+/** Shows the dialog for promoting, rolling back or revoking a version. */
 function FamilySheet({ family, action: { kind, subject }, onClose }: FamilySheetProps) {
   const [form, setForm] = useState<FamilyForm>({ channel: 'stable', reason: '', force: false });
   const bind = bindForm(form, setForm, texts.fields);
   const isReady = family.versions.find(({ name }) => name === subject)?.state === 'READY';
-  const act = async () => {
-    const order = { family: family.name, reason: form.reason.trim() };
-    return (await request({ kind, subject }, form, order)).answer.userErrors;
+  const submit = async () => {
+    const baseInput = { family: family.name, reason: form.reason.trim() };
+    return (await request({ kind, subject }, form, baseInput)).result.userErrors;
   };
   return (
     <FormSheet
       title={texts.titles[kind](subject)}
       start={texts[kind]}
       isDestructive={kind === 'revoke'}
-      action={act}
+      action={submit}
       onClose={onClose}
     >
       {kind === 'rollback' && <p>{texts.rollbackHint}</p>}
@@ -273,9 +271,9 @@ function FamilySheet({ family, action: { kind, subject }, onClose }: FamilySheet
 function request(
   { kind, subject }: FamilyAction,
   { channel, force }: FamilyForm,
-  order: { readonly family: string; readonly reason: string },
+  baseInput: { readonly family: string; readonly reason: string },
 ) {
-  if (kind === 'revoke') return send(revokeDocument, { input: { ...order, version: subject } });
-  if (kind === 'rollback') return send(rollbackDocument, { input: { ...order, channel: subject } });
-  return send(promoteDocument, { input: { ...order, version: subject, channel: channel.trim(), force } });
+  if (kind === 'revoke') return send(revokeDocument, { input: { ...baseInput, version: subject } });
+  if (kind === 'rollback') return send(rollbackDocument, { input: { ...baseInput, channel: subject } });
+  return send(promoteDocument, { input: { ...baseInput, version: subject, channel: channel.trim(), force } });
 }

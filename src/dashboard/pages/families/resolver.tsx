@@ -5,9 +5,9 @@ import { useQuery } from '../../live/queries.ts';
 import { resolveTexts as texts } from '../../texts/families.ts';
 import { resolveDocument, familyRefreshOptions, type Family } from './documents.ts';
 
-/** What a clone on a node is made of, as commands that ask each time. */
+/** Resolves a channel to a VMID on the selected node and shows the equivalent commands. */
 export function TemplateResolver({ family: { name: family, channels, versions } }: { family: Family }) {
-  const places = new Map<string, Pick<ResolveVariables, 'clusterId' | 'node'>>(
+  const targets = new Map<string, Pick<ResolveVariables, 'clusterId' | 'node'>>(
     versions.flatMap(({ originals }) =>
       originals.flatMap(({ clusterId, placements }) =>
         placements.map(({ node }) => [`${clusterId}/${node}`, { clusterId: clusterId ?? '', node }] as const),
@@ -15,10 +15,10 @@ export function TemplateResolver({ family: { name: family, channels, versions } 
     ),
   );
   const [channel, setChannel] = useState('latest');
-  const [chosen, setPlace] = useState('');
-  const [first] = places.keys();
-  const place = places.get(chosen) ?? places.get(first ?? '');
-  if (!place) return null;
+  const [selected, setSelected] = useState('');
+  const [first] = targets.keys();
+  const target = targets.get(selected) ?? targets.get(first ?? '');
+  if (!target) return null;
   return (
     <section class="card above">
       <h2>{texts.title}</h2>
@@ -31,12 +31,12 @@ export function TemplateResolver({ family: { name: family, channels, versions } 
         />
         <Select
           label={texts.node}
-          value={`${place.clusterId}/${place.node}`}
-          choices={[...places.keys()].sort()}
-          change={setPlace}
+          value={`${target.clusterId}/${target.node}`}
+          choices={[...targets.keys()].sort()}
+          change={setSelected}
         />
       </div>
-      <Commands family={family} channel={channel} {...place} />
+      <Commands family={family} channel={channel} {...target} />
     </section>
   );
 }
@@ -68,13 +68,13 @@ interface ResolveVariables {
   readonly node: string;
 }
 
-function Commands(wish: ResolveVariables) {
-  const { family, channel, clusterId, node } = wish;
-  const answer = useQuery(resolveDocument, wish, familyRefreshOptions);
+function Commands(variables: ResolveVariables) {
+  const { family, channel, clusterId, node } = variables;
+  const result = useQuery(resolveDocument, variables, familyRefreshOptions);
   const query = new URLSearchParams({ cluster_id: clusterId, node }).toString();
   const url = `${location.origin}/api/families/${family}/channels/${channel}?${query}`;
   return (
-    <QueryResult result={answer}>
+    <QueryResult result={result}>
       {({ resolveTemplate: { vmid, version, reason, template } }) =>
         vmid === null ? (
           <p class="notice warn">{reason}</p>

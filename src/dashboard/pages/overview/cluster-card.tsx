@@ -12,19 +12,19 @@ import { sumPlacements, type PlacementCount } from './coverage.ts';
 
 interface ClusterCardProps {
   readonly cluster: ClusterRow;
-  /** Of this cluster only. */
+  /** Placement counts for this cluster only. */
   readonly counts: readonly PlacementCount[];
-  /** Seconds between two scans; null without any. */
+  /** Seconds between scans, or null if periodic scans are disabled. */
   readonly scanInterval: number | null;
 }
 
-/** A cluster: whether it is well, how much of what it should have is there, and what to do about its faults. */
+/** Summarizes the status, coverage and problems of a cluster. */
 export function ClusterCard({ cluster, counts, scanInterval }: ClusterCardProps) {
   const { clusterId, name, nodes, status, version, lastScanAt } = cluster;
   const online = nodes.filter(({ state }) => state === 'ONLINE').length;
-  const nodesTold =
-    status === 'UNREACHABLE' ? texts.unseenNodes(nodes.length) : texts.nodes(online, nodes.length);
-  const facts = [nodesTold, version !== null && texts.version(version)];
+  const nodeSummary =
+    status === 'UNREACHABLE' ? texts.unknownNodes(nodes.length) : texts.nodes(online, nodes.length);
+  const facts = [nodeSummary, version !== null && texts.version(version)];
   return (
     <article class="card">
       <div class="heading">
@@ -46,20 +46,19 @@ export function ClusterCard({ cluster, counts, scanInterval }: ClusterCardProps)
   );
 }
 
-/** How much of what a cluster should have is there; of one that was not seen nobody knows. */
-function CoverageBar({ name, counts: places }: { name: string; counts: readonly PlacementCount[] }) {
-  const { covered, wanted, counts } = sumPlacements(places);
-  if (wanted === 0) return <p class="figures">{texts.noPlaces}</p>;
-  if (counts.get('UNKNOWN') === wanted) return <p class="figures">{texts.unknown(wanted)}</p>;
+function CoverageBar({ name, counts: placements }: { name: string; counts: readonly PlacementCount[] }) {
+  const { covered, required, counts } = sumPlacements(placements);
+  if (required === 0) return <p class="figures">{texts.noPlacements}</p>;
+  if (counts.get('UNKNOWN') === required) return <p class="figures">{texts.unknown(required)}</p>;
   return (
     <>
-      <ProgressBar percent={(covered / wanted) * 100} label={texts.coverage(name)} />
-      <p class="figures">{texts.covered(covered, wanted)}</p>
+      <ProgressBar percent={(covered / required) * 100} label={texts.coverage(name)} />
+      <p class="figures">{texts.covered(covered, required)}</p>
     </>
   );
 }
 
-/** What is wrong with a cluster, in words, each with the button or the command that helps. */
+/** Shows each cluster problem with a button or command to resolve it. */
 function ClusterProblems({ cluster }: { cluster: ClusterRow }) {
   const { clusterId, status, paused, pausedAt, lastErrorMessage, nodes } = cluster;
   const offline = nodes.filter(({ state }) => state === 'OFFLINE').map(({ name }) => name);

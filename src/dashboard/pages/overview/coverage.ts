@@ -1,105 +1,104 @@
 import type { ClusterRow, Placement, PlacementStatus, TemplateRow } from '../../live/fragments.ts';
 import { coverageTexts as texts } from '../../texts/overview.ts';
 
-/** How often something is the case in a cluster, for an original on a node. */
+/** The number of placements with one status in one cluster. */
 export interface PlacementCount {
   readonly clusterId: string;
   readonly status: PlacementStatus;
   readonly count: number;
 }
 
-/** How many places have what is wanted there, and how many places are in each state. */
+/** The numbers of covered and required placements, and the count per status. */
 export interface Coverage {
   readonly covered: number;
-  readonly wanted: number;
+  readonly required: number;
   readonly counts: ReadonlyMap<PlacementStatus, number>;
 }
 
 const coveredStatuses: ReadonlySet<PlacementStatus> = new Set(['PRESENT', 'SHARED', 'OUTDATED']);
-/** A replica whose original is gone is none of the places that are to be covered. */
-const excludedStatuses: ReadonlySet<PlacementStatus> = new Set(['NOT_WANTED', 'ORPHANED']);
+/** Statuses that do not count towards the required placements. */
+const excludedStatuses: ReadonlySet<PlacementStatus> = new Set(['EXCLUDED', 'ORPHANED']);
 
-/** Adds up the places of some clusters. */
-export function sumPlacements(places: readonly PlacementCount[]): Coverage {
+/** Sums placement counts across clusters. */
+export function sumPlacements(placements: readonly PlacementCount[]): Coverage {
   const counts = new Map<PlacementStatus, number>();
-  for (const { status, count } of places) counts.set(status, (counts.get(status) ?? 0) + count);
+  for (const { status, count } of placements) counts.set(status, (counts.get(status) ?? 0) + count);
   const sum = (isCounted: (status: PlacementStatus) => boolean) =>
     [...counts].reduce((all, [status, count]) => (isCounted(status) ? all + count : all), 0);
   return {
     covered: sum((status) => coveredStatuses.has(status)),
-    wanted: sum((status) => !excludedStatuses.has(status)),
+    required: sum((status) => !excludedStatuses.has(status)),
     counts,
   };
 }
 
-/** What is known when the overview is told in a sentence. */
 export interface CoverageInput {
   readonly counts: readonly PlacementCount[];
   readonly clusters: readonly Pick<ClusterRow, 'clusterId' | 'name' | 'status' | 'quorate' | 'nodes'>[];
-  /** Codes of all reasons why places are not possible; undefined while they are not known. */
+  /** Reason codes of all blocked placements. Undefined until all placements are loaded. */
   readonly blockerCodes?: ReadonlySet<string | null>;
 }
 
-/** The states of places that lack something, in the order in which they are told. */
+/** Statuses that the summary mentions, in display order. */
 const incompleteStatuses = [
   'FAILED',
-  'NOT_POSSIBLE',
+  'BLOCKED',
   'UNKNOWN',
   'MISSING',
-  'BEING_MADE',
+  'IN_PROGRESS',
   'WAITING',
   'OUTDATED',
 ] as const satisfies readonly PlacementStatus[];
 
 /**
- * How things are, in one sentence, and whether all is well: "13 of 15 places are covered; 2 are not possible: beta3 is
- * offline." A cause is named as one only where it is known to be the only one; else it stands beside.
+ * Summarizes coverage in one sentence: "13 of 15 placements are covered; 2 are blocked: beta3 is offline." A
+ * cluster problem is given as the cause only if it is the sole cause. Otherwise it is listed separately.
  */
 export function describeCoverage({ counts, clusters, blockerCodes }: CoverageInput): {
   sentence: string;
   isHealthy: boolean;
 } {
-  const places = sumPlacements(counts);
-  const silent = clusters.filter(({ status }) => status === 'UNREACHABLE');
-  const silence = texts.silent(silent.map(({ name }) => name));
+  const placements = sumPlacements(counts);
+  const unreachable = clusters.filter(({ status }) => status === 'UNREACHABLE');
+  const unreachableText = texts.unreachable(unreachable.map(({ name }) => name));
   const offline = texts.offline(
     clusters
-      .filter((cluster) => !silent.includes(cluster))
+      .filter((cluster) => !unreachable.includes(cluster))
       .flatMap(({ nodes }) => nodes.filter(({ state }) => state === 'OFFLINE').map(({ name }) => name)),
   );
   const causes: Partial<Record<PlacementStatus, string>> = {};
-  const isSilent = ({ clusterId }: PlacementCount) =>
-    silent.some((cluster) => cluster.clusterId === clusterId);
-  if (counts.filter(({ status }) => status === 'UNKNOWN').every(isSilent)) causes.UNKNOWN = silence;
-  if (blockerCodes?.size === 1 && blockerCodes.has('NODE_OFFLINE')) causes.NOT_POSSIBLE = offline;
+  const isUnreachable = ({ clusterId }: PlacementCount) =>
+    unreachable.some((cluster) => cluster.clusterId === clusterId);
+  if (counts.filter(({ status }) => status === 'UNKNOWN').every(isUnreachable)) causes.UNKNOWN = unreachableText;
+  if (blockerCodes?.size === 1 && blockerCodes.has('NODE_OFFLINE')) causes.BLOCKED = offline;
 
-  const told = new Set<string>();
-  const lacks = incompleteStatuses.flatMap((status) => {
-    const many = places.counts.get(status) ?? 0;
-    if (many === 0) return [];
+  const mentioned = new Set<string>();
+  const gaps = incompleteStatuses.flatMap((status) => {
+    const count = placements.counts.get(status) ?? 0;
+    if (count === 0) return [];
     const cause = causes[status];
-    if (!cause) return [texts.lacking[status](many)];
-    told.add(cause);
-    return [`${texts.lacking[status](many)}: ${cause}`];
+    if (!cause) return [texts.incomplete[status](count)];
+    mentioned.add(cause);
+    return [`${texts.incomplete[status](count)}: ${cause}`];
   });
-  const troubles = [silence, offline, ...clusters.flatMap(describeClusterProblem)].filter(
-    (trouble) => trouble !== '' && !told.has(trouble),
+  const problems = [unreachableText, offline, ...clusters.flatMap(describeClusterProblem)].filter(
+    (problem) => problem !== '' && !mentioned.has(problem),
   );
-  const isHealthy = lacks.length === 0 && told.size === 0 && troubles.length === 0;
-  const share = describeRatio(places, troubles.length > 0);
-  return { sentence: `${[share, ...lacks, ...troubles].join('; ')}.`, isHealthy };
+  const isHealthy = gaps.length === 0 && mentioned.size === 0 && problems.length === 0;
+  const share = describeRatio(placements, problems.length > 0);
+  return { sentence: `${[share, ...gaps, ...problems].join('; ')}.`, isHealthy };
 }
 
 function describeRatio(
-  { covered, wanted }: { covered: number; wanted: number },
+  { covered, required }: { covered: number; required: number },
   isPartlyKnown: boolean,
 ): string {
-  if (wanted === 0) return texts.noPlaces;
-  if (covered < wanted) return texts.share(covered, wanted);
-  return isPartlyKnown ? texts.allKnown(wanted) : texts.all(wanted);
+  if (required === 0) return texts.noPlacements;
+  if (covered < required) return texts.share(covered, required);
+  return isPartlyKnown ? texts.allKnown(required) : texts.all(required);
 }
 
-/** What else keeps a cluster from being wholly known. */
+/** Describes cluster problems other than an unreachable cluster or offline nodes. */
 function describeClusterProblem({
   name,
   status,
@@ -109,21 +108,21 @@ function describeClusterProblem({
   if (status === 'NEVER_SCANNED') return [texts.neverScanned(name)];
   if (status !== 'DEGRADED') return [];
   if (quorate === false) return [texts.noQuorum(name)];
-  return nodes.some(({ state }) => state === 'OFFLINE') ? [] : [texts.partlySeen(name)];
+  return nodes.some(({ state }) => state === 'OFFLINE') ? [] : [texts.partlyScanned(name)];
 }
 
-/** Places that lack something for the same reason. */
+/** Placements that share a problem status and reason. */
 export interface PlacementProblem {
   readonly clusterId: string;
   readonly status: PlacementStatus;
   readonly reason: string | null;
-  readonly places: readonly { readonly name: string; readonly vmid: number; readonly node: string }[];
+  readonly placements: readonly { readonly name: string; readonly vmid: number; readonly node: string }[];
 }
 
-/** States that somebody should look at, the worst first; what is under way or waits is none. */
+/** Statuses that need attention, most severe first. */
 const problemStatuses = [
   'FAILED',
-  'NOT_POSSIBLE',
+  'BLOCKED',
   'UNKNOWN',
   'OUTDATED',
   'MISSING',
@@ -133,29 +132,29 @@ type Original = Pick<TemplateRow, 'name' | 'vmid' | 'clusterId'> & {
   readonly placements: readonly Pick<Placement, 'node' | 'status' | 'reason'>[];
 };
 
-/** Puts together what has one cause: an offline node is one trouble, however many templates it should have. */
+/** Groups placements by cause, so that an offline node is reported once rather than per template. */
 export function groupProblems(originals: readonly Original[]): PlacementProblem[] {
-  const lacking = originals.flatMap(({ name, vmid, clusterId, placements }) =>
+  const incomplete = originals.flatMap(({ name, vmid, clusterId, placements }) =>
     placements
-      .filter(({ status }) => problemStatuses.some((one) => one === status))
+      .filter(({ status }) => problemStatuses.some((item) => item === status))
       .map(({ node, status, reason }) => ({ clusterId: clusterId ?? '', status, reason, name, vmid, node })),
   );
   const groups = Map.groupBy(
-    lacking,
+    incomplete,
     ({ clusterId, status, reason }) => `${clusterId}\n${status}\n${reason}`,
   );
-  const rank = ({ status }: PlacementProblem) => problemStatuses.findIndex((one) => one === status);
+  const rank = ({ status }: PlacementProblem) => problemStatuses.findIndex((item) => item === status);
   return [...groups.values()]
-    .flatMap((places) =>
-      places.slice(0, 1).map(({ clusterId, status, reason }) => ({ clusterId, status, reason, places })),
+    .flatMap((placements) =>
+      placements.slice(0, 1).map(({ clusterId, status, reason }) => ({ clusterId, status, reason, placements })),
     )
-    .sort((a, b) => rank(a) - rank(b) || b.places.length - a.places.length);
+    .sort((a, b) => rank(a) - rank(b) || b.placements.length - a.placements.length);
 }
 
-/** Codes of all reasons why places are not possible. */
+/** Returns the reason codes of all blocked placements. */
 export function findBlockerCodes(originals: readonly Pick<TemplateRow, 'placements'>[]): Set<string | null> {
-  const places = originals.flatMap(({ placements }) => placements);
+  const all = originals.flatMap(({ placements }) => placements);
   return new Set(
-    places.filter(({ status }) => status === 'NOT_POSSIBLE').map(({ reasonCode }) => reasonCode),
+    all.filter(({ status }) => status === 'BLOCKED').map(({ reasonCode }) => reasonCode),
   );
 }

@@ -1,12 +1,12 @@
 import { Snippet } from '../../components/snippet.tsx';
 import { firstSteps, firstStepsTexts as texts } from '../../texts/overview.ts';
 
-/** What leads to the first cluster, to be copied. */
+/** Shows instructions for connecting the first cluster. */
 export function FirstSteps() {
   return (
     <>
       <h1>{texts.title}</h1>
-      <p>{texts.why}</p>
+      <p>{texts.description}</p>
       <ol class="steps">
         <li>
           <p>{texts.role}</p>

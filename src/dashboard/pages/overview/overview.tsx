@@ -39,7 +39,7 @@ const overviewDocument = graphql(
 
 type Overview = ResultOf<typeof overviewDocument>;
 
-/** How everything is, the worst first. */
+/** Shows overall coverage, clusters, active runs and recent changes. */
 export function OverviewPage() {
   usePageTitle(texts.title);
   const state = useQuery(overviewDocument, {}, { kinds: ['clusters', 'templates', 'changes'] });
@@ -87,7 +87,7 @@ function ActiveRuns({ nextRunAt }: { nextRunAt: string | null }) {
             <RunCards runs={runs} />
           ) : (
             <p>
-              {texts.quiet}{' '}
+              {texts.noActiveRuns}{' '}
               {nextRunAt !== null && (
                 <small>
                   {texts.nextRun}: <Age at={nextRunAt} />
@@ -101,7 +101,6 @@ function ActiveRuns({ nextRunAt }: { nextRunAt: string | null }) {
   );
 }
 
-/** What happened to templates last. */
 function RecentChanges({ changes }: { changes: readonly ChangeRow[] }) {
   return (
     <section aria-labelledby="changes">

@@ -21,21 +21,21 @@ interface SummaryProps {
   readonly counts: readonly PlacementCount[];
 }
 
-/** How things are: in a sentence, in figures, and what needs attention. Reasons are asked for only where something lacks. */
+/** Shows the coverage summary. Loads individual placements only if some are uncovered or outdated. */
 export function Summary({ clusters, counts }: SummaryProps) {
-  const { covered, wanted } = sumPlacements(counts);
-  const lacks = covered < wanted || counts.some(({ status }) => status === 'OUTDATED');
-  if (lacks) return <SummaryWithProblems clusters={clusters} counts={counts} />;
+  const { covered, required } = sumPlacements(counts);
+  const hasGaps = covered < required || counts.some(({ status }) => status === 'OUTDATED');
+  if (hasGaps) return <SummaryWithProblems clusters={clusters} counts={counts} />;
   return <Headline clusters={clusters} counts={counts} />;
 }
 
 function SummaryWithProblems(props: SummaryProps) {
   const { state, refetch } = useLiveQuery(originalsQuery);
   const { data } = state.value;
-  const isWhole = data !== undefined && data.rows.length === data.total;
+  const isComplete = data !== undefined && data.rows.length === data.total;
   return (
     <>
-      <Headline {...props} blockerCodes={isWhole ? findBlockerCodes(data.rows) : undefined} />
+      <Headline {...props} blockerCodes={isComplete ? findBlockerCodes(data.rows) : undefined} />
       <QueryResult result={{ ...state.value, refetch }}>
         {(originals) => <ProblemList originals={originals} />}
       </QueryResult>
@@ -43,15 +43,15 @@ function SummaryWithProblems(props: SummaryProps) {
   );
 }
 
-function Headline(known: CoverageInput) {
-  const { sentence, isHealthy } = describeCoverage(known);
+function Headline(input: CoverageInput) {
+  const { sentence, isHealthy } = describeCoverage(input);
   return (
     <>
       <h1 class="hidden">{texts.title}</h1>
       <p class={isHealthy ? 'headline good' : 'headline warn'}>
         <StateIcon state={isHealthy ? 'PRESENT' : 'ORPHANED'} /> {sentence}
       </p>
-      <StatusTiles counts={sumPlacements(known.counts).counts} />
+      <StatusTiles counts={sumPlacements(input.counts).counts} />
     </>
   );
 }
@@ -59,30 +59,30 @@ function Headline(known: CoverageInput) {
 const tileOrder = [
   'PRESENT',
   'SHARED',
-  'BEING_MADE',
+  'IN_PROGRESS',
   'WAITING',
   'MISSING',
   'OUTDATED',
   'FAILED',
-  'NOT_POSSIBLE',
+  'BLOCKED',
   'UNKNOWN',
   'ORPHANED',
-  'NOT_WANTED',
+  'EXCLUDED',
 ] as const satisfies readonly PlacementStatus[];
 
-/** How many places are in each state; each leads to the templates that have such a place. */
+/** Shows the placement count per status, each linked to the matching templates. */
 function StatusTiles({ counts }: { counts: ReadonlyMap<PlacementStatus, number> }) {
   const states = tileOrder.filter((status) => counts.has(status));
   if (states.length === 0) return null;
   return (
-    <ul class="tiles" aria-label={texts.places}>
+    <ul class="tiles" aria-label={texts.placements}>
       {states.map((status) => (
         <li key={status}>
-          {/* Replicas without an original are in no row of the matrix. */}
+          {/* Orphaned replicas do not appear in the matrix. */}
           <a href={status === 'ORPHANED' ? '/templates?view=list' : `/templates?state=${status}`}>
             <strong>{formatNumber(counts.get(status) ?? 0)}</strong>
             <span>
-              <StateIcon state={status} /> {status === 'PRESENT' ? texts.present : placementLabels[status]}
+              <StateIcon state={status} /> {placementLabels[status]}
             </span>
           </a>
         </li>
@@ -91,34 +91,33 @@ function StatusTiles({ counts }: { counts: ReadonlyMap<PlacementStatus, number> 
   );
 }
 
-/** Places that are named with a trouble; the others are counted. */
+/** Maximum number of placements listed by name per problem. */
 const maxNamed = 4;
 
-/** What somebody should look at, and why it is so. */
 function ProblemList({ originals: { rows, total } }: { originals: Originals }) {
-  const troubles = groupProblems(rows);
-  if (troubles.length === 0) return null;
+  const problems = groupProblems(rows);
+  if (problems.length === 0) return null;
   return (
     <section aria-labelledby="attention">
       <h2 id="attention">{overviewTexts.attention}</h2>
-      {rows.length < total && <p class="notice">{problemTexts.cut(rows.length)}</p>}
+      {rows.length < total && <p class="notice">{problemTexts.truncated(rows.length)}</p>}
       <ul class="lines card">
-        {troubles.map((trouble) => (
-          <ProblemRow key={`${trouble.clusterId} ${trouble.status} ${trouble.reason}`} trouble={trouble} />
+        {problems.map((problem) => (
+          <ProblemRow key={`${problem.clusterId} ${problem.status} ${problem.reason}`} problem={problem} />
         ))}
       </ul>
     </section>
   );
 }
 
-function ProblemRow({ trouble: { clusterId, status, reason, places } }: { trouble: PlacementProblem }) {
+function ProblemRow({ problem: { clusterId, status, reason, placements } }: { problem: PlacementProblem }) {
   const href = `/templates?state=${status}&cluster=${encodeURIComponent(clusterId)}`;
-  const named = places.slice(0, maxNamed).map(({ name, node }) => problemTexts.place(name, node));
-  const rest = places.length - named.length;
+  const named = placements.slice(0, maxNamed).map(({ name, node }) => problemTexts.placement(name, node));
+  const rest = placements.length - named.length;
   return (
     <li>
       <StateIcon state={status} />{' '}
-      <a href={href}>{problemTexts.places(places.length, placementLabels[status])}</a>
+      <a href={href}>{problemTexts.placements(placements.length, placementLabels[status])}</a>
       {reason !== null && `: ${reason}`}{' '}
       <small>{[clusterId, ...named, ...(rest > 0 ? [problemTexts.more(rest)] : [])].join(', ')}</small>
     </li>

@@ -21,43 +21,45 @@ export const runDocument = graphql(
 );
 
 type RunData = ResultOf<typeof runDocument>;
-/** A run with its steps. */
 export type RunView = NonNullable<RunData['replicationRun']>;
 
-/** Takes over how far the run and its steps are. Undefined where it has to be asked again: a step is new, or others changed what holds it. */
+/**
+ * Applies a stream event to a run and its steps. Returns undefined to request a refetch if there is a new
+ * step or the run's wait reason may have changed.
+ */
 export function patchRun(
   { replicationRun: run }: RunData,
   activity: Pick<Activity, 'runs' | 'steps' | 'clusters'>,
 ): RunData | undefined {
   if (run === null) return undefined;
   const newest = activity.runs.find(({ id }) => id === run.id);
-  const isElsewhere = activity.clusters.length > 0 || activity.runs.some(({ id }) => id !== run.id);
-  if (run.waitingFor !== null && isElsewhere) return undefined;
-  const told = new Map(
+  const hasOtherChanges = activity.clusters.length > 0 || activity.runs.some(({ id }) => id !== run.id);
+  if (run.waitingFor !== null && hasOtherChanges) return undefined;
+  const updates = new Map(
     activity.steps.filter((step) => step.run.id === run.id).map((step) => [step.id, step]),
   );
-  if (!newest && told.size === 0) return { replicationRun: run };
+  if (!newest && updates.size === 0) return { replicationRun: run };
   const steps = run.steps.map((step) => {
-    const changed = told.get(step.id) ?? step;
-    told.delete(step.id);
+    const changed = updates.get(step.id) ?? step;
+    updates.delete(step.id);
     return changed;
   });
-  return told.size > 0 ? undefined : { replicationRun: { ...run, ...newest, steps } };
+  return updates.size > 0 ? undefined : { replicationRun: { ...run, ...newest, steps } };
 }
 
-/** Runs that remove guests: who has them done again needs the role that removes. */
+/** Run kinds that remove guests. Retrying them requires the `ADMIN` role. */
 const removalKinds: readonly RunRow['kind'][] = ['REMOVAL', 'CLASS_DELETE'];
 
-/** How many steps a retry would do: those that failed or were cancelled. */
+/** Counts the failed and cancelled steps. */
 export function countRetryableSteps(steps: readonly Pick<StepRow, 'phase'>[]): number {
   return steps.filter(({ phase }) => phase === 'FAILED' || phase === 'CANCELLED').length;
 }
 
-/** Whether a run that is over left something undone, and whoever looks may have it done again. */
+/** Returns whether a finished run has retryable steps and the user has the role to retry it. */
 export function canRetry(
   run: Pick<RunRow, 'status' | 'kind'> & { readonly steps: readonly Pick<StepRow, 'phase'>[] },
-  may: (role: 'OPERATOR' | 'ADMIN') => boolean,
+  hasRole: (role: 'OPERATOR' | 'ADMIN') => boolean,
 ): boolean {
-  const isLeft = run.status === 'FINISHED' && countRetryableSteps(run.steps) > 0;
-  return isLeft && may(removalKinds.includes(run.kind) ? 'ADMIN' : 'OPERATOR');
+  const isRetryable = run.status === 'FINISHED' && countRetryableSteps(run.steps) > 0;
+  return isRetryable && hasRole(removalKinds.includes(run.kind) ? 'ADMIN' : 'OPERATOR');
 }

@@ -19,16 +19,16 @@ import { canRetry, countRetryableSteps, patchRun, runDocument, type RunView } fr
 import { StepTable } from './step-table.tsx';
 import { StepTimeline } from './timeline.tsx';
 
-/** One run: what it does, how far it is, and what came of each step. */
+/** Shows the progress, timeline and steps of a run. */
 export function RunPage() {
   const number = parseInteger(useRoute().params['id'] ?? '');
   return number > 0 ? <RunLoader number={number} /> : <RunNotFound />;
 }
 
 function RunLoader({ number }: { number: number }) {
-  const answer = useQuery(runDocument, { number }, { kinds: ['runs', 'clusters'], patch: patchRun });
+  const result = useQuery(runDocument, { number }, { kinds: ['runs', 'clusters'], patch: patchRun });
   return (
-    <QueryResult result={answer}>
+    <QueryResult result={result}>
       {({ replicationRun: run }) => (run === null ? <RunNotFound /> : <RunDetails run={run} />)}
     </QueryResult>
   );
@@ -71,13 +71,13 @@ function RunDetails({ run }: { run: RunView }) {
   );
 }
 
-/** Tells those who do not see the bar how far the run is, at quarters only, and how it ended. */
+/** Announces progress to screen readers in 25% increments, followed by the outcome. */
 function Announcement({ run: { percent, outcome } }: { run: RunView }) {
   const quarter = Math.floor(percent / 25) * 25;
-  const told = outcome === null ? quarter > 0 && texts.quarter(quarter) : outcomeLabels[outcome];
+  const message = outcome === null ? quarter > 0 && texts.quarter(quarter) : outcomeLabels[outcome];
   return (
     <p class="hidden" role="status">
-      {told}
+      {message}
     </p>
   );
 }
@@ -94,15 +94,15 @@ function RunFacts({ run }: { run: RunView }) {
         </Fact>
       )}
       <Fact name={texts.trigger}>{triggerLabels[run.trigger]}</Fact>
-      <Fact name={texts.asked}>
+      <Fact name={texts.requested}>
         <Age at={run.createdAt} />
       </Fact>
       {run.startedAt !== null && (
         <>
-          <Fact name={texts.begun}>
+          <Fact name={texts.started}>
             <Age at={run.startedAt} />
           </Fact>
-          <Fact name={run.finishedAt === null ? texts.soFar : texts.took}>
+          <Fact name={run.finishedAt === null ? texts.elapsed : texts.duration}>
             <Duration from={run.startedAt} to={run.finishedAt} />
           </Fact>
         </>
@@ -146,25 +146,24 @@ const retryDocument = graphql(
   [userErrorFields],
 );
 
-/** What can be done about a run: it is cancelled while it is not over, and done again where something was not done. */
 function RunActions({ run }: { run: RunView }) {
-  const [acting, setActing] = useState<'cancel' | 'retry'>();
-  const close = () => setActing(undefined);
+  const [dialog, setDialog] = useState<'cancel' | 'retry'>();
+  const close = () => setDialog(undefined);
   const isOpen = run.status !== 'FINISHED';
   return (
     <div class="actions">
       {isOpen && run.cancelRequestedAt === null && canActAs('OPERATOR') && (
-        <button type="button" class="danger" onClick={() => setActing('cancel')}>
+        <button type="button" class="danger" onClick={() => setDialog('cancel')}>
           {texts.cancel}
         </button>
       )}
       {canRetry(run, canActAs) && (
-        <button type="button" onClick={() => setActing('retry')}>
+        <button type="button" onClick={() => setDialog('retry')}>
           {texts.retry}
         </button>
       )}
-      {acting === 'cancel' && <CancelSheet run={run} onClose={close} />}
-      {acting === 'retry' && <RetrySheet run={run} onClose={close} />}
+      {dialog === 'cancel' && <CancelSheet run={run} onClose={close} />}
+      {dialog === 'retry' && <RetrySheet run={run} onClose={close} />}
     </div>
   );
 }
@@ -174,11 +173,11 @@ interface RunSheetProps {
   onClose(): void;
 }
 
-/** Neither has a trial: what they would do follows from the steps on the page. */
+/** Cancel and retry have no dry run. Their previews are computed from the loaded steps. */
 const emptyResult = { userErrors: [], plan: undefined };
 
 function CancelSheet({ run, onClose }: RunSheetProps) {
-  const ask = async ({ dryRun }: ActionRequest): Promise<ActionResult<undefined>> => {
+  const submit = async ({ dryRun }: ActionRequest): Promise<ActionResult<undefined>> => {
     if (dryRun) return emptyResult;
     const { cancelReplicationRun } = await send(cancelDocument, { id: run.id });
     return { ...emptyResult, ...cancelReplicationRun };
@@ -188,15 +187,15 @@ function CancelSheet({ run, onClose }: RunSheetProps) {
       title={cancelTexts.title}
       start={cancelTexts.start}
       isDestructive
-      submit={ask}
-      describe={() => <p>{cancelTexts.why(run.stepsTotal - run.stepsDone - run.stepsFailed)}</p>}
+      submit={submit}
+      describe={() => <p>{cancelTexts.description(run.stepsTotal - run.stepsDone - run.stepsFailed)}</p>}
       onClose={onClose}
     />
   );
 }
 
 function RetrySheet({ run, onClose }: RunSheetProps) {
-  const ask = async ({ dryRun }: ActionRequest): Promise<ActionResult<undefined>> => {
+  const submit = async ({ dryRun }: ActionRequest): Promise<ActionResult<undefined>> => {
     if (dryRun) return emptyResult;
     const { userErrors, run: next } = (await send(retryDocument, { id: run.id })).retryReplicationRun;
     return { ...emptyResult, userErrors, runNumber: next?.databaseId };
@@ -204,8 +203,8 @@ function RetrySheet({ run, onClose }: RunSheetProps) {
   return (
     <ActionSheet
       title={retryTexts.title}
-      submit={ask}
-      describe={() => <p>{retryTexts.why(countRetryableSteps(run.steps))}</p>}
+      submit={submit}
+      describe={() => <p>{retryTexts.description(countRetryableSteps(run.steps))}</p>}
       onClose={onClose}
     />
   );

@@ -13,7 +13,7 @@ import { useQuery } from '../../live/queries.ts';
 import { runProgressTexts, runStateTexts, runsTexts as texts } from '../../texts/runs.ts';
 import { runKindLabels, triggerLabels } from '../../texts/states.ts';
 
-/** What is being done, and what was done. */
+/** Lists active and finished runs. */
 export function RunsPage() {
   usePageTitle(texts.title);
   const [query, change] = useSearchParams();
@@ -43,7 +43,7 @@ export function RunsPage() {
           <QueryResult result={{ ...activeRuns.state.value, refetch: activeRuns.refetch }}>
             {(runs) => {
               const shown = runs.filter((run) => matchesRun(run, filter));
-              return shown.length === 0 ? <p class="empty">{texts.quiet}</p> : <RunCards runs={shown} />;
+              return shown.length === 0 ? <p class="empty">{texts.noActiveRuns}</p> : <RunCards runs={shown} />;
             }}
           </QueryResult>
         </section>
@@ -73,18 +73,17 @@ const finishedRunsDocument = graphql(
 
 type FinishedRunsData = ResultOf<typeof finishedRunsDocument>;
 
-/** Runs that are over, the newest first. */
 function FinishedRuns({ cluster, kind }: Pick<RunFilter, 'cluster' | 'kind'>) {
   const pagination = usePagination(`${cluster} ${kind}`);
   const variables = { after: pagination.after, clusterId: cluster ?? null, kind: kind ?? null };
-  const answer = useQuery(finishedRunsDocument, variables, { kinds: ['runs'], patch: patchFinishedRuns });
+  const result = useQuery(finishedRunsDocument, variables, { kinds: ['runs'], patch: patchFinishedRuns });
   return (
     <section aria-labelledby="finished">
       <h2 id="finished">{texts.finished}</h2>
-      <QueryResult result={answer}>
+      <QueryResult result={result}>
         {({ replicationRuns: page }) =>
           page.totalCount === 0 ? (
-            <p class="empty">{(cluster ?? kind) ? texts.nothing : texts.none}</p>
+            <p class="empty">{(cluster ?? kind) ? texts.noResults : texts.none}</p>
           ) : (
             <>
               <RunTable runs={page.nodes} />
@@ -97,12 +96,11 @@ function FinishedRuns({ cluster, kind }: Pick<RunFilter, 'cluster' | 'kind'>) {
   );
 }
 
-/** How far others are changes nothing here: only one more that is over makes the list old. */
-function patchFinishedRuns(known: FinishedRunsData, { runs }: Activity): FinishedRunsData | undefined {
-  return runs.some(({ status }) => status === 'FINISHED') ? undefined : known;
+/** Ignores progress events and requests a refetch only when a run finishes. */
+function patchFinishedRuns(cached: FinishedRunsData, { runs }: Activity): FinishedRunsData | undefined {
+  return runs.some(({ status }) => status === 'FINISHED') ? undefined : cached;
 }
 
-/** Runs, a line each. */
 export function RunTable({ runs }: { runs: readonly RunRow[] }) {
   const { columns } = texts;
   return (
@@ -123,11 +121,11 @@ export function RunTable({ runs }: { runs: readonly RunRow[] }) {
         [columns.cluster, ({ clusterId }) => clusterId],
         [columns.trigger, ({ trigger }) => triggerLabels[trigger]],
         [
-          columns.begun,
+          columns.started,
           ({ startedAt }) => (startedAt === null ? texts.neverStarted : <Age at={startedAt} />),
         ],
         [
-          columns.took,
+          columns.duration,
           ({ startedAt, finishedAt }) => startedAt !== null && <Duration from={startedAt} to={finishedAt} />,
         ],
         [columns.steps, runProgressTexts.steps],
@@ -137,14 +135,14 @@ export function RunTable({ runs }: { runs: readonly RunRow[] }) {
   );
 }
 
-/** Which runs are shown; what is absent is not narrowed. */
+/** Omitted fields match all runs. */
 export interface RunFilter {
   readonly cluster?: string;
   readonly kind?: RunRow['kind'];
   readonly status?: RunRow['status'];
 }
 
-/** What an address says of it; words that nobody knows narrow nothing. */
+/** Reads the filter from URL parameters, ignoring unknown values. */
 export function readRunFilter({ cluster, kind, status }: Readonly<Record<string, string>>): RunFilter {
   return {
     cluster: cluster || undefined,
@@ -153,7 +151,6 @@ export function readRunFilter({ cluster, kind, status }: Readonly<Record<string,
   };
 }
 
-/** Whether a run is shown. */
 export function matchesRun(
   run: Pick<RunRow, 'clusterId' | 'kind' | 'status'>,
   { cluster, kind, status }: RunFilter,
@@ -166,8 +163,8 @@ export function matchesRun(
 }
 
 function isKey<Name extends string>(
-  words: Readonly<Record<Name, string>>,
+  labels: Readonly<Record<Name, string>>,
   name: string | undefined,
 ): name is Name {
-  return name !== undefined && Object.hasOwn(words, name);
+  return name !== undefined && Object.hasOwn(labels, name);
 }

@@ -22,7 +22,7 @@ const detailDocument = graphql(`
   }
 `);
 
-/** Why a step failed last, in a sentence; all that Proxmox said is asked for when somebody wants to read it. */
+/** Shows the last error of a step. The full Proxmox output is loaded when the user expands it. */
 function StepError({ step: { id, errorMessage, phase } }: { step: StepRow }) {
   const [isOpen, setOpen] = useState(false);
   if (errorMessage === null) return null;
@@ -38,9 +38,9 @@ function StepError({ step: { id, errorMessage, phase } }: { step: StepRow }) {
 }
 
 function ErrorDetail({ id }: { id: string }) {
-  const answer = useQuery(detailDocument, { id }, { kinds: [] });
+  const result = useQuery(detailDocument, { id }, { kinds: [] });
   return (
-    <QueryResult result={answer}>
+    <QueryResult result={result}>
       {({ node }) => {
         const detail = node && 'errorDetail' in node ? node.errorDetail : null;
         return detail === null ? <p>{texts.noDetail}</p> : <Snippet text={detail} />;
@@ -49,7 +49,6 @@ function ErrorDetail({ id }: { id: string }) {
   );
 }
 
-/** The task that is under way, by the name that Proxmox knows it by. */
 function StepTask({ upid }: { upid: string }) {
   return (
     <details>
@@ -66,7 +65,7 @@ const tagClasses: Partial<Record<StepRow['phase'], string>> = {
   CANCELLED: '',
 };
 
-/** Each step of a run: what it makes, how far it is, and what went wrong. */
+/** Lists the steps of a run with their progress and errors. */
 export function StepTable({ steps }: { steps: readonly StepRow[] }) {
   const { columns } = texts;
   return (
@@ -84,10 +83,10 @@ export function StepTable({ steps }: { steps: readonly StepRow[] }) {
           ),
         ],
         [
-          columns.place,
+          columns.node,
           ({ sourceNode, targetNode, targetStorage, remoteNode, remoteClusterId }) => (
             <span>
-              {texts.way(sourceNode, remoteNode ?? targetNode)}{' '}
+              {texts.method(sourceNode, remoteNode ?? targetNode)}{' '}
               <small>{remoteClusterId ?? targetStorage}</small>
             </span>
           ),
@@ -95,7 +94,7 @@ export function StepTable({ steps }: { steps: readonly StepRow[] }) {
         [columns.state, (step) => <StepState step={step} />],
         [columns.attempts, ({ attempts }) => attempts > 0 && attempts],
         [
-          columns.took,
+          columns.duration,
           ({ startedAt, finishedAt }) => startedAt !== null && <Duration from={startedAt} to={finishedAt} />,
         ],
       ]}
@@ -103,10 +102,10 @@ export function StepTable({ steps }: { steps: readonly StepRow[] }) {
   );
 }
 
-/** Drawn again only when its step changed: a class has hundreds. */
+/** Memoized because a class run can have hundreds of steps. */
 const StepState = memo(function StepState({ step }: { step: StepRow }) {
   const { id, phase, attempts, notBefore, finishedAt, upid, bytesTotal } = step;
-  // Another try begins anew.
+  // Progress resets with each attempt.
   const percent = useMonotonicPercent(`${id} ${attempts}`, step.percent);
   const isCopying = finishedAt === null && phase !== 'PLANNED' && Number(bytesTotal) > 0;
   return (

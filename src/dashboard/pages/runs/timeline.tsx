@@ -9,7 +9,7 @@ interface StepTimelineProps {
   readonly steps: readonly StepRow[];
 }
 
-/** When each step was under way, a lane for each node; every stretch says in words what it shows. */
+/** Renders a Gantt chart of the steps with one lane per node. Each bar has an accessible label. */
 export function StepTimeline({ run: { startedAt, finishedAt }, steps }: StepTimelineProps) {
   if (startedAt === null || steps.every((step) => step.startedAt === null)) return null;
   const from = Date.parse(startedAt);
@@ -18,12 +18,12 @@ export function StepTimeline({ run: { startedAt, finishedAt }, steps }: StepTime
     <section aria-labelledby="strip">
       <h2 id="strip">{texts.title}</h2>
       <ul class="strip">
-        {arrangeLanes(steps, { from, to }).map(({ node, lines, stretches }) => (
+        {arrangeLanes(steps, { from, to }).map(({ node, lines, segments }) => (
           <li key={node}>
             <span>{node}</span>
             <ul style={{ blockSize: `${lines * 1.25}rem` }}>
-              {stretches.map((stretch) => (
-                <SegmentBar key={stretch.step.id} stretch={stretch} from={from} to={to} />
+              {segments.map((segment) => (
+                <SegmentBar key={segment.step.id} segment={segment} from={from} to={to} />
               ))}
             </ul>
           </li>
@@ -34,25 +34,25 @@ export function StepTimeline({ run: { startedAt, finishedAt }, steps }: StepTime
   );
 }
 
-function SegmentBar({ stretch, from, to }: { stretch: Segment<StepRow>; from: number; to: number }) {
-  const { step, start, length, line } = stretch;
+function SegmentBar({ segment, from, to }: { segment: Segment<StepRow>; from: number; to: number }) {
+  const { step, start, length, line } = segment;
   const { name, phase, startedAt, finishedAt } = step;
   const begin = startedAt === null ? from : Date.parse(startedAt);
   const end = finishedAt === null ? to : Date.parse(finishedAt);
-  const told = texts.step(
+  const summary = texts.step(
     name,
     phaseLabels[phase],
     formatDuration(begin - from),
     formatDuration(end - begin),
   );
-  const place = {
+  const position = {
     insetInlineStart: `${start}%`,
     inlineSize: `${length}%`,
     insetBlockStart: `${line * 1.25}rem`,
   };
   return (
-    <li class={getPhaseClass(phase)} style={place} title={told}>
-      <span class="hidden">{told}</span>
+    <li class={getPhaseClass(phase)} style={position} title={summary}>
+      <span class="hidden">{summary}</span>
     </li>
   );
 }
@@ -63,43 +63,43 @@ function getPhaseClass(phase: StepRow['phase']): string {
   return phase === 'CANCELLED' ? 'cancelled' : 'busy';
 }
 
-/** A step as a strip of time shows it. */
+/** The position of a step on the timeline. */
 export interface Segment<Step> {
   readonly step: Step;
-  /** Where it begins, percent of the whole time. */
+  /** Start offset as a percentage of the total time. */
   readonly start: number;
-  /** How long it took, percent of the whole time. */
+  /** Duration as a percentage of the total time. */
   readonly length: number;
-  /** Which line of its lane it is on, from 0: steps of a node may be under way at once. */
+  /** Zero-based line within the lane. Concurrent steps use separate lines. */
   readonly line: number;
 }
 
-/** What was done on a node. */
+/** The steps that target one node. */
 export interface Lane<Step> {
   readonly node: string;
   readonly lines: number;
-  readonly stretches: readonly Segment<Step>[];
+  readonly segments: readonly Segment<Step>[];
 }
 
 type TimedStep = Pick<StepRow, 'targetNode' | 'startedAt' | 'finishedAt'>;
 
-/** Arranges the steps that were begun, a lane a node, between two times in epoch milliseconds. */
+/** Arranges started steps in one lane per node. `from` and `to` are epoch milliseconds. */
 export function arrangeLanes<Step extends TimedStep>(
   steps: readonly Step[],
   { from, to }: { from: number; to: number },
 ): Lane<Step>[] {
   const all = Math.max(1, to - from);
-  const begun = steps
+  const started = steps
     .flatMap((step) => (step.startedAt === null ? [] : [{ step, begin: Date.parse(step.startedAt) }]))
     .sort((a, b) => a.begin - b.begin);
-  const nodes = Map.groupBy(begun, ({ step }) => step.targetNode);
+  const nodes = Map.groupBy(started, ({ step }) => step.targetNode);
   return [...nodes]
     .sort(([a], [b]) => a.localeCompare(b, undefined, { numeric: true }))
-    .map(([node, own]) => {
-      /** When each line is free again. */
+    .map(([node, group]) => {
+      /** End time of the last step on each line. */
       const ends: number[] = [];
-      const stretches = own.map(({ step, begin }) => {
-        // One that was just begun may be newer than the page's clock.
+      const segments = group.map(({ step, begin }) => {
+        // A step may have started after the last tick of the page clock.
         const end = Math.max(begin, step.finishedAt === null ? to : Date.parse(step.finishedAt));
         const free = ends.findIndex((last) => last <= begin);
         const line = free === -1 ? ends.length : free;
@@ -111,6 +111,6 @@ export function arrangeLanes<Step extends TimedStep>(
           line,
         };
       });
-      return { node, lines: ends.length, stretches };
+      return { node, lines: ends.length, segments };
     });
 }

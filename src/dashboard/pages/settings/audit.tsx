@@ -8,25 +8,25 @@ import { useQuery } from '../../live/queries.ts';
 import { auditTexts as texts, settingsTexts } from '../../texts/settings.ts';
 import { auditDocument, type AuditEvent } from './documents.ts';
 
-const outcomes = ['DONE', 'FAILED', 'REFUSED', 'BEGUN'] as const;
+const outcomes = ['DONE', 'FAILED', 'DENIED', 'STARTED'] as const;
 
-/** Who did what, or was refused it. */
+/** Shows the audit log, with filters for actor and outcome. */
 export function Audit() {
   const [query, change] = useSearchParams();
-  const who = query['who'] || null;
+  const actor = query['actor'] || null;
   const outcome = outcomes.find((name) => name === query['outcome']) ?? null;
-  const pagination = usePagination(JSON.stringify([who, outcome]));
+  const pagination = usePagination(JSON.stringify([actor, outcome]));
   const kinds = ['runs', 'clusters'] as const;
-  const answer = useQuery(auditDocument, { after: pagination.after, who, outcome }, { kinds });
+  const result = useQuery(auditDocument, { after: pagination.after, actor, outcome }, { kinds });
   return (
     <>
       <search class="filters">
         <label>
-          {texts.who}
+          {texts.actor}
           <input
             type="search"
-            value={who ?? ''}
-            onChange={({ currentTarget }) => change({ who: currentTarget.value.trim() })}
+            value={actor ?? ''}
+            onChange={({ currentTarget }) => change({ actor: currentTarget.value.trim() })}
           />
         </label>
         <label>
@@ -44,7 +44,7 @@ export function Audit() {
           </select>
         </label>
       </search>
-      <QueryResult result={answer}>
+      <QueryResult result={result}>
         {({ auditEvents }) =>
           auditEvents.totalCount === 0 ? (
             <p class="empty">{texts.none}</p>
@@ -68,8 +68,8 @@ function AuditTable({ events }: { events: readonly AuditEvent[] }) {
       rows={events}
       getKey={({ id }) => id}
       columns={[
-        [names.what, ({ what, runId }) => (runId === null ? what : <a href={`/runs/${runId}`}>{what}</a>)],
-        [names.who, ({ who, origin }) => texts.from(who, origin)],
+        [names.action, ({ action, runId }) => (runId === null ? action : <a href={`/runs/${runId}`}>{action}</a>)],
+        [names.actor, ({ actor, clientAddress }) => texts.from(actor, clientAddress)],
         [
           names.outcome,
           ({ outcome, code, count, input }) => (

@@ -177,8 +177,8 @@ export const revokeTokenDocument = graphql(
 );
 
 export const auditDocument = graphql(`
-  query Audit($after: String, $who: String, $outcome: AuditOutcome) {
-    auditEvents(first: 50, after: $after, who: $who, outcome: $outcome) {
+  query Audit($after: String, $actor: String, $outcome: AuditOutcome) {
+    auditEvents(first: 50, after: $after, actor: $actor, outcome: $outcome) {
       totalCount
       pageInfo {
         hasNextPage
@@ -187,9 +187,9 @@ export const auditDocument = graphql(`
       nodes {
         id
         at
-        who
-        what
-        origin
+        actor
+        action
+        clientAddress
         outcome
         code
         count
@@ -206,7 +206,6 @@ export type Delivery = WebhookNode['deliveries']['nodes'][number];
 export type ApiToken = FragmentOf<typeof tokenFields>;
 export type AuditEvent = ResultOf<typeof auditDocument>['auditEvents']['nodes'][number];
 
-/** A webhook as it is typed. */
 export interface WebhookForm {
   readonly url: string;
   readonly secret: string;
@@ -216,11 +215,10 @@ export interface WebhookForm {
   readonly kinds: Webhook['kinds'];
 }
 
-/** A token as it is typed. */
 export interface TokenForm {
   readonly name: string;
   readonly role: ApiToken['role'];
-  /** The last day on which it is good, such as 2026-12-31. */
+  /** The last day on which the token is valid, such as 2026-12-31. */
   readonly expiresAt: string;
   readonly clusterIds: readonly string[];
 }

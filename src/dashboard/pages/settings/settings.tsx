@@ -14,7 +14,7 @@ import { Audit } from './audit.tsx';
 import { Tokens } from './tokens.tsx';
 import { Webhooks } from './webhooks.tsx';
 
-/** What this server is and who looks; for administrators of all of it also webhooks, tokens and the audit. */
+/** Shows user and server details. Unrestricted administrators also see webhooks, tokens and the audit log. */
 export function SettingsPage() {
   usePageTitle(texts.title);
   const [query, change] = useSearchParams();
@@ -70,9 +70,8 @@ interface ServerInfoProps {
   readonly isAdmin: boolean;
 }
 
-/** What this server is, what it does by itself, and how it is set up. */
 function ServerInfo({ viewer, isAdmin }: ServerInfoProps) {
-  const answer = useQuery(serverDocument, { isAdmin }, { kinds: ['clusters', 'runs'] });
+  const result = useQuery(serverDocument, { isAdmin }, { kinds: ['clusters', 'runs'] });
   return (
     <>
       <h2>{texts.you}</h2>
@@ -81,7 +80,7 @@ function ServerInfo({ viewer, isAdmin }: ServerInfoProps) {
         <Fact name={texts.role}>{roleLabels[viewer.role]}</Fact>
         <Fact name={texts.clusters}>{viewer.clusterIds?.join(', ') ?? texts.allClusters}</Fact>
       </dl>
-      <QueryResult result={answer}>
+      <QueryResult result={result}>
         {({ server }) => (
           <>
             <h2>{texts.server}</h2>
@@ -119,7 +118,7 @@ function ServerInfo({ viewer, isAdmin }: ServerInfoProps) {
   );
 }
 
-/** How often something is done by itself, and when next. `interval` is in seconds. */
+/** Renders the interval (given in seconds) and next start time of a periodic job. */
 function renderSchedule(interval: number | null, next: string | null): ComponentChildren {
   return (
     <>

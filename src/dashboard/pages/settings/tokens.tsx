@@ -23,15 +23,15 @@ import {
 
 type OpenDialog = { readonly kind: 'new' } | { readonly kind: 'rotate' | 'revoke'; readonly token: ApiToken };
 
-/** Who may come in with what. */
+/** Lists API tokens and lets administrators create, rotate and revoke them. */
 export function Tokens() {
   const pagination = usePagination('tokens');
-  const answer = useQuery(tokensDocument, { after: pagination.after }, { kinds: [] });
+  const result = useQuery(tokensDocument, { after: pagination.after }, { kinds: [] });
   const [opened, setOpened] = useState<OpenDialog>();
   const [secret, setSecret] = useState<string>();
   const close = () => {
     setOpened(undefined);
-    void answer.refetch();
+    void result.refetch();
   };
   const show = async (token: string) => {
     await ensureSession(token);
@@ -44,7 +44,7 @@ export function Tokens() {
     return userErrors;
   };
   return (
-    <QueryResult result={answer}>
+    <QueryResult result={result}>
       {({ apiTokens }) => (
         <>
           {canActAs('ADMIN') && (
@@ -77,9 +77,9 @@ export function Tokens() {
             </FormSheet>
           )}
           {secret !== undefined && !opened && (
-            <Sheet title={texts.once} onClose={() => setSecret(undefined)}>
-              <p>{texts.onceHint}</p>
-              <Snippet text={secret} label={texts.once} />
+            <Sheet title={texts.secretTitle} onClose={() => setSecret(undefined)}>
+              <p>{texts.secretHint}</p>
+              <Snippet text={secret} label={texts.secretTitle} />
             </Sheet>
           )}
         </>
@@ -88,7 +88,7 @@ export function Tokens() {
   );
 }
 
-function TokenTable({ tokens, open }: { tokens: readonly ApiToken[]; open: (what: OpenDialog) => void }) {
+function TokenTable({ tokens, open }: { tokens: readonly ApiToken[]; open: (dialog: OpenDialog) => void }) {
   const names = texts.columns;
   return (
     <Table
@@ -128,18 +128,16 @@ function TokenTable({ tokens, open }: { tokens: readonly ApiToken[]; open: (what
   );
 }
 
-/** Milliseconds that a token is good for unless told. */
 const defaultLifetimeMs = 90 * 86_400_000;
 
 interface NewTokenProps {
-  /** There is none yet. */
+  /** Whether this is the server's first token. */
   readonly isFirst: boolean;
-  /** Takes the text of the token: the server shows it once. */
+  /** Receives the token secret, which the server returns only once. */
   onCreated(token: string): Promise<void>;
   onClose(): void;
 }
 
-/** A form for a new token. */
 function NewToken({ isFirst, onCreated, onClose }: NewTokenProps) {
   const clusters = useClusterNames();
   const [form, setForm] = useState<TokenForm>(() => ({

@@ -28,18 +28,18 @@ type OpenDialog =
   | { readonly kind: 'new' }
   | { readonly kind: 'delete' | 'deliveries'; readonly webhook: Webhook };
 
-/** Who is told of what happens, and whether they took it. */
+/** Lists webhooks and lets administrators manage them and inspect their deliveries. */
 export function Webhooks() {
-  const answer = useQuery(webhooksDocument, {}, { kinds: [] });
+  const result = useQuery(webhooksDocument, {}, { kinds: [] });
   const [opened, setOpened] = useState<OpenDialog>();
   const close = () => {
     setOpened(undefined);
-    void answer.refetch();
+    void result.refetch();
   };
   const remove = async (id: string) =>
     (await send(deleteWebhookDocument, { input: { id } })).deleteWebhook.userErrors;
   return (
-    <QueryResult result={answer}>
+    <QueryResult result={result}>
       {({ webhooks }) => (
         <>
           {canActAs('ADMIN') && (
@@ -52,7 +52,7 @@ export function Webhooks() {
           {webhooks.length === 0 ? (
             <p class="empty">{texts.none}</p>
           ) : (
-            <WebhookTable webhooks={webhooks} open={setOpened} onDone={answer.refetch} />
+            <WebhookTable webhooks={webhooks} open={setOpened} onDone={result.refetch} />
           )}
           {opened?.kind === 'new' && <NewWebhook onClose={close} />}
           {opened?.kind === 'deliveries' && (
@@ -79,7 +79,7 @@ export function Webhooks() {
 
 interface WebhookTableProps {
   readonly webhooks: readonly Webhook[];
-  open(what: OpenDialog): void;
+  open(dialog: OpenDialog): void;
   onDone(): Promise<void>;
 }
 
@@ -87,19 +87,19 @@ function WebhookTable({ webhooks, open, onDone }: WebhookTableProps) {
   const names = texts.columns;
   return (
     <Table
-      label={texts.create}
+      label={texts.title}
       rows={webhooks}
       getKey={({ id }) => id}
       columns={[
         [names.url, ({ url }) => url],
-        [names.about, describeSubscriptions],
+        [names.events, describeSubscriptions],
         [
           names.state,
           ({ active }) => (
             <span class={active ? 'tag good' : 'tag'}>{active ? texts.active : texts.inactive}</span>
           ),
         ],
-        [names.made, ({ createdAt }) => <Age at={createdAt} />],
+        [names.created, ({ createdAt }) => <Age at={createdAt} />],
         [
           names.actions,
           (webhook) => (
@@ -121,41 +121,39 @@ function WebhookTable({ webhooks, open, onDone }: WebhookTableProps) {
   );
 }
 
-/** Tests a webhook, and switches it on and off. */
 function WebhookButtons({ webhook, onDone }: { webhook: Webhook; onDone: () => Promise<void> }) {
-  const [taken, setTaken] = useState<string>();
+  const [successMessage, setSuccessMessage] = useState<string>();
   const { id, active } = webhook;
   const test = async () => {
-    setTaken(undefined);
+    setSuccessMessage(undefined);
     const { test: result, userErrors } = (await send(testWebhookDocument, { input: { id } })).testWebhook;
-    if (result?.delivered) setTaken(texts.tested(result.status));
-    const refused = result && !result.delivered;
-    return refused ? [{ message: result.error ?? texts.notDelivered, field: null }] : userErrors;
+    if (result?.delivered) setSuccessMessage(texts.tested(result.status));
+    const hasFailed = result && !result.delivered;
+    return hasFailed ? [{ message: result.error ?? texts.notDelivered, field: null }] : userErrors;
   };
-  const turn = async () => {
-    const answer = await send(updateWebhookDocument, { input: { id, active: !active } });
+  const toggle = async () => {
+    const result = await send(updateWebhookDocument, { input: { id, active: !active } });
     await onDone();
-    return answer.updateWebhook.userErrors;
+    return result.updateWebhook.userErrors;
   };
   return (
     <>
       <ActionButton action={test}>{texts.test}</ActionButton>
-      {taken !== undefined && (
+      {successMessage !== undefined && (
         <span class="tag good" role="status">
-          {taken}
+          {successMessage}
         </span>
       )}
-      <ActionButton action={turn}>{active ? texts.switchOff : texts.switchOn}</ActionButton>
+      <ActionButton action={toggle}>{active ? texts.disable : texts.enable}</ActionButton>
     </>
   );
 }
 
 function describeSubscriptions({ events, kinds, clusterId }: Webhook): string {
-  const words = [...events.map((event) => texts.events[event]), ...kinds.map((kind) => texts.kinds[kind])];
-  return texts.onlyCluster(words.join(', ') || texts.everything, clusterId);
+  const labels = [...events.map((event) => texts.events[event]), ...kinds.map((kind) => texts.kinds[kind])];
+  return texts.onlyCluster(labels.join(', ') || texts.everything, clusterId);
 }
 
-/** A form for a new webhook. */
 function NewWebhook({ onClose }: { onClose: () => void }) {
   const clusters = useClusterNames();
   const [form, setForm] = useState<WebhookForm>(() => ({
@@ -187,14 +185,14 @@ function generateSecret(): string {
   return `whsec_${btoa(String.fromCodePoint(...bytes))}`;
 }
 
-/** What a webhook was told, the newest first. */
+/** Lists the deliveries of a webhook, newest first. */
 function Deliveries({ id }: { id: string }) {
   const pagination = usePagination(id);
   const kinds = ['changes', 'runs', 'clusters'] as const;
-  const answer = useQuery(deliveriesDocument, { id, after: pagination.after }, { kinds });
+  const result = useQuery(deliveriesDocument, { id, after: pagination.after }, { kinds });
   const names = deliveriesTexts.columns;
   return (
-    <QueryResult result={answer}>
+    <QueryResult result={result}>
       {({ node }) => {
         const page = node && 'deliveries' in node ? node.deliveries : undefined;
         if (!page || page.totalCount === 0) return <p class="empty">{deliveriesTexts.none}</p>;
@@ -205,7 +203,7 @@ function Deliveries({ id }: { id: string }) {
               rows={page.nodes}
               getKey={(delivery) => delivery.id}
               columns={[
-                [names.what, describeDelivery],
+                [names.event, describeDelivery],
                 [
                   names.state,
                   ({ state }) => (
@@ -215,7 +213,7 @@ function Deliveries({ id }: { id: string }) {
                   ),
                 ],
                 [names.attempts, ({ attempts }) => attempts],
-                [names.answer, ({ lastStatus, lastError }) => lastError ?? lastStatus],
+                [names.result, ({ lastStatus, lastError }) => lastError ?? lastStatus],
                 [names.queued, ({ createdAt }) => <Age at={createdAt} />],
               ]}
             />

@@ -1,19 +1,18 @@
-/** What a clone is to be made of, and where. */
 export interface SnippetOptions {
-  /** The copy that is nearest at the moment. */
+  /** The copy of the template that is currently nearest to the target node. */
   readonly nearest: { readonly vmid: number; readonly node: string | null; readonly kind: 'QEMU' | 'LXC' };
   readonly clusterId: string;
   /** VMID of the original. */
   readonly vmid: number;
-  /** Where the clone is to be. */
+  /** Target node of the clone. */
   readonly node: string;
-  /** Of this server, such as http://127.0.0.1:8080. */
+  /** Origin of this server, such as http://127.0.0.1:8080. */
   readonly origin: string;
 }
 
 export type Tool = 'shell' | 'terraform' | 'ansible' | 'curl';
 
-/** The same clone for each tool; `curl` asks this server each time instead of keeping a number that gets old. */
+/** Builds a snippet for each tool. The `curl` snippet looks up the VMID, so it does not go stale. */
 export function buildSnippets({
   nearest,
   clusterId,
@@ -21,18 +20,18 @@ export function buildSnippets({
   node,
   origin,
 }: SnippetOptions): { tool: Tool; text: string }[] {
-  const isMachine = nearest.kind === 'QEMU';
+  const isVm = nearest.kind === 'QEMU';
   const source = nearest.node ?? node;
   const query = `{ nearestTemplate(clusterId: ${JSON.stringify(clusterId)}, vmid: ${vmid}, node: ${JSON.stringify(node)}) { vmid node } }`;
   return [
     {
       tool: 'shell',
-      text: `# on ${source}\n${isMachine ? 'qm' : 'pct'} clone ${nearest.vmid} $(pvesh get /cluster/nextid)`,
+      text: `# on ${source}\n${isVm ? 'qm' : 'pct'} clone ${nearest.vmid} $(pvesh get /cluster/nextid)`,
     },
     {
       tool: 'terraform',
       text: [
-        `resource "proxmox_virtual_environment_${isMachine ? 'vm' : 'container'}" "clone" {`,
+        `resource "proxmox_virtual_environment_${isVm ? 'vm' : 'container'}" "clone" {`,
         `  node_name = "${node}"`,
         '  clone {',
         `    vm_id     = ${nearest.vmid}`,
@@ -44,9 +43,9 @@ export function buildSnippets({
     {
       tool: 'ansible',
       text: [
-        `- community.proxmox.proxmox${isMachine ? '_kvm' : ''}:`,
+        `- community.proxmox.proxmox${isVm ? '_kvm' : ''}:`,
         `    node: ${source}`,
-        ...(isMachine
+        ...(isVm
           ? [`    vmid: ${nearest.vmid}`, '    clone: template', '    name: clone']
           : [`    clone: ${nearest.vmid}`, '    hostname: clone']),
       ].join('\n'),

@@ -17,13 +17,13 @@ const nearestDocument = graphql(`
   }
 `);
 
-/** Which copy a clone on a node is best made of, as commands of the tools that make it. */
+/** Shows commands that clone the copy of a template nearest to the selected node. */
 export function CloneSnippets({ template }: { template: TemplateRow }) {
   const nodes = template.placements.map(({ node }) => node);
   const [node, setNode] = useState(template.node ?? nodes[0] ?? '');
   const clusterId = template.clusterId ?? '';
   const variables = { clusterId, vmid: template.vmid, node };
-  const answer = useQuery(nearestDocument, variables, { kinds: ['templates'] });
+  const result = useQuery(nearestDocument, variables, { kinds: ['templates'] });
   if (nodes.length === 0) return null;
   return (
     <section class="card">
@@ -36,7 +36,7 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
           ))}
         </select>
       </label>
-      <QueryResult result={answer}>
+      <QueryResult result={result}>
         {({ nearestTemplate: nearest }) =>
           nearest ? (
             <>

@@ -1,35 +1,35 @@
 import type { DisplayState } from '../../components/state-icon.tsx';
 import type { Placement, TemplateRow } from '../../live/fragments.ts';
 
-/** By what templates can be narrowed, each a word of the page's address. */
+/** Template filter names, also used as URL parameters. */
 export const filterNames = ['cluster', 'state', 'node', 'tag', 'pool', 'os', 'storage'] as const;
 export type FilterName = (typeof filterNames)[number];
 
-/** What is chosen; what is absent is not narrowed. */
+/** Omitted fields match all templates. */
 export type Filter = Partial<Record<FilterName | 'text', string>>;
 
-/** How a place is shown: the original by itself. */
+/** Returns the placement status, or `ORIGINAL` for the node that has the original. */
 export function getDisplayState({ original, status }: Placement): DisplayState {
   return original && status === 'PRESENT' ? 'ORIGINAL' : status;
 }
 
-/** Whether a node has what is wanted there. */
+/** Returns whether the node has a usable copy of the template. */
 export function isCovered({ status }: Pick<Placement, 'status'>): boolean {
   return status === 'PRESENT' || status === 'SHARED' || status === 'OUTDATED';
 }
 
-/** The replica that is on a node, for somebody to remove; undefined where none is. */
+/** Returns the VMID of the placement's replica, if it has one. */
 export function findReplica({ original, vmid, status }: Placement): number | undefined {
-  const isThere = status === 'PRESENT' || status === 'OUTDATED';
-  return isThere && !original ? (vmid ?? undefined) : undefined;
+  const exists = status === 'PRESENT' || status === 'OUTDATED';
+  return exists && !original ? (vmid ?? undefined) : undefined;
 }
 
-/** Whether something is wanted on a node, whether it can be there or not. */
+/** Returns whether the policy requires the placement, even if it is currently blocked. */
 export function isRequired({ status }: Pick<Placement, 'status'>): boolean {
-  return status !== 'NOT_WANTED';
+  return status !== 'EXCLUDED';
 }
 
-/** What a template has of each thing that it can be narrowed by. */
+/** Extracts the values that each filter matches against. */
 const values: Readonly<Record<FilterName, (row: TemplateRow) => readonly (string | null)[]>> = {
   cluster: ({ clusterId }) => [clusterId],
   state: ({ placements }) => placements.map(({ status }) => status),
@@ -40,7 +40,7 @@ const values: Readonly<Record<FilterName, (row: TemplateRow) => readonly (string
   storage: ({ storages }) => storages,
 };
 
-/** Whether a template is shown: its name or VMID has the text, and it has one of each thing that is chosen. */
+/** Returns whether a template matches the search text (by name or VMID) and all selected filters. */
 export function matches(row: TemplateRow, filter: Filter): boolean {
   const text = filter.text?.toLowerCase() ?? '';
   if (!row.name.toLowerCase().includes(text) && !String(row.vmid).startsWith(text)) return false;
@@ -50,7 +50,7 @@ export function matches(row: TemplateRow, filter: Filter): boolean {
   });
 }
 
-/** What there is to choose, and how many templates each choice would leave with the others as they are. */
+/** Counts the matching templates for each value of one filter, with all other filters applied. */
 export function countChoices(
   rows: readonly TemplateRow[],
   filter: Filter,

@@ -12,40 +12,40 @@ import { templatesTexts as texts } from '../../texts/templates.ts';
 import { isCovered, isRequired, getDisplayState } from './filter.ts';
 import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
 
-/** Nodes of a cluster from which cells get narrow, and from which a row is told in figures; on narrow screens sooner. */
+/** Node counts above which cells become compact and rows collapse into a summary. */
 const nodeThresholds = { nodes: 24, tooManyNodes: 60, onNarrowScreens: 6 };
 
-/** Rows that are drawn in one go. */
+/** Number of rows rendered in the first frame. */
 const initialRows = 5;
 
 interface MatrixProps {
   readonly rows: readonly TemplateRow[];
   readonly selected: ReadonlySet<string>;
-  /** Selects a row or takes it back; absent where nothing can be done with a selection. */
+  /** Toggles the selection of a row. If omitted, selection is disabled. */
   toggle?(row: TemplateRow): void;
 }
 
-/** Originals and nodes, a table for each cluster: nodes of other clusters have nothing to do with them. */
+/** Renders a grid of originals and nodes for each cluster. */
 export function Matrix({ rows, ...rest }: MatrixProps) {
   const shown = useIncrementalCount(rows.length, initialRows);
   const clusters = Map.groupBy(rows.slice(0, shown), ({ clusterId }) => clusterId ?? '');
   const first = new Set(rows.slice(0, initialRows).map(({ id }) => id));
-  const known = useClusters();
+  const clusterData = useClusters();
   return (
     <div class="matrices">
-      {[...clusters].map(([clusterId, own]) => (
+      {[...clusters].map(([clusterId, group]) => (
         <section key={clusterId} class="cluster-matrix">
           <div class="tags">
             <h2>
               <a href={`/clusters/${encodeURIComponent(clusterId)}`}>{clusterId}</a>
             </h2>
-            {known?.clusters
+            {clusterData?.clusters
               .filter((cluster) => cluster.clusterId === clusterId)
               .map((cluster) => (
-                <ClusterTags key={clusterId} cluster={cluster} scanInterval={known.server.scanInterval} />
+                <ClusterTags key={clusterId} cluster={cluster} scanInterval={clusterData.server.scanInterval} />
               ))}
           </div>
-          <ClusterMatrix clusterId={clusterId} rows={own} first={first} {...rest} />
+          <ClusterMatrix clusterId={clusterId} rows={group} first={first} {...rest} />
         </section>
       ))}
     </div>
@@ -54,19 +54,19 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
 
 interface ClusterMatrixProps extends MatrixProps {
   readonly clusterId: string;
-  /** Ids of the rows that are drawn at once. */
+  /** IDs of the rows rendered in the first frame. */
   readonly first: ReadonlySet<string>;
 }
 
 function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatrixProps) {
   const table = useRef<HTMLTableElement>(null);
   const [opened, setOpened] = useState<{ row: TemplateRow; node?: string }>();
-  /** The one place that Tab leads to; arrows lead on from there. */
+  /** The grid's only tab stop (roving tabindex). Arrow keys move it. */
   const [active, setActive] = useState<GridPosition>({ row: 0, column: 0 });
   const isMoving = useRef(false);
-  const openPlace = useCallback((row: TemplateRow, at: GridPosition, place?: Placement) => {
+  const openPlacement = useCallback((row: TemplateRow, at: GridPosition, placement?: Placement) => {
     setActive(at);
-    setOpened({ row, node: place?.node });
+    setOpened({ row, node: placement?.node });
   }, []);
   const nodes = rows[0]?.placements.map(({ node }) => node) ?? [];
   const isCompact = nodes.length > nodeThresholds.nodes;
@@ -81,15 +81,15 @@ function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatr
     isMoving.current = true;
     setActive(next);
   };
-  // Only then is the place there for certain: rows out of sight have none.
+  // Focus after rendering, because off-screen rows have no cells until they become active.
   useLayoutEffect(() => {
     if (!isMoving.current) return;
     isMoving.current = false;
-    table.current?.querySelector<HTMLElement>(`[data-place="${active.row}.${active.column}"]`)?.focus();
+    table.current?.querySelector<HTMLElement>(`[data-cell="${active.row}.${active.column}"]`)?.focus();
   }, [active]);
   const close = () => setOpened(undefined);
-  const openedNow = opened && rows.find(({ id }) => id === opened.row.id);
-  const place = openedNow?.placements.find(({ node }) => node === opened?.node);
+  const openedRow = opened && rows.find(({ id }) => id === opened.row.id);
+  const placement = openedRow?.placements.find(({ node }) => node === opened?.node);
   return (
     <>
       <div class="scroll" tabIndex={-1}>
@@ -97,7 +97,7 @@ function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatr
           ref={table}
           role="grid"
           aria-label={clusterId}
-          class={`matrix ${summarized ? 'figured' : isCompact ? 'compact' : ''}`}
+          class={`matrix ${summarized ? 'summarized' : isCompact ? 'compact' : ''}`}
           onKeyDown={move}
           style={widths}
         >
@@ -125,16 +125,16 @@ function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatr
                 isFirst={first.has(row.id)}
                 isSelected={selected.has(row.id)}
                 toggle={toggle}
-                open={openPlace}
+                open={openPlacement}
               />
             ))}
           </tbody>
         </table>
       </div>
-      {openedNow && place && <PlacementSheet row={openedNow} placement={place} onClose={close} />}
-      {openedNow && !place && (
-        <Sheet title={openedNow.name} isAside onClose={close}>
-          <PlacementList row={openedNow} />
+      {openedRow && placement && <PlacementSheet row={openedRow} placement={placement} onClose={close} />}
+      {openedRow && !placement && (
+        <Sheet title={openedRow.name} isAside onClose={close}>
+          <PlacementList row={openedRow} />
         </Sheet>
       )}
     </>
@@ -148,8 +148,8 @@ interface Columns {
 }
 
 /**
- * How wide the table is, in characters, and which shares of it the outer columns have: the browser then draws each row by
- * itself. Nodes share the rest.
+ * Computes the table width in characters and the relative widths of the outer columns. Node columns share the
+ * remainder. Fixed widths let the browser lay out each row independently.
  */
 function measureColumns(rows: readonly TemplateRow[], { nodes, isCompact, summarized }: Columns) {
   const longest = (texts: readonly string[]) => Math.max(0, ...texts.map(({ length }) => length));
@@ -163,33 +163,30 @@ function measureColumns(rows: readonly TemplateRow[], { nodes, isCompact, summar
 
 interface MatrixRowProps {
   readonly row: TemplateRow;
-  /** Which row of the grid it is, from 0. */
+  /** Zero-based row index. */
   readonly index: number;
-  /** So many nodes for the width of the page that each would be too narrow: told in figures. */
+  /** Show counts per state because there are too many nodes for individual cells. */
   readonly summarized: boolean;
-  /** The column that Tab leads to; undefined in all rows but one. */
+  /** Column of the tab stop. Undefined unless this is the active row. */
   readonly activeColumn: number | undefined;
-  /** Whether it is among the first, which are drawn at once. */
+  /** Whether the row is rendered in the first frame. */
   readonly isFirst: boolean;
   readonly isSelected: boolean;
   toggle?(row: TemplateRow): void;
-  /** Tells of a place, or of all where none is named. */
-  open(row: TemplateRow, at: GridPosition, place?: Placement): void;
+  /** Opens the details of a placement, or of the whole row if no placement is given. */
+  open(row: TemplateRow, at: GridPosition, placement?: Placement): void;
 }
 
-/**
- * An original: its name, what is the case on each node, and how far it is. Drawn again only when it changed; the places
- * are not there before the row came near to what is in sight, or the keyboard leads to them.
- */
+/** Renders one original. Its cells are rendered only once the row nears the viewport or becomes active. */
 const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
   const { row, index, summarized, activeColumn, isFirst, isSelected, toggle, open } = props;
   const { name, vmid, clusterId, placements } = row;
-  const keep = useRenderCache();
-  const itself = useRef<HTMLTableRowElement>(null);
-  const hasPlaces = useHasBeenVisible(itself, isFirst) || activeColumn !== undefined;
-  const [covered, wanted] = [placements.filter(isCovered).length, placements.filter(isRequired).length];
+  const renderCached = useRenderCache();
+  const rowRef = useRef<HTMLTableRowElement>(null);
+  const hasCells = useHasBeenVisible(rowRef, isFirst) || activeColumn !== undefined;
+  const [covered, required] = [placements.filter(isCovered).length, placements.filter(isRequired).length];
   return (
-    <tr ref={itself} aria-selected={toggle && isSelected}>
+    <tr ref={rowRef} aria-selected={toggle && isSelected}>
       <th scope="row">
         {toggle && (
           <input
@@ -205,64 +202,64 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
         <td>
           <StateCounts
             row={row}
-            place={`${index}.0`}
+            at={`${index}.0`}
             isActive={activeColumn === 0}
             open={() => open(row, { row: index, column: 0 })}
           />
         </td>
       ) : (
-        hasPlaces &&
-        placements.map((place, column) => {
+        hasCells &&
+        placements.map((placement, column) => {
           const [at, isActive] = [`${index}.${column}`, activeColumn === column];
-          return keep(place, `${name} ${at} ${isActive}`, () => (
+          return renderCached(placement, `${name} ${at} ${isActive}`, () => (
             <MatrixCell
-              key={place.node}
+              key={placement.node}
               name={name}
-              placement={place}
+              placement={placement}
               at={at}
               isActive={isActive}
-              open={() => open(row, { row: index, column }, place)}
+              open={() => open(row, { row: index, column }, placement)}
             />
           ));
         })
       )}
-      <td class={covered < wanted ? 'number short' : 'number'}>{texts.figures(covered, wanted)}</td>
+      <td class={covered < required ? 'number short' : 'number'}>{texts.figures(covered, required)}</td>
     </tr>
   );
 });
 
 interface StateCountsProps {
   readonly row: TemplateRow;
-  /** Which place of the grid it is. */
-  readonly place: string;
+  /** Grid position as `row.column`. */
+  readonly at: string;
   readonly isActive: boolean;
   open(): void;
 }
 
-/** How many nodes are in each state. */
-function StateCounts({ row: { name, placements }, place, isActive, open }: StateCountsProps) {
-  const looks = [...Map.groupBy(placements, getDisplayState)].map(([look, { length }]) => ({ look, length }));
-  const words = looks.map(({ look, length }) => `${length} ${placementLabels[look]}`).join(', ');
+/** Shows the number of nodes in each state. */
+function StateCounts({ row: { name, placements }, at, isActive, open }: StateCountsProps) {
+  const counts = [...Map.groupBy(placements, getDisplayState)].map(([displayState, { length }]) => ({ displayState, length }));
+  const labels = counts.map(({ displayState, length }) => `${length} ${placementLabels[displayState]}`).join(', ');
   return (
     <button
       type="button"
-      class="place in-figures"
-      data-place={place}
+      class="cell state-counts"
+      data-cell={at}
       tabIndex={isActive ? 0 : -1}
-      aria-label={texts.summarized(name, words)}
-      title={words}
+      aria-label={texts.summarized(name, labels)}
+      title={labels}
       onClick={open}
     >
-      {looks.map(({ look, length }) => (
-        <span key={look} class={`look-${look}`}>
-          <StateIcon state={look} /> {length}
+      {counts.map(({ displayState, length }) => (
+        <span key={displayState} class={`state-${displayState}`}>
+          <StateIcon state={displayState} /> {length}
         </span>
       ))}
     </button>
   );
 }
 
-/** A place of a grid, from 0. */
+/** A zero-based cell position. */
 export interface GridPosition {
   readonly row: number;
   readonly column: number;
@@ -270,18 +267,18 @@ export interface GridPosition {
 
 interface KeyPress {
   readonly key: string;
-  /** Whether the control key was held: Home and End then lead to the first and the last place of all. */
+  /** With Ctrl, Home and End move to the first and last cell of the grid. */
   readonly isControl: boolean;
   readonly size: { readonly rows: number; readonly columns: number };
 }
 
-/** Where a key leads in a grid, as the ARIA practices have it; undefined for keys that lead nowhere. */
+/** Returns the next cell according to the ARIA grid pattern, or undefined for non-navigation keys. */
 function moveInGrid(
   { row, column }: GridPosition,
   { key, isControl, size }: KeyPress,
 ): GridPosition | undefined {
   const last = { row: size.rows - 1, column: size.columns - 1 };
-  const places: Readonly<Record<string, GridPosition>> = {
+  const targets: Readonly<Record<string, GridPosition>> = {
     ArrowUp: { row: row - 1, column },
     ArrowDown: { row: row + 1, column },
     ArrowLeft: { row, column: column - 1 },
@@ -291,7 +288,7 @@ function moveInGrid(
     PageUp: { row: row - 10, column },
     PageDown: { row: row + 10, column },
   };
-  const next = places[key];
+  const next = targets[key];
   if (!next) return undefined;
   return { row: clamp(next.row, last.row), column: clamp(next.column, last.column) };
 }
@@ -302,6 +299,6 @@ function clamp(value: number, last: number): number {
 
 const narrow = matchMedia('(width < 45rem)');
 
-/** Whether the page is too narrow for wide tables; the styles know the same width. */
+/** Whether the viewport is narrow. The breakpoint must match the stylesheets. */
 const isNarrow = signal(narrow.matches);
 narrow.addEventListener('change', () => (isNarrow.value = narrow.matches));

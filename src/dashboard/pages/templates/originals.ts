@@ -4,70 +4,69 @@ import { templateFields, type TemplateRow } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { printQuery, type LiveQueryOptions } from '../../live/queries.ts';
 
-/** Originals with their places, as far as they were asked for. */
+/** The originals loaded so far, with their placements. */
 export interface Originals {
   readonly rows: readonly TemplateRow[];
-  /** How many there are in all. */
+  /** Total number of originals on the server. */
   readonly total: number;
 }
 
 /**
- * Takes over what the stream tells of originals that are known. What did not change stays the same object, down to the
- * single place. Where there is a new one, or one became a replica, everything has to be asked again: undefined.
+ * Applies a stream event to the loaded originals. Unchanged rows and placements keep their object identity.
+ * Returns undefined to request a refetch if the event contains a new original.
  */
-export function patchOriginals(known: Originals, activity: Activity): Originals | undefined {
+export function patchOriginals(cached: Originals, activity: Activity): Originals | undefined {
   const removed = new Set(activity.removedTemplateIds);
   const changed = new Map(activity.templates.map((row) => [row.id, row]));
   const steps = new Map(activity.steps.map((step) => [step.id, step]));
-  const rows = known.rows
+  const rows = cached.rows
     .filter(({ id }) => !removed.has(id))
     .map((row) => {
-      const now = changed.get(row.id);
+      const updated = changed.get(row.id);
       changed.delete(row.id);
-      return patchSteps(now ? reuseUnchanged(row, sortPlacements(now)) : row, steps);
+      return patchSteps(updated ? reuseUnchanged(row, sortPlacements(updated)) : row, steps);
     });
   const isNew = [...changed.values()].some((row) => !row.isReplica && !row.isClassTemplate);
   if (isNew) return undefined;
-  const isSame = rows.length === known.rows.length && rows.every((row, index) => row === known.rows[index]);
-  return isSame ? known : { rows, total: known.total - (known.rows.length - rows.length) };
+  const isSame = rows.length === cached.rows.length && rows.every((row, index) => row === cached.rows[index]);
+  return isSame ? cached : { rows, total: cached.total - (cached.rows.length - rows.length) };
 }
 
-/** A row with its copies as far as they are now. */
+/** Updates the step progress of a row's placements. */
 function patchSteps(row: TemplateRow, steps: ReadonlyMap<string, Activity['steps'][number]>): TemplateRow {
-  const isMoving = row.placements.some(({ step }) => step && steps.has(step.id));
-  if (!isMoving) return row;
-  const placements = row.placements.map((place) => {
-    const step = place.step && steps.get(place.step.id);
-    if (!step || (step.phase === place.step?.phase && step.percent === place.step.percent)) return place;
-    return { ...place, step: { id: step.id, phase: step.phase, percent: step.percent } };
+  const hasUpdates = row.placements.some(({ step }) => step && steps.has(step.id));
+  if (!hasUpdates) return row;
+  const placements = row.placements.map((placement) => {
+    const step = placement.step && steps.get(placement.step.id);
+    if (!step || (step.phase === placement.step?.phase && step.percent === placement.step.percent)) return placement;
+    return { ...placement, step: { id: step.id, phase: step.phase, percent: step.percent } };
   });
   return { ...row, placements };
 }
 
-/** Rows that are as they were stay the same objects. */
-export function reuseOriginals(known: Originals, { rows, total }: Originals): Originals {
-  const before = new Map(known.rows.map((row) => [row.id, row]));
+/** Preserves the object identity of rows that a refetch did not change. */
+export function reuseOriginals(cached: Originals, { rows, total }: Originals): Originals {
+  const before = new Map(cached.rows.map((row) => [row.id, row]));
   return { rows: rows.map((row) => reuseUnchanged(before.get(row.id), row)), total };
 }
 
-/** The row as it is now; the known objects for what of it is equal. */
-function reuseUnchanged(before: TemplateRow | undefined, now: TemplateRow): TemplateRow {
-  if (!before) return now;
-  const placements = now.placements.map((place, index) => {
-    const known = before.placements[index];
-    return known && isEqual(known, place) ? known : place;
+/** Returns the updated row, reusing previous objects that are unchanged. */
+function reuseUnchanged(before: TemplateRow | undefined, updated: TemplateRow): TemplateRow {
+  if (!before) return updated;
+  const placements = updated.placements.map((placement, index) => {
+    const cached = before.placements[index];
+    return cached && isEqual(cached, placement) ? cached : placement;
   });
-  return isEqual(before, now) ? before : { ...now, placements };
+  return isEqual(before, updated) ? before : { ...updated, placements };
 }
 
-function isEqual(before: object, now: object): boolean {
-  return JSON.stringify(before) === JSON.stringify(now);
+function isEqual(before: object, updated: object): boolean {
+  return JSON.stringify(before) === JSON.stringify(updated);
 }
 
-/** pve2 before pve10. */
+/** Sorts pve2 before pve10. */
 const collator = new Intl.Collator(undefined, { numeric: true });
 
-/** An original with its nodes in the order in which people count. */
 function sortPlacements(row: TemplateRow): TemplateRow {
   return { ...row, placements: row.placements.toSorted((a, b) => collator.compare(a.node, b.node)) };
 }
@@ -95,22 +94,22 @@ const originalsDocument = graphql(
   [templateFields],
 );
 
-/** The most originals that a page holds; who has more narrows them by the list of all templates. */
+/** Loading stops at this many originals. The list view can page through all templates. */
 const maxOriginals = 1000;
 
-/** Originals that are asked for first: about what is seen at once. Nobody waits for the others. */
+/** The first page is about one screenful, so that it appears quickly. */
 const firstPageSize = 30;
 
-/** All originals with their places, page after page: the first is shown while the next is asked. */
+/** Loads originals and their placements, displaying each page as it arrives. */
 export const originalsQuery: LiveQueryOptions<Originals> = {
   kinds: ['templates'],
   fetch: fetchOriginals,
   patch: patchOriginals,
   reuse: reuseOriginals,
-  write: () => printQuery(originalsDocument, {}),
+  printDocument: () => printQuery(originalsDocument, {}),
 };
 
-async function fetchOriginals(tell: (part: Originals) => void): Promise<Originals> {
+async function fetchOriginals(onPartial: (part: Originals) => void): Promise<Originals> {
   const rows: TemplateRow[] = [];
   for (let after: string | null = null; ;) {
     const variables: { after: string | null; first?: number } = after
@@ -118,9 +117,9 @@ async function fetchOriginals(tell: (part: Originals) => void): Promise<Original
       : { after, first: firstPageSize };
     const { templates } = await send(originalsDocument, variables);
     rows.push(...templates.nodes.map(sortPlacements));
-    const known = { rows, total: templates.totalCount };
-    if (!templates.pageInfo.hasNextPage || rows.length >= maxOriginals) return known;
-    tell({ ...known, rows: [...rows] });
+    const cached = { rows, total: templates.totalCount };
+    if (!templates.pageInfo.hasNextPage || rows.length >= maxOriginals) return cached;
+    onPartial({ ...cached, rows: [...rows] });
     after = templates.pageInfo.endCursor;
   }
 }

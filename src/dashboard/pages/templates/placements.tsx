@@ -14,22 +14,22 @@ import { placementTexts, templatesTexts as texts } from '../../texts/templates.t
 import { findReplica, getDisplayState } from './filter.ts';
 import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
 
-/** What is the case on each node; each leads to its story. */
+/** Lists the state of a template on each node. Clicking a node opens the placement details. */
 export function PlacementList({ row }: { row: TemplateRow }) {
   const [opened, setOpened] = useState<string>();
   const placement = row.placements.find(({ node }) => node === opened);
   return (
     <>
       <ul class="lines">
-        {row.placements.map((one) => (
-          <li key={one.node}>
-            <StateIcon state={getDisplayState(one)} />{' '}
-            <button type="button" class="plain" onClick={() => setOpened(one.node)}>
-              {one.node}
+        {row.placements.map((item) => (
+          <li key={item.node}>
+            <StateIcon state={getDisplayState(item)} />{' '}
+            <button type="button" class="plain" onClick={() => setOpened(item.node)}>
+              {item.node}
             </button>{' '}
             <small>
-              {describePlacement(one)}
-              {one.vmid !== null && ` · ${one.vmid}`}
+              {describePlacement(item)}
+              {item.vmid !== null && ` · ${item.vmid}`}
             </small>
           </li>
         ))}
@@ -40,47 +40,47 @@ export function PlacementList({ row }: { row: TemplateRow }) {
 }
 
 interface MatrixCellProps {
-  /** What the template is called. */
+  /** Template name. */
   readonly name: string;
   readonly placement: Placement;
-  /** Its row and column in the grid. */
+  /** Grid position as `row.column`. */
   readonly at: string;
-  /** Whether Tab leads to it. */
+  /** Whether this cell is the grid's tab stop. */
   readonly isActive: boolean;
   open(): void;
 }
 
-/** What is the case for a template on one node. */
+/** Renders the state of a template on one node. */
 export function MatrixCell({ name, placement, at, isActive, open }: MatrixCellProps) {
-  const look = getDisplayState(placement);
+  const displayState = getDisplayState(placement);
   const state = describePlacement(placement);
   return (
     <td>
       <button
         type="button"
-        class={`place look-${look}`}
-        data-place={at}
+        class={`cell state-${displayState}`}
+        data-cell={at}
         tabIndex={isActive ? 0 : -1}
-        aria-label={texts.place(name, placement.node, state)}
+        aria-label={texts.placement(name, placement.node, state)}
         title={placement.reason ?? state}
         style={
-          placement.status === 'BEING_MADE' && placement.step
+          placement.status === 'IN_PROGRESS' && placement.step
             ? { backgroundSize: `${placement.step.percent}% 4px` }
             : undefined
         }
         onClick={open}
       >
-        {/* There are thousands: each is one component, and not two. */}
-        {StateIcon({ state: look })}
+        {/* A direct call saves a component instance in each of thousands of cells. */}
+        {StateIcon({ state: displayState })}
       </button>
     </td>
   );
 }
 
-/** "migrating, 62 percent", or the word for the state. */
+/** Returns the state label or, during a copy, the progress: "Migrating, 62 percent". */
 export function describePlacement(placement: Placement): string {
   const { status, step } = placement;
-  if (status === 'BEING_MADE' && step) return texts.percent(phaseLabels[step.phase], step.percent);
+  if (status === 'IN_PROGRESS' && step) return texts.percent(phaseLabels[step.phase], step.percent);
   return placementLabels[getDisplayState(placement)];
 }
 
@@ -90,27 +90,27 @@ interface PlacementSheetProps {
   onClose(): void;
 }
 
-/** The story of one place: what is the case there and why, how far it is, and what can be done. */
+/** Shows the state, progress and actions of a placement in a side panel. */
 export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps) {
-  const [acting, setActing] = useState<'copy' | 'remove'>();
+  const [dialog, setDialog] = useState<'copy' | 'remove'>();
   const { node, vmid, reason, step, status } = placement;
   const replica = findReplica(placement);
-  if (acting === 'copy') {
+  if (dialog === 'copy') {
     return <ReplicateSheet templates={[row]} node={node} onClose={onClose} />;
   }
-  if (acting === 'remove' && replica !== undefined) {
+  if (dialog === 'remove' && replica !== undefined) {
     return <RemoveSheet clusterId={row.clusterId ?? ''} vmids={[replica]} onClose={onClose} />;
   }
-  const isOpen = ['MISSING', 'FAILED', 'OUTDATED', 'NOT_WANTED', 'NOT_POSSIBLE'].includes(status);
+  const isOpen = ['MISSING', 'FAILED', 'OUTDATED', 'EXCLUDED', 'BLOCKED'].includes(status);
   const actions = canActAs('OPERATOR') && (
     <>
       {replica !== undefined && canActAs('ADMIN') && (
-        <button type="button" class="danger" onClick={() => setActing('remove')}>
+        <button type="button" class="danger" onClick={() => setDialog('remove')}>
           {placementTexts.remove}
         </button>
       )}
       {isOpen && (
-        <button type="button" class="primary" onClick={() => setActing('copy')}>
+        <button type="button" class="primary" onClick={() => setDialog('copy')}>
           {placementTexts.copyHere}
         </button>
       )}
@@ -147,11 +147,10 @@ const stepDocument = graphql(
   [stepFields],
 );
 
-/** How far the copy to a place is, or how it ended. */
 function StepDetails({ id }: { id: string }) {
-  const answer = useQuery(stepDocument, { id }, { kinds: ['runs'], patch: patchStep });
+  const result = useQuery(stepDocument, { id }, { kinds: ['runs'], patch: patchStep });
   return (
-    <QueryResult result={answer}>
+    <QueryResult result={result}>
       {({ node: step }) =>
         step && 'phase' in step ? (
           <dl class="facts">
@@ -160,7 +159,7 @@ function StepDetails({ id }: { id: string }) {
               <ProgressBar percent={step.percent} label={phaseLabels[step.phase]} />
               <TransferStats {...step} />
             </Fact>
-            <Fact name={placementTexts.way}>{copyMethodLabels[step.way] ?? step.way}</Fact>
+            <Fact name={placementTexts.method}>{copyMethodLabels[step.method] ?? step.method}</Fact>
             {step.targetStorage !== null && <Fact name={placementTexts.storage}>{step.targetStorage}</Fact>}
           </dl>
         ) : null
@@ -171,8 +170,8 @@ function StepDetails({ id }: { id: string }) {
 
 type StepData = ResultOf<typeof stepDocument>;
 
-function patchStep(found: StepData, { steps }: Activity): StepData {
-  const { node } = found;
-  if (!node || !('id' in node)) return found;
+function patchStep(data: StepData, { steps }: Activity): StepData {
+  const { node } = data;
+  if (!node || !('id' in node)) return data;
   return { node: steps.find(({ id }) => id === node.id) ?? node };
 }

@@ -30,35 +30,35 @@ type Plans = NonNullable<ResultOf<typeof replicateDocument>['replicate']['plans'
 
 interface ReplicateSheetProps {
   readonly templates: readonly Pick<TemplateRow, 'vmid' | 'clusterId'>[];
-  /** Only to this node; to all that want them when absent. */
+  /** Target node. Defaults to all nodes that the policy requires. */
   readonly node?: string;
   onClose(): void;
 }
 
-/** Has templates copied to where they are missing, after telling what that means. */
+/** Previews and starts the replication of the given templates. */
 export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps) {
-  const ask = async ({ dryRun, idempotencyKey }: ActionRequest): Promise<ActionResult<Plans>> => {
+  const submit = async ({ dryRun, idempotencyKey }: ActionRequest): Promise<ActionResult<Plans>> => {
     const clusters = Map.groupBy(templates, ({ clusterId }) => clusterId);
-    const answers = await Promise.all(
-      [...clusters].map(([clusterId, own]) => {
-        const vmids = own.map(({ vmid }) => vmid);
-        const what = node === undefined ? { vmids } : { places: vmids.map((vmid) => ({ vmid, node })) };
+    const results = await Promise.all(
+      [...clusters].map(([clusterId, group]) => {
+        const vmids = group.map(({ vmid }) => vmid);
+        const selection = node === undefined ? { vmids } : { placements: vmids.map((vmid) => ({ vmid, node })) };
         const key = `${idempotencyKey} ${clusterId}`;
-        const input = { clusterId, ...what, retry: true, dryRun, idempotencyKey: dryRun ? null : key };
+        const input = { clusterId, ...selection, retry: true, dryRun, idempotencyKey: dryRun ? null : key };
         return send(replicateDocument, { input });
       }),
     );
     return {
-      plan: answers.flatMap(({ replicate }) => replicate.plans ?? []),
-      userErrors: answers.flatMap(({ replicate }) => replicate.userErrors),
-      runNumber: answers.find(({ replicate }) => replicate.run)?.replicate.run?.databaseId,
+      plan: results.flatMap(({ replicate }) => replicate.plans ?? []),
+      userErrors: results.flatMap(({ replicate }) => replicate.userErrors),
+      runNumber: results.find(({ replicate }) => replicate.run)?.replicate.run?.databaseId,
     };
   };
   return (
     <ActionSheet
       title={texts.title}
-      submit={ask}
-      hasWork={(plans) => plans.some(({ lines }) => lines.some(({ way }) => way !== null))}
+      submit={submit}
+      hasWork={(plans) => plans.some(({ lines }) => lines.some(({ method }) => method !== null))}
       describe={(plans) => plans.map((plan) => <PlanLines key={plan.clusterId} plan={plan} />)}
       onClose={onClose}
     />
@@ -94,7 +94,7 @@ const removeDocument = graphql(
 
 type Removal = ResultOf<typeof removeDocument>['removeReplicas'];
 
-/** Replicas that go without their cluster's name being typed. */
+/** Removing more replicas than this requires typing the cluster ID. */
 const confirmationThreshold = 5;
 
 interface RemoveSheetProps {
@@ -103,9 +103,9 @@ interface RemoveSheetProps {
   onClose(): void;
 }
 
-/** Removes replicas, after telling which go and which stay. */
+/** Previews and starts the removal of the given replicas. */
 export function RemoveSheet({ clusterId, vmids, onClose }: RemoveSheetProps) {
-  const ask = async ({ dryRun, idempotencyKey, confirm }: ActionRequest): Promise<ActionResult<Removal>> => {
+  const submit = async ({ dryRun, idempotencyKey, confirm }: ActionRequest): Promise<ActionResult<Removal>> => {
     const input = {
       clusterId,
       vmids: [...vmids],
@@ -122,7 +122,7 @@ export function RemoveSheet({ clusterId, vmids, onClose }: RemoveSheetProps) {
       title={removeTexts.title}
       start={removeTexts.start}
       isDestructive
-      submit={ask}
+      submit={submit}
       hasWork={({ remove }) => remove.length > 0}
       nameToConfirm={({ remove }) => (remove.length > confirmationThreshold ? clusterId : undefined)}
       describe={({ remove, keep }) => (
@@ -130,7 +130,7 @@ export function RemoveSheet({ clusterId, vmids, onClose }: RemoveSheetProps) {
           {remove.length > 0 && <p>{planTexts.removes(remove.length)}</p>}
           <Lines items={remove.map(({ name, node, vmid }) => planTexts.replica(name, node, vmid))} />
           {keep.length > 0 && <p>{planTexts.keeps(keep.length)}</p>}
-          <Lines items={keep.map(({ name, node, reason }) => planTexts.place(name, node, reason))} />
+          <Lines items={keep.map(({ name, node, reason }) => planTexts.placement(name, node, reason))} />
         </>
       )}
       onClose={onClose}

@@ -34,13 +34,13 @@ const listDocument = graphql(`
   }
 `);
 
-/** Every template there is, replicas and those of classes among them, found by the server however many there are. */
+/** Lists all templates, including replicas and class templates, with server-side search and pagination. */
 export function TemplateList() {
   const [query, change] = useSearchParams();
   const text = query['text'] ?? '';
   const pagination = usePagination(text);
   const where = text ? { name: { contains: text } } : null;
-  const answer = useQuery(listDocument, { after: pagination.after, where }, { kinds: ['templates'] });
+  const result = useQuery(listDocument, { after: pagination.after, where }, { kinds: ['templates'] });
   const names = texts.columns;
   return (
     <>
@@ -54,10 +54,10 @@ export function TemplateList() {
           onInput={({ currentTarget }) => change({ text: currentTarget.value })}
         />
       </search>
-      <QueryResult result={answer}>
+      <QueryResult result={result}>
         {({ templates }) =>
           templates.totalCount === 0 ? (
-            <p class="empty">{text ? templatesTexts.nothing : templatesTexts.none}</p>
+            <p class="empty">{text ? templatesTexts.noResults : templatesTexts.none}</p>
           ) : (
             <>
               <Table
@@ -72,7 +72,7 @@ export function TemplateList() {
                     ),
                   ],
                   [names.vmid, ({ vmid }) => vmid],
-                  [names.place, ({ clusterId, node }) => [clusterId, node].filter(Boolean).join(' / ')],
+                  [names.location, ({ clusterId, node }) => [clusterId, node].filter(Boolean).join(' / ')],
                   [names.kind, describeKind],
                   [names.state, ({ state }) => texts.states[state]],
                   [names.size, ({ diskBytes }) => diskBytes !== null && formatBytes(diskBytes)],
@@ -101,6 +101,6 @@ interface Role {
 
 function describeKind(row: Role): string {
   if (row.isClassTemplate) return texts.classTemplate;
-  if (row.sourceClusterId !== null) return texts.cameFrom(row.sourceClusterId, row.sourceVmid);
+  if (row.sourceClusterId !== null) return texts.copiedFrom(row.sourceClusterId, row.sourceVmid);
   return row.isReplica ? texts.replicaOf(row.sourceVmid) : texts.original;
 }

@@ -64,17 +64,17 @@ const templateDocument = graphql(
 type TemplateData = ResultOf<typeof templateDocument>;
 type Template = NonNullable<TemplateData['template']>;
 
-/** All about one template: what it is, where it is, how to clone it, and what happened to it. */
+/** Shows the details, placements, clone commands and history of a template. */
 export function TemplatePage() {
   const { clusterId = '', vmid = '' } = useRoute().params;
   const variables = { clusterId, vmid: parseInteger(vmid) };
-  const answer = useQuery(templateDocument, variables, { kinds: ['templates', 'changes', 'runs'] });
-  usePageTitle(answer.data?.template?.name ?? texts.title(variables.vmid));
+  const result = useQuery(templateDocument, variables, { kinds: ['templates', 'changes', 'runs'] });
+  usePageTitle(result.data?.template?.name ?? texts.title(variables.vmid));
   return (
-    <QueryResult result={answer}>
-      {(found) =>
-        found.template ? (
-          <TemplateDetails template={found.template} found={found} />
+    <QueryResult result={result}>
+      {(data) =>
+        data.template ? (
+          <TemplateDetails template={data.template} data={data} />
         ) : (
           <NotFound text={texts.none(variables.vmid, variables.clusterId)} />
         )
@@ -83,10 +83,10 @@ export function TemplatePage() {
   );
 }
 
-function TemplateDetails({ template, found }: { template: Template; found: TemplateData }) {
+function TemplateDetails({ template, data }: { template: Template; data: TemplateData }) {
   const [isReplicating, setReplicating] = useState(false);
   const { name, vmid, clusterId, cluster, kind, isReplica } = template;
-  const users = found.classes.filter(
+  const classes = data.classes.filter(
     (used) => used.sourceVmid === vmid && used.cluster?.clusterId === clusterId,
   );
   return (
@@ -112,16 +112,16 @@ function TemplateDetails({ template, found }: { template: Template; found: Templ
         <Facts template={template} />
         {template.placements.length > 0 && (
           <section class="card">
-            <h2>{texts.places}</h2>
+            <h2>{texts.placements}</h2>
             <PlacementList row={template} />
           </section>
         )}
         <CloneSnippets template={template} />
-        {users.length > 0 && (
+        {classes.length > 0 && (
           <section class="card">
             <h2>{texts.classes}</h2>
             <ul class="lines">
-              {users.map((used) => (
+              {classes.map((used) => (
                 <li key={used.databaseId}>
                   <a href={`/classes/${used.databaseId}`}>{used.name}</a>
                 </li>
@@ -129,7 +129,7 @@ function TemplateDetails({ template, found }: { template: Template; found: Templ
             </ul>
           </section>
         )}
-        <History changes={found.templateChanges.nodes} />
+        <History changes={data.templateChanges.nodes} />
       </div>
       {isReplicating && <ReplicateSheet templates={[template]} onClose={() => setReplicating(false)} />}
     </>

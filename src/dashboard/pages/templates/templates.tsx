@@ -25,7 +25,7 @@ import { TemplateList } from './template-list.tsx';
 
 const views = ['matrix', 'list', 'nodes'] as const;
 
-/** Which template is where: originals and nodes, as a matrix, a list, or node by node. */
+/** Shows templates as a matrix, as a list or grouped by node. */
 export function TemplatesPage() {
   usePageTitle(texts.title);
   const [query, change] = useSearchParams();
@@ -62,7 +62,7 @@ interface PlacementsProps {
 
 function Placements({ originals, view, filter, change }: PlacementsProps) {
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
-  const [acting, setActing] = useState<'replicate' | 'remove'>();
+  const [dialog, setDialog] = useState<'replicate' | 'remove'>();
   const toggle = useCallback(({ id }: TemplateRow) => {
     setSelected((before) =>
       before.has(id) ? before.difference(new Set([id])) : before.union(new Set([id])),
@@ -73,16 +73,16 @@ function Placements({ originals, view, filter, change }: PlacementsProps) {
   const chosen = shown.filter(({ id }) => selected.has(id));
   const clusters = [...new Set(chosen.map(({ clusterId }) => clusterId))];
   const replicas = chosen.flatMap(({ placements }) =>
-    placements.flatMap((place) => findReplica(place) ?? []),
+    placements.flatMap((placement) => findReplica(placement) ?? []),
   );
-  const close = () => setActing(undefined);
+  const close = () => setDialog(undefined);
   return (
     <>
       <Filters rows={originals.rows} filter={filter} change={change} />
       {originals.rows.length < originals.total && (
         <p class="notice">{texts.more(originals.rows.length, originals.total)}</p>
       )}
-      {shown.length === 0 && <p class="empty">{texts.nothing}</p>}
+      {shown.length === 0 && <p class="empty">{texts.noResults}</p>}
       {view === 'matrix' ? (
         <Matrix rows={shown} selected={selected} toggle={canActAs('OPERATOR') ? toggle : undefined} />
       ) : (
@@ -93,20 +93,20 @@ function Placements({ originals, view, filter, change }: PlacementsProps) {
         <div class="selection" role="region" aria-label={texts.selected(chosen.length)}>
           {texts.selected(chosen.length)}
           <div class="actions">
-            {/* Removals are asked for cluster by cluster: each is confirmed by its name. */}
+            {/* A removal is limited to one cluster because it is confirmed with the cluster ID. */}
             {clusters.length === 1 && replicas.length > 0 && canActAs('ADMIN') && (
-              <button type="button" class="danger" onClick={() => setActing('remove')}>
+              <button type="button" class="danger" onClick={() => setDialog('remove')}>
                 {texts.remove}
               </button>
             )}
-            <button type="button" class="primary" onClick={() => setActing('replicate')}>
+            <button type="button" class="primary" onClick={() => setDialog('replicate')}>
               {texts.replicate}
             </button>
           </div>
         </div>
       )}
-      {acting === 'replicate' && <ReplicateSheet templates={chosen} onClose={close} />}
-      {acting === 'remove' && <RemoveSheet clusterId={clusters[0] ?? ''} vmids={replicas} onClose={close} />}
+      {dialog === 'replicate' && <ReplicateSheet templates={chosen} onClose={close} />}
+      {dialog === 'remove' && <RemoveSheet clusterId={clusters[0] ?? ''} vmids={replicas} onClose={close} />}
     </>
   );
 }
@@ -117,7 +117,7 @@ interface FiltersProps {
   change(changed: Filter): void;
 }
 
-/** Narrows the templates; each choice tells how many it would leave, and stands in the page's address. */
+/** Renders the template filters, with a match count for each option. */
 function Filters({ rows, filter, change }: FiltersProps) {
   const isFiltered = Boolean(filter.text) || filterNames.some((name) => filter[name]);
   const clear = { text: undefined, ...Object.fromEntries(filterNames.map((name) => [name, undefined])) };
@@ -151,7 +151,7 @@ function Filters({ rows, filter, change }: FiltersProps) {
   );
 }
 
-/** Words for choices that are codes. */
+/** Display labels for filter values that are codes. */
 const choiceLabels: Partial<Record<FilterName, Readonly<Record<string, string>>>> = {
   state: placementLabels,
   os: osLabels,
@@ -164,16 +164,16 @@ interface FacetSelectProps extends Omit<FiltersProps, 'rows'> {
 
 function FacetSelect({ name, choices, filter, change }: FacetSelectProps) {
   const chosen = filter[name] ?? '';
-  // One choice narrows nothing.
+  // Hide a filter that has only one option.
   if (choices.length < 2 && !chosen) return null;
   return (
     <label>
       {texts.filters[name]}
       <select value={chosen} onChange={({ currentTarget }) => change({ [name]: currentTarget.value })}>
         <option value="">{texts.all}</option>
-        {choices.map(([value, many]) => (
+        {choices.map(([value, count]) => (
           <option key={value} value={value}>
-            {choiceLabels[name]?.[value] ?? value} ({many})
+            {choiceLabels[name]?.[value] ?? value} ({count})
           </option>
         ))}
       </select>
@@ -181,21 +181,20 @@ function FacetSelect({ name, choices, filter, change }: FacetSelectProps) {
   );
 }
 
-/** Node by node what is the case there: for who looks after one machine. */
 function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
-  const places = rows.flatMap((row) => row.placements.map((place) => ({ row, place })));
-  const nodes = Map.groupBy(places, ({ row, place }) => `${row.clusterId} / ${place.node}`);
+  const placements = rows.flatMap((row) => row.placements.map((placement) => ({ row, placement })));
+  const nodes = Map.groupBy(placements, ({ row, placement }) => `${row.clusterId} / ${placement.node}`);
   return (
     <div class="cards">
-      {[...nodes].map(([name, own]) => (
+      {[...nodes].map(([name, group]) => (
         <section key={name} class="card">
           <h2>{name}</h2>
           <ul class="lines">
-            {own.map(({ row, place }) => (
+            {group.map(({ row, placement }) => (
               <li key={row.id}>
-                <StateIcon state={getDisplayState(place)} />{' '}
+                <StateIcon state={getDisplayState(placement)} />{' '}
                 <a href={`/templates/${encodeURIComponent(row.clusterId ?? '')}/${row.vmid}`}>{row.name}</a>{' '}
-                <small>{describePlacement(place)}</small>
+                <small>{describePlacement(placement)}</small>
               </li>
             ))}
           </ul>
@@ -210,22 +209,21 @@ const legendStates: readonly DisplayState[] = [
   'PRESENT',
   'SHARED',
   'WAITING',
-  'BEING_MADE',
+  'IN_PROGRESS',
   'MISSING',
   'OUTDATED',
   'FAILED',
-  'NOT_POSSIBLE',
-  'NOT_WANTED',
+  'BLOCKED',
+  'EXCLUDED',
   'UNKNOWN',
 ];
 
-/** What the signs of the matrix mean. */
 function Legend() {
   return (
     <ul class="legend" aria-label={texts.legend}>
-      {legendStates.map((look) => (
-        <li key={look}>
-          <StateIcon state={look} /> {placementLabels[look]}
+      {legendStates.map((displayState) => (
+        <li key={displayState}>
+          <StateIcon state={displayState} /> {placementLabels[displayState]}
         </li>
       ))}
     </ul>

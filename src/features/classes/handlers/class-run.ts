@@ -19,43 +19,43 @@ import { computeClassState } from '../state.ts';
 import { toClassStepSpecs } from './step-specs.ts';
 
 /**
- * What is to go of the cluster's classes and can go now. Of what stays it is written why. A class that a run is open of is
- * left to it.
+ * Plans the pending removals of class guests that are no longer blocked, and records the blockers of the
+ * others. Skips classes with an active run.
  */
-export async function planPendingRemovals(pass: PlannerContext, now: Date): Promise<RemoveStepSpec[]> {
-  const { store, clusterId } = pass;
+export async function planPendingRemovals(context: PlannerContext, now: Date): Promise<RemoveStepSpec[]> {
+  const { store, clusterId } = context;
   const classes = await store.prisma.class.findMany({
     where: {
       clusterId,
-      looseGuests: { some: { state: 'LEAVING' } },
+      leftoverGuests: { some: { state: 'PENDING_REMOVAL' } },
       runs: { none: { status: { not: 'FINISHED' } } },
     },
     orderBy: { id: 'asc' },
   });
-  const orders = await Promise.all(classes.map((found) => planClassRemovals(pass, found, now)));
-  return orders.flat();
+  const specs = await Promise.all(classes.map((classRow) => planClassRemovals(context, classRow, now)));
+  return specs.flat();
 }
 
 async function planClassRemovals(
   { store, client, clusterId, random }: PlannerContext,
-  found: ClassRow,
+  classRow: ClassRow,
   now: Date,
 ): Promise<RemoveStepSpec[]> {
-  const guests = await inspectPendingRemovals(store, createRetryingClient(client), found.id);
-  const kinds = await store.prisma.looseGuest.findMany({
-    where: { classId: found.id },
+  const guests = await inspectPendingRemovals(store, createRetryingClient(client), classRow.id);
+  const kinds = await store.prisma.leftoverGuest.findMany({
+    where: { classId: classRow.id },
     select: { kind: true },
   });
   const guestKind = kinds.some(({ kind }) => kind === 'LXC') ? 'lxc' : 'qemu';
   const plan = planDeletion({ guestKind, guests });
   await recordRemovalBlockers(store, clusterId, { keep: plan.keep, now });
-  const orders = toClassStepSpecs(found, { ...plan, attempt: [] }, () => createToken(random));
-  return orders.filter((order) => order.kind === 'REMOVE');
+  const specs = toClassStepSpecs(classRow, { ...plan, attempt: [] }, () => createToken(random));
+  return specs.filter((order) => order.kind === 'REMOVE');
 }
 
 /**
- * When a run is over, however it ended: what could not be removed is booked as leaving, and of each class that the run
- * worked on it is written what it is now. What is there decides.
+ * Records failed removals and recomputes the state of each affected class. Called when a run finishes,
+ * whatever its outcome.
  */
 export async function finishClassRun(database: Database, run: RunRow, now: Date): Promise<void> {
   const { classId, kind } = run;
@@ -70,21 +70,23 @@ export async function finishClassRun(database: Database, run: RunRow, now: Date)
   }
 }
 
-/** The class of the run; of a pass over the whole cluster those that something may have become of. */
+/**
+ * Returns the run's class or, for a cluster-wide replication run, every class whose state may have changed.
+ */
 async function listClasses(database: Database, { classId, clusterId, kind }: RunRow): Promise<number[]> {
   if (classId !== null) return [classId];
   if (kind !== 'REPLICATION') return [];
-  const hanging = { looseGuests: { some: { state: 'LEAVING' } } } as const;
-  const found = await database.class.findMany({
-    where: { clusterId, OR: [{ state: 'DEGRADED' }, hanging] },
+  const hasPendingRemovals = { leftoverGuests: { some: { state: 'PENDING_REMOVAL' } } } as const;
+  const classRow = await database.class.findMany({
+    where: { clusterId, OR: [{ state: 'DEGRADED' }, hasPendingRemovals] },
     select: { id: true },
   });
-  return found.map(({ id }) => id);
+  return classRow.map(({ id }) => id);
 }
 
 /**
- * What a run was to remove of classes and did not: a guest that is to go stays in the books as leaving, with the reason.
- * An old machine whose successor could not be made is not to go, and stays the student's.
+ * Marks the class guests that a run failed to remove as pending removal, with the reason. If a reset could
+ * not create a replacement, the student keeps the old guest.
  */
 export async function recordFailedRemovals(database: Database, run: RunRow, now: Date): Promise<void> {
   const steps = await database.replicationStep.findMany({
@@ -96,7 +98,7 @@ export async function recordFailedRemovals(database: Database, run: RunRow, now:
     if (vmid === null || classId === null) continue;
     const failed = { ...step, vmid, classId };
     const reason = { code: step.errorCode ?? 'TASK_FAILED', message: step.errorMessage ?? '' };
-    if (reason.code === 'NOT_OURS') await deleteLeftoverRecord(database, { clusterId, vmid });
+    if (reason.code === 'NOT_MANAGED') await deleteLeftoverRecord(database, { clusterId, vmid });
     else if ((await recordRemovalBlocker(database, { clusterId, vmid }, { reason, now })) === 0)
       await markForRemovalUnlessNeeded(database, failed, { run, reason, now });
   }
@@ -107,7 +109,7 @@ interface FailedRemoval extends StepRow {
   classId: number;
 }
 
-/** It is not in the books of what is to go yet. */
+/** Marks a guest that has no leftover record as pending removal, unless the class still needs it. */
 async function markForRemovalUnlessNeeded(
   database: Database,
   step: FailedRemoval,
@@ -115,18 +117,18 @@ async function markForRemovalUnlessNeeded(
 ): Promise<void> {
   const { clusterId, vmid, classId, guestKind: kind, targetNode: node, name } = step;
   const machine = await database.classMachine.findFirst({
-    where: { classId, clusterId, vmid, madeHere: true },
+    where: { classId, clusterId, vmid, managed: true },
   });
   if (machine !== null) {
-    // Only who deletes a class wants its machines gone; who resets one wants the new machine first.
-    const leaving = run.kind === 'CLASS_DELETE' ? toPendingRemoval(machine, kind) : undefined;
-    if (leaving === undefined) return;
-    await markForRemoval(database, { ...leaving, reason }, now);
+    // A reset must keep the old guest until its replacement exists. Only a deletion gives it up.
+    const removal = run.kind === 'CLASS_DELETE' ? toPendingRemoval(machine, kind) : undefined;
+    if (removal === undefined) return;
+    await markForRemoval(database, { ...removal, reason }, now);
     await database.classMachine.delete({ where: { id: machine.id } });
     return;
   }
-  const users = await database.classMachine.count({ where: { classId, baseVmid: vmid } });
-  if (run.kind !== 'CLASS_DELETE' && users > 0) return;
+  const dependents = await database.classMachine.count({ where: { classId, baseVmid: vmid } });
+  if (run.kind !== 'CLASS_DELETE' && dependents > 0) return;
   const base = { role: 'BASE', number: null, baseVmid: null } as const;
   await markForRemoval(database, { clusterId, vmid, kind, node, name, classId, ...base, reason }, now);
 }

@@ -12,7 +12,7 @@ import {
 import type { StepHandler } from '../../../jobs/index.ts';
 import { recordClassBase, recordClassMachine } from './guest-records.ts';
 
-/** CLASS_BASE: creates the template that a class's student machines are cloned from. */
+/** CLASS_BASE: creates the template that a class's student guests are cloned from. */
 export const classBaseStepHandler: StepHandler = {
   ...cloneStepTraits,
   phases: {
@@ -22,11 +22,11 @@ export const classBaseStepHandler: StepHandler = {
     MIGRATING: migratePhase,
     CONVERTING: convertPhase,
     REGISTERING: createRegisterPhase(recordClassBase),
-    TAKING_BACK: rollbackPhase,
+    ROLLING_BACK: rollbackPhase,
   },
 };
 
-/** CLASS_TEACHER and CLASS_STUDENT: creates a machine, and optionally snapshots and starts it. */
+/** CLASS_TEACHER and CLASS_STUDENT: creates a guest, and optionally snapshots and starts it. */
 export const classMachineStepHandler: StepHandler = {
   ...cloneStepTraits,
   phases: {
@@ -36,6 +36,6 @@ export const classMachineStepHandler: StepHandler = {
     MIGRATING: migratePhase,
     STARTING: startPhase,
     REGISTERING: createRegisterPhase(recordClassMachine),
-    TAKING_BACK: rollbackPhase,
+    ROLLING_BACK: rollbackPhase,
   },
 };

@@ -5,8 +5,8 @@ import { markForRemoval, deleteLeftoverRecord, toPendingRemoval, type GuestKey }
 import type { MachineRow } from '../model.ts';
 
 /**
- * Writes the row of a machine that a step has made: the booked one of the same name. A reset finds it taken by the old
- * machine, which is booked as leaving in the same transaction: it is there until its removal is done.
+ * Records a newly created guest in the planned row with the same name. After a reset, that row still refers
+ * to the old guest, which is marked as pending removal in the same transaction so that it stays tracked.
  */
 export async function recordClassMachine(database: Database, step: StepRow, now: Date): Promise<void> {
   const { clusterId, classId, vmid, name, targetNode: node } = step;
@@ -22,77 +22,83 @@ export async function recordClassMachine(database: Database, step: StepRow, now:
     baseVmid,
     generation,
     state: 'PRESENT',
-    madeHere: true,
+    managed: true,
   } as const;
   await clearVmidReferences(database, { clusterId, vmid });
-  const booked = await findMachineRow(database, { classId, role, name });
-  if (booked === null) await database.classMachine.create({ data: { ...data, classId, role } });
+  const row = await findMachineRow(database, { classId, role, name });
+  if (row === null) await database.classMachine.create({ data: { ...data, classId, role } });
   else {
-    await markReplacedForRemoval(database, booked, { step, now });
-    await database.classMachine.update({ where: { id: booked.id }, data: { ...data, updatedAt: now } });
+    await markReplacedForRemoval(database, row, { step, now });
+    await database.classMachine.update({ where: { id: row.id }, data: { ...data, updatedAt: now } });
   }
 }
 
-/** The guest of a REMOVE step is gone: its row is freed; the row of one that was replaced has the new id already. */
+/**
+ * Deletes the records of a removed guest. The row of a replaced guest is unaffected because it already has
+ * the new VMID.
+ */
 export async function deleteGuestRecords(database: Database, step: StepRow): Promise<void> {
   const { clusterId, classId, vmid } = step;
   if (vmid === null) return;
   await deleteLeftoverRecord(database, { clusterId, vmid });
   if (classId === null) return;
-  await database.classMachine.deleteMany({ where: { classId, clusterId, vmid, madeHere: true } });
+  await database.classMachine.deleteMany({ where: { classId, clusterId, vmid, managed: true } });
 }
 
-/** The machine that a REMOVE step of a class is about was attached: nothing that is attached is removed. */
+/** Returns whether a REMOVE step targets an attached guest. Attached guests are never removed. */
 export async function isAttached(
   database: Database,
   { clusterId, classId, vmid }: StepRow,
 ): Promise<boolean> {
   if (classId === null || vmid === null) return false;
-  return (await database.classMachine.count({ where: { clusterId, vmid, madeHere: false } })) > 0;
+  return (await database.classMachine.count({ where: { clusterId, vmid, managed: false } })) > 0;
 }
 
 async function markReplacedForRemoval(
   database: Database,
-  booked: MachineRow,
+  row: MachineRow,
   { step, now }: { step: StepRow; now: Date },
 ): Promise<void> {
-  const leaving = toPendingRemoval(booked, step.guestKind);
-  if (leaving !== undefined && booked.state === 'PRESENT') await markForRemoval(database, leaving, now);
+  const removal = toPendingRemoval(row, step.guestKind);
+  if (removal !== undefined && row.state === 'PRESENT') await markForRemoval(database, removal, now);
 }
 
-/** Of machines that others made none is written over, whatever they are called. */
+/** Ignores attached guests, so that a matching name cannot overwrite their rows. */
 function findMachineRow(
   database: Database,
   where: Pick<MachineRow, 'classId' | 'role'> & { name: string },
 ): Promise<MachineRow | null> {
   return database.classMachine.findFirst({
-    where: { ...where, OR: [{ madeHere: true }, { vmid: null }] },
+    where: { ...where, OR: [{ managed: true }, { vmid: null }] },
     orderBy: { id: 'asc' },
   });
 }
 
-/** Writes the row of a base template that a step has made. */
+/** Records a base template that a step has created. */
 export async function recordClassBase(database: Database, step: StepRow, now: Date): Promise<void> {
   const { clusterId, vmid } = step;
   if (vmid !== null) await clearVmidReferences(database, { clusterId, vmid });
   await incrementGeneration(database, step);
-  await recordCreatedTemplate(database, step, { now, isClassTemplate: true, detail: 'base of a class' });
+  await recordCreatedTemplate(database, step, { now, isClassTemplate: true, detail: 'class base' });
 }
 
-/** A class has a new generation when a base is made of an original that none of its bases was made of. */
+/**
+ * Increments the class generation if the new base is the first one cloned from this generation of the
+ * original.
+ */
 async function incrementGeneration(
   database: Database,
   { classId, sourceGeneration }: StepRow,
 ): Promise<void> {
   if (classId === null) return;
-  const same = await database.template.findFirst({
+  const existing = await database.template.findFirst({
     where: { classId, isClassTemplate: true, sourceGeneration },
   });
-  if (same !== null) return;
+  if (existing !== null) return;
   await database.class.update({ where: { id: classId }, data: { generation: { increment: 1 } } });
 }
 
-/** A guest was made with an id that was free: what rows still name by it is gone, and the new guest is not theirs. */
+/** Clears stale references to a reused VMID, so that old rows do not point to the new guest. */
 async function clearVmidReferences(database: Database, { clusterId, vmid }: GuestKey): Promise<void> {
   await deleteLeftoverRecord(database, { clusterId, vmid });
   await database.classMachine.updateMany({

@@ -21,18 +21,18 @@ const fullCopyMethods = {
   MIGRATE: 'LOCAL_MIGRATE',
 } as const;
 
-/** What machines do not take over from the original: they must not all start with their node. */
+/** Options removed from clones, so that a whole class does not start when its node boots. */
 const notInherited = ['onboot', 'startup'];
 
-/** A plan as orders to the step machine, with a token for each key. */
-export function toClassStepSpecs(found: ClassRow, plan: GuestPlan, createToken: () => string): StepSpec[] {
+/** Converts a plan to step specs, assigning a token to each plan key. */
+export function toClassStepSpecs(classRow: ClassRow, plan: GuestPlan, createToken: () => string): StepSpec[] {
   const removals = [...plan.remove, ...plan.attempt];
-  const keys = [...plan.make, ...removals].map(({ key }) => key);
+  const keys = [...plan.create, ...removals].map(({ key }) => key);
   const tokens = new Map(keys.map((key) => [key, createToken()]));
   const tokenOf = (key: string) => tokens.get(key) ?? key;
   return [
-    ...plan.make.map((guest) => toCreateSpec(found, guest, { plan, tokenOf })),
-    ...removals.map((removal) => toRemovalSpec(found, removal, { plan, tokenOf })),
+    ...plan.create.map((guest) => toCreateSpec(classRow, guest, { plan, tokenOf })),
+    ...removals.map((removal) => toRemovalSpec(classRow, removal, { plan, tokenOf })),
   ];
 }
 
@@ -41,9 +41,9 @@ interface SpecContext {
   tokenOf: (key: string) => string;
 }
 
-function toCreateSpec(found: ClassRow, guest: PlannedGuest, drafting: SpecContext): CloneStepSpec {
+function toCreateSpec(classRow: ClassRow, guest: PlannedGuest, context: SpecContext): CloneStepSpec {
   const { role, key, source, copy, node, name, full, transfer, bytes } = guest;
-  const { plan, tokenOf } = drafting;
+  const { plan, tokenOf } = context;
   return {
     kind: stepKinds[role],
     token: tokenOf(key),
@@ -51,27 +51,27 @@ function toCreateSpec(found: ClassRow, guest: PlannedGuest, drafting: SpecContex
     sourceVmid: source?.vmid ?? 0,
     sourceNode: source?.node,
     sourceGeneration: source?.generation,
-    copyVmid: copy?.vmid,
-    copyNode: copy?.node,
+    cloneSourceVmid: copy?.vmid,
+    cloneSourceNode: copy?.node,
     targetNode: node,
-    targetStorage: full ? parseClassSettings(found).storage : undefined,
-    way: full ? fullCopyMethods[transfer] : 'LINKED_CLONE',
+    targetStorage: full ? parseClassSettings(classRow).storage : undefined,
+    method: full ? fullCopyMethods[transfer] : 'LINKED_CLONE',
     name,
-    classId: found.id,
+    classId: classRow.id,
     bytes: BigInt(bytes),
-    recipe: toCloneOptions(found, guest, drafting),
+    recipe: toCloneOptions(classRow, guest, context),
   };
 }
 
 function toCloneOptions(
-  found: ClassRow,
+  classRow: ClassRow,
   guest: PlannedGuest,
   { plan, tokenOf }: SpecContext,
 ): CloneOptionsInput {
   const { role, full, transfer, baseKey } = guest;
-  const { storage, snapshot, start } = parseClassSettings(found);
-  const { pool, vmidFirst: first, vmidLast: last } = found;
-  const tags = splitList(found.tags).join(';');
+  const { storage, snapshot, start } = parseClassSettings(classRow);
+  const { pool, vmidFirst: first, vmidLast: last } = classRow;
+  const tags = splitList(classRow.tags).join(';');
   return {
     full,
     cloneTarget: transfer === 'TARGET',
@@ -90,7 +90,7 @@ function toCloneOptions(
 }
 
 function toRemovalSpec(
-  found: ClassRow,
+  classRow: ClassRow,
   removal: PlannedGuestRemoval,
   { plan, tokenOf }: SpecContext,
 ): RemoveStepSpec {
@@ -103,22 +103,22 @@ function toRemovalSpec(
     node,
     name,
     sourceVmid: 0,
-    classId: found.id,
-    recipe: { stop: true, classId: found.id, halfMade: halfMade || undefined, after: after.map(tokenOf) },
+    classId: classRow.id,
+    recipe: { stop: true, classId: classRow.id, halfMade: halfMade || undefined, after: after.map(tokenOf) },
   };
 }
 
 /**
- * As the limits of the step machine name them: `node/name`, or `name` where shared. A guest that moves lies on two nodes
- * for a while.
+ * Returns the storage keys used for concurrency limits: `node/name`, or `name` for shared storage. A
+ * migrating guest uses storage on both nodes.
  */
 function listStorages(
   { node, transfer, source, copy }: PlannedGuest,
   storages: readonly PlannedStorage[],
 ): string[] {
   const nodes = transfer === 'MIGRATE' ? [copy?.node ?? source?.node ?? node, node] : [node];
-  const keys = nodes.flatMap((place) =>
-    storages.map(({ name, shared }) => (shared ? name : `${place}/${name}`)),
+  const keys = nodes.flatMap((nodeName) =>
+    storages.map(({ name, shared }) => (shared ? name : `${nodeName}/${name}`)),
   );
   return [...new Set(keys)];
 }

@@ -7,7 +7,10 @@ import { attachMachineSchema, parseClassInput, type AttachMachineInput } from '.
 import { deleteLeftoverRecord, type GuestKey } from '../leftover-guests.ts';
 import type { MachineRow } from '../model.ts';
 
-/** Books a machine for a class that is kept for somebody: whoever made it, Template Hub never removes it. */
+/**
+ * Attaches an existing guest to a class. Template Hub never removes an attached guest, even one that it
+ * created.
+ */
 export async function attachMachine(context: ClassContext, input: AttachMachineInput): Promise<MachineRow> {
   const { classId, vmid, role, assignedTo } = parseClassInput(attachMachineSchema, input);
   const { prisma } = context.store;
@@ -16,20 +19,20 @@ export async function attachMachine(context: ClassContext, input: AttachMachineI
   const { guests } = await listClusterResources(client, { type: 'vm' });
   const guest = guests.find((other) => other.vmid === vmid);
   if (guest === undefined) {
-    const message = `There is no guest ${vmid} in cluster "${client.clusterId}".`;
+    const message = `Guest ${vmid} does not exist in cluster "${client.clusterId}".`;
     throw new ClassError('GUEST_NOT_FOUND', message, { field: ['vmid'] });
   }
   const { kind, node } = guest;
   const { name, template } = await getGuestConfig(client, { kind, node, vmid });
   if (template) {
-    const message = `Guest ${vmid} is a template, no machine. Register it as a base of the class instead.`;
+    const message = `Cannot attach guest ${vmid} because it is a template. Register it as a class base instead.`;
     throw new ClassError('INVALID_INPUT', message, { field: ['vmid'] });
   }
   return context.store.transaction(async (database) => {
-    const booked = { clusterId: client.clusterId, vmid };
-    await assertUnassigned(database, booked);
-    await assertNotBeingRemoved(database, booked);
-    await deleteLeftoverRecord(database, booked);
+    const assignment = { clusterId: client.clusterId, vmid };
+    await assertUnassigned(database, assignment);
+    await assertNotBeingRemoved(database, assignment);
+    await deleteLeftoverRecord(database, assignment);
     const number = role === 'STUDENT' ? await nextNumber(database, classId) : null;
     return database.classMachine.create({
       data: {
@@ -42,21 +45,19 @@ export async function attachMachine(context: ClassContext, input: AttachMachineI
         name,
         assignedTo,
         state: 'PRESENT',
-        madeHere: false,
+        managed: false,
       },
     });
   });
 }
 
-/** @throws ClassError BELONGS_TO_ANOTHER_CLASS */
 async function assertUnassigned(database: Database, { clusterId, vmid }: GuestKey): Promise<void> {
-  const booked = await database.classMachine.findFirst({ where: { clusterId, vmid } });
-  if (booked === null) return;
-  const message = `Guest ${vmid} is a machine of class ${booked.classId} already.`;
+  const assignment = await database.classMachine.findFirst({ where: { clusterId, vmid } });
+  if (assignment === null) return;
+  const message = `Guest ${vmid} already belongs to class ${assignment.classId}.`;
   throw new ClassError('BELONGS_TO_ANOTHER_CLASS', message, { field: ['vmid'] });
 }
 
-/** What is being deleted at this moment cannot be kept. @throws ClassError CLASS_BUSY */
 async function assertNotBeingRemoved(database: Database, { clusterId, vmid }: GuestKey): Promise<void> {
   const removal = await database.replicationStep.findFirst({
     where: { clusterId, vmid, kind: 'REMOVE', phase: 'REMOVING' },

@@ -13,7 +13,7 @@ import { planMachines } from './deployment.ts';
 
 type ParsedInput = z.output<typeof createClassSchema>;
 
-/** Books a class and gives it a range of ids. Proxmox is only asked which ids are taken. */
+/** Creates a class and reserves a VMID range for it. Makes no changes in Proxmox. */
 export async function createClass(context: ClassContext, input: CreateClassInput): Promise<ClassRow> {
   const draft = await prepareClassRow(context, input);
   return context.store.transaction(async (database) =>
@@ -21,30 +21,33 @@ export async function createClass(context: ClassContext, input: CreateClassInput
   );
 }
 
-/** Checks what is asked for. Returns what makes the row of the class, with the range of ids that is free then. */
+/**
+ * Validates the input and returns a function that builds the class row. The VMID range is chosen when that
+ * function is called.
+ */
 async function prepareClassRow(context: ClassContext, input: CreateClassInput) {
-  const checked = parseClassInput(createClassSchema, input);
-  const { clusterId, sourceVmid } = checked;
+  const parsed = parseClassInput(createClassSchema, input);
+  const { clusterId, sourceVmid } = parsed;
   const client = getRetryingClient(context, clusterId);
   await findOriginal(context.store.prisma, { clusterId, vmid: sourceVmid });
-  await assertNodesExist(context.store.prisma, checked);
+  await assertNodesExist(context.store.prisma, parsed);
   const { guests } = await listClusterResources(client, { type: 'vm' });
   const taken = new Set(guests.map(({ vmid }) => vmid));
   return async (database: Pick<Database, 'class' | 'node'>) =>
-    toRow(checked, await findRange(database, checked, taken));
+    toRow(parsed, await findRange(database, parsed, taken));
 }
 
-/** Of a cluster that no scan has reached nothing is known. @throws ClassError NO_NODE */
+/** Rejects unknown node names. Skipped if the cluster has never been scanned. */
 async function assertNodesExist(
   database: Pick<Database, 'node'>,
   { clusterId, nodes }: ParsedInput,
 ): Promise<void> {
   const rows = await database.node.findMany({ where: { clusterId }, select: { name: true } });
-  const known = rows.map(({ name }) => name);
-  const unknown = known.length === 0 ? undefined : nodes.find((name) => !known.includes(name));
+  const nodeNames = rows.map(({ name }) => name);
+  const unknown = nodeNames.length === 0 ? undefined : nodes.find((name) => !nodeNames.includes(name));
   if (unknown === undefined) return;
-  const instead = didYouMean(unknown, known) || `; there are ${known.toSorted().join(', ')}`;
-  throw new ClassError('NO_NODE', `Cluster ${clusterId} has no node "${unknown}"${instead}`, {
+  const hint = didYouMean(unknown, nodeNames) || `; available nodes: ${nodeNames.toSorted().join(', ')}`;
+  throw new ClassError('NO_NODE', `Cluster ${clusterId} has no node "${unknown}"${hint}`, {
     field: ['nodes'],
   });
 }
@@ -69,7 +72,7 @@ function toRow(input: ParsedInput, { first, last }: VmidRange) {
   };
 }
 
-/** @throws ClassError VMID_RANGE_TAKEN */
+/** @throws {ClassError} `VMID_RANGE_TAKEN` */
 async function findRange(
   database: Pick<Database, 'class' | 'node'>,
   { clusterId, vmids, students, nodes }: ParsedInput,
@@ -78,13 +81,13 @@ async function findRange(
   const others = await readRanges(database, clusterId);
   const other = vmids && others.find((range) => overlaps(range, vmids));
   if (vmids && other) {
-    const message = `The ids ${vmids.first}–${vmids.last} overlap those of class "${other.name}", ${other.first}–${other.last}.`;
+    const message = `VMID range ${vmids.first}–${vmids.last} overlaps that of class "${other.name}" (${other.first}–${other.last}). Choose another range.`;
     throw new ClassError('VMID_RANGE_TAKEN', message, { field: ['vmids'] });
   }
   const nodeCount = nodes.length || (await database.node.count({ where: { clusterId } }));
   const range = vmids ?? chooseRange({ size: computeRangeSize(students, nodeCount), taken, ranges: others });
   if (range !== undefined) return range;
-  throw new ClassError('VMID_RANGE_TAKEN', 'No range of ids is free; name one.', { field: ['vmids'] });
+  throw new ClassError('VMID_RANGE_TAKEN', 'Cannot find a free VMID range. Specify one explicitly.', { field: ['vmids'] });
 }
 
 async function readRanges(
@@ -97,7 +100,7 @@ async function readRanges(
   );
 }
 
-/** What a row has before anybody has used the class; no class has the number 0. */
+/** Column values for an unsaved class. No stored class has ID 0. */
 const previewDefaults = {
   id: 0,
   state: 'DRAFT',
@@ -109,11 +112,11 @@ const previewDefaults = {
   sourceTemplateId: null,
 } as const;
 
-/** What would be made for a class that is not booked yet. Nothing is written. */
+/** Returns the deployment plan for a class without creating the class. */
 export async function previewClass(context: ClassContext, input: CreateClassInput): Promise<ClassPlan> {
   const draft = await prepareClassRow(context, input);
   const { teacher = null, description = null, pool = null, ...row } = await draft(context.store.prisma);
   const now = new Date(context.clock.now());
-  const found = { ...previewDefaults, ...row, teacher, description, pool, createdAt: now, updatedAt: now };
-  return { ...(await planMachines(context, found, {})), takeBack: [] };
+  const classRow = { ...previewDefaults, ...row, teacher, description, pool, createdAt: now, updatedAt: now };
+  return { ...(await planMachines(context, classRow, {})), rollBack: [] };
 }

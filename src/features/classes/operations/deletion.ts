@@ -12,40 +12,40 @@ import type { GuestPlan } from '../plan/types.ts';
 import { computeDeletionState } from '../state.ts';
 import { submitClassRequest, type ClassResult } from './submission.ts';
 
-/** Removes what was made for a class, and nothing else. */
+/** Deletes a class, removing only the guests that Template Hub created for it. */
 export async function deleteClass(context: ClassContext, input: DeleteClassInput): Promise<ClassResult> {
-  const { classId, confirm, ...order } = parseClassInput(deleteClassSchema, input);
-  const found = await findClass(context.store.prisma, classId);
+  const { classId, confirm, ...options } = parseClassInput(deleteClassSchema, input);
+  const classRow = await findClass(context.store.prisma, classId);
   return submitClassRequest(context, {
-    ...order,
-    found: { ...found, clusterId: found.clusterId ?? '' },
+    ...options,
+    classRow: { ...classRow, clusterId: classRow.clusterId ?? '' },
     kind: 'CLASS_DELETE',
     confirmed: { confirm },
     request: {},
-    createPlan: () => loadDeletionPlan(context, found),
-    onNoChanges: (database) => markDeleted(database, found),
+    createPlan: () => loadDeletionPlan(context, classRow),
+    onNoChanges: (database) => markDeleted(database, classRow),
   });
 }
 
-/** A class that has never had a cluster has nothing that could be removed. */
-async function loadDeletionPlan(context: ClassContext, found: ClassRow): Promise<GuestPlan> {
-  if (found.clusterId === null) return planDeletion({ guestKind: 'qemu', guests: [] });
-  const client = getRetryingClient(context, found.clusterId);
-  await refreshInventory(context, found.clusterId);
-  const { machines } = await syncMachines(context.store, client, found.id);
-  const seen = await Promise.all(machines.map((machine) => inspectMachine(client, machine)));
-  const bases = await inspectBases(context, client, found);
-  const booked = [...seen.flat(), ...bases];
-  const leaving = await inspectPendingRemovals(context.store, client, found.id);
-  const others = leaving.filter(({ vmid }) => !booked.some((guest) => guest.vmid === vmid));
-  const guestKind = (await isContainer(context, found)) ? 'lxc' : 'qemu';
-  return planDeletion({ guestKind, guests: [...booked, ...others] });
+/** Plans the deletion. The plan is empty for a class without a cluster. */
+async function loadDeletionPlan(context: ClassContext, classRow: ClassRow): Promise<GuestPlan> {
+  if (classRow.clusterId === null) return planDeletion({ guestKind: 'qemu', guests: [] });
+  const client = getRetryingClient(context, classRow.clusterId);
+  await refreshInventory(context, classRow.clusterId);
+  const { machines } = await syncMachines(context.store, client, classRow.id);
+  const inspected = await Promise.all(machines.map((machine) => inspectMachine(client, machine)));
+  const bases = await inspectBases(context, client, classRow);
+  const members = [...inspected.flat(), ...bases];
+  const pendingRemovals = await inspectPendingRemovals(context.store, client, classRow.id);
+  const others = pendingRemovals.filter(({ vmid }) => !members.some((guest) => guest.vmid === vmid));
+  const guestKind = (await isContainer(context, classRow)) ? 'lxc' : 'qemu';
+  return planDeletion({ guestKind, guests: [...members, ...others] });
 }
 
 async function inspectMachine(client: ProxmoxClient, machine: MachineRow): Promise<ClassGuest[]> {
-  const { classId, role, number, vmid, node, name, madeHere, baseVmid, state } = machine;
+  const { classId, role, number, vmid, node, name, managed, baseVmid, state } = machine;
   if (vmid === null) return [];
-  const look: ClassGuestInspection =
+  const inspection: ClassGuestInspection =
     state === 'MISSING' ? { status: 'GONE' } : await inspectClassGuest(client, { vmid, classId });
   return [
     {
@@ -53,10 +53,10 @@ async function inspectMachine(client: ProxmoxClient, machine: MachineRow): Promi
       number: number ?? undefined,
       vmid,
       name: name ?? String(vmid),
-      madeHere,
+      managed,
       baseVmid: baseVmid ?? undefined,
-      ...look,
-      node: look.node ?? node ?? '',
+      ...inspection,
+      node: inspection.node ?? node ?? '',
     },
   ];
 }
@@ -64,15 +64,15 @@ async function inspectMachine(client: ProxmoxClient, machine: MachineRow): Promi
 async function inspectBases(
   context: ClassContext,
   client: ProxmoxClient,
-  found: ClassRow,
+  classRow: ClassRow,
 ): Promise<ClassGuest[]> {
   const { prisma } = context.store;
-  const made = await findManagedBaseVmids(prisma, found.id);
-  const rows = await readBases(prisma, found);
+  const managedVmids = await findManagedBaseVmids(prisma, classRow.id);
+  const rows = await readBases(prisma, classRow);
   return Promise.all(
     rows.map(async ({ vmid, node, name }): Promise<ClassGuest> => {
-      const look = await inspectClassGuest(client, { vmid, classId: found.id });
-      return { role: 'BASE', vmid, name, madeHere: made.has(vmid), ...look, node: look.node ?? node };
+      const inspection = await inspectClassGuest(client, { vmid, classId: classRow.id });
+      return { role: 'BASE', vmid, name, managed: managedVmids.has(vmid), ...inspection, node: inspection.node ?? node };
     }),
   );
 }
@@ -82,10 +82,12 @@ async function isContainer({ store }: ClassContext, { id }: ClassRow): Promise<b
   return step !== null;
 }
 
-/** Nothing is left to be removed: booked machines that were never made are forgotten. */
-async function markDeleted(database: Database, found: ClassRow): Promise<void> {
-  await database.classMachine.deleteMany({ where: { classId: found.id, vmid: null } });
-  const state = await computeDeletionState(database, found);
-  await database.class.update({ where: { id: found.id }, data: { state } });
-  if (state === 'DELETED') await releaseBases(database, found.id);
+/**
+ * Completes a deletion that needs no run, discarding the rows of guests that were planned but never created.
+ */
+async function markDeleted(database: Database, classRow: ClassRow): Promise<void> {
+  await database.classMachine.deleteMany({ where: { classId: classRow.id, vmid: null } });
+  const state = await computeDeletionState(database, classRow);
+  await database.class.update({ where: { id: classRow.id }, data: { state } });
+  if (state === 'DELETED') await releaseBases(database, classRow.id);
 }

@@ -27,42 +27,42 @@ import type { GuestPlan } from '../plan/types.ts';
 import { computeDeploymentState } from '../state.ts';
 import { submitClassRequest, type ClassResult } from './submission.ts';
 
-/** Makes what is missing of a class. */
+/** Creates the missing guests of a class. */
 export async function deployClass(context: ClassContext, input: DeployClassInput): Promise<ClassResult> {
-  const { classId, students, allowFullClones, ...order } = parseClassInput(deployClassSchema, input);
-  const found = await findDeployableClass(context.store.prisma, classId);
-  const settings = parseClassSettings(found);
-  const wanted = {
+  const { classId, students, allowFullClones, ...options } = parseClassInput(deployClassSchema, input);
+  const classRow = await findDeployableClass(context.store.prisma, classId);
+  const settings = parseClassSettings(classRow);
+  const overrides = {
     students: students ?? settings.students,
     allowFullClones: allowFullClones ?? settings.allowFullClones,
   };
   return submitClassRequest(context, {
-    ...order,
-    found,
+    ...options,
+    classRow,
     kind: 'CLASS_DEPLOY',
-    request: wanted,
-    settings: wanted,
-    createPlan: () => planMachines(context, found, wanted),
-    onNoChanges: (database) => markDeployed(database, found),
+    request: overrides,
+    settings: overrides,
+    createPlan: () => planMachines(context, classRow, overrides),
+    onNoChanges: (database) => markDeployed(database, classRow),
   });
 }
 
-/** Makes machines for so many students more. */
+/** Creates guests for `count` additional students. */
 export async function addStudents(context: ClassContext, input: AddStudentsInput): Promise<ClassResult> {
-  const { classId, count, ...order } = parseClassInput(addStudentsSchema, input);
-  const found = await findDeployableClass(context.store.prisma, classId);
-  const wanted = { students: (await countStudents(context, found)) + count };
+  const { classId, count, ...options } = parseClassInput(addStudentsSchema, input);
+  const classRow = await findDeployableClass(context.store.prisma, classId);
+  const overrides = { students: (await countStudents(context, classRow)) + count };
   return submitClassRequest(context, {
-    ...order,
-    found,
+    ...options,
+    classRow,
     kind: 'CLASS_STUDENTS',
     request: { count },
-    settings: wanted,
-    createPlan: () => planMachines(context, found, wanted),
+    settings: overrides,
+    createPlan: () => planMachines(context, classRow, overrides),
   });
 }
 
-/** The highest number that a student has, whether or not the machine is there. */
+/** Returns the highest student number, whether or not that student's guest exists. */
 async function countStudents({ store }: ClassContext, { id }: DeployableClass): Promise<number> {
   const { _max } = await store.prisma.classMachine.aggregate({
     where: { classId: id, role: 'STUDENT' },
@@ -71,49 +71,55 @@ async function countStudents({ store }: ClassContext, { id }: DeployableClass): 
   return _max.number ?? 0;
 }
 
-/** What is missing of a class that is to be as it is wanted from now on. Writes nothing. */
+/** Plans the guests that the class lacks under the given settings. Does not save the settings. */
 export async function planMachines(
   context: ClassContext,
-  found: DeployableClass,
-  wanted: Partial<ClassSettings>,
+  classRow: DeployableClass,
+  overrides: Partial<ClassSettings>,
 ): Promise<GuestPlan> {
-  const changed = { ...found, settings: mergeClassSettings(found, wanted) };
-  await checkPool(context, found);
+  const changed = { ...classRow, settings: mergeClassSettings(classRow, overrides) };
+  await checkPool(context, classRow);
   const facts = await loadClassFacts(context, changed);
   const { students, teacherMachine } = parseClassSettings(changed);
-  const made = planDeployment(facts, { students, teacher: teacherMachine });
-  return addPendingRemovals(made, facts.pendingRemovals);
+  const plan = planDeployment(facts, { students, teacher: teacherMachine });
+  return addPendingRemovals(plan, facts.pendingRemovals);
 }
 
-/** Everything that was asked for is there already: a class that was damaged may have been mended by hand. */
+/**
+ * Recomputes the state when there is nothing to deploy, because a degraded class may have been repaired
+ * manually.
+ */
 async function markDeployed(database: Database, { id }: DeployableClass): Promise<void> {
   await database.class.update({ where: { id }, data: { state: await computeDeploymentState(database, id) } });
 }
 
-/** Pools that we may not see are not in the list, so an empty list says nothing. */
+/**
+ * Checks that the class's pool exists. Proxmox filters the pool list by privileges, so an empty list is
+ * inconclusive.
+ */
 async function checkPool(context: ClassContext, { pool, clusterId }: DeployableClass): Promise<void> {
   if (pool === null) return;
   const pools = await listPools(getRetryingClient(context, clusterId));
   if (pools.length === 0 || pools.some(({ id }) => id === pool)) return;
-  const known = pools.map(({ id }) => id).join(', ');
-  const message = `There is no pool "${pool}" in cluster "${clusterId}"; there are: ${known}.`;
+  const poolIds = pools.map(({ id }) => id).join(', ');
+  const message = `Pool "${pool}" does not exist in cluster "${clusterId}". Available pools: ${poolIds}.`;
   throw new ClassError('POOL_NOT_FOUND', message, { field: ['pool'] });
 }
 
-/** Replaces students' machines by fresh ones. */
+/** Replaces the guests of the given students with fresh clones. */
 export async function resetStudent(context: ClassContext, input: ResetStudentInput): Promise<ClassResult> {
-  const { classId, numbers, refreshBase, confirm, ...order } = parseClassInput(resetStudentSchema, input);
-  const found = await findDeployableClass(context.store.prisma, classId);
+  const { classId, numbers, refreshBase, confirm, ...options } = parseClassInput(resetStudentSchema, input);
+  const classRow = await findDeployableClass(context.store.prisma, classId);
   const unique = [...new Set(numbers)];
   return submitClassRequest(context, {
-    ...order,
-    found,
+    ...options,
+    classRow,
     kind: 'CLASS_RESET',
     confirmed: { confirm },
     request: { numbers: unique, refreshBase },
     createPlan: async () => {
-      const facts = await loadClassFacts(context, found);
-      const inspections = await inspectReplacedGuests(context, found, { facts, numbers: unique });
+      const facts = await loadClassFacts(context, classRow);
+      const inspections = await inspectReplacedGuests(context, classRow, { facts, numbers: unique });
       return addPendingRemovals(
         planReset(facts, { numbers: unique, refreshBase, inspections }),
         facts.pendingRemovals,
@@ -122,7 +128,7 @@ export async function resetStudent(context: ClassContext, input: ResetStudentInp
   });
 }
 
-/** Looks at what the reset may leave without a use, before anything is made or touched. */
+/** Inspects the guests and outdated bases that a reset may remove, before any change is made. */
 async function inspectReplacedGuests(
   context: ClassContext,
   { id: classId, clusterId }: DeployableClass,

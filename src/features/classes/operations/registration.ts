@@ -29,20 +29,20 @@ type Registration = z.output<typeof registerClassTemplateSchema>;
 interface RegistrationFacts {
   owner: ClassRow;
   original: TemplateRow;
-  known: TemplateRow | null;
+  existingRow: TemplateRow | null;
   host: string;
-  /** Undefined on a server that is offline. */
+  /** Undefined in offline mode. */
   confirmed?: ConfirmedTemplate;
 }
 
-/** Records a template that exists as a base of a class. The same again changes nothing. */
+/** Registers an existing template as a class base. The operation is idempotent. */
 export async function registerClassTemplate(
   context: ClassServiceOptions,
   input: RegisterClassTemplateInput,
 ): Promise<TemplateRow | null> {
   const registration = parseClassInput(registerClassTemplateSchema, input);
-  const findings = await validateRegistration(context, registration);
-  const { confirmed, original } = findings;
+  const facts = await validateRegistration(context, registration);
+  const { confirmed, original } = facts;
   if (registration.dryRun) return null;
   if (registration.writeMarker && confirmed !== undefined) {
     const client = getRetryingClient(context, registration.clusterId);
@@ -50,11 +50,10 @@ export async function registerClassTemplate(
   }
   const now = new Date(context.clock.now());
   return context.store.transaction((database) =>
-    recordRegistration(database, registration, { ...findings, now }),
+    recordRegistration(database, registration, { ...facts, now }),
   );
 }
 
-/** @throws ClassError */
 async function validateRegistration(
   context: ClassServiceOptions,
   registration: Registration,
@@ -70,16 +69,16 @@ async function validateRegistration(
   if (vmid === sourceVmid) {
     throw new ClassError('INVALID_INPUT', 'A template cannot be its own source.', { field: ['sourceVmid'] });
   }
-  const known = await prisma.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
+  const existingRow = await prisma.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
   await rejectFamilyMember(prisma, registration);
   const confirmed = await confirmIfOnline(context, registration);
-  const bookedFor = known?.isClassTemplate === true ? known.classId : null;
-  assertSameClass({ vmid, classId }, confirmed?.marker?.classId ?? bookedFor ?? classId);
+  const storedClassId = existingRow?.isClassTemplate === true ? existingRow.classId : null;
+  assertSameClass({ vmid, classId }, confirmed?.marker?.classId ?? storedClassId ?? classId);
   const original = await findOriginal(prisma, { clusterId, vmid: sourceVmid });
   return {
     owner,
     original,
-    known,
+    existingRow,
     host: cluster.host,
     confirmed,
   };
@@ -107,7 +106,7 @@ async function rejectFamilyMember(database: Database, { clusterId, vmid }: Regis
   throw new ClassError('INVALID_INPUT', message, { field: ['vmid'] });
 }
 
-/** A server that is offline contacts nobody, so it has to believe. */
+/** Verifies the template in Proxmox. In offline mode, the caller's input is trusted instead. */
 async function confirmIfOnline(
   context: ClassServiceOptions,
   registration: Registration,
@@ -116,17 +115,16 @@ async function confirmIfOnline(
   return confirmTemplate(getRetryingClient(context, registration.clusterId), registration);
 }
 
-/** @throws ClassError BELONGS_TO_ANOTHER_CLASS */
 function assertSameClass({ vmid, classId }: Pick<Registration, 'vmid' | 'classId'>, owner: number): void {
   if (owner === classId) return;
-  const message = `Template ${vmid} is a base of class ${owner} already.`;
+  const message = `Template ${vmid} is already a base of class ${owner}.`;
   throw new ClassError('BELONGS_TO_ANOTHER_CLASS', message, { field: ['vmid'] });
 }
 
 async function recordRegistration(
   database: Database,
   registration: Registration,
-  { owner, original, known, host, confirmed, now }: RegistrationFacts & { now: Date },
+  { owner, original, existingRow, host, confirmed, now }: RegistrationFacts & { now: Date },
 ): Promise<TemplateRow> {
   const { clusterId, vmid, node, classId, sourceVmid, name } = registration;
   const lineage = {
@@ -138,27 +136,27 @@ async function recordRegistration(
     sourceNode: original.node,
     sourceGeneration: original.generation,
   };
-  const place = { node, clusterId, clusterIp: host };
-  const named = confirmed?.config.name ?? name ?? known?.name ?? `${owner.name}-basetemplate`;
-  const data = { ...lineage, ...place, name: named, ...toObservedColumns(confirmed, now) };
-  const row = known
-    ? await database.template.update({ where: { id: known.id }, data })
+  const location = { node, clusterId, clusterIp: host };
+  const templateName = confirmed?.config.name ?? name ?? existingRow?.name ?? `${owner.name}-basetemplate`;
+  const data = { ...lineage, ...location, name: templateName, ...toObservedColumns(confirmed, now) };
+  const row = existingRow
+    ? await database.template.update({ where: { id: existingRow.id }, data })
     : await database.template.create({ data: { ...data, vmid } });
-  if (known?.isClassTemplate && known.classId === classId && known.sourceVmid === sourceVmid) return row;
+  if (existingRow?.isClassTemplate && existingRow.classId === classId && existingRow.sourceVmid === sourceVmid) return row;
   const change = {
     at: now,
     kind: 'REGISTERED',
     templateId: row.id,
     clusterId,
     vmid,
-    name: named,
+    name: templateName,
     node,
   } as const;
   await database.templateChange.create({ data: { ...change, detail: `base of class ${classId}` } });
   return row;
 }
 
-/** What only Proxmox can tell. */
+/** Returns the columns whose values come from Proxmox. */
 function toObservedColumns(confirmed: ConfirmedTemplate | undefined, now: Date) {
   if (confirmed === undefined) return {};
   const { guest, config } = confirmed;
@@ -171,14 +169,18 @@ function toObservedColumns(confirmed: ConfirmedTemplate | undefined, now: Date) 
   };
 }
 
-/** A template as Proxmox has it at this moment. */
+/** A template that has just been read from Proxmox. */
 export interface ConfirmedTemplate {
   guest: GuestAddress;
   config: GuestConfig;
   marker?: Marker;
 }
 
-/** Asks Proxmox whether a guest is a template on that node. @throws ClassError GUEST_NOT_FOUND, NOT_A_TEMPLATE */
+/**
+ * Verifies that the guest exists on the node and is a template.
+ *
+ * @throws {ClassError} `GUEST_NOT_FOUND` or `NOT_A_TEMPLATE`
+ */
 async function confirmTemplate(
   client: ProxmoxClient,
   { vmid, node }: { vmid: number; node: string },
@@ -188,14 +190,17 @@ async function confirmTemplate(
     const config = await readConfig(client, guest);
     if (config?.template === true) return { guest, config, marker: parseMarker(config.description, vmid) };
     if (config === undefined) continue;
-    const message = `Guest ${vmid} on node ${node} is no template. Convert it first.`;
+    const message = `Guest ${vmid} on node ${node} is not a template. Convert it first.`;
     throw new ClassError('NOT_A_TEMPLATE', message, { field: ['vmid'] });
   }
-  const message = `There is no guest ${vmid} on node ${node}. Look for the node it is on.`;
+  const message = `Guest ${vmid} does not exist on node ${node}. Check the VMID and the node.`;
   throw new ClassError('GUEST_NOT_FOUND', message, { field: ['vmid'] });
 }
 
-/** Writes the lineage of a base into its description, so that a scan with an empty database finds it. */
+/**
+ * Writes a lineage marker to the base's description, so that a scan can recover the lineage if the database
+ * is lost.
+ */
 async function markTemplate(
   client: ProxmoxClient,
   { guest, config, marker }: ConfirmedTemplate,

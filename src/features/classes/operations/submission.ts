@@ -9,28 +9,28 @@ import { mergeClassSettings, type ClassRow, type ClassSettings, type ClassState 
 import type { ClassPlan, GuestPlan } from '../plan/types.ts';
 import { findIncompleteGuests } from '../state.ts';
 
-/** What was ordered for a class, or, with `dryRun`, would be. */
+/** The result of a class operation or of its dry run. */
 export interface ClassResult {
   class: ClassRow;
   plan: ClassPlan;
-  /** The run that carries the plan out; undefined with `dryRun` and when there was nothing to do. */
+  /** The run that executes the plan. Undefined for a dry run or an empty plan. */
   run?: RunRow;
 }
 
-/** One request about a class that may become a run. */
+/** A class operation that may start a run. */
 export interface ClassRequest {
-  found: ClassRow & { clusterId: string };
+  classRow: ClassRow & { clusterId: string };
   kind: Extract<RunKind, `CLASS_${string}`>;
   trigger: RunTrigger;
   dryRun: boolean;
   idempotencyKey?: string;
-  /** Of requests that remove what somebody works with: the class's name, where many guests go. */
+  /** Set for destructive operations. `confirm` must equal the class name if many guests would be removed. */
   confirmed?: { confirm: string | undefined };
-  /** What was asked for, kept with the run. */
+  /** Request parameters, stored with the run. */
   request: Readonly<Record<string, unknown>>;
-  /** What the class is to be from now on; written when the request is served. */
+  /** Settings to save if the request is accepted. */
   settings?: Partial<ClassSettings>;
-  /** Looks and decides; writes nothing that is asked for. Throws ClassErrors. */
+  /** Computes the plan without applying it. May throw a `ClassError`. */
   createPlan(): Promise<GuestPlan>;
   /** Called instead of a run when there is nothing to do. */
   onNoChanges?(database: Database): Promise<void>;
@@ -40,57 +40,57 @@ const emptyPlan: ClassPlan = {
   guestKind: 'qemu',
   detach: [],
   storages: [],
-  make: [],
+  create: [],
   remove: [],
   attempt: [],
   keep: [],
-  takeBack: [],
+  rollBack: [],
   warnings: [],
 };
 
 /**
- * Answers a request: with the first answer's run when its key was used before, with the plan alone for a dry run or when
- * nothing is to be done, else with the run that carries the plan out.
+ * Plans a class operation and submits it as a run. Returns the earlier run if the idempotency key has been
+ * used before, and only the plan for a dry run or if there is nothing to do.
  */
 export async function submitClassRequest(context: ClassContext, request: ClassRequest): Promise<ClassResult> {
-  const { found, kind, trigger, dryRun, idempotencyKey } = request;
-  const repeated = await findRunByIdempotencyKey(context, { classId: found.id, kind, idempotencyKey });
+  const { classRow, kind, trigger, dryRun, idempotencyKey } = request;
+  const repeated = await findRunByIdempotencyKey(context, { classId: classRow.id, kind, idempotencyKey });
   if (repeated !== undefined)
-    return { class: await reloadClass(context, found), plan: emptyPlan, run: repeated };
-  const lastRunId = dryRun ? 0 : await findLastRun(context.store.prisma, found);
-  const takeBack = await findIncompleteGuests(context.store.prisma, found.id);
-  const plan = { ...(await request.createPlan()), takeBack };
-  if (dryRun) return { class: await reloadClass(context, found), plan };
+    return { class: await reloadClass(context, classRow), plan: emptyPlan, run: repeated };
+  const lastRunId = dryRun ? 0 : await findLastRun(context.store.prisma, classRow);
+  const rollBack = await findIncompleteGuests(context.store.prisma, classRow.id);
+  const plan = { ...(await request.createPlan()), rollBack };
+  if (dryRun) return { class: await reloadClass(context, classRow), plan };
   assertConfirmed(request, plan);
-  await recordRemovalBlockers(context.store, found.clusterId, {
+  await recordRemovalBlockers(context.store, classRow.clusterId, {
     keep: plan.keep,
     now: new Date(context.clock.now()),
   });
-  if (plan.make.length + plan.remove.length + plan.attempt.length + takeBack.length === 0) {
+  if (plan.create.length + plan.remove.length + plan.attempt.length + rollBack.length === 0) {
     await context.store.transaction(async (database) => {
-      // Whose machines are being made meanwhile is not deleted.
-      if (kind === 'CLASS_DELETE') await assertNoNewerRun(database, found, lastRunId);
-      await updateSettings(database, found, request.settings);
+      // Do not delete a class whose deployment started during planning.
+      if (kind === 'CLASS_DELETE') await assertNoNewerRun(database, classRow, lastRunId);
+      await updateSettings(database, classRow, request.settings);
       await request.onNoChanges?.(database);
     });
-    return { class: await reloadClass(context, found), plan };
+    return { class: await reloadClass(context, classRow), plan };
   }
-  const asked = { ...request.request, idempotencyKey };
+  const parameters = { ...request.request, idempotencyKey };
   const { settings } = request;
-  const run = await submitPlan(context, { found, plan, kind, trigger, request: asked, settings, lastRunId });
-  const { make, remove } = plan;
+  const run = await submitPlan(context, { classRow, plan, kind, trigger, request: parameters, settings, lastRunId });
+  const { create, remove } = plan;
   context.logger.info(
-    { classId: found.id, runId: run.id, make: make.length, remove: remove.length },
-    `class ${kind}`,
+    { classId: classRow.id, runId: run.id, create: create.length, remove: remove.length },
+    `Queued a ${kind} run`,
   );
-  return { class: await reloadClass(context, found), plan, run };
+  return { class: await reloadClass(context, classRow), plan, run };
 }
 
-/** @throws ClassError CONFIRMATION_NEEDED */
-function assertConfirmed({ found, confirmed }: ClassRequest, { remove, attempt }: ClassPlan): void {
+/** @throws {ClassError} `CONFIRMATION_NEEDED` */
+function assertConfirmed({ classRow, confirmed }: ClassRequest, { remove, attempt }: ClassPlan): void {
   if (confirmed === undefined) return;
   const count = [...remove, ...attempt].filter(({ role }) => role !== 'BASE').length;
-  const message = findConfirmationError({ count, name: found.name, confirm: confirmed.confirm });
+  const message = findConfirmationError({ count, name: classRow.name, confirm: confirmed.confirm });
   if (message !== undefined) throw new ClassError('CONFIRMATION_NEEDED', message, { field: ['confirm'] });
 }
 
@@ -99,75 +99,76 @@ function reloadClass({ store }: ClassContext, { id }: ClassRow): Promise<ClassRo
 }
 
 export interface PlanSubmission {
-  found: ClassRow & { clusterId: string };
+  classRow: ClassRow & { clusterId: string };
   plan: ClassPlan;
   kind: Extract<RunKind, `CLASS_${string}`>;
   trigger: RunTrigger;
-  /** What was asked for, kept with the run. */
+  /** Request parameters, stored with the run. */
   request: Readonly<Record<string, unknown>>;
-  /** What the class is to be from now on. */
+  /** Settings to save together with the run. */
   settings?: Partial<ClassSettings>;
-  /** Id of the class's last run when the plan was made; 0 before the first. */
+  /** ID of the class's latest run at planning time, or 0 if it had none. */
   lastRunId: number;
 }
 
 /**
- * Books the planned machines and hands the plan to the step machine. The run's key names its predecessor among the runs
- * of the class, so of two that planned at the same moment, on whatever server, only one gets its way; of the other
- * nothing is written.
+ * Records the planned guests and queues the run. The idempotency key contains the ID of the class's previous
+ * run, so only one of two concurrent requests succeeds, even across servers. The other writes nothing.
  *
- * @throws ClassError CLASS_BUSY
+ * @throws {ClassError} `CLASS_BUSY`
  */
-async function submitPlan(context: ClassContext, order: PlanSubmission): Promise<RunRow> {
-  const { found, plan, kind, trigger, request, lastRunId } = order;
+async function submitPlan(context: ClassContext, submission: PlanSubmission): Promise<RunRow> {
+  const { classRow, plan, kind, trigger, request, lastRunId } = submission;
   try {
     return await context.replicator.submit({
       kind,
-      clusterId: found.clusterId,
+      clusterId: classRow.clusterId,
       trigger,
-      classId: found.id,
-      idempotencyKey: `class-${found.id}-after-${lastRunId}`,
+      classId: classRow.id,
+      idempotencyKey: `class-${classRow.id}-after-${lastRunId}`,
       request: { ...request, token: createToken(context.random) },
-      steps: toClassStepSpecs(found, plan, () => createToken(context.random)),
-      rollBack: plan.takeBack.map(({ stepId }) => stepId),
-      onCreated: (database) => recordPlan(database, order),
+      steps: toClassStepSpecs(classRow, plan, () => createToken(context.random)),
+      rollBack: plan.rollBack.map(({ stepId }) => stepId),
+      onCreated: (database) => recordPlan(database, submission),
     });
   } catch (error) {
     if (error instanceof JobError && error.code === 'IDEMPOTENCY_CONFLICT')
-      throw createBusyError(found, error);
+      throw createBusyError(classRow, error);
     throw error;
   }
 }
 
-/** Id of a class's last run, 0 before the first. @throws ClassError CLASS_BUSY while one of its runs is not over. */
-async function findLastRun(database: Database, found: ClassRow): Promise<number> {
+/**
+ * Returns the ID of the class's latest run, or 0 if it has none.
+ *
+ * @throws {ClassError} `CLASS_BUSY` if a run is still active.
+ */
+async function findLastRun(database: Database, classRow: ClassRow): Promise<number> {
   const runs = await database.replicationRun.findMany({
-    where: { classId: found.id },
+    where: { classId: classRow.id },
     select: { id: true, status: true },
     orderBy: { id: 'desc' },
   });
-  const open = runs.find(({ status }) => status !== 'FINISHED');
-  if (open === undefined) return runs[0]?.id ?? 0;
-  const message = `Run ${open.id} of class "${found.name}" is not over. Wait for it, or cancel it.`;
+  const active = runs.find(({ status }) => status !== 'FINISHED');
+  if (active === undefined) return runs[0]?.id ?? 0;
+  const message = `Run ${active.id} of class "${classRow.name}" is still in progress. Wait for it to finish, or cancel it.`;
   throw new ClassError('CLASS_BUSY', message, { field: ['classId'] });
 }
 
-/** @throws ClassError CLASS_BUSY when a run of the class was begun since it was looked at. */
-async function assertNoNewerRun(database: Database, found: ClassRow, lastRunId: number): Promise<void> {
-  if ((await findLastRun(database, found)) !== lastRunId) throw createBusyError(found);
+/** @throws {ClassError} `CLASS_BUSY` if another run of the class was created during planning. */
+async function assertNoNewerRun(database: Database, classRow: ClassRow, lastRunId: number): Promise<void> {
+  if ((await findLastRun(database, classRow)) !== lastRunId) throw createBusyError(classRow);
 }
 
-/** Writes what a class is to be from now on. */
 async function updateSettings(
   database: Database,
   { id }: ClassRow,
   settings: Partial<ClassSettings> = {},
 ): Promise<void> {
-  const found = await database.class.findUniqueOrThrow({ where: { id } });
-  await database.class.update({ where: { id }, data: { settings: mergeClassSettings(found, settings) } });
+  const classRow = await database.class.findUniqueOrThrow({ where: { id } });
+  await database.class.update({ where: { id }, data: { settings: mergeClassSettings(classRow, settings) } });
 }
 
-/** The run that a request with this key has begun before; undefined when it is the first. */
 async function findRunByIdempotencyKey(
   { store }: ClassContext,
   { classId, kind, idempotencyKey }: { classId: number; kind: RunKind; idempotencyKey: string | undefined },
@@ -180,28 +181,28 @@ async function findRunByIdempotencyKey(
   return runs.find(({ request }) => request.includes(`"idempotencyKey":${JSON.stringify(idempotencyKey)}`));
 }
 
-/** Books the planned machines. The place of an attached one that is gone is free again. */
+/** Creates rows for the planned guests, reusing the rows of attached guests that no longer exist. */
 async function recordPlan(
   database: Database,
-  { found, plan, kind, settings }: PlanSubmission,
+  { classRow, plan, kind, settings }: PlanSubmission,
 ): Promise<void> {
-  const { id: classId, clusterId } = found;
+  const { id: classId, clusterId } = classRow;
   const machines = await database.classMachine.findMany({ where: { classId } });
-  for (const { role, number = null, name, node } of plan.make) {
+  for (const { role, number = null, name, node } of plan.create) {
     if (role === 'BASE') continue;
-    const places = machines.filter((machine) => machine.role === role && machine.number === number);
-    if (places.some(({ madeHere, vmid }) => madeHere || vmid === null)) continue;
-    const left = places.find(({ state }) => state === 'MISSING');
+    const slots = machines.filter((machine) => machine.role === role && machine.number === number);
+    if (slots.some(({ managed, vmid }) => managed || vmid === null)) continue;
+    const vacant = slots.find(({ state }) => state === 'MISSING');
     const data = { clusterId, name, node, vmid: null, state: 'PLANNED' } as const;
-    if (left) await database.classMachine.update({ where: { id: left.id }, data });
+    if (vacant) await database.classMachine.update({ where: { id: vacant.id }, data });
     else await database.classMachine.create({ data: { ...data, classId, role, number } });
   }
-  await updateSettings(database, found, settings);
+  await updateSettings(database, classRow, settings);
   const state: ClassState = kind === 'CLASS_DELETE' ? 'DELETING' : 'DEPLOYING';
   await database.class.update({ where: { id: classId }, data: { state } });
 }
 
 function createBusyError({ name }: ClassRow, cause?: unknown): ClassError {
-  const message = `Somebody else began something with class "${name}" at this moment. Look at it and ask again.`;
+  const message = `Another operation on class "${name}" started at the same time. Check the class and try again.`;
   return new ClassError('CLASS_BUSY', message, { field: ['classId'], cause });
 }

@@ -4,7 +4,7 @@ import { formatBaseName } from './names.ts';
 import type { StorageCapabilities } from './storage.ts';
 import type { NodeTransfer, PlannedGuest, SourceTemplate } from './types.ts';
 
-/** What a student's machine is cloned from: a base that is there, or one of the same plan. */
+/** The base that a student guest is cloned from: either an existing base or one created by the same plan. */
 export interface BaseChoice {
   node: string;
   source?: SourceTemplate;
@@ -12,44 +12,45 @@ export interface BaseChoice {
 }
 
 export interface BasePlan {
-  make: PlannedGuest[];
-  /** By node of the student. */
+  create: PlannedGuest[];
+  /** Keyed by the node of the student guest. */
   choices: Map<string, BaseChoice>;
 }
 
 export interface BaseRequest {
-  /** Nodes that hold students. */
+  /** Nodes that host student guests. */
   nodes: readonly string[];
-  fit: StorageCapabilities;
-  /** Only bases of the original's present generation will do. */
+  capabilities: StorageCapabilities;
+  /** Accepts only bases of the original's current generation. */
   refresh: boolean;
 }
 
 /**
- * Finds a base for each node that holds students, and plans those that are missing: one on each node, or a single one
- * where the storage is shared.
+ * Chooses a base for each node and plans the missing ones: one per node, or a single base on shared storage.
  */
-export function planBases(facts: ClassFacts, { nodes, fit, refresh }: BaseRequest): BasePlan {
-  const fitting = facts.bases.filter(
+export function planBases(facts: ClassFacts, { nodes, capabilities, refresh }: BaseRequest): BasePlan {
+  const eligible = facts.bases.filter(
     (base) => isBaseNodeOnline(facts, base) && (!refresh || isCurrentBase(facts, base)),
   );
   const choices = new Map<string, BaseChoice>();
-  const made = new Map<string, PlannedGuest>();
+  const planned = new Map<string, PlannedGuest>();
   for (const node of nodes) {
-    const there = chooseBase(facts, fit, { node, bases: fitting });
-    if (there !== undefined) {
-      choices.set(node, { node: there.node, source: there });
+    const existing = chooseBase(facts, capabilities, { node, bases: eligible });
+    if (existing !== undefined) {
+      choices.set(node, { node: existing.node, source: existing });
       continue;
     }
-    const home = fit.linkToTarget ? chooseSharedBaseNode(facts, nodes) : node;
-    const base = made.get(home) ?? planBase(facts, fit, home);
-    made.set(home, base);
-    choices.set(node, { node: home, baseKey: base.key });
+    const baseNode = capabilities.linkToTarget ? chooseSharedBaseNode(facts, nodes) : node;
+    const base = planned.get(baseNode) ?? planBase(facts, capabilities, baseNode);
+    planned.set(baseNode, base);
+    choices.set(node, { node: baseNode, baseKey: base.key });
   }
-  return { make: [...made.values()], choices };
+  return { create: [...planned.values()], choices };
 }
 
-/** Whether a base was made from the original as it is now, as far as that is known. */
+/**
+ * Returns whether a base matches the original's current generation. An unknown generation counts as a match.
+ */
 export function isCurrentBase({ source }: Pick<ClassFacts, 'source'>, base: BaseFacts): boolean {
   return (
     base.sourceGeneration === undefined ||
@@ -60,14 +61,14 @@ export function isCurrentBase({ source }: Pick<ClassFacts, 'source'>, base: Base
 
 function chooseBase(
   facts: ClassFacts,
-  fit: StorageCapabilities,
+  capabilities: StorageCapabilities,
   { node, bases }: { node: string; bases: readonly BaseFacts[] },
 ): BaseFacts | undefined {
-  const reachable = bases.filter((base) => base.node === node || fit.linkToTarget);
+  const reachable = bases.filter((base) => base.node === node || capabilities.linkToTarget);
   return reachable.toSorted((left, right) => rank(facts, right, node) - rank(facts, left, node))[0];
 }
 
-/** The present generation before older ones, the same node before others. */
+/** Scores a base, preferring the current generation first and the same node second. */
 function rank(facts: ClassFacts, base: BaseFacts, node: string): number {
   return (isCurrentBase(facts, base) ? 2 : 0) + (base.node === node ? 1 : 0);
 }
@@ -76,43 +77,47 @@ function isBaseNodeOnline({ nodes }: ClassFacts, base: BaseFacts): boolean {
   return nodes.some(({ name, online }) => name === base.node && online);
 }
 
-/** The node of a single base: the original's, so that nothing has to be handed over, where it holds students. */
+/**
+ * Chooses the node for a base on shared storage. Prefers the original's node if it hosts students, which
+ * avoids a transfer.
+ */
 function chooseSharedBaseNode({ source }: ClassFacts, nodes: readonly string[]): string {
   return nodes.includes(source.node) ? source.node : (nodes.toSorted()[0] ?? source.node);
 }
 
-function planBase({ order, source }: ClassFacts, fit: StorageCapabilities, node: string): PlannedGuest {
+function planBase({ spec, source }: ClassFacts, capabilities: StorageCapabilities, node: string): PlannedGuest {
   return {
     key: `base-${node}`,
     role: 'BASE',
-    name: formatBaseName(order.name, node),
+    name: formatBaseName(spec.name, node),
     node,
     full: true,
-    ...planCopy(source, fit, node),
+    ...planCopy(source, capabilities, node),
     source: { vmid: source.vmid, node: source.node, generation: source.generation },
     bytes: source.bytes,
   };
 }
 
-/** How a full copy of the original comes to a node. */
+/** How a full clone of the original reaches its target node. */
 export interface CopyRoute {
   transfer: NodeTransfer;
-  /** The replica that the bytes come from; undefined: the original itself. */
+  /** The replica to clone. Undefined if the original itself is cloned. */
   copy?: SourceTemplate;
 }
 
 /**
- * The nearest way: from what is on the node already, else handed over where storage is shared, else moved.
+ * Chooses the cheapest route to a node: a local clone, then a direct clone over shared storage, then a
+ * migration.
  *
- * @throws ClassError SOURCE_NOT_FOUND when the original is gone.
+ * @throws {ClassError} `SOURCE_NOT_FOUND` if the original no longer exists.
  */
-export function planCopy(source: SourceFacts, fit: StorageCapabilities, node: string): CopyRoute {
+export function planCopy(source: SourceFacts, capabilities: StorageCapabilities, node: string): CopyRoute {
   if (source.gone) {
-    const message = `The original of the class is gone, so nothing can be copied to node ${node}. Students' machines can still be made from the bases that are there.`;
+    const message = `Cannot clone the original of the class to node ${node} because it no longer exists. Student VMs can still be cloned from the existing bases.`;
     throw new ClassError('SOURCE_NOT_FOUND', message);
   }
   if (source.node === node) return { transfer: 'SAME_NODE' };
-  const near = source.replicas.find((replica) => replica.node === node);
-  if (near !== undefined) return { transfer: 'SAME_NODE', copy: near };
-  return { transfer: fit.copyToTarget ? 'TARGET' : 'MIGRATE' };
+  const localReplica = source.replicas.find((replica) => replica.node === node);
+  if (localReplica !== undefined) return { transfer: 'SAME_NODE', copy: localReplica };
+  return { transfer: capabilities.copyToTarget ? 'TARGET' : 'MIGRATE' };
 }

@@ -2,20 +2,20 @@ import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { ClassGuestInspection } from '../guest-inspection.ts';
 import type { GuestPlan, GuestRole, PlannedGuestRemoval, RetainedGuest, RetainReason } from './types.ts';
 
-/** A guest that the store books for a class and that is to go. */
+/** A class guest that is a candidate for removal. */
 export interface ClassGuest extends ClassGuestInspection {
   role: GuestRole;
   number?: number;
   vmid: number;
   node: string;
   name: string;
-  /** Template Hub made it for the class. */
-  madeHere: boolean;
-  /** Of machines: the base it is a linked clone of. */
+  /** True if Template Hub created the guest for the class. */
+  managed: boolean;
+  /** VMID of the base, if the guest is a linked clone. */
   baseVmid?: number;
-  /** It was never finished. */
+  /** True if the guest's creation never completed. */
   halfMade?: boolean;
-  /** Keys of what must be made before it goes. */
+  /** Plan keys of the guests that must be created before this guest is removed. */
   after?: readonly string[];
 }
 
@@ -24,39 +24,39 @@ export interface DeletionFacts {
   guests: readonly ClassGuest[];
 }
 
-/** What goes and what stays of guests that are asked to go. */
 export type Removals = Pick<GuestPlan, 'remove' | 'attempt' | 'keep'>;
 
 const messages: Readonly<Partial<Record<RetainReason, string>>> = {
-  NOT_MADE_HERE: 'Template Hub did not make it for the class',
-  NOT_OURS_ANY_MORE: "the guest with this id is somebody else's by now",
-  STILL_IN_USE: 'guests that stay hang on it',
-  ALREADY_GONE: 'it is gone already',
-  NODE_OFFLINE: 'its node does not answer; it goes when it does',
+  NOT_MANAGED: 'Template Hub did not create the guest for this class',
+  NO_LONGER_MANAGED: 'the guest with this VMID is no longer managed by Template Hub',
+  STILL_IN_USE: 'linked clones still depend on this base',
+  ALREADY_GONE: 'the guest no longer exists',
+  NODE_OFFLINE: 'the node is unreachable; the guest will be removed when the node is back online',
 };
 
-/** What is never asked to go, and what is gone: nothing is tried. */
+/** Reasons for which no removal is attempted. */
 const finalReasons: ReadonlySet<RetainReason> = new Set([
-  'NOT_MADE_HERE',
-  'NOT_OURS_ANY_MORE',
+  'NOT_MANAGED',
+  'NO_LONGER_MANAGED',
   'ALREADY_GONE',
 ]);
 
-/** What is to be removed of a class that is deleted. */
+/** Plans the removal of a deleted class's guests. */
 export function planDeletion({ guestKind, guests }: DeletionFacts): GuestPlan {
-  return { guestKind, detach: [], storages: [], make: [], ...planRemovals(guests), warnings: [] };
+  return { guestKind, detach: [], storages: [], create: [], ...planRemovals(guests), warnings: [] };
 }
 
 /**
- * Machines first, then the bases they hang on. Only what was made for the class and still carries its marker, and nothing
- * that something stands in the way of; a base stays while a guest hangs on it that is not removed, too.
+ * Plans the removal of guests, followed by their bases. A guest is removed only if it was created for the
+ * class, still carries its lineage marker and has no blocker. A base is kept while a remaining guest depends
+ * on it.
  */
 export function planRemovals(guests: readonly ClassGuest[]): Removals {
   const machines = guests.filter(({ role }) => role !== 'BASE').map(decideRemoval);
-  const going = machines.filter(({ reason }) => reason === undefined).map(({ guest }) => guest);
+  const removable = machines.filter(({ reason }) => reason === undefined).map(({ guest }) => guest);
   const use = {
-    vmids: new Set(going.map(({ vmid }) => vmid)),
-    staying: machines.filter(({ reason, guest }) => reason !== undefined && guest.status !== 'GONE'),
+    vmids: new Set(removable.map(({ vmid }) => vmid)),
+    retained: machines.filter(({ reason, guest }) => reason !== undefined && guest.status !== 'GONE'),
   };
   const bases = guests
     .filter(({ role }) => role === 'BASE')
@@ -66,11 +66,11 @@ export function planRemovals(guests: readonly ClassGuest[]): Removals {
       reason: reason ?? (isInUse(guest, use) ? ('STILL_IN_USE' as const) : undefined),
     }));
   const all = [...machines, ...bases];
-  const asked = all.filter(({ reason }) => reason === undefined || !finalReasons.has(reason));
-  const machinesOf = (some: readonly RemovalDecision[]) =>
-    some.flatMap(({ guest }) => (guest.role === 'BASE' ? [] : [guest]));
-  const pick = (some: readonly RemovalDecision[], children: readonly ClassGuest[]) =>
-    some.map(({ guest }) =>
+  const candidates = all.filter(({ reason }) => reason === undefined || !finalReasons.has(reason));
+  const machinesOf = (decisions: readonly RemovalDecision[]) =>
+    decisions.flatMap(({ guest }) => (guest.role === 'BASE' ? [] : [guest]));
+  const pick = (decisions: readonly RemovalDecision[], children: readonly ClassGuest[]) =>
+    decisions.map(({ guest }) =>
       planRemoval(guest, [
         ...(guest.after ?? []),
         ...(guest.role === 'BASE' ? listChildKeys(guest, children) : []),
@@ -78,18 +78,18 @@ export function planRemovals(guests: readonly ClassGuest[]): Removals {
     );
   return {
     remove: pick(
-      asked.filter(({ reason }) => reason === undefined),
-      going,
+      candidates.filter(({ reason }) => reason === undefined),
+      removable,
     ),
     attempt: pick(
-      asked.filter(({ reason }) => reason !== undefined),
-      machinesOf(asked),
+      candidates.filter(({ reason }) => reason !== undefined),
+      machinesOf(candidates),
     ),
     keep: all.flatMap(toRetainedGuest),
   };
 }
 
-/** The removal of one guest, once everything named in `after` is done. */
+/** Plans a removal that waits for the plan keys in `after`. */
 function planRemoval(guest: ClassGuest, after: readonly string[]): PlannedGuestRemoval {
   const { role, number, vmid, node, name, halfMade = false } = guest;
   return { key: `remove-${vmid}`, role, number, vmid, node, name, halfMade, after: [...after] };
@@ -104,27 +104,30 @@ function decideRemoval(guest: ClassGuest): RemovalDecision {
   return { guest, reason: findRetainReason(guest) };
 }
 
-function findRetainReason({ madeHere, status, blocker }: ClassGuest): RetainReason | undefined {
+function findRetainReason({ managed, status, blocker }: ClassGuest): RetainReason | undefined {
   if (status === 'GONE') return 'ALREADY_GONE';
-  if (!madeHere) return 'NOT_MADE_HERE';
-  if (status === 'OTHER') return 'NOT_OURS_ANY_MORE';
+  if (!managed) return 'NOT_MANAGED';
+  if (status === 'OTHER') return 'NO_LONGER_MANAGED';
   return blocker?.code ?? (status === 'UNSEEN' ? 'NODE_OFFLINE' : undefined);
 }
 
 function isInUse(
   base: ClassGuest,
-  { vmids, staying }: { vmids: ReadonlySet<number>; staying: readonly RemovalDecision[] },
+  { vmids, retained }: { vmids: ReadonlySet<number>; retained: readonly RemovalDecision[] },
 ): boolean {
-  if (staying.some(({ guest }) => guest.baseVmid === base.vmid)) return true;
+  if (retained.some(({ guest }) => guest.baseVmid === base.vmid)) return true;
   return (base.children ?? []).some((child) => !vmids.has(child));
 }
 
-/** A student's machine whose base is not known may hang on any; a teacher's is a full copy. */
+/**
+ * Lists the removals that a base must wait for. A student guest with an unknown base may depend on any base.
+ * The teacher's guest is a full clone.
+ */
 function listChildKeys(base: ClassGuest, machines: readonly ClassGuest[]): string[] {
-  const mayHang = ({ role, baseVmid }: ClassGuest) =>
+  const mayDepend = ({ role, baseVmid }: ClassGuest) =>
     role === 'STUDENT' && (baseVmid === undefined || baseVmid === base.vmid);
   return machines
-    .filter((machine) => mayHang(machine) || (base.children ?? []).includes(machine.vmid))
+    .filter((machine) => mayDepend(machine) || (base.children ?? []).includes(machine.vmid))
     .map(({ vmid }) => `remove-${vmid}`);
 }
 
@@ -136,11 +139,11 @@ function toRetainedGuest({ guest, reason }: RemovalDecision): RetainedGuest[] {
 }
 
 /**
- * A plan that also takes up what is to go of the class since earlier. What something stands in the way of is only named:
- * nobody asked for it now, and it is looked at again by every later plan and pass.
+ * Adds removals left pending by earlier runs to a plan. Blocked removals are reported but not attempted,
+ * because they are not part of this request and every later run checks them again.
  */
-export function addPendingRemovals(plan: GuestPlan, leaving: readonly ClassGuest[]): GuestPlan {
-  const doomed = new Set([...plan.remove, ...plan.attempt].map(({ vmid }) => vmid));
-  const { remove, keep } = planRemovals(leaving.filter(({ vmid }) => !doomed.has(vmid)));
+export function addPendingRemovals(plan: GuestPlan, pendingRemovals: readonly ClassGuest[]): GuestPlan {
+  const plannedVmids = new Set([...plan.remove, ...plan.attempt].map(({ vmid }) => vmid));
+  const { remove, keep } = planRemovals(pendingRemovals.filter(({ vmid }) => !plannedVmids.has(vmid)));
   return { ...plan, remove: [...plan.remove, ...remove], keep: [...plan.keep, ...keep] };
 }

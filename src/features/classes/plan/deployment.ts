@@ -8,41 +8,41 @@ import type { GuestPlan, PlannedGuest } from './types.ts';
 import { countFree } from './vmid-range.ts';
 
 export interface DeploymentRequest {
-  /** How many students the class is to have in the end. */
+  /** Desired total number of students. */
   students: number;
-  /** Whether it is to have a teacher's machine. */
+  /** Whether the class needs a guest for the teacher. */
   teacher: boolean;
 }
 
 /**
- * What is missing of a class: its bases, its teacher's machine, and students' machines as linked clones. What is there
- * stays as it is, so the same request again plans nothing.
+ * Plans the missing bases, teacher guest and student guests of a class. Existing guests are left unchanged,
+ * so repeating a completed request yields an empty plan.
  *
- * @throws ClassError COPY_NOT_POSSIBLE, NO_NODE, LINKED_CLONES_NOT_POSSIBLE, VMID_RANGE_TOO_SMALL
+ * @throws {ClassError} `COPY_NOT_POSSIBLE`, `NO_NODE`, `LINKED_CLONES_NOT_POSSIBLE` or `VMID_RANGE_TOO_SMALL`
  */
 export function planDeployment(facts: ClassFacts, request: DeploymentRequest): GuestPlan {
-  const fit = computeStorageCapabilities(facts.order, facts.source, facts.nodes);
-  const full = decideFullClones(facts, fit);
-  const usable = findUsableNodes(facts, fit);
+  const capabilities = computeStorageCapabilities(facts.spec, facts.source, facts.nodes);
+  const full = decideFullClones(facts, capabilities);
+  const usable = findUsableNodes(facts, capabilities);
   const numbers = listMissing(facts, request.students);
   const placed = placeStudents({
     nodes: usable.map(toNodeCapacity(facts)),
     count: numbers.length,
     memory: facts.source.memory,
   });
-  const bases = planBases(facts, { nodes: [...new Set(placed.nodes)], fit, refresh: false });
-  const teacher = request.teacher && !facts.teacherPresent ? [planTeacher(facts, fit, usable)] : [];
+  const bases = planBases(facts, { nodes: [...new Set(placed.nodes)], capabilities, refresh: false });
+  const teacher = request.teacher && !facts.teacherPresent ? [planTeacher(facts, capabilities, usable)] : [];
   const students = numbers.map((number, index) =>
     planStudent(facts, { number, node: placed.nodes[index] ?? '', full, choices: bases.choices }),
   );
-  const make = [...bases.make, ...teacher, ...students];
-  assertCloneable(facts, make.length);
-  assertEnoughVmids(facts, make.length);
-  const warnings = listWarnings(facts, { make, fit, overcommitted: placed.overcommitted });
-  return { ...describeCopies(facts, fit), make, remove: [], attempt: [], keep: [], warnings };
+  const create = [...bases.create, ...teacher, ...students];
+  assertCloneable(facts, create.length);
+  assertEnoughVmids(facts, create.length);
+  const warnings = listWarnings(facts, { create, capabilities, overcommitted: placed.overcommitted });
+  return { ...describeCopies(facts, capabilities), create, remove: [], attempt: [], keep: [], warnings };
 }
 
-/** What all copies of a plan have in common. */
+/** Returns the properties shared by all clones in a plan. */
 export function describeCopies(
   { source }: ClassFacts,
   { detach, storages }: StorageCapabilities,
@@ -51,38 +51,38 @@ export function describeCopies(
 }
 
 /**
- * Whether students' machines have to be full copies.
+ * Returns whether student guests must be full clones.
  *
- * @throws ClassError LINKED_CLONES_NOT_POSSIBLE when they would have to be and nobody allowed it.
+ * @throws {ClassError} `LINKED_CLONES_NOT_POSSIBLE` if full clones are required but not allowed.
  */
-export function decideFullClones({ order }: ClassFacts, { unlinkable }: StorageCapabilities): boolean {
+export function decideFullClones({ spec }: ClassFacts, { unlinkable }: StorageCapabilities): boolean {
   if (unlinkable === undefined) return false;
-  if (order.allowFullClones) return true;
+  if (spec.allowFullClones) return true;
   throw new ClassError(
     'LINKED_CLONES_NOT_POSSIBLE',
-    `Storage ${unlinkable.storage} (${unlinkable.type}) cannot make linked clones. Choose another storage for the class, or set allowFullClones to make every student's machine a full copy.`,
+    `Storage ${unlinkable.storage} (${unlinkable.type}) does not support linked clones. Choose another storage for the class, or set allowFullClones to create the student VMs as full clones.`,
     { field: ['allowFullClones'] },
   );
 }
 
-/** @throws ClassError COPY_NOT_POSSIBLE when Proxmox would refuse whatever is to be made. */
+/** @throws {ClassError} `COPY_NOT_POSSIBLE` if clones are needed and Proxmox would reject them. */
 export function assertCloneable({ source: { cloneBlocker } }: ClassFacts, needed: number): void {
   if (cloneBlocker === undefined || needed === 0) return;
   throw new ClassError('COPY_NOT_POSSIBLE', `${cloneBlocker}.`);
 }
 
-/** @throws ClassError VMID_RANGE_TOO_SMALL when the class's range has fewer free ids than are needed. */
-export function assertEnoughVmids({ order, taken }: ClassFacts, needed: number): void {
-  const free = countFree(order.vmids, taken);
+/** @throws {ClassError} `VMID_RANGE_TOO_SMALL` if the class's range has too few free VMIDs. */
+export function assertEnoughVmids({ spec, taken }: ClassFacts, needed: number): void {
+  const free = countFree(spec.vmids, taken);
   if (free >= needed) return;
-  const { first, last } = order.vmids;
-  const message = `The class needs ${needed} ids, and its range ${first}–${last} has ${free} free ones. Give it a larger range.`;
+  const { first, last } = spec.vmids;
+  const message = `The class needs ${needed} VMIDs, but its range ${first}–${last} has only ${free} free. Use a larger range.`;
   throw new ClassError('VMID_RANGE_TOO_SMALL', message, { field: ['vmids'] });
 }
 
-/** A student's machine on a node, cloned from the base chosen for the node. */
+/** Plans a student guest as a clone of the base chosen for its node. */
 export function planStudent(
-  { order, source }: ClassFacts,
+  { spec, source }: ClassFacts,
   student: { number: number; node: string; full: boolean; choices: ReadonlyMap<string, BaseChoice> },
 ): PlannedGuest {
   const { number, node, full } = student;
@@ -91,7 +91,7 @@ export function planStudent(
     key: `student-${number}`,
     role: 'STUDENT',
     number,
-    name: formatStudentName(order.namePattern, { class: order.name, teacher: order.teacher, number }),
+    name: formatStudentName(spec.namePattern, { class: spec.name, teacher: spec.teacher, number }),
     node,
     full,
     transfer: base?.node === node ? 'SAME_NODE' : 'TARGET',
@@ -103,34 +103,34 @@ export function planStudent(
 
 function planTeacher(
   facts: ClassFacts,
-  fit: StorageCapabilities,
+  capabilities: StorageCapabilities,
   usable: readonly NodeFacts[],
 ): PlannedGuest {
-  const { order, source } = facts;
+  const { spec, source } = facts;
   const node = chooseTeacherNode(facts, usable);
   return {
     key: 'teacher',
     role: 'TEACHER',
-    name: formatTeacherName(order.name),
+    name: formatTeacherName(spec.name),
     node,
     full: true,
-    ...planCopy(source, fit, node),
+    ...planCopy(source, capabilities, node),
     source: { vmid: source.vmid, node: source.node, generation: source.generation },
     bytes: source.bytes,
   };
 }
 
-/** Where the original is, else where a replica is, else where most memory is free. */
+/** Prefers the original's node, then a node with a replica, then the node with the most free memory. */
 function chooseTeacherNode({ source }: ClassFacts, usable: readonly NodeFacts[]): string {
-  const near = [source, ...source.replicas].find(({ node }) => usable.some(({ name }) => name === node));
-  if (near !== undefined) return near.node;
-  const [roomiest] = usable.toSorted((left, right) => (right.freeMemory ?? 0) - (left.freeMemory ?? 0));
-  return roomiest?.name ?? source.node;
+  const localTemplate = [source, ...source.replicas].find(({ node }) => usable.some(({ name }) => name === node));
+  if (localTemplate !== undefined) return localTemplate.node;
+  const [best] = usable.toSorted((left, right) => (right.freeMemory ?? 0) - (left.freeMemory ?? 0));
+  return best?.name ?? source.node;
 }
 
-function listMissing({ students }: ClassFacts, wanted: number): number[] {
+function listMissing({ students }: ClassFacts, count: number): number[] {
   const present = new Set(students.map(({ number }) => number));
-  return Array.from({ length: wanted }, (_, index) => index + 1).filter((number) => !present.has(number));
+  return Array.from({ length: count }, (_, index) => index + 1).filter((number) => !present.has(number));
 }
 
 /** Returns a function that converts a node to the input of `placeStudents`. */
@@ -142,72 +142,73 @@ export function toNodeCapacity({ students }: ClassFacts) {
   });
 }
 
-/** What is about to be made, as far as it may deserve a warning. */
 export interface WarningInput {
-  make: readonly PlannedGuest[];
-  fit: StorageCapabilities;
-  /** Students placed where memory does not suffice. */
+  create: readonly PlannedGuest[];
+  capabilities: StorageCapabilities;
+  /** Number of students placed on nodes without enough free memory. */
   overcommitted: number;
 }
 
-/** What deserves a look before a deployment is begun, in words. */
-export function listWarnings(facts: ClassFacts, { make, fit, overcommitted }: WarningInput): string[] {
+/** Returns the warnings to show to the user before a deployment starts. */
+export function listWarnings(facts: ClassFacts, { create, capabilities, overcommitted }: WarningInput): string[] {
   return [
     ...listDiskWarnings(facts),
-    ...listStartWarnings(facts, make),
+    ...listStartWarnings(facts, create),
     ...listMemoryWarnings(overcommitted),
-    ...listSpaceWarnings(facts, make),
-    ...listSnapshotWarnings(facts, fit),
-    ...listGenerationWarnings(facts, make),
+    ...listSpaceWarnings(facts, create),
+    ...listSnapshotWarnings(facts, capabilities),
+    ...listGenerationWarnings(facts, create),
   ];
 }
 
 function listDiskWarnings({ source: { drives, name, vmid } }: ClassFacts): string[] {
   if (drives.some(({ use }) => use === 'DISK')) return [];
-  return [`${name} (${vmid}) has no disk, and neither will the machines of the class.`];
+  return [`${name} (${vmid}) has no disk, so the VMs of the class will have none either.`];
 }
 
-/** Nodes that lack something which the configuration names: machines there do not start, or are not placed there. */
-function listStartWarnings({ order, nodes }: ClassFacts, make: readonly PlannedGuest[]): string[] {
+/** Warns about nodes that lack a resource required by the guest configuration. */
+function listStartWarnings({ spec, nodes }: ClassFacts, create: readonly PlannedGuest[]): string[] {
   return nodes.flatMap(({ name, startBlockers }) => {
-    const isUsed = make.some(({ role, node }) => role !== 'BASE' && node === name);
-    const isLeftOut = order.start && order.nodes.length === 0 && make.length > 0;
-    if (!isUsed && !isLeftOut) return [];
-    const end = isUsed ? 'machines there do not start before it has' : 'no machine is placed there';
-    return startBlockers.map((blocker) => `${blocker}: ${end}.`);
+    const isUsed = create.some(({ role, node }) => role !== 'BASE' && node === name);
+    const isExcluded = spec.start && spec.nodes.length === 0 && create.length > 0;
+    if (!isUsed && !isExcluded) return [];
+    const consequence = isUsed ? 'VMs on this node cannot start until this is fixed' : 'no VMs are placed on this node';
+    return startBlockers.map((blocker) => `${blocker}: ${consequence}.`);
   });
 }
 
 function listMemoryWarnings(overcommitted: number): string[] {
   if (overcommitted === 0) return [];
-  return [`Free memory does not suffice for ${overcommitted} of the machines, if all of them run at once.`];
+  return [`There is not enough free memory for ${overcommitted} of the VMs if all of them run at the same time.`];
 }
 
-function listSpaceWarnings({ nodes, source, order }: ClassFacts, make: readonly PlannedGuest[]): string[] {
-  const name = order.storage ?? source.drives.find(({ use }) => use === 'DISK')?.storage;
+function listSpaceWarnings({ nodes, source, spec }: ClassFacts, create: readonly PlannedGuest[]): string[] {
+  const name = spec.storage ?? source.drives.find(({ use }) => use === 'DISK')?.storage;
   return nodes.flatMap((node) => {
-    const needed = make
+    const needed = create
       .filter((guest) => guest.node === node.name)
       .reduce((sum, { bytes }) => sum + bytes, 0);
-    const room = node.storages.find((other) => other.name === name)?.available;
-    if (room === undefined || needed <= room) return [];
-    return [`Storage ${name} of node ${node.name} has ${room} bytes free; full copies may need ${needed}.`];
+    const freeBytes = node.storages.find((other) => other.name === name)?.available;
+    if (freeBytes === undefined || needed <= freeBytes) return [];
+    return [`Storage ${name} on node ${node.name} has ${freeBytes} bytes free, but the full clones may need ${needed} bytes.`];
   });
 }
 
-/** What cannot make linked clones cannot make snapshots either, but for some settings of LVM. */
-function listSnapshotWarnings({ order }: ClassFacts, { unlinkable }: StorageCapabilities): string[] {
-  if (order.snapshot === undefined || unlinkable === undefined) return [];
+/**
+ * Warns about storages without linked clones, which also lack snapshots except in some LVM configurations.
+ */
+function listSnapshotWarnings({ spec }: ClassFacts, { unlinkable }: StorageCapabilities): string[] {
+  if (spec.snapshot === undefined || unlinkable === undefined) return [];
   const { storage, type } = unlinkable;
   return [
-    `Storage ${storage} (${type}) may not be able to make the snapshot "${order.snapshot}"; then no machine is made.`,
+    `Storage ${storage} (${type}) may not support snapshots. If snapshot "${spec.snapshot}" fails, the student VMs will not be created.`,
   ];
 }
 
-function listGenerationWarnings(facts: ClassFacts, make: readonly PlannedGuest[]): string[] {
+function listGenerationWarnings(facts: ClassFacts, create: readonly PlannedGuest[]): string[] {
   const old = facts.bases.filter((base) => !isCurrentBase(facts, base));
-  if (old.length === 0 || !make.some(({ role }) => role === 'BASE')) return [];
+  if (old.length === 0 || !create.some(({ role }) => role === 'BASE')) return [];
   return [
-    `The original was rebuilt since the class began: new bases differ from ${old.map(({ vmid }) => vmid).join(', ')}.`,
+    `The original was rebuilt after the class was deployed, so the new bases will differ from the existing ones (${old.map(({ vmid }) => vmid).join(', ')}).`,
   ];
 }

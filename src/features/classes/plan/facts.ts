@@ -4,26 +4,25 @@ import type { ClassGuest } from './deletion.ts';
 import type { SourceTemplate } from './types.ts';
 import type { VmidRange } from './vmid-range.ts';
 
-/** A class as it was ordered. */
+/** The desired configuration of a class. */
 export interface ClassSpec {
   classId: number;
   name: string;
   teacher: string | null;
   namePattern: string;
   vmids: VmidRange;
-  /** Nodes that may hold students; empty for all. */
+  /** Nodes that may host student guests. Empty means all nodes. */
   nodes: readonly string[];
-  /** Storage of the teacher's machine and the bases; undefined: where the original's disks are. */
+  /** Storage for the teacher's guest and the bases. Defaults to the original's storage. */
   storage?: string;
-  /** Snapshot that students' machines begin with. */
+  /** Name of the initial snapshot taken of each student guest. */
   snapshot?: string;
-  /** Students' machines are started when they are made. */
+  /** Whether to start student guests after creating them. */
   start: boolean;
-  /** Machines may be full copies where the storage cannot make linked clones. */
+  /** Allows full clones if the storage does not support linked clones. */
   allowFullClones: boolean;
 }
 
-/** What a drive of the original means to a copy: a disk, cloud-init's drive, or an image in a CD drive. */
 export type DriveUse = 'DISK' | 'CLOUDINIT' | 'CD';
 
 export interface SourceDrive {
@@ -33,82 +32,83 @@ export interface SourceDrive {
   storage: string;
 }
 
-/** The original that a class is made from. */
+/** The original template of a class. */
 export interface SourceFacts extends SourceTemplate {
   kind: GuestKind;
   name: string;
   drives: readonly SourceDrive[];
-  /** What it has of its node, and wants of those that its copies run on. */
+  /** Host resources that the original and its clones require. */
   guest: GuestRequirements;
-  /** Why Proxmox would refuse every copy of it, in words; undefined when nothing is known. */
+  /** The reason why Proxmox would reject every clone, if one is known. */
   cloneBlocker?: string;
-  /** Every disk is a base volume, so that `canLink` holds for copies on the same storage, too. */
+  /**
+   * True if every disk is a base volume, in which case `canLink` also applies to bases on the same storage.
+   */
   baseVolumes: boolean;
-  /** Proxmox says that linked clones of it are possible. */
+  /** Whether Proxmox reports that the template supports linked clones. */
   canLink: boolean;
-  /** Bytes that a full copy copies. */
+  /** Size of a full clone, in bytes. */
   bytes: number;
-  /** Bytes of memory that a copy has; 0 where it is not known. */
+  /** Memory per clone in bytes, or 0 if unknown. */
   memory: number;
-  /** Its replicas of the same generation. */
+  /** Replicas of the current generation. */
   replicas: readonly SourceTemplate[];
-  /** The original no longer exists: these are the facts of a base that was made from it. */
+  /** True if the original no longer exists and these facts describe one of its bases instead. */
   gone: boolean;
 }
 
-/** A storage as a node sees it. */
+/** The status of a storage on one node. */
 export interface StorageFacts {
   name: string;
   type: string;
   shared: boolean;
-  /** Reachable, enabled and meant for guests' disks. */
+  /** True if the storage is active, enabled and accepts guest disks. */
   usable: boolean;
-  /** Bytes. */
+  /** Free space, in bytes. */
   available?: number;
 }
 
 export interface NodeFacts {
   name: string;
   online: boolean;
-  /** Bytes. */
+  /** In bytes. */
   freeMemory?: number;
   storages: readonly StorageFacts[];
-  /** What machines like the original would miss when they start there, a sentence each without its full stop. */
+  /** Reasons why a clone could not start on this node, as sentences without a final period. */
   startBlockers: readonly string[];
-  /** Why no copy of the original could be moved there, in words. */
+  /** The reason why a clone cannot be migrated to this node. */
   migrationBlocker?: string;
 }
 
-/** A base template of the class that is there. */
+/** An existing base template of the class. */
 export interface BaseFacts extends SourceTemplate {
   name: string;
-  /** Generation that the original had when the base was made; undefined when it is not known. */
+  /** Generation of the original when the base was created, if known. */
   sourceGeneration?: string;
-  /** Made by Template Hub for the class, and no guest but the class's own hangs on it. */
+  /** True if Template Hub created the base for this class. */
   removable: boolean;
 }
 
-/** A machine of the class that is there. */
+/** An existing student guest. */
 export interface StudentFacts {
   number: number;
   vmid: number;
   node: string;
   name: string;
   baseVmid?: number;
-  /** Made by Template Hub for the class. */
-  madeHere: boolean;
+  /** True if Template Hub created the guest for the class. */
+  managed: boolean;
 }
 
-/** Everything that decides about a class: read before, nothing is looked up while planning. */
+/** The complete input of the class planner, which performs no I/O. */
 export interface ClassFacts {
-  order: ClassSpec;
+  spec: ClassSpec;
   source: SourceFacts;
   nodes: readonly NodeFacts[];
-  /** Ids of all guests of the cluster, and those claimed by steps under way. */
+  /** VMIDs in use in the cluster or reserved by active steps. */
   taken: ReadonlySet<number>;
   teacherPresent: boolean;
   bases: readonly BaseFacts[];
   students: readonly StudentFacts[];
-  /** What was made for it, is to go and is still there. */
   pendingRemovals: readonly ClassGuest[];
 }

@@ -1,4 +1,4 @@
-/** The most characters of a guest's name: one label of a host name. */
+/** Maximum length of a guest name, equal to that of a DNS label. */
 export const maxNameLength = 63;
 
 const placeholder = /<([a-z]+)>/g;
@@ -6,82 +6,81 @@ const placeholderNames = ['class', 'teacher', 'n', 'nn', 'nnn'] as const;
 
 type Placeholder = (typeof placeholderNames)[number];
 
-/** What a pattern's placeholders stand for. */
+/** Values for the placeholders of a name pattern. */
 export interface NameParts {
   class: string;
   teacher?: string | null;
-  /** Of students, from 1. */
+  /** Student number, starting at 1. */
   number: number;
 }
 
 /**
- * What is wrong with a pattern of students' names, in words; undefined when nothing is. `<class>`, `<teacher>`, `<n>` and,
- * with zeroes in front, `<nn>` and `<nnn>` are put in. One number is needed, so that names differ.
+ * Validates a name pattern and returns an error message, or undefined if it is valid. The placeholders are
+ * `<class>`, `<teacher>`, `<n>`, and the zero-padded `<nn>` and `<nnn>`. A number placeholder is required to
+ * keep names unique.
  */
 export function validateNamePattern(pattern: string): string | undefined {
-  const used = [...pattern.matchAll(placeholder)].map(([, word = '']) => word);
-  const unknown = used.find((word) => !isPlaceholder(word));
+  const used = [...pattern.matchAll(placeholder)].map(([, key = '']) => key);
+  const unknown = used.find((key) => !isPlaceholder(key));
   if (unknown !== undefined)
-    return `<${unknown}> is not known; use ${placeholderNames.map((word) => `<${word}>`).join(', ')}`;
-  if (!used.some(isNumber)) return 'it needs <n>, <nn> or <nnn>, so that names differ';
+    return `<${unknown}> is not a valid placeholder; use ${placeholderNames.map((key) => `<${key}>`).join(', ')}`;
+  if (!used.some(isNumber)) return 'must contain <n>, <nn> or <nnn> so that names are unique';
   const rest = pattern.replaceAll(placeholder, '');
   if (/[^A-Za-z0-9. _-]/.test(rest))
-    return 'besides placeholders it may have letters, digits, "-", "." and spaces only';
+    return 'must contain only placeholders, letters, digits, "-", "_", "." and spaces';
   if (rest.length > maxNameLength - 15)
-    return `besides placeholders it may have ${maxNameLength - 15} characters at most`;
+    return `must be at most ${maxNameLength - 15} characters long, not counting placeholders`;
   return undefined;
 }
 
 /**
- * The name of a student's machine. Proxmox takes host names only: other characters become `-`. What is too long is taken
- * from the names of class and teacher, never from the number, so different numbers have different names.
+ * Formats the name of a student guest. Proxmox accepts only host names, so invalid characters become `-`.
+ * Long names are shortened by truncating the class and teacher names, never the number, so they stay unique.
  */
 export function formatStudentName(pattern: string, parts: NameParts): string {
-  for (let room = maxNameLength; room > 0; room -= 1) {
-    const name = toHostName(expandPattern(pattern, parts, room));
+  for (let maxLength = maxNameLength; maxLength > 0; maxLength -= 1) {
+    const name = toHostName(expandPattern(pattern, parts, maxLength));
     if (name.length <= maxNameLength) return name;
   }
   return toHostName(expandPattern(pattern, { ...parts, class: '', teacher: '' }, 0));
 }
 
-/** The name of the teacher's machine. */
 export function formatTeacherName(className: string): string {
   return withSuffix(className, 'teacher');
 }
 
-/** The name of the base template on a node. */
 export function formatBaseName(className: string, node: string): string {
   return withSuffix(className, `base-${toLabel(node, 24) || 'node'}`);
 }
 
-function withSuffix(className: string, ending: string): string {
-  return `${toLabel(className, maxNameLength - ending.length - 1) || 'class'}-${ending}`;
+function withSuffix(className: string, suffix: string): string {
+  return `${toLabel(className, maxNameLength - suffix.length - 1) || 'class'}-${suffix}`;
 }
 
 function expandPattern(
   pattern: string,
   { class: className, teacher, number }: NameParts,
-  room: number,
+  maxLength: number,
 ): string {
-  const words: Record<Placeholder, string> = {
-    class: toLabel(className, room) || 'class',
-    teacher: toLabel(teacher ?? '', room) || 'teacher',
+  const values: Record<Placeholder, string> = {
+    class: toLabel(className, maxLength) || 'class',
+    teacher: toLabel(teacher ?? '', maxLength) || 'teacher',
     n: String(number),
     nn: String(number).padStart(2, '0'),
     nnn: String(number).padStart(3, '0'),
   };
-  return pattern.replaceAll(placeholder, (whole, word: string) =>
-    isPlaceholder(word) ? words[word] : whole,
+  return pattern.replaceAll(placeholder, (match, key: string) =>
+    isPlaceholder(key) ? values[key] : match,
   );
 }
 
-function toLabel(text: string, room: number): string {
+function toLabel(text: string, maxLength: number): string {
   return trimEnds(toAscii(text).replaceAll(/-*[^A-Za-z0-9-][^A-Za-z0-9]*/g, '-'))
-    .slice(0, room)
+    .slice(0, maxLength)
     .replace(/-+$/, '');
 }
 
-/** Dots stay between labels that are not empty. */
+/** Converts a string to a valid host name, dropping empty labels. */
 function toHostName(text: string): string {
   const labels = toAscii(text)
     .split('.')
@@ -101,10 +100,10 @@ function trimEnds(text: string): string {
   return text.replaceAll(/^-+|-+$/g, '');
 }
 
-function isPlaceholder(word: string): word is Placeholder {
-  return placeholderNames.some((other) => other === word);
+function isPlaceholder(key: string): key is Placeholder {
+  return placeholderNames.some((other) => other === key);
 }
 
-function isNumber(word: string): boolean {
-  return /^n{1,3}$/.test(word);
+function isNumber(key: string): boolean {
+  return /^n{1,3}$/.test(key);
 }

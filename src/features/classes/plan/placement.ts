@@ -3,27 +3,26 @@ import { ClassError } from '../errors.ts';
 import type { BaseFacts, ClassFacts, NodeFacts } from './facts.ts';
 import { findNodeBlocker, type StorageCapabilities } from './storage.ts';
 
-/** A node that may hold students. */
 export interface NodeCapacity {
   node: string;
-  /** Bytes; undefined where it is not known, which counts as room enough. */
+  /** In bytes. Undefined is treated as unlimited. */
   freeMemory?: number;
-  /** Students of the class that are there already; their memory is not counted again. */
+  /** Number of the class's students already on the node. Their memory is not subtracted again. */
   students: number;
 }
 
 export interface StudentPlacementInput {
   nodes: readonly NodeCapacity[];
-  /** How many students to place. */
+  /** Number of students to place. */
   count: number;
-  /** Bytes of one student; 0 where it is not known. */
+  /** Memory per student in bytes, or 0 if unknown. */
   memory: number;
 }
 
 export interface StudentPlacement {
   /** The node of each student, in order. Empty when there is no node. */
   nodes: string[];
-  /** How many were placed where memory does not suffice, because it did nowhere. */
+  /** Number of students placed although no node had enough free memory. */
   overcommitted: number;
 }
 
@@ -34,9 +33,9 @@ interface Slot {
 }
 
 /**
- * Spreads students over nodes: each goes to the node with the fewest students of the class among those whose free memory
- * holds one more, of equals to the one with the most free memory. As long as memory suffices everywhere, the counts of two
- * nodes that began alike differ by at most one. When no node has the memory, all of them count.
+ * Distributes students evenly across nodes. Each student goes to the node with the fewest students among
+ * those with enough free memory, and ties go to the node with the most free memory. If no node has enough
+ * memory, all nodes are considered.
  */
 export function placeStudents({ nodes, count, memory }: StudentPlacementInput): StudentPlacement {
   const slots = nodes.map(({ node, freeMemory, students }) => ({
@@ -47,9 +46,9 @@ export function placeStudents({ nodes, count, memory }: StudentPlacementInput): 
   const placed: string[] = [];
   let overcommitted = 0;
   while (slots.length > 0 && placed.length < count) {
-    const fitting = slots.filter(({ free }) => free >= memory);
-    if (fitting.length === 0) overcommitted += 1;
-    const best = chooseSlot(fitting.length > 0 ? fitting : slots);
+    const eligible = slots.filter(({ free }) => free >= memory);
+    if (eligible.length === 0) overcommitted += 1;
+    const best = chooseSlot(eligible.length > 0 ? eligible : slots);
     best.students += 1;
     best.free -= memory;
     placed.push(best.node);
@@ -68,57 +67,55 @@ function compareSlots(left: Slot, right: Slot): number {
 }
 
 /**
- * The nodes that may hold machines of the class. A node that was asked for by name and cannot is a refusal; of all nodes
- * those that cannot are left out.
+ * Returns the nodes that can host the class's guests.
  *
- * @throws ClassError NO_NODE
+ * @throws {ClassError} `NO_NODE` if an explicitly requested node is unusable, or if no node is usable.
  */
-export function findUsableNodes(facts: ClassFacts, fit: StorageCapabilities): NodeFacts[] {
-  const { order, nodes, source, bases } = facts;
-  const findFault = (node: NodeFacts) =>
-    findNodeBlocker(node, fit) ??
-    findMigrationBlocker(node, facts, fit) ??
-    (order.start ? findStartBlocker(node) : undefined);
-  for (const name of order.nodes) assertNodeUsable(name, { nodes, findFault });
-  const wanted = order.nodes.length === 0 ? nodes : nodes.filter(({ name }) => order.nodes.includes(name));
-  const usable = wanted.filter((node) => findFault(node) === undefined);
-  if (usable.length > 0) return source.gone ? filterNodesWithBase(usable, { bases, fit }) : usable;
-  const faults = wanted.map(findFault).join('; ');
-  throw new ClassError('NO_NODE', `No node can hold the class: ${faults}.`, { field: ['nodes'] });
+export function findUsableNodes(facts: ClassFacts, capabilities: StorageCapabilities): NodeFacts[] {
+  const { spec, nodes, source, bases } = facts;
+  const findBlocker = (node: NodeFacts) =>
+    findNodeBlocker(node, capabilities) ??
+    findMigrationBlocker(node, facts, capabilities) ??
+    (spec.start ? findStartBlocker(node) : undefined);
+  for (const name of spec.nodes) assertNodeUsable(name, { nodes, findBlocker });
+  const candidates = spec.nodes.length === 0 ? nodes : nodes.filter(({ name }) => spec.nodes.includes(name));
+  const usable = candidates.filter((node) => findBlocker(node) === undefined);
+  if (usable.length > 0) return source.gone ? filterNodesWithBase(usable, { bases, capabilities }) : usable;
+  const blockers = candidates.map(findBlocker).join('; ');
+  throw new ClassError('NO_NODE', `No node can host the class: ${blockers}.`, { field: ['nodes'] });
 }
 
-/** Where nothing is yet, a copy of the original has to be moved there. */
+/** Returns the node's migration blocker, but only if reaching the node requires a migration. */
 function findMigrationBlocker(
   node: NodeFacts,
   { source, bases }: ClassFacts,
-  fit: StorageCapabilities,
+  capabilities: StorageCapabilities,
 ): string | undefined {
-  const isNear = [source, ...source.replicas, ...bases].some((template) => template.node === node.name);
-  return isNear || fit.copyToTarget || fit.linkToTarget ? undefined : node.migrationBlocker;
+  const hasLocalTemplate = [source, ...source.replicas, ...bases].some((template) => template.node === node.name);
+  return hasLocalTemplate || capabilities.copyToTarget || capabilities.linkToTarget ? undefined : node.migrationBlocker;
 }
 
-/** Machines that are to be started need what their configuration names. */
 function findStartBlocker({ startBlockers }: NodeFacts): string | undefined {
   return startBlockers.length === 0
     ? undefined
-    : `machines could not be started: ${startBlockers.join(', ')}`;
+    : `VMs would fail to start: ${startBlockers.join(', ')}`;
 }
 
-/** Without the original no base can be made: the nodes that have one are left. */
+/** Keeps the nodes that can reach an existing base. New bases cannot be created without the original. */
 function filterNodesWithBase(
   usable: NodeFacts[],
-  { bases, fit }: { bases: readonly BaseFacts[]; fit: StorageCapabilities },
+  { bases, capabilities }: { bases: readonly BaseFacts[]; capabilities: StorageCapabilities },
 ): NodeFacts[] {
-  if (fit.linkToTarget) return usable;
+  if (capabilities.linkToTarget) return usable;
   return usable.filter(({ name }) => bases.some(({ node }) => node === name));
 }
 
 function assertNodeUsable(
   name: string,
-  { nodes, findFault }: { nodes: readonly NodeFacts[]; findFault(node: NodeFacts): string | undefined },
+  { nodes, findBlocker }: { nodes: readonly NodeFacts[]; findBlocker(node: NodeFacts): string | undefined },
 ): void {
   const node = nodes.find((other) => other.name === name);
-  const fault = node === undefined ? `there is no node ${name} in the cluster` : findFault(node);
-  if (fault === undefined) return;
-  throw new ClassError('NO_NODE', `The class cannot use node ${name}: ${fault}.`, { field: ['nodes'] });
+  const blocker = node === undefined ? `node ${name} does not exist in the cluster` : findBlocker(node);
+  if (blocker === undefined) return;
+  throw new ClassError('NO_NODE', `The class cannot use node ${name}: ${blocker}.`, { field: ['nodes'] });
 }

@@ -2,21 +2,23 @@ import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { ClassSpec, NodeFacts, SourceFacts } from './facts.ts';
 import type { PlannedStorage } from './types.ts';
 
-/** What the storages of a class's bases allow. */
+/** The clone methods supported by the storages of a class's bases. */
 export interface StorageCapabilities {
-  /** Storages that a base has drives on. */
+  /** Storages that contain the drives of a base. */
   storages: PlannedStorage[];
-  /** The first storage that linked clones cannot stand on; undefined: they can on all. */
+  /** The first storage that does not support linked clones, if any. */
   unlinkable?: { storage: string; type: string };
-  /** A full copy of the original may be handed to another node by the clone call. */
+  /** Whether a full clone of the original can be created directly on another node. */
   copyToTarget: boolean;
-  /** A linked clone of a base may be handed to another node by the clone call: one base is enough. */
+  /** Whether a linked clone can be created directly on another node, so that one base is enough. */
   linkToTarget: boolean;
-  /** CD drives whose image other nodes cannot reach; copies are made without it. */
+  /** CD drives whose ISO image is on local storage. The image is ejected from clones. */
   detach: string[];
 }
 
-/** Types that are known to make base volumes and clones of them, per kind of guest. Others are asked. */
+/**
+ * Storage types known to support linked clones. For types in neither list, Proxmox's feature check decides.
+ */
 const linkable: Readonly<Record<GuestKind, ReadonlySet<string>>> = {
   qemu: new Set(['dir', 'nfs', 'cifs', 'glusterfs', 'btrfs', 'lvmthin', 'zfspool', 'zfs', 'rbd']),
   lxc: new Set(['btrfs', 'lvmthin', 'zfspool', 'zfs', 'rbd']),
@@ -27,26 +29,27 @@ const notLinkable: Readonly<Record<GuestKind, ReadonlySet<string>>> = {
 };
 
 /**
- * Looks at where the original's drives are and where the bases' will be. Proxmox's own word on linked clones counts where
- * the bases lie on the original's storages and its volumes are proper bases; otherwise the type of the storage decides.
+ * Determines the available clone methods. Linked clone support is taken from Proxmox's feature check if the
+ * bases use the original's storages and its disks are base volumes. Otherwise it is inferred from the storage
+ * type.
  */
 export function computeStorageCapabilities(
-  order: Pick<ClassSpec, 'storage'>,
+  spec: Pick<ClassSpec, 'storage'>,
   source: SourceFacts,
   nodes: readonly NodeFacts[],
 ): StorageCapabilities {
-  const ofSource = listStorages(source, ['DISK', 'CLOUDINIT', 'CD']);
-  const kept = listStorages(source, ['DISK', 'CLOUDINIT']);
-  const names = order.storage === undefined ? kept : [order.storage];
+  const sourceStorages = listStorages(source, ['DISK', 'CLOUDINIT', 'CD']);
+  const diskStorages = listStorages(source, ['DISK', 'CLOUDINIT']);
+  const names = spec.storage === undefined ? diskStorages : [spec.storage];
   const types = findTypes(nodes);
   const isShared = (name: string) => types.get(name)?.shared ?? false;
-  const disks = order.storage === undefined ? listStorages(source, ['DISK']) : [order.storage];
-  const asked = order.storage === undefined && source.baseVolumes;
-  const bad = disks.find((name) => !(asked ? source.canLink : canLink(source, types.get(name)?.type)));
+  const disks = spec.storage === undefined ? listStorages(source, ['DISK']) : [spec.storage];
+  const useFeatureCheck = spec.storage === undefined && source.baseVolumes;
+  const unsupported = disks.find((name) => !(useFeatureCheck ? source.canLink : canLink(source, types.get(name)?.type)));
   return {
     storages: names.map((name) => ({ name, shared: isShared(name) })),
-    unlinkable: bad === undefined ? undefined : { storage: bad, type: types.get(bad)?.type ?? 'unknown' },
-    copyToTarget: [...ofSource, ...names].every(isShared),
+    unlinkable: unsupported === undefined ? undefined : { storage: unsupported, type: types.get(unsupported)?.type ?? 'unknown' },
+    copyToTarget: [...sourceStorages, ...names].every(isShared),
     linkToTarget: names.every(isShared),
     detach: source.drives
       .filter(({ use, storage }) => use === 'CD' && !isShared(storage))
@@ -54,15 +57,15 @@ export function computeStorageCapabilities(
   };
 }
 
-/** Why a node cannot hold machines of the class, in words; undefined when it can. */
-export function findNodeBlocker(node: NodeFacts, fit: StorageCapabilities): string | undefined {
+/** Returns the reason why a node cannot host the class's guests, or undefined if it can. */
+export function findNodeBlocker(node: NodeFacts, capabilities: StorageCapabilities): string | undefined {
   if (!node.online) return `node ${node.name} is not online`;
-  const names = fit.storages.map(({ name }) => name);
+  const names = capabilities.storages.map(({ name }) => name);
   const missing = names.find((name) => !node.storages.some((storage) => storage.name === name));
   if (missing !== undefined) return `storage ${missing} does not exist on node ${node.name}`;
   const unusable = node.storages.find(({ name, usable }) => names.includes(name) && !usable);
   if (unusable === undefined) return undefined;
-  return `storage ${unusable.name} of node ${node.name} is not reachable or not meant for disk images`;
+  return `storage ${unusable.name} on node ${node.name} is unavailable or does not accept disk images`;
 }
 
 function listStorages(source: SourceFacts, uses: readonly string[]): string[] {
@@ -77,7 +80,7 @@ function findTypes(nodes: readonly NodeFacts[]): Map<string, { type: string; sha
   );
 }
 
-function canLink({ kind, canLink: answer }: SourceFacts, type = 'unknown'): boolean {
+function canLink({ kind, canLink: reported }: SourceFacts, type = 'unknown'): boolean {
   if (linkable[kind].has(type)) return true;
-  return notLinkable[kind].has(type) ? false : answer;
+  return notLinkable[kind].has(type) ? false : reported;
 }

@@ -1,72 +1,69 @@
 import type { DeletionBlockerCode } from '../../../guests/index.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 
-/** What a guest is to a class. */
 export type GuestRole = 'TEACHER' | 'BASE' | 'STUDENT';
 
 /**
- * How a guest comes to its node:
- * - SAME_NODE: the clone stays on the node it is made on.
- * - TARGET: the clone call hands it to the node; every storage is shared.
- * - MIGRATE: it is moved there after the clone, with its disks.
+ * How a clone reaches its target node:
+ * - SAME_NODE: the source is already on that node.
+ * - TARGET: the clone request names the target node. Requires shared storage.
+ * - MIGRATE: the clone is migrated afterwards, together with its disks.
  */
 export type NodeTransfer = 'SAME_NODE' | 'TARGET' | 'MIGRATE';
 
-/** A template that bytes or linked clones come from. */
+/** A template to clone from. */
 export interface SourceTemplate {
   vmid: number;
   node: string;
-  /** Fingerprint of its content; undefined when it is not known. */
+  /** Content fingerprint, if known. */
   generation?: string;
 }
 
-/** A guest that a class is to get. */
+/** A guest to create for a class. */
 export interface PlannedGuest {
-  /** Names it within the plan: `teacher`, `base-<node>`, `student-<number>`. */
+  /** Identifier within the plan: `teacher`, `base-<node>` or `student-<number>`. */
   key: string;
   role: GuestRole;
-  /** Of students, from 1. */
+  /** Student number, starting at 1. */
   number?: number;
   name: string;
   node: string;
-  /** Full copy; false is a linked clone. */
+  /** True for a full clone, false for a linked clone. */
   full: boolean;
   transfer: NodeTransfer;
-  /** The lineage source, when it is there already. */
+  /** The lineage source, if it already exists. */
   source?: SourceTemplate;
-  /** Key of the base of the same plan it is cloned from. */
+  /** Plan key of the base to clone, if the same plan creates that base. */
   baseKey?: string;
-  /** Where the bytes come from, when that is a replica of the source. */
+  /** A replica to clone in place of `source`. */
   copy?: SourceTemplate;
   /** Bytes to be copied; 0 for linked clones. */
   bytes: number;
 }
 
-/** A guest that is to be removed. */
 export interface PlannedGuestRemoval {
-  /** Names it within the plan: `remove-<vmid>`. */
+  /** Identifier within the plan: `remove-<vmid>`. */
   key: string;
   role: GuestRole;
   number?: number;
   vmid: number;
   node: string;
   name: string;
-  /** It was never finished. */
+  /** True if the guest's creation never completed. */
   halfMade: boolean;
-  /** Keys of what must be made or removed before. */
+  /** Plan keys of the creations and removals that must finish first. */
   after: string[];
 }
 
-/** Why a guest of a class is left alone when others are removed. */
 export type RetainReason =
-  | 'NOT_MADE_HERE'
-  | 'NOT_OURS_ANY_MORE'
+  | 'NOT_MANAGED'
+  | 'NO_LONGER_MANAGED'
   | 'STILL_IN_USE'
   | 'ALREADY_GONE'
   | 'NODE_OFFLINE'
   | DeletionBlockerCode;
 
-/** A guest that stays, and why. */
+/** A guest that the plan does not remove, with the reason. */
 export interface RetainedGuest {
   role: GuestRole;
   vmid: number;
@@ -76,45 +73,44 @@ export interface RetainedGuest {
   message: string;
 }
 
-/** A half-made guest of an earlier run that is taken back. */
+/** A partially created guest that an earlier run failed to roll back. */
 export interface IncompleteGuest {
   stepId: number;
   vmid: number;
   node: string;
   name: string;
-  /** Why it was left, and what an administrator may have to do. */
+  /** Explains why the guest was left behind and what an administrator may need to do. */
   message: string;
 }
 
-/** A storage that is written to; its limits count for the cluster when it is shared, else for each node. */
+/** A target storage. Concurrency limits apply per cluster if it is shared, and per node otherwise. */
 export interface PlannedStorage {
   name: string;
   shared: boolean;
 }
 
-/** What is to be done about a class; also what a dry run answers. */
+/** The changes that a class operation makes. Also the result of a dry run. */
 export interface ClassPlan extends GuestPlan {
-  /** What earlier runs left half made; it is taken back while the rest is done. */
-  takeBack: IncompleteGuest[];
+  /** Incomplete guests from earlier runs, rolled back alongside the other steps. */
+  rollBack: IncompleteGuest[];
 }
 
-/** The part of a plan that is decided from the facts. */
+/** The part of a plan that the pure planning rules compute. */
 export interface GuestPlan {
   guestKind: GuestKind;
-  /** CD drives that copies of the original are made without: only one node reaches their image. */
+  /** CD drives to eject from clones because their ISO image is on local storage. */
   detach: string[];
-  /** Storages that the class's guests lie on. */
+  /** Storages used by the class's guests. */
   storages: PlannedStorage[];
-  /** In the order in which they are to begin: what others wait for goes first. */
-  make: PlannedGuest[];
-  /** Children before bases. */
+  /** In start order, with prerequisites first. */
+  create: PlannedGuest[];
+  /** Linked clones precede their bases. */
   remove: PlannedGuestRemoval[];
   /**
-   * Guests that are asked to go and that something stands in the way of, see `keep`. Their steps say so, or remove them
-   * when it is gone by then; those that stay are in the books as leaving.
+   * Removals that are currently blocked; `keep` gives the reasons. Each step succeeds if its blocker has
+   * cleared by then. Otherwise it fails and the guest is marked as pending removal.
    */
   attempt: PlannedGuestRemoval[];
   keep: RetainedGuest[];
-  /** What deserves a look before it is begun, in words. */
   warnings: string[];
 }

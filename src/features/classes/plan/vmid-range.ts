@@ -1,25 +1,26 @@
-/** Guests' ids from `first` to `last`, both included. */
+/** An inclusive range of VMIDs. */
 export interface VmidRange {
   first: number;
   last: number;
 }
 
-/** Ranges begin here unless told, far from the ids that people and `nextid` give. */
+/** Start of automatic ranges, well above the VMIDs that users and `nextid` typically choose. */
 const minVmid = 10_000;
 const maxVmid = 999_999_999;
 const blockSize = 100;
 
 export interface RangeRequest {
-  /** How many ids are wanted. */
+  /** Number of VMIDs needed. */
   size: number;
-  /** Ids of all guests of the cluster. */
+  /** VMIDs in use in the cluster. */
   taken: ReadonlySet<number>;
   /** Ranges of the cluster's other classes. */
   ranges: readonly VmidRange[];
 }
 
 /**
- * The first range of whole hundreds that no guest and no other class has an id of; undefined when there is none.
+ * Returns the first range, in blocks of 100, that no guest or other class uses. Returns undefined if none is
+ * free.
  */
 export function chooseRange({ size, taken, ranges }: RangeRequest): VmidRange | undefined {
   const length = Math.max(1, Math.ceil(size / blockSize)) * blockSize;
@@ -34,20 +35,19 @@ export function chooseRange({ size, taken, ranges }: RangeRequest): VmidRange | 
   return first + length - 1 <= maxVmid ? { first, last: first + length - 1 } : undefined;
 }
 
-/** Whether two ranges have an id in common. */
 export function overlaps(left: VmidRange, right: VmidRange): boolean {
   return left.first <= right.last && right.first <= left.last;
 }
 
-/** How many ids of a range are not taken. */
+/** Counts the unused VMIDs in a range. */
 export function countFree({ first, last }: VmidRange, taken: ReadonlySet<number>): number {
   const inside = [...taken].filter((vmid) => vmid >= first && vmid <= last);
   return last - first + 1 - inside.length;
 }
 
 /**
- * How many ids a class should have: itself twice, since a machine that is made anew is there before the old one goes,
- * and some for bases.
+ * Returns the number of VMIDs to reserve for the students, bases and teacher. The count is doubled because a
+ * reset creates each replacement before removing the old guest.
  */
 export function computeRangeSize(students: number, nodes: number): number {
   return 2 * (students + nodes + 1);

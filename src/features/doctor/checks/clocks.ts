@@ -4,48 +4,51 @@ import { buildPath } from '../../../proxmox/http/call.ts';
 import { orUndefined } from '../client.ts';
 import type { DoctorCheck } from '../types.ts';
 
-/** More than this makes logins fail on other nodes of the cluster. Seconds. */
+/** A larger clock skew causes logins to fail on other nodes of the cluster. */
 const maxSkewSeconds = 60;
-/** No broken clock runs so fast: time is sped up there. */
+/** Real clocks do not drift this fast, so such a rate indicates a simulator. */
 const simulatedClockSpeed = 1.9;
 
-/** Nodes' clocks against ours; undefined = the node did not tell. */
+/**
+ * Compares each node's clock with the local clock. An undefined entry means that the node's time could not be
+ * read.
+ */
 export function checkClocks(times: ReadonlyMap<string, NodeTime | undefined>): DoctorCheck[] {
   const checks = [...times].flatMap(([node, time]) => checkClock(node, time));
-  return checks.length > 0 ? checks : [{ level: 'ok', subject: 'time', message: 'all clocks agree' }];
+  return checks.length > 0 ? checks : [{ level: 'ok', subject: 'time', message: 'all clocks are in sync' }];
 }
 
 function checkClock(node: string, time: NodeTime | undefined): DoctorCheck[] {
   if (time === undefined)
-    return [{ level: 'warn', subject: 'time', message: `${node} does not tell its time` }];
+    return [{ level: 'warn', subject: 'time', message: `cannot read the time of ${node}` }];
   const { ahead, speed = 1 } = time;
   const seconds = Math.abs(Math.round(ahead));
   if (seconds <= toleratedSkewSeconds) return [];
   if (speed >= simulatedClockSpeed) {
-    const message = `time passes ${Math.round(speed)} times as fast on ${node} as here, as in a simulator`;
+    const message = `the clock of ${node} runs at ${Math.round(speed)} times normal speed, which indicates a simulator`;
     return [{ level: 'ok', subject: 'time', message }];
   }
   const direction = ahead > 0 ? 'ahead of' : 'behind';
-  const message = `${node} is ${seconds} s ${direction} this machine`;
-  const commands = ['systemctl restart chrony   # on the machine that is wrong'];
+  const message = `${node} is ${seconds} s ${direction} this host`;
+  const commands = ['systemctl restart chrony   # on the host whose clock is wrong'];
   return [{ level: seconds > maxSkewSeconds ? 'fail' : 'warn', subject: 'time', message, commands }];
 }
 
-/** How far a node's clock is ahead of ours, seconds, and how many seconds pass there in one of ours. */
+/** The offset of a node's clock from the local clock, in seconds. */
 export interface NodeTime {
   readonly ahead: number;
-  /** Asked for only where the clocks differ. */
+  /** Node seconds per local second. Measured only if the offset exceeds the tolerance. */
   readonly speed?: number;
 }
 
-/** So much is no difference: answers take their time, and are in whole seconds. */
+/** Allows for request latency and the one-second resolution of the API. */
 const toleratedSkewSeconds = 5;
-/** Between two looks, so that a clock that runs faster than ours is known by it. */
+/** Delay between the two samples that measure the clock rate. */
 const sampleIntervalMs = 2_000;
 
 const nodeTimeSchema = z.object({ time: z.coerce.number() });
 
-/** Every node's time; undefined where a node does not tell it. */
+/** Reads the clock of each node. The entry is undefined if the request fails. */
 export async function readNodeTimes(
   client: ProxmoxClient,
   nodes: readonly string[],
@@ -57,22 +60,22 @@ export async function readNodeTimes(
 async function readNodeTime(client: ProxmoxClient, node: string): Promise<NodeTime | undefined> {
   const first = await sampleClocks(client, node);
   if (first === undefined) return undefined;
-  const ahead = first.there - first.here;
+  const ahead = first.remote - first.local;
   if (Math.abs(ahead) <= toleratedSkewSeconds) return { ahead };
   await client.clock.sleep(sampleIntervalMs);
   const second = await sampleClocks(client, node);
   if (second === undefined) return { ahead };
-  return { ahead, speed: (second.there - first.there) / (second.here - first.here) };
+  return { ahead, speed: (second.remote - first.remote) / (second.local - first.local) };
 }
 
-/** Both clocks at one moment, seconds; half of the way there and back is taken off. */
+/** Samples both clocks, in seconds. The local time is the midpoint of the round trip. */
 async function sampleClocks(
   client: ProxmoxClient,
   node: string,
-): Promise<{ here: number; there: number } | undefined> {
+): Promise<{ local: number; remote: number } | undefined> {
   const before = client.clock.now();
   const path = `${buildPath('nodes', node)}/time`;
-  const found = await orUndefined(client.call({ method: 'GET', path, schema: nodeTimeSchema }));
-  const here = (before + client.clock.now()) / 2000;
-  return found && { here, there: found.time };
+  const response = await orUndefined(client.call({ method: 'GET', path, schema: nodeTimeSchema }));
+  const local = (before + client.clock.now()) / 2000;
+  return response && { local, remote: response.time };
 }

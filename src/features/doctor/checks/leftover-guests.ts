@@ -1,6 +1,6 @@
 import type { DoctorCheck } from '../types.ts';
 
-/** A guest that Template Hub made and that nothing stands for any more. */
+/** A guest created by Template Hub that is untracked or pending removal. */
 export interface LeftoverGuestSummary {
   readonly vmid: number;
   readonly name: string;
@@ -12,35 +12,35 @@ export interface LeftoverGuestSummary {
   readonly reason: string | null;
 }
 
-/** Guests that Template Hub made and that nothing stands for any more: what hangs, why, and what is to be done. Pure. */
+/** Returns a warning for each leftover guest, with the reason and the suggested fix. */
 export function checkLeftoverGuests(
   clusterId: string,
   guests: readonly LeftoverGuestSummary[],
 ): DoctorCheck[] {
   return guests.map((guest) => {
     const { vmid, name, node, state } = guest;
-    const what = `${vmid} ${name} on ${node}${describeOwner(guest)}`;
-    return state === 'UNKNOWN' ? reportUntracked(what, guest) : reportPendingRemoval(what, guest, clusterId);
+    const label = `${vmid} ${name} on ${node}${describeOwner(guest)}`;
+    return state === 'UNKNOWN' ? reportUntracked(label, guest) : reportPendingRemoval(label, guest, clusterId);
   });
 }
 
-function reportUntracked(what: string, { reason, vmid, node }: LeftoverGuestSummary): DoctorCheck {
-  const message = `${what}: ${reason ?? `Guest ${vmid} on ${node} is not known`}`;
+function reportUntracked(label: string, { reason, vmid, node }: LeftoverGuestSummary): DoctorCheck {
+  const message = `${label}: ${reason ?? `Guest ${vmid} on ${node} is not tracked`}`;
   return { level: 'warn', subject: 'leftovers', message };
 }
 
-/** It goes with the next pass, whatever the reason was, once that is gone. */
+/** Suggests a replication run, which removes the guest once its blocker has cleared. */
 function reportPendingRemoval(
-  what: string,
+  label: string,
   { reasonCode, reason }: LeftoverGuestSummary,
   clusterId: string,
 ): DoctorCheck {
-  const why = reason === null ? 'its removal is under way' : `${reasonCode ?? 'FAILED'}: ${reason}`;
+  const detail = reason === null ? 'in progress' : `${reasonCode ?? 'FAILED'}: ${reason}`;
   const commands = [`hub replicate run --cluster ${clusterId}`];
-  return { level: 'warn', subject: 'leftovers', message: `${what} is to go: ${why}`, commands };
+  return { level: 'warn', subject: 'leftovers', message: `${label} is pending removal: ${detail}`, commands };
 }
 
 function describeOwner({ classId, number }: LeftoverGuestSummary): string {
   if (classId === null) return '';
-  return number === null ? ` (of class ${classId})` : ` (student ${number} of class ${classId})`;
+  return number === null ? ` (class ${classId})` : ` (student ${number} of class ${classId})`;
 }

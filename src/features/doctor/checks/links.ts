@@ -1,32 +1,35 @@
 import type { DoctorCheck } from '../types.ts';
 
-/** A link as both of its ends were found; the API's `LinkPlan` fits. */
+/** The observed status of a link. Structurally compatible with the API's `LinkPlan`. */
 export interface LinkDiagnosis {
   readonly toClusterId: string;
-  /** Why nothing at all is sent. */
+  /** Set if the whole link is blocked. */
   readonly errorCode: string | null;
   readonly errorMessage: string | null;
-  readonly entries: readonly { readonly address: string; readonly fault: string | null }[];
+  readonly endpoints: readonly { readonly address: string; readonly error: string | null }[];
   readonly lines: readonly { readonly state: string; readonly reason: string | null }[];
 }
 
-/** What keeps templates of a cluster from going to others: ways in, rights, storages, bridges, ids. Pure. */
+/**
+ * Reports problems that block transfers to other clusters, such as endpoints, privileges, storages, bridges
+ * and VMIDs.
+ */
 export function checkLinks(links: readonly LinkDiagnosis[]): DoctorCheck[] {
   return links.flatMap(checkLink);
 }
 
-function checkLink({ toClusterId, errorCode, errorMessage, entries, lines }: LinkDiagnosis): DoctorCheck[] {
-  const tell = (level: DoctorCheck['level'], words: string): DoctorCheck => {
-    return { level, subject: 'link', message: `to ${toClusterId}: ${words}` };
+function checkLink({ toClusterId, errorCode, errorMessage, endpoints, lines }: LinkDiagnosis): DoctorCheck[] {
+  const toCheck = (level: DoctorCheck['level'], detail: string): DoctorCheck => {
+    return { level, subject: 'link', message: `to ${toClusterId}: ${detail}` };
   };
-  const closed = entries.flatMap(({ address, fault }) =>
-    fault === null ? [] : tell('fail', `${address}: ${fault}`),
+  const endpointFailures = endpoints.flatMap(({ address, error }) =>
+    error === null ? [] : toCheck('fail', `${address}: ${error}`),
   );
-  if (errorMessage !== null) return [tell(errorCode === 'PAUSED' ? 'warn' : 'fail', errorMessage), ...closed];
-  const stuck = lines.flatMap(({ state, reason }) =>
-    reason !== null && (state === 'NOT_POSSIBLE' || state === 'FAILED') ? reason : [],
+  if (errorMessage !== null) return [toCheck(errorCode === 'PAUSED' ? 'warn' : 'fail', errorMessage), ...endpointFailures];
+  const blockers = lines.flatMap(({ state, reason }) =>
+    reason !== null && (state === 'BLOCKED' || state === 'FAILED') ? reason : [],
   );
-  const reasons = [...new Set(stuck)].map((reason) => tell('warn', reason));
-  const found = [...closed, ...reasons];
-  return found.length > 0 ? found : [tell('ok', 'nothing keeps templates from going there')];
+  const reasons = [...new Set(blockers)].map((reason) => toCheck('warn', reason));
+  const problems = [...endpointFailures, ...reasons];
+  return problems.length > 0 ? problems : [toCheck('ok', 'no problems found')];
 }

@@ -1,29 +1,28 @@
 import { listClonePrivileges } from '../../../inventory/cluster-facts.ts';
 import type { ObservedTemplate } from '../../../inventory/observation.ts';
 
-/** Privileges that are needed on a path. */
+/** Privileges required on an ACL path. */
 export interface PrivilegeRequirement {
   readonly path: string;
   readonly privileges: readonly string[];
-  /** They must hold below the path as well: guests and bridges to come lie there. */
+  /** Whether the privileges must propagate to child paths, such as those of future guests and bridges. */
   readonly below: boolean;
-  /** What does not work without them. */
+  /** The operation that needs the privileges. */
   readonly purpose: string;
-  /** Replication works without them. */
+  /** True if replication works without the privileges. */
   readonly optional?: boolean;
 }
 
-/** What the rights of an account have to suffice for. */
 export interface RequirementInput {
-  /** Of Proxmox VE. */
+  /** Proxmox VE version. */
   readonly version: string;
-  /** Storages for images that the account can see. */
+  /** Image storages visible to the account. */
   readonly storages: readonly string[];
-  /** A node shows no storage for images: the account may be why. */
+  /** True if a node has no visible image storage, which may be caused by missing privileges. */
   readonly storagesHidden: boolean;
-  /** Pool that replicas are made in, where the policy names one. */
+  /** The pool for replicas, if the policy sets one. */
   readonly pool?: string;
-  /** Templates that the account can see. */
+  /** Templates visible to the account. */
   readonly templates: readonly Pick<ObservedTemplate, 'vmid'>[];
 }
 
@@ -38,35 +37,38 @@ const creationPrivileges = [
 const guestPrivileges = [...sourcePrivileges, ...creationPrivileges];
 const storagePrivileges = ['Datastore.Audit', 'Datastore.AllocateSpace'];
 
-/** What the account needs on a cluster, the most important first. */
-export function listRequirements(demand: RequirementInput): PrivilegeRequirement[] {
+/** Lists the privileges that the account needs on a cluster, most important first. */
+export function listRequirements(input: RequirementInput): PrivilegeRequirement[] {
   return [
-    { path: '/', privileges: ['Sys.Audit'], below: false, purpose: 'seeing the state of cluster and nodes' },
-    ...requireGuests(demand),
-    ...requireStorages(demand),
-    ...requireBridges(demand),
-    { path: '/pool', privileges: ['Pool.Audit'], below: true, purpose: 'seeing pools', optional: true },
+    { path: '/', privileges: ['Sys.Audit'], below: false, purpose: 'reading cluster and node status' },
+    ...requireGuests(input),
+    ...requireStorages(input),
+    ...requireBridges(input),
+    { path: '/pool', privileges: ['Pool.Audit'], below: true, purpose: 'listing pools', optional: true },
     {
-      path: demand.pool === undefined ? '/vms' : `/pool/${demand.pool}`,
+      path: input.pool === undefined ? '/vms' : `/pool/${input.pool}`,
       privileges: ['VM.PowerMgmt', 'VM.Snapshot'],
       below: true,
-      purpose: "starting students' machines and taking snapshots of them",
+      purpose: 'starting and snapshotting student VMs',
       optional: true,
     },
   ];
 }
 
-/** Every privilege of the smallest role with which everything that is needed works: that of the README. */
+/** Lists the privileges of the documented minimal role. */
 export function listRolePrivileges(version: string): string[] {
-  const demand = { version, storages: ['any'], storagesHidden: false, templates: [] };
-  return [...new Set(listRequirements(demand).flatMap(toRolePrivileges))];
+  const input = { version, storages: ['any'], storagesHidden: false, templates: [] };
+  return [...new Set(listRequirements(input).flatMap(toRolePrivileges))];
 }
 
 function toRolePrivileges({ privileges, path, optional }: PrivilegeRequirement): readonly string[] {
   return optional && path !== '/pool' ? [] : privileges;
 }
 
-/** Copies that are made in a pool need their rights there alone; what they are made of is read and cloned where it is. */
+/**
+ * Lists the guest privileges. With a pool, creation privileges are needed only on the pool, and read and
+ * clone privileges only on the originals.
+ */
 function requireGuests({ pool, templates }: RequirementInput): PrivilegeRequirement[] {
   if (pool === undefined)
     return [{ path: '/vms', privileges: guestPrivileges, below: true, purpose: 'copying templates' }];
@@ -82,36 +84,36 @@ function requireGuests({ pool, templates }: RequirementInput): PrivilegeRequirem
       path: `/pool/${pool}`,
       privileges: ['VM.Audit', ...creationPrivileges],
       below: false,
-      purpose: 'making copies in the pool of the policy',
+      purpose: 'creating replicas in the configured pool',
     },
   ];
 }
 
 function requireStorages({ storages, storagesHidden }: RequirementInput): PrivilegeRequirement[] {
-  const purpose = 'finding room for copies';
-  const seen = storages.map((storage) => ({ path: `/storage/${storage}`, below: false }));
+  const purpose = 'allocating storage for replicas';
+  const visible = storages.map((storage) => ({ path: `/storage/${storage}`, below: false }));
   const all = storagesHidden ? [{ path: '/storage', below: true }] : [];
-  return [...seen, ...all].map((place) => ({ ...place, privileges: storagePrivileges, purpose }));
+  return [...visible, ...all].map((scope) => ({ ...scope, privileges: storagePrivileges, purpose }));
 }
 
 function requireBridges({ version }: RequirementInput): PrivilegeRequirement[] {
   if (Number.parseInt(version, 10) < 8) return [];
-  const purpose = 'copying guests with a network card';
+  const purpose = 'cloning guests that have a network device';
   return [{ path: '/sdn/zones/localnetwork', privileges: ['SDN.Use'], below: true, purpose }];
 }
 
-/** Rights that only some templates need: all others are copied without them. */
+/** Lists the additional privileges that individual templates require. */
 export function listTemplateRequirements(
   templates: readonly Pick<ObservedTemplate, 'vmid' | 'details'>[],
 ): PrivilegeRequirement[] {
   const needed = templates.flatMap(({ vmid, details }) =>
-    details ? listClonePrivileges(details).map((right) => ({ ...right, vmid })) : [],
+    details ? listClonePrivileges(details).map((requirement) => ({ ...requirement, vmid })) : [],
   );
-  return [...Map.groupBy(needed, ({ path }) => path)].map(([path, rights]) => ({
+  return [...Map.groupBy(needed, ({ path }) => path)].map(([path, requirements]) => ({
     path,
-    privileges: [...new Set(rights.map(({ privilege }) => privilege))],
+    privileges: [...new Set(requirements.map(({ privilege }) => privilege))],
     below: false,
-    purpose: `copying ${rights.map(({ vmid, key }) => `template ${vmid} with its ${key}`).join(', ')}`,
+    purpose: `cloning ${requirements.map(({ vmid, key }) => `template ${vmid} with its ${key}`).join(', ')}`,
     optional: true,
   }));
 }

@@ -10,56 +10,61 @@ export interface PrivilegeCheckInput {
   readonly requirements: readonly PrivilegeRequirement[];
   readonly held: AccountPrivileges;
   readonly account: ProxmoxAccount;
-  /** Of the role that the commands give. */
+  /** Privileges of the role that the suggested commands grant. */
   readonly rolePrivileges: readonly string[];
 }
 
-/** Who a cluster's configuration logs in as. */
+/** Returns the account that a cluster's configuration authenticates as. */
 export function readAccount({ user = 'root@pam', token }: ClusterConfig): ProxmoxAccount {
   const parsed = token && parseToken(token.reveal());
   return parsed ? { user: parsed.user, token: formatTokenId(parsed) } : { user };
 }
 
-/** Checks of all requirements, with the commands that give what is missing. */
-export function checkPrivileges(question: PrivilegeCheckInput): DoctorCheck[] {
-  const { requirements, held } = question;
-  const lacking = requirements.filter((one) => findMissingPrivileges(one, held.effective).length > 0);
-  const checks = lacking.map((requirement): DoctorCheck => {
+/** Checks each requirement and suggests commands that grant the missing privileges. */
+export function checkPrivileges(input: PrivilegeCheckInput): DoctorCheck[] {
+  const { requirements, held } = input;
+  const unmet = requirements.filter((requirement) => findMissingPrivileges(requirement, held.effective).length > 0);
+  const checks = unmet.map((requirement): DoctorCheck => {
     const below = requirement.below ? ' and below' : '';
     const missing = findMissingPrivileges(requirement, held.effective).join(', ');
     return {
       level: requirement.optional ? 'warn' : 'fail',
-      subject: 'rights',
+      subject: 'privileges',
       message: `${missing} missing on ${requirement.path}${below}: needed for ${requirement.purpose}`,
-      commands: buildGrantCommands(requirement, question),
+      commands: buildGrantCommands(requirement, input),
     };
   });
   if (checks.every((check) => check.level !== 'fail'))
     return [
-      { level: 'ok', subject: 'rights', message: 'every right that replication needs is there' },
+      { level: 'ok', subject: 'privileges', message: 'all privileges required for replication are granted' },
       ...checks,
     ];
-  return [...checks, ...describeUnknownUser(question)];
+  return [...checks, ...describeUnknownUser(input)];
 }
 
-/** With privilege separation a token has what both it and its user hold, and which of the two lacks it is not told. */
+/**
+ * Warns if the privileges of the token's user cannot be read. A privilege-separated token gets the
+ * intersection of its own and its user's privileges, and Proxmox does not report which side lacks one.
+ */
 function describeUnknownUser({ held, account }: PrivilegeCheckInput): DoctorCheck[] {
   if (account.token === undefined || held.users !== undefined) return [];
-  const message = `what the user ${account.user} itself may do cannot be asked for (Sys.Audit on /access), and its token has no more than that: the commands give both what is missing`;
-  return [{ level: 'warn', subject: 'rights', message }];
+  const message = `cannot read the privileges of user ${account.user} (requires Sys.Audit on /access). A token is limited to its user's privileges, so the suggested commands grant the missing privileges to both`;
+  return [{ level: 'warn', subject: 'privileges', message }];
 }
 
-/** What we hold on these paths, and of a token's user what it holds, where that may be asked for. */
+/**
+ * Reads the account's effective privileges on the paths and, for a token, its user's privileges if permitted.
+ */
 export async function readAccountPrivileges(
   client: ProxmoxClient,
   { user, token }: ProxmoxAccount,
   paths: readonly string[],
 ): Promise<AccountPrivileges> {
   const wanted = [...new Set(['/', ...paths.flatMap(listPathLevels)])];
-  const asked = [...new Set([...wanted, ...wanted.flatMap((path) => probePaths[path] ?? [])])];
-  const effective = await readPrivileges(client, asked);
+  const queryPaths = [...new Set([...wanted, ...wanted.flatMap((path) => probePaths[path] ?? [])])];
+  const effective = await readPrivileges(client, queryPaths);
   if (token === undefined) return { effective };
-  const users = await tryRequest(readPrivileges(client, asked, user));
+  const users = await tryRequest(readPrivileges(client, queryPaths, user));
   return 'value' in users ? { effective, users: users.value } : { effective };
 }
 
@@ -68,57 +73,57 @@ async function readPrivileges(
   paths: readonly string[],
   user?: string,
 ): Promise<PrivilegesByPath> {
-  const rights = await Promise.all(
+  const granted = await Promise.all(
     paths.map(async (path): Promise<[string, Permissions]> => [
       path,
       await getPermissions(client, { path, user }),
     ]),
   );
-  return new Map(rights);
+  return new Map(granted);
 }
 
-/** What is held on each path that was asked for. */
 export type PrivilegesByPath = ReadonlyMap<string, Permissions>;
 
 export interface AccountPrivileges {
-  /** Our own: of a token with privilege separation those that it and its user hold. */
+  /** For a privilege-separated token, the intersection of the token's and the user's privileges. */
   readonly effective: PrivilegesByPath;
-  /** Of the user that a token belongs to; undefined where they cannot be asked for, and without a token. */
+  /** Privileges of the token's user. Undefined if they cannot be read or no token is used. */
   readonly users?: PrivilegesByPath;
 }
 
-/** Privileges of a requirement that are not held. */
+/** Returns the required privileges that have not been granted. */
 export function findMissingPrivileges(
   { path, privileges, below }: Pick<PrivilegeRequirement, 'path' | 'privileges' | 'below'>,
   held: PrivilegesByPath,
 ): string[] {
-  const rights = held.get(path)?.[path] ?? {};
+  const granted = held.get(path)?.[path] ?? {};
   return privileges.filter((privilege) => {
-    const propagates = rights[privilege];
+    const propagates = granted[privilege];
     if (propagates === undefined) return true;
     return below && !(propagates && isPropagated({ path, privilege }, held));
   });
 }
 
-/** Of a token's right it is not told whether its user's holds below as well: a path there tells. */
+/** Checks propagation on a child path, because a token's propagate flag does not reflect that of its user. */
 function isPropagated(
   { path, privilege }: { path: string; privilege: string },
   held: PrivilegesByPath,
 ): boolean {
-  const place = probePaths[path];
-  const rights = place === undefined ? undefined : held.get(place)?.[place];
-  return rights === undefined || rights[privilege] !== undefined;
+  const aclPath = probePaths[path];
+  const granted = aclPath === undefined ? undefined : held.get(aclPath)?.[aclPath];
+  return granted === undefined || granted[privilege] !== undefined;
 }
 
-/** A path and those above it, from the top. */
+/** Lists a path and its ancestors, starting at the root. */
 export function listPathLevels(path: string): string[] {
   const parts = path.split('/').filter((part) => part !== '');
   return Array.from({ length: parts.length + 1 }, (_, depth) => `/${parts.slice(0, depth).join('/')}`);
 }
 
 /**
- * A path below another that hardly has roles of its own: what is held there comes from above. That may be more than is
- * held above: a user's role that does not hold below hides those of its groups on the path itself alone.
+ * Child paths that are unlikely to have their own ACL entries, and so reveal inherited privileges. A child
+ * can have more privileges than its parent: a user's non-propagating role masks group roles only on the
+ * parent itself.
  */
 const probePaths: Readonly<Record<string, string>> = {
   '/': '/nodes',
@@ -128,56 +133,54 @@ const probePaths: Readonly<Record<string, string>> = {
   '/sdn/zones/localnetwork': '/sdn/zones/localnetwork/none',
 };
 
-/** Everything that a new role on a path would replace, sorted. */
+/** Lists the privileges that a new ACL entry on the path would override, sorted by name. */
 function listGrantedPrivileges(held: PrivilegesByPath, path: string): string[] {
-  const places = [path, probePaths[path] ?? path];
-  return [...new Set(places.flatMap((place) => Object.keys(held.get(place)?.[place] ?? {})))].sort();
+  const paths = [path, probePaths[path] ?? path];
+  return [...new Set(paths.flatMap((aclPath) => Object.keys(held.get(aclPath)?.[aclPath] ?? {})))].sort();
 }
 
-/** Who we are for Proxmox. */
 export interface ProxmoxAccount {
   /** `name@realm`. */
   readonly user: string;
-  /** `name@realm!id`, where a token is used. */
+  /** `name@realm!id`, if a token is used. */
   readonly token?: string;
 }
 
-/** A user, and what it holds. */
 interface UserPrivileges {
   readonly user: string;
   readonly held: PrivilegesByPath;
 }
 
 const roleName = 'TemplateHub';
-/** Names of privileges, among whatever else is printed. */
+/** Matches privilege names in `pveum` output. */
 const privilegePattern = '[A-Z][A-Za-z]+([.][A-Z][A-Za-z]+)+';
 
 /**
- * Commands that give an account what it lacks, and take nothing from anybody. Three things could: a role that is made
- * anew, so one that is there is only added to; a role on a path, which replaces all that was inherited there, so it holds
- * that as well; and a role of a user, which goes before those of its groups, so the same holds. It may take them twice
- * where nobody can see everything at first.
+ * Builds commands that grant missing privileges without revoking any. Existing roles are appended to, never
+ * redefined. The granted role also includes the current privileges, because an ACL entry overrides inherited
+ * roles and a user's role overrides group roles. A second diagnosis may be needed if some privileges are not
+ * visible at first.
  */
-function buildGrantCommands(requirement: PrivilegeRequirement, question: PrivilegeCheckInput): string[] {
-  const { held, account } = question;
+function buildGrantCommands(requirement: PrivilegeRequirement, input: PrivilegeCheckInput): string[] {
+  const { held, account } = input;
   const { user, token } = account;
-  if (token === undefined) return grantUser(requirement, { user, held: held.effective }, question);
-  if (held.users === undefined) return grantUserAndToken({ user, token }, question);
+  if (token === undefined) return grantUser(requirement, { user, held: held.effective }, input);
+  if (held.users === undefined) return grantUserAndToken({ user, token }, input);
   const userLacks = findMissingPrivileges(requirement, held.users).length > 0;
   const users = { user, held: held.users };
   return [
-    ...(userLacks ? grantUser(requirement, users, question) : []),
-    ...grantToken(requirement, { token, users, userLacks }, question),
+    ...(userLacks ? grantUser(requirement, users, input) : []),
+    ...grantToken(requirement, { token, users, userLacks }, input),
   ];
 }
 
-/** A role that holds what the user has there, too. */
+/** Grants a user a role that also preserves the user's current privileges on the path. */
 function grantUser(
   requirement: PrivilegeRequirement,
   { user, held }: UserPrivileges,
   { rolePrivileges }: PrivilegeCheckInput,
 ): string[] {
-  // Whoever has nothing anywhere is given the usual role once, for everything.
+  // A user without any privileges gets the standard role once, on the root path.
   const hasNothing = [...held.keys()].every((path) => listGrantedPrivileges(held, path).length === 0);
   const suffices = requirement.privileges.every((privilege) => rolePrivileges.includes(privilege));
   const path = hasNothing && suffices ? '/' : requirement.path;
@@ -190,16 +193,17 @@ function grantUser(
 }
 
 /**
- * What a token has of its own is told to nobody: only what both it and its user hold. Where it has a role already, and at
- * the top, one more takes nothing. It has one on the first level, from the top, on which it lacks what its user has; a
- * user that lacks it there, and only there, is given it first.
+ * Grants a role to a token. Proxmox reports only the intersection of token and user privileges, so adding a
+ * role is safe only on the root path or on a path where the token already has one. The token must have one on
+ * the highest path where it lacks a privilege that its user has. If the user lacks the privilege only on that
+ * path, the user is granted it first.
  */
 function grantToken(
   requirement: PrivilegeRequirement,
   { token, users, userLacks }: { token: string; users: UserPrivileges; userLacks: boolean },
-  question: PrivilegeCheckInput,
+  input: PrivilegeCheckInput,
 ): string[] {
-  const { held, rolePrivileges } = question;
+  const { held, rolePrivileges } = input;
   const missingAt = (path: string) =>
     findMissingPrivileges(
       { ...requirement, path, below: requirement.below || path !== requirement.path },
@@ -210,44 +214,47 @@ function grantToken(
   const isOwn = missingAt(path).every((privilege) =>
     hasExtraPrivilege(users.held, held.effective, { path, privilege }),
   );
-  if (path !== '/' && !isOwn) return userLacks ? [] : grantUser({ ...requirement, path }, users, question);
+  if (path !== '/' && !isOwn) return userLacks ? [] : grantUser({ ...requirement, path }, users, input);
   const wanted = new Set([...rolePrivileges, ...requirement.privileges]);
   return grantRole(`-token '${token}'`, { path, wanted, rolePrivileges });
 }
 
-/** Whether one set of rights has a privilege on a path that another lacks there, or lacks below. */
+/** Returns whether the first set grants or propagates a privilege on a path and the second set does not. */
 function hasExtraPrivilege(
-  rights: PrivilegesByPath,
-  than: PrivilegesByPath,
+  granted: PrivilegesByPath,
+  baseline: PrivilegesByPath,
   { path, privilege }: { path: string; privilege: string },
 ): boolean {
-  const [more, less] = [rights, than].map((held) => held.get(path)?.[path]?.[privilege]);
+  const [more, less] = [granted, baseline].map((held) => held.get(path)?.[path]?.[privilege]);
   return less === undefined ? more !== undefined : more === true && !less;
 }
 
 /**
- * For a token whose user's rights are not shown: a role at the top for both. What the user holds there besides the node's
- * own shell asks for, as root, when the command is run. After that both can be looked at.
+ * Grants a role on the root path to both a token and its user, if the user's privileges cannot be read. To
+ * preserve those privileges, the command looks them up when root runs it on a node.
  */
 function grantUserAndToken(
   { user, token }: Required<ProxmoxAccount>,
   { rolePrivileges }: PrivilegeCheckInput,
 ): string[] {
-  const shown = ['/', probePaths['/']].map(
+  const lookups = ['/', probePaths['/']].map(
     (path) =>
       `$(pveum user permissions '${user}' --path ${path} | grep -oE '${privilegePattern}' | tr '\\n' ' ')`,
   );
   return [
     ...grantRole(`-user '${user}'`, {
       path: '/',
-      wanted: new Set([...rolePrivileges, ...shown]),
+      wanted: new Set([...rolePrivileges, ...lookups]),
       rolePrivileges,
     }),
     ...grantRole(`-token '${token}'`, { path: '/', wanted: new Set(rolePrivileges), rolePrivileges }),
   ];
 }
 
-/** The usual role where it suffices; it stays as small as it is, for others may live by it. */
+/**
+ * Grants the standard role if it is sufficient, and otherwise a separate role. The standard role stays
+ * minimal because other accounts may use it.
+ */
 function grantRole(
   holder: string,
   {
@@ -256,8 +263,8 @@ function grantRole(
     rolePrivileges,
   }: { path: string; wanted: ReadonlySet<string>; rolePrivileges: readonly string[] },
 ): string[] {
-  const isUsual = wanted.size === rolePrivileges.length;
-  const name = isUsual ? roleName : `${roleName}${path === '/' ? '' : path.replaceAll('/', '-')}-more`;
+  const isStandard = wanted.size === rolePrivileges.length;
+  const name = isStandard ? roleName : `${roleName}${path === '/' ? '' : path.replaceAll('/', '-')}-more`;
   const list = `-privs "${[...wanted].join(' ')}"`;
   return [
     `pveum role add ${name} ${list} || pveum role modify ${name} -append 1 ${list}`,

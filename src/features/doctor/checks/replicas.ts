@@ -15,22 +15,20 @@ import {
 import { orUndefined } from '../client.ts';
 import type { DoctorCheck } from '../types.ts';
 
-/** Told by checks of their own. */
 const separatelyCheckedCodes: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
   'NODE_OFFLINE',
-  'RIGHT_MISSING',
+  'PRIVILEGE_MISSING',
 ]);
 
-/** More of them are in the plan. */
 const maxMessages = 10;
 
-/** The cluster as a scan sees it. */
+/** Scans the cluster without using stored or cached data. */
 export function scanForDoctor(client: ProxmoxClient): Promise<ClusterObservation> {
   const { clusterId, clock } = client;
   return observeCluster({ client, clusterId, known: [], cache: createTemplateCache(), clock });
 }
 
-/** What a first run would meet: copies that are not possible, and what deserves a look of those that are. */
+/** Plans an initial replication run and reports its blockers and warnings. */
 export async function diagnosePlan(
   client: ProxmoxClient,
   { observation, policy }: { observation: ClusterObservation; policy: ReplicationPolicy },
@@ -44,26 +42,26 @@ export async function diagnosePlan(
     storages,
   });
   const plan = planReplication({ observation, policy, facts, rows: [], running: [] });
-  const remarks = plan.remarks.map((message): DoctorCheck => ({ level: 'warn', subject: 'policy', message }));
-  return [...remarks, ...checkPlacements(plan.placements)];
+  const policyChecks = plan.warnings.map((message): DoctorCheck => ({ level: 'warn', subject: 'policy', message }));
+  return [...policyChecks, ...checkPlacements(plan.placements)];
 }
 
-/** A check for each sentence that the plan says. Pure. */
+/** Returns one check for each distinct blocker or warning, up to `maxMessages`. */
 export function checkPlacements(placements: readonly PlannedPlacement[]): DoctorCheck[] {
   const messages = [
     ...placements.flatMap(({ status, reason }) =>
-      status === 'NOT_POSSIBLE' && reason && !separatelyCheckedCodes.has(reason.code) ? [reason.message] : [],
+      status === 'BLOCKED' && reason && !separatelyCheckedCodes.has(reason.code) ? [reason.message] : [],
     ),
     ...placements.flatMap(({ warnings = [] }) => warnings.map(({ message }) => message)),
   ];
   const unique = [...new Set(messages)];
   if (unique.length === 0) {
-    // What other checks tell stands in the way.
-    if (placements.some(({ status }) => status === 'NOT_POSSIBLE')) return [];
-    return [{ level: 'ok', subject: 'templates', message: 'nothing stands in the way of their copies' }];
+    // Other checks report the remaining blockers.
+    if (placements.some(({ status }) => status === 'BLOCKED')) return [];
+    return [{ level: 'ok', subject: 'templates', message: 'no replicas are blocked' }];
   }
   const more = unique.length - maxMessages;
-  const rest = more > 0 ? [`${more} more are in the plan: hub replicate plan`] : [];
+  const rest = more > 0 ? [`${more} more not shown; run hub replicate plan for the full list`] : [];
   return [...unique.slice(0, maxMessages), ...rest].map((message) => ({
     level: 'warn',
     subject: 'templates',
@@ -71,60 +69,60 @@ export function checkPlacements(placements: readonly PlannedPlacement[]): Doctor
   }));
 }
 
-/** Templates whose copies cannot be named as the pattern says. */
+/** Warns about replica names that must be altered to be valid in Proxmox. */
 export function checkReplicaNames(
   policy: ReplicationPolicy,
   templates: readonly { name: string; vmid: number }[],
   node: string,
 ): DoctorCheck {
   const changed = templates.flatMap(({ name, vmid }) => {
-    const plain = policy.namePattern
+    const expanded = policy.namePattern
       .replaceAll('<name>', name)
       .replaceAll('<node>', node)
       .replaceAll('<vmid>', `${vmid}`);
-    const given = formatReplicaName(policy.namePattern, { name, node, vmid });
-    return plain === given && sanitizeGuestName(plain) === plain
+    const sanitized = formatReplicaName(policy.namePattern, { name, node, vmid });
+    return expanded === sanitized && sanitizeGuestName(expanded) === expanded
       ? []
-      : [`${plain} (${vmid}) becomes ${given}`];
+      : [`${expanded} (${vmid}) becomes ${sanitized}`];
   });
   if (changed.length === 0)
-    return { level: 'ok', subject: 'names', message: 'copies can be named as the pattern says' };
+    return { level: 'ok', subject: 'names', message: 'the name pattern produces valid replica names' };
   return {
     level: 'warn',
     subject: 'names',
-    message: `names are cut to what Proxmox allows: ${changed.join('; ')}`,
+    message: `some replica names will be adjusted to be valid in Proxmox: ${changed.join('; ')}`,
   };
 }
 
-/** A range of VMIDs, both ends included. */
+/** An inclusive range of VMIDs. */
 export interface VmidRange {
   readonly first: number;
   readonly last: number;
 }
 
-/** The range that replicas get their VMIDs from, against those that are taken. */
+/** Checks that the replica VMID range has enough free VMIDs. */
 export function checkVmids(range: VmidRange, taken: readonly number[]): DoctorCheck {
   const used = taken.filter((vmid) => vmid >= range.first && vmid <= range.last).length;
   const size = range.last - range.first + 1;
-  const where = `VMIDs ${range.first} to ${range.last}`;
+  const label = `VMIDs ${range.first} to ${range.last}`;
   if (size < 1 || used >= size) {
-    const message = `no VMID is free in ${where}: widen vmidRange in the clusters file, or next-id of the datacenter`;
+    const message = `${label} are all in use: widen vmidRange in the clusters file, or the datacenter's next-id range`;
     return { level: 'fail', subject: 'vmids', message };
   }
   if (size - used < 50)
-    return { level: 'warn', subject: 'vmids', message: `only ${size - used} of ${where} are free` };
-  return { level: 'ok', subject: 'vmids', message: `${size - used} of ${where} are free` };
+    return { level: 'warn', subject: 'vmids', message: `only ${size - used} of ${label} are free` };
+  return { level: 'ok', subject: 'vmids', message: `${size - used} of ${label} are free` };
 }
 
 const clusterOptionsSchema = z.looseObject({ 'next-id': z.unknown() });
 
-/** The datacenter's range of free VMIDs, or Proxmox's own. */
+/** Reads the datacenter's `next-id` range, falling back to the Proxmox defaults. */
 export async function readVmidRange(client: ProxmoxClient): Promise<VmidRange> {
   const options = await orUndefined(
     client.call({ method: 'GET', path: '/cluster/options', schema: clusterOptionsSchema }),
   );
   const text = JSON.stringify(options?.['next-id'] ?? '');
-  const read = (key: string, otherwise: number) =>
-    Number(new RegExp(`${key}"?[=:]"?(\\d+)`).exec(text)?.[1] ?? otherwise);
+  const read = (key: string, fallback: number) =>
+    Number(new RegExp(`${key}"?[=:]"?(\\d+)`).exec(text)?.[1] ?? fallback);
   return { first: read('lower', 100), last: read('upper', 1_000_000) - 1 };
 }

@@ -2,15 +2,15 @@ import { supportsLinkedClones } from '../../../guests/index.ts';
 import type { StorageDefinition } from '../../../proxmox/endpoints/storages.ts';
 import type { DoctorCheck } from '../types.ts';
 
-/** Types that disk images can lie on. */
+/** Storage types that support disk images. */
 const imageTypes = new Set(['dir', 'nfs', 'cifs', 'lvm', 'lvmthin', 'zfspool', 'rbd', 'btrfs']);
 
-/** Storages that take disk images. */
+/** Returns the enabled storages that accept disk images. */
 export function listImageStorages(definitions: readonly StorageDefinition[]): StorageDefinition[] {
   return definitions.filter(({ content, disabled }) => content.includes('images') && !disabled);
 }
 
-/** Nodes that none of these storages is on. */
+/** Returns the nodes on which none of the storages is available. */
 export function listNodesWithoutStorage(
   storages: readonly StorageDefinition[],
   nodes: readonly string[],
@@ -18,39 +18,39 @@ export function listNodesWithoutStorage(
   return nodes.filter((node) => !storages.some((storage) => isAvailableOn(storage, node)));
 }
 
-/** Storages for images: whether linked clones can be made on them, and whether every node has one. */
+/** Checks that every node has an image storage and that each image storage supports linked clones. */
 export function checkStorages(
   definitions: readonly StorageDefinition[],
   nodes: readonly string[],
 ): DoctorCheck[] {
   const usable = listImageStorages(definitions);
   if (definitions.length === 0) {
-    // Every node has one at least: it is the account that does not see them.
-    const message = 'no storage is shown: Datastore.Audit on /storage is missing';
+    // Every node has at least one storage, so an empty list means missing privileges.
+    const message = 'no storage is visible: Datastore.Audit is missing on /storage';
     return [{ level: 'fail', subject: 'storages', message }];
   }
-  const poor = usable.filter((storage) => !supportsLinkedClones(storage.type));
+  const fullCloneOnly = usable.filter((storage) => !supportsLinkedClones(storage.type));
   const checks: DoctorCheck[] = [
-    ...poor.map(({ storage, type }): DoctorCheck => ({
+    ...fullCloneOnly.map(({ storage, type }): DoctorCheck => ({
       level: 'warn',
       subject: 'storages',
-      message: `${storage} (${type}) cannot hold the bases of linked clones: copies there are full clones only`,
+      message: `${storage} (${type}) does not support linked clones: templates stored there allow only full clones`,
     })),
     ...listNodesWithoutStorage(usable, nodes).map((node) => reportNodeWithoutStorage(node, definitions)),
   ];
   const names = usable.map((storage) => storage.storage).join(', ');
   return checks.length > 0
     ? checks
-    : [{ level: 'ok', subject: 'storages', message: `disk images may lie on ${names}` }];
+    : [{ level: 'ok', subject: 'storages', message: `available for disk images: ${names}` }];
 }
 
 function reportNodeWithoutStorage(node: string, definitions: readonly StorageDefinition[]): DoctorCheck {
-  const able = definitions.find(
+  const candidate = definitions.find(
     (storage) => imageTypes.has(storage.type) && !storage.disabled && isAvailableOn(storage, node),
   );
-  const message = `${node} shows no storage for disk images, so no template can be copied there: add one, or let the account see it (Datastore.Audit on /storage)`;
-  // What it holds already stays in the list.
-  const commands = able && [`pvesm set ${able.storage} --content ${[...able.content, 'images'].join(',')}`];
+  const message = `${node} has no visible storage for disk images, so it cannot receive replicas: add a storage, or grant Datastore.Audit on /storage`;
+  // Preserve the existing content types.
+  const commands = candidate && [`pvesm set ${candidate.storage} --content ${[...candidate.content, 'images'].join(',')}`];
   return { level: 'fail', subject: 'storages', message, ...(commands && { commands }) };
 }
 

@@ -31,10 +31,10 @@ export async function authorizeOriginalRemoval(
 ): Promise<GuestAddress> {
   const { clock, journal, logger } = context;
   const { address } = await verifyStillRetired(context, step, original);
-  const begun = { original, outcome: 'BEGUN', at: new Date(clock.now()) } as const;
-  await journal.transaction((database) => writeAuditEntry(database, step, begun));
+  const entry = { original, outcome: 'STARTED', at: new Date(clock.now()) } as const;
+  await journal.transaction((database) => writeAuditEntry(database, step, entry));
   const { clusterId, runId } = step;
-  logger.warn({ clusterId, runId, ...address, ...original }, 'An original of a retired version is removed');
+  logger.warn({ clusterId, runId, ...address, ...original }, 'Removing an original of a retired version');
   return address;
 }
 
@@ -56,7 +56,7 @@ export async function auditOriginalFailure(
   await journal.transaction((database) => writeAuditEntry(database, step, entry));
 }
 
-/** @throws StepFailure when anything is not as it was when the removal was planned. */
+/** @throws {StepFailure} If the conditions under which the removal was planned no longer apply. */
 async function verifyStillRetired(
   context: StepContext,
   step: StepRow,
@@ -64,38 +64,41 @@ async function verifyStillRetired(
 ): Promise<PresentGuest> {
   const { client, clock, store, signal } = context;
   const vmid = requireVmid(step);
-  const place = { clusterId: step.clusterId, vmid };
-  const leaving = await confirmPendingOriginal({ store, clock }, place);
-  const isGivenUp =
-    leaving !== undefined &&
-    leaving.goesAt.getTime() <= clock.now() &&
-    leaving.family === original.family &&
-    leaving.version === original.version;
-  const tie = await findDependentBlocker(store.prisma, place);
-  if (tie) throw new StepFailure('leave', tie);
+  const guestKey = { clusterId: step.clusterId, vmid };
+  const pending = await confirmPendingOriginal({ store, clock }, guestKey);
+  const isDue =
+    pending !== undefined &&
+    pending.removeAfter.getTime() <= clock.now() &&
+    pending.family === original.family &&
+    pending.version === original.version;
+  const dependent = await findDependentBlocker(store.prisma, guestKey);
+  if (dependent) throw new StepFailure('leave', dependent);
   const guest = await inspectVmid(client, vmid, signal);
-  if (!isGivenUp || guest.state !== 'present' || !hasTags(guest, leaving.tags)) {
-    const message = `Original ${vmid} stays: ${original.family} does not give it up any more.`;
+  if (!isDue || guest.state !== 'present' || !hasTags(guest, pending.tags)) {
+    const message = `Original ${vmid} was kept because it is no longer due for removal from family ${original.family}.`;
     throw new StepFailure('leave', { code: 'STILL_WANTED', message });
   }
-  const other = checkOriginalIdentity(guest, original);
-  if (other) throw new StepFailure('leave', other);
+  const mismatch = checkOriginalIdentity(guest, original);
+  if (mismatch) throw new StepFailure('leave', mismatch);
   return guest;
 }
 
-/** Its family may go by them, and no scan has seen yet that they are others. */
+/** Checks that the tags are unchanged since the last scan, because family membership may depend on them. */
 function hasTags({ config }: PresentGuest, tags: string): boolean {
   return [...config.tags].sort().join(';') === tags;
 }
 
 interface AuditEntry {
   readonly original: RetiredOriginal;
-  readonly outcome: 'BEGUN' | 'DONE' | 'FAILED';
+  readonly outcome: 'STARTED' | 'DONE' | 'FAILED';
   readonly code?: string;
   readonly at: Date;
 }
 
-/** Notes in the audit what becomes of an original: one row a step, begun before the call. */
+/**
+ * Writes the step's single audit log entry, which is created before the Proxmox call and updated with the
+ * outcome.
+ */
 async function writeAuditEntry(
   database: Pick<Database, 'auditEvent'>,
   step: StepRow,
@@ -104,19 +107,19 @@ async function writeAuditEntry(
   const { clusterId, runId } = step;
   const { family, version, name } = original;
   const input = JSON.stringify({ clusterId, vmid: requireVmid(step), name, family, version });
-  const about = { who: 'retention', what: 'removeOriginal', runId, input };
+  const key = { actor: 'retention', action: 'removeOriginal', runId, input };
   const data = { outcome, code: code ?? null };
-  const { count } = await database.auditEvent.updateMany({ where: about, data });
-  // What was never begun has no end.
-  if (count === 0 && outcome === 'BEGUN')
-    await database.auditEvent.create({ data: { ...about, ...data, at } });
+  const { count } = await database.auditEvent.updateMany({ where: key, data });
+  // A removal that never started is not audited.
+  if (count === 0 && outcome === 'STARTED')
+    await database.auditEvent.create({ data: { ...key, ...data, at } });
 }
 
-/** The originals of a cluster that their families give up, with what keeps them for now as far as the store knows. */
+/** Lists a cluster's originals that are pending removal, each with any blocker known to the database. */
 export async function listOriginalRemovals(
   { store, clock }: { store: Store; clock: Clock },
   clusterId: string,
-): Promise<NonNullable<PlanInput['leaving']>> {
+): Promise<NonNullable<PlanInput['pendingRemovals']>> {
   const originals = await readPendingOriginals(store.prisma, clusterId);
   const now = clock.now();
   return Promise.all(
@@ -124,7 +127,7 @@ export async function listOriginalRemovals(
       const { vmid } = original;
       return {
         ...original,
-        stays:
+        blocker:
           findGracePeriodBlocker(original, now) ??
           (await findDependentBlocker(store.prisma, { clusterId, vmid })),
       };
@@ -133,48 +136,48 @@ export async function listOriginalRemovals(
 }
 
 function findGracePeriodBlocker(
-  { vmid, family, version, goesAt }: PendingOriginalRemoval,
+  { vmid, family, version, removeAfter }: PendingOriginalRemoval,
   now: number,
 ): DeferralReason | undefined {
-  if (goesAt.getTime() <= now) return undefined;
-  const day = goesAt.toISOString().slice(0, 10);
-  const message = `Original ${vmid} goes on ${day}: ${family} has retired ${version} and removes its originals. To keep it, let a channel point to ${version}.`;
-  return { code: 'IN_GRACE', message };
+  if (removeAfter.getTime() <= now) return undefined;
+  const day = removeAfter.toISOString().slice(0, 10);
+  const message = `Original ${vmid} will be removed on ${day} because family ${family} has retired version ${version}. To keep it, point a channel to ${version}.`;
+  return { code: 'IN_GRACE_PERIOD', message };
 }
 
 /** Evaluates all families again, and returns the original if it is still pending removal. */
 export async function confirmPendingOriginal(
-  tools: { store: Store; clock: Clock },
+  context: { store: Store; clock: Clock },
   { clusterId, vmid }: { clusterId: string; vmid: number },
 ): Promise<PendingOriginalRemoval | undefined> {
-  // Whoever moves a channel now is waited for; whoever comes later sees that the original is being removed.
-  await tools.store.transaction(lockFamilies);
-  // Rules and versions may be others than at the last scan.
-  await reconcileFamilies(tools);
-  return (await readPendingOriginals(tools.store.prisma, clusterId)).find(
+  // Wait for any channel move in progress. Later moves see that the original is being removed.
+  await context.store.transaction(lockFamilies);
+  // Definitions and versions may have changed since the last scan.
+  await reconcileFamilies(context);
+  return (await readPendingOriginals(context.store.prisma, clusterId)).find(
     (original) => original.vmid === vmid,
   );
 }
 
 /** Reads the originals of a cluster that are recorded as pending removal. */
 export async function readPendingOriginals(
-  database: Pick<Database, 'leavingOriginal'>,
+  database: Pick<Database, 'pendingOriginalRemoval'>,
   clusterId: string,
 ): Promise<PendingOriginalRemoval[]> {
   const isOriginal = { clusterId, state: 'PRESENT', isReplica: false, isClassTemplate: false } as const;
   const version = { retiredAt: { not: null }, channels: { none: {} } };
-  const rows = await database.leavingOriginal.findMany({
+  const rows = await database.pendingOriginalRemoval.findMany({
     where: { template: { ...isOriginal, version } },
     include: { template: { include: { version: { include: { family: true } } } } },
     orderBy: { templateId: 'asc' },
   });
   return rows.flatMap(({ name, generation, since, template }) => {
-    const { vmid, tags, version: own } = template;
+    const { vmid, tags, version: templateVersion } = template;
     const isSame = template.name === name && template.generation === generation;
-    if (!own || !isSame) return [];
-    const spec = parseStoredFamily(own.family.spec);
+    if (!templateVersion || !isSame) return [];
+    const spec = parseStoredFamily(templateVersion.family.spec);
     if (!spec.removeOriginals) return [];
-    const goesAt = computeRemovalDate(spec, { since });
-    return [{ vmid, name, generation, tags, family: own.family.name, version: own.name, goesAt }];
+    const removeAfter = computeRemovalDate(spec, { since });
+    return [{ vmid, name, generation, tags, family: templateVersion.family.name, version: templateVersion.name, removeAfter }];
   });
 }

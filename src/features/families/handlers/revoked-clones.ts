@@ -5,54 +5,57 @@ import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Database } from '../../../store/database.ts';
 import type { RecordedScan } from '../../replication/index.ts';
 
-/** Milliseconds. As long as no other version is revoked, guests are not all read again before. */
+/** Minimum interval between inspections of all guests, unless the set of revoked versions changes. */
 const rescanIntervalMs = 60 * 60_000;
 
 type Guest = RecordedScan['observation']['guests'][number];
 
-/** Writes down after scans what was cloned from revoked versions. Where there is none no guest is read for that. */
+/**
+ * Returns a scan hook that records the guests cloned from revoked versions. It reads no guests if no version
+ * is revoked.
+ */
 export function createRevokedCloneTracker({
   clock,
 }: {
   clock: Clock;
 }): (scan: RecordedScan) => Promise<void> {
-  const looks = new Map<string, { readonly about: string; readonly at: number }>();
-  return async (stock) => {
-    const { clusterId } = stock.observation;
-    const { prisma } = stock.store;
+  const lastScans = new Map<string, { readonly revokedKey: string; readonly at: number }>();
+  return async (scan) => {
+    const { clusterId } = scan.observation;
+    const { prisma } = scan.store;
     const revoked = await prisma.familyVersion.findMany({
       where: { revokedFrom: { not: null }, templates: { some: { clusterId } } },
       select: { id: true },
       orderBy: { id: 'asc' },
     });
-    const about = revoked.map(({ id }) => id).join();
-    const last = looks.get(clusterId);
+    const revokedKey = revoked.map(({ id }) => id).join();
+    const last = lastScans.get(clusterId);
     const at = clock.now();
-    if (revoked.length === 0 || (last?.about === about && at - last.at < rescanIntervalMs)) return;
-    await recordClones(stock, await readRevokedTemplates(prisma, clusterId));
-    looks.set(clusterId, { about, at });
+    if (revoked.length === 0 || (last?.revokedKey === revokedKey && at - last.at < rescanIntervalMs)) return;
+    await recordClones(scan, await readRevokedTemplates(prisma, clusterId));
+    lastScans.set(clusterId, { revokedKey, at });
   };
 }
 
-/** Of a guest that cannot be read now stays what was written. */
-async function recordClones(stock: RecordedScan, templates: readonly RevokedTemplate[]): Promise<void> {
-  const { clusterId, guests } = stock.observation;
-  const own = new Set(templates.map(({ vmid }) => vmid));
-  const read = await Promise.all(
+/** Replaces the recorded clones, keeping the records of guests that cannot be read. */
+async function recordClones(scan: RecordedScan, templates: readonly RevokedTemplate[]): Promise<void> {
+  const { clusterId, guests } = scan.observation;
+  const templateVmids = new Set(templates.map(({ vmid }) => vmid));
+  const results = await Promise.all(
     guests
-      .filter(({ vmid }) => !own.has(vmid))
-      .map(async (guest) => ({ guest, verdict: await inspectClone(stock, guest, templates) })),
+      .filter(({ vmid }) => !templateVmids.has(vmid))
+      .map(async (guest) => ({ guest, cloneSource: await inspectClone(scan, guest, templates) })),
   );
-  const unknown = read.flatMap(({ guest, verdict }) => (verdict === 'UNKNOWN' ? guest.vmid : []));
-  const data = read.flatMap(({ guest: { vmid, node, name = `VM ${vmid}` }, verdict }) =>
-    verdict === 'UNKNOWN' || !verdict ? [] : [{ clusterId, vmid, node, name, ...verdict }],
+  const unknown = results.flatMap(({ guest, cloneSource }) => (cloneSource === 'UNKNOWN' ? guest.vmid : []));
+  const data = results.flatMap(({ guest: { vmid, node, name = `VM ${vmid}` }, cloneSource }) =>
+    cloneSource === 'UNKNOWN' || !cloneSource ? [] : [{ clusterId, vmid, node, name, ...cloneSource }],
   );
-  await stock.store.transaction(async (database) => {
+  await scan.store.transaction(async (database) => {
     const versionId = { in: templates.map((template) => template.versionId) };
     await database.versionClone.deleteMany({ where: { clusterId, versionId, vmid: { notIn: unknown } } });
-    const there = await database.familyVersion.findMany({ where: { id: versionId }, select: { id: true } });
-    const known = new Set(there.map(({ id }) => id));
-    await database.versionClone.createMany({ data: data.filter((one) => known.has(one.versionId)) });
+    const versions = await database.familyVersion.findMany({ where: { id: versionId }, select: { id: true } });
+    const recorded = new Set(versions.map(({ id }) => id));
+    await database.versionClone.createMany({ data: data.filter((clone) => recorded.has(clone.versionId)) });
   });
 }
 
@@ -70,7 +73,7 @@ async function inspectClone(
   }
 }
 
-/** The templates of a cluster that are of revoked versions, with the replicas and class bases that were made of them. */
+/** Returns a cluster's originals of revoked versions, with their replicas and class bases. */
 async function readRevokedTemplates(
   database: Pick<Database, 'template'>,
   clusterId: string,
@@ -92,32 +95,35 @@ async function readRevokedTemplates(
     all.flatMap(({ vmid, state }) => (state === 'MISSING' ? [] : vmid)),
   );
   const copies = all.filter(({ state, sourceVmid }) => state !== 'ORPHANED' || !existing.has(sourceVmid));
-  // Bases of classes have replicas, too.
+  // Entries added during the loop are visited too, because class bases can have replicas.
   for (const { vmid, versionId } of found)
     for (const copy of copies)
-      if (copy.sourceVmid === vmid && !found.some((known) => known.vmid === copy.vmid))
+      if (copy.sourceVmid === vmid && !found.some((recorded) => recorded.vmid === copy.vmid))
         found.push({ vmid: copy.vmid, versionId, stamp: undefined });
   return found;
 }
 
-/** A template of a revoked version: an original, or what was made of it. */
+/** An original, replica or class base of a revoked version. */
 export interface RevokedTemplate {
   readonly vmid: number;
   readonly versionId: number;
-  /** Time of creation that its clones inherit, epoch seconds; undefined where other templates have the same. */
+  /**
+   * Creation time that clones inherit, in epoch seconds. Undefined if it does not identify the template
+   * uniquely.
+   */
   readonly stamp: number | undefined;
 }
 
 /** The revoked version that a guest was cloned from. */
 export interface CloneSource {
   readonly versionId: number;
-  /** Its disks stand on those of the template. */
+  /** True for a linked clone. */
   readonly linked: boolean;
 }
 
 type CloneConfig = Pick<GuestConfig, 'disks' | 'description' | 'template' | 'createdAt'>;
 
-/** What a guest was cloned from, as far as its configuration tells: by its volumes, an inherited marker or its age. */
+/** Infers the source of a guest from its base volumes, an inherited lineage marker or its creation time. */
 function findCloneSource(
   config: CloneConfig,
   templates: readonly RevokedTemplate[],

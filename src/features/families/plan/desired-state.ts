@@ -7,19 +7,18 @@ import type { Assignment } from './membership.ts';
 import { findRetired } from './retention.ts';
 import { isValidVersion, type VersionFacts } from './versions.ts';
 
-/** A version as it is to be written. */
 export interface DesiredVersion extends VersionFacts {
-  /** Undefined: it has no row yet. */
+  /** Undefined if the version has not been stored yet. */
   readonly id: number | undefined;
 }
 
-/** What a family is to be after a scan. */
+/** The state that a family should have after a scan. */
 export interface DesiredFamily {
   readonly family: StoredFamily;
   readonly versions: readonly DesiredVersion[];
   /** The version that `latest` points to. */
   readonly latest: string | undefined;
-  readonly remarks: readonly string[];
+  readonly warnings: readonly string[];
 }
 
 interface DesiredFamilyInput {
@@ -29,10 +28,10 @@ interface DesiredFamilyInput {
   readonly now: number;
 }
 
-/** So many sentences are kept of a family; the others say the same of other originals. */
+/** Limit per family. Further warnings usually repeat the same problem for other originals. */
 const maxWarnings = 20;
 
-/** Works out what a family is by the originals that belong to it. */
+/** Computes the versions, `latest` channel and warnings of a family from its members. */
 export function computeDesiredFamily(
   family: StoredFamily,
   { members, coverage, now }: DesiredFamilyInput,
@@ -42,14 +41,14 @@ export function computeDesiredFamily(
   const nameOf = (id: number | null) => family.versions.find((version) => version.id === id)?.name;
   const current = nameOf(channels.find(({ name }) => name === latestChannel)?.versionId ?? null);
   const search = { family: spec, current, now };
-  // Before `latest` has no version at all it gets one back that retention had given up.
+  // Restore a retired version rather than leave `latest` empty.
   const latest =
     findLatest({ ...search, versions }) ??
     findLatest({ ...search, versions: versions.map((version) => ({ ...version, retiredAt: null })) });
-  const byHand = channels.flatMap(({ name, versionId }) =>
+  const pinned = channels.flatMap(({ name, versionId }) =>
     name === latestChannel ? [] : (nameOf(versionId) ?? []),
   );
-  const pointedTo = new Set([...byHand, ...(latest === undefined ? [] : [latest])]);
+  const pointedTo = new Set([...pinned, ...(latest === undefined ? [] : [latest])]);
   const retired = findRetired({ family: spec, versions, pointedTo, now });
   return {
     family,
@@ -59,11 +58,11 @@ export function computeDesiredFamily(
         const retiredAt = retired.has(version.name) ? (version.retiredAt ?? new Date(now)) : null;
         return { ...version, retiredAt };
       })
-      // A revocation is remembered: the version may come back.
+      // Keep revoked versions, because their originals may reappear.
       .filter(
         ({ hasOriginal, name, revokedFrom }) => hasOriginal || revokedFrom !== null || pointedTo.has(name),
       ),
-    remarks: [
+    warnings: [
       ...describeInvalidPattern(spec),
       ...members.flatMap((member) => listMemberWarnings(member, spec)),
     ].slice(0, maxWarnings),
@@ -78,16 +77,16 @@ function listVersions(
     members.filter(({ version }) => version !== undefined),
     ({ version }) => version ?? '',
   );
-  const known = new Map(family.versions.map((version) => [version.name, version]));
-  const names = [...new Set([...known.keys(), ...[...originals.keys()].toSorted(compareStrings)])];
+  const stored = new Map(family.versions.map((version) => [version.name, version]));
+  const names = [...new Set([...stored.keys(), ...[...originals.keys()].toSorted(compareStrings)])];
   return names.map((name) => {
     const ids = originals.get(name)?.map(({ original }) => original.id) ?? [];
-    const before = known.get(name);
+    const before = stored.get(name);
     const readySince = computeReadySince(ids, coverage, before?.readySince ?? null);
     return {
       id: before?.id,
       name,
-      appearedAt: before?.appearedAt ?? new Date(now),
+      firstSeenAt: before?.firstSeenAt ?? new Date(now),
       readySince: readySince === 'NOW' ? new Date(now) : readySince,
       retiredAt: before?.retiredAt ?? null,
       revokedFrom: before?.revokedFrom ?? null,
@@ -96,7 +95,7 @@ function listVersions(
   });
 }
 
-/** Where nobody knows, it stays as it was. */
+/** Returns when a version became ready. Unknown coverage keeps the previous value. */
 function computeReadySince(
   ids: readonly number[],
   { lacking, unknown }: Coverage,
@@ -120,8 +119,8 @@ function listMemberWarnings(
 ): string[] {
   const name = `${original.name} (${original.vmid} in ${original.clusterId})`;
   const claimed =
-    others.length === 0 ? [] : [`${name} is claimed by ${others.join(', ')} as well; ${family} keeps it`];
-  if (version === undefined) return [...claimed, `${name} has no version that its pattern finds`];
+    others.length === 0 ? [] : [`${name} also matches ${others.join(', ')}, but ${family} takes precedence`];
+  if (version === undefined) return [...claimed, `${name} has no version because version.pattern does not match`];
   if (isValidVersion(order, version)) return claimed;
   return [
     ...claimed,

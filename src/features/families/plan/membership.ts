@@ -2,38 +2,38 @@ import { matchesGlob } from '../../../lib/glob.ts';
 import { channelTagPrefix, type SelectableTemplate } from '../../replication/index.ts';
 import { createVersionReader, type FamilySpec } from '../spec.ts';
 
-/** An original as the rules of families know it. */
+/** The properties of an original that determine its family and version. */
 export interface Original extends SelectableTemplate {
   readonly clusterId: string;
-  /** When it was built as far as Proxmox tells, else when it was first seen. */
+  /** The creation time reported by Proxmox or, failing that, the time the original was first seen. */
   readonly builtAt: Date;
 }
 
-/** To what an original belongs. */
-export interface Assignment<One extends Original> {
-  readonly original: One;
+/** The family and version of an original. */
+export interface Assignment<T extends Original> {
+  readonly original: T;
   readonly family: string;
-  /** Undefined: it has none, and is no version of its family. */
+  /** Undefined if the version pattern does not match. */
   readonly version: string | undefined;
-  /** Other families that claim it as well. */
+  /** Lower-priority families that also match the original. */
   readonly others: readonly string[];
 }
 
-/** A family with how its members and their versions are found. */
+/** A family with its priority and compiled version pattern. */
 interface Claim {
   readonly family: FamilySpec;
-  readonly place: number;
+  readonly priority: number;
   readonly readVersion: (original: Original) => string | undefined;
 }
 
 /**
- * Which family each original belongs to, and as which version: the first family in the list that claims it keeps it.
- * Originals that no family claims are left out.
+ * Assigns each original to the first matching family and extracts its version. Originals that match no family
+ * are omitted.
  */
-export function assignOriginals<One extends Original>(
+export function assignOriginals<T extends Original>(
   families: readonly FamilySpec[],
-  originals: readonly One[],
-): Assignment<One>[] {
+  originals: readonly T[],
+): Assignment<T>[] {
   const assign = createAssigner(families);
   return originals.flatMap((original) => assign(original) ?? []);
 }
@@ -41,9 +41,9 @@ export function assignOriginals<One extends Original>(
 /** Returns a function that assigns a single original, as `assignOriginals` does. */
 export function createAssigner(
   families: readonly FamilySpec[],
-): <One extends Original>(original: One) => Assignment<One> | undefined {
+): <T extends Original>(original: T) => Assignment<T> | undefined {
   const find = createClaimFinder(
-    families.map((family, place) => ({ family, place, readVersion: createReader(family.version) })),
+    families.map((family, priority) => ({ family, priority, readVersion: createReader(family.version) })),
   );
   return (original) => {
     const [first, ...others] = find(original);
@@ -55,7 +55,7 @@ export function createAssigner(
 
 type ListName = 'names' | 'tags' | 'pools';
 
-/** Finds the families that claim an original, in their order. */
+/** Returns a function that lists the families matching an original, in priority order. */
 function createClaimFinder(claims: readonly Claim[]): (original: Original) => Claim[] {
   const index = (list: ListName): GlobIndex<Claim> =>
     createGlobIndex(
@@ -75,7 +75,7 @@ function createClaimFinder(claims: readonly Claim[]): (original: Original) => Cl
     ]);
     return [...found]
       .filter(({ family }) => family.originals.clusters?.includes(clusterId) ?? true)
-      .sort((a, b) => a.place - b.place);
+      .sort((a, b) => a.priority - b.priority);
   };
 }
 
@@ -85,22 +85,24 @@ function createReader({ from, pattern = '' }: FamilySpec['version']): Claim['rea
   if (from === 'NAME') return ({ name }) => read(name);
   return ({ tags }) =>
     tags
-      // These come and go with channels.
+      // Channel tags move between templates and do not identify a version.
       .filter((tag) => !tag.toLowerCase().startsWith(channelTagPrefix))
       .toSorted()
       .map(read)
       .find((version) => version !== undefined);
 }
 
-/** 20240115T103000Z: fits into paths and tags. */
+/** Formats a date like 20240115T103000Z, which is valid in paths and tags. */
 function formatTimestamp(at: Date): string {
   return at.toISOString().replaceAll(/[-:]|\.\d+/g, '');
 }
 
-/** Finds what patterns stand for that a text fits, without trying all of them. */
+/** Returns the values of all glob patterns that match a string. */
 export type GlobIndex<Value> = (text: string) => readonly Value[];
 
-/** Orders patterns by what stands before their first `*` or `?`: only those are tried that begin as the text does. */
+/**
+ * Indexes glob patterns by their literal prefix, so that a lookup tests only patterns with a matching prefix.
+ */
 function createGlobIndex<Value>(
   patterns: readonly { readonly pattern: string; readonly value: Value }[],
 ): GlobIndex<Value> {

@@ -1,14 +1,13 @@
-/** What a clone is to be made of, and where. */
+/** A request for the template to clone for a family, channel and location. */
 export interface ResolutionRequest {
   readonly family: string;
-  /** Name of a channel, or else of a version. */
+  /** A channel name or a version name. Channels take precedence. */
   readonly channel: string;
-  /** Name of the node that the clone is to be on; any of the cluster when absent. */
+  /** The node on which the clone will be created. Defaults to any node of the cluster. */
   readonly node?: string | null;
   readonly clusterId?: string | null;
 }
 
-/** Why there is no template to clone from. */
 export type ResolutionReason =
   | 'FAMILY_NOT_FOUND'
   | 'CHANNEL_NOT_FOUND'
@@ -20,7 +19,7 @@ export type ResolutionReason =
   | 'NOT_IN_CLUSTER'
   | 'NOT_ON_NODE';
 
-/** A template of the version that is there. */
+/** An existing original or replica of a version. */
 export interface VersionInstance {
   readonly id: number;
   readonly vmid: number;
@@ -30,9 +29,9 @@ export interface VersionInstance {
   readonly isReplica: boolean;
 }
 
-/** What is known of what was asked for. */
+/** The stored data needed to resolve a request. */
 export interface ResolutionFacts {
-  /** What the family and the channel lead to; undefined where there is no such family. */
+  /** The version that the channel points to. Undefined if the family does not exist. */
   readonly pointer:
     | {
         readonly isChannel: boolean;
@@ -41,13 +40,13 @@ export interface ResolutionFacts {
         readonly revokedReason: string | null;
       }
     | undefined;
-  /** Ids of the clusters that have the node, or of the cluster that is meant. */
+  /** IDs of the clusters that match the requested node and cluster. */
   readonly clusterIds: readonly string[];
-  /** By VMID, replicas that are out of date left out. */
+  /** Sorted by VMID. Excludes outdated replicas. */
   readonly instances: readonly VersionInstance[];
 }
 
-/** The template to clone from, or why there is none. */
+/** The template to clone, or the reason why none is available. */
 export interface Resolution {
   readonly family: string;
   readonly version: string | null;
@@ -56,32 +55,35 @@ export interface Resolution {
   readonly reason: string | null;
 }
 
-/** Picks the template to clone from: on the node that is meant, never one of another node. `now`: epoch milliseconds. */
+/**
+ * Selects the template to clone. Never falls back to a node other than the requested one. `now` is in epoch
+ * milliseconds.
+ */
 export function resolveTemplate(request: ResolutionRequest, facts: ResolutionFacts, now: number): Resolution {
   const { family } = request;
   const version = facts.pointer?.version ?? null;
-  const refusal = checkPointer(request, facts, now) ?? checkLocation(request, facts);
-  if (refusal) return { family, version, instance: null, reasonCode: refusal[0], reason: refusal[1] };
+  const rejection = checkPointer(request, facts, now) ?? checkLocation(request, facts);
+  if (rejection) return { family, version, instance: null, reasonCode: rejection[0], reason: rejection[1] };
   const instance = findVersionInstance(facts.instances, request);
   if (instance) return { family, version, instance, reasonCode: null, reason: null };
   const others = facts.instances.filter(({ clusterId }) => facts.clusterIds.includes(clusterId));
   const where = others.map(({ node, vmid }) => `${node} (${vmid})`).join(', ');
-  const elsewhere = where === '' ? 'it is nowhere in that cluster' : `it is on ${where}`;
-  const [reasonCode, place] =
+  const elsewhere = where === '' ? 'no node in that cluster has it' : `it is available on ${where}`;
+  const [reasonCode, location] =
     typeof request.node === 'string'
       ? (['NOT_ON_NODE', `node ${request.node}`] as const)
       : (['NOT_IN_CLUSTER', `cluster ${request.clusterId}`] as const);
-  const reason = `Version ${version} of ${family} is not on ${place}: ${elsewhere}.`;
+  const reason = `Version ${version} of ${family} is not on ${location}: ${elsewhere}.`;
   return { family, version, instance: null, reasonCode, reason };
 }
 
-/** The template at the place that is meant; an original goes before replicas. */
+/** Returns the template at the requested location, preferring an original to a replica. */
 export function findVersionInstance<Found extends VersionInstance>(
   instances: readonly Found[],
   request: ResolutionRequest,
 ): Found | undefined {
-  const here = instances.filter((one) => matchesLocation(one, request));
-  return here.find(({ isReplica }) => !isReplica) ?? here[0];
+  const matches = instances.filter((instance) => matchesLocation(instance, request));
+  return matches.find(({ isReplica }) => !isReplica) ?? matches[0];
 }
 
 type ResolutionFailure = readonly [ResolutionReason, string];
@@ -96,12 +98,12 @@ function checkPointer(
   { pointer }: ResolutionFacts,
   now: number,
 ): ResolutionFailure | undefined {
-  if (!pointer) return ['FAMILY_NOT_FOUND', `There is no family ${family}.`];
+  if (!pointer) return ['FAMILY_NOT_FOUND', `Family ${family} does not exist.`];
   const { version, isChannel, revokedFrom, revokedReason } = pointer;
   if (version === null && isChannel)
-    return ['CHANNEL_EMPTY', `The channel ${family}@${channel} points to no version yet.`];
+    return ['CHANNEL_EMPTY', `Channel ${family}@${channel} does not point to a version yet.`];
   if (version === null)
-    return ['CHANNEL_NOT_FOUND', `${family} has neither a channel nor a version ${channel}.`];
+    return ['CHANNEL_NOT_FOUND', `Family ${family} has no channel or version named ${channel}.`];
   if (revokedFrom === null || revokedFrom.getTime() > now) return undefined;
   return ['REVOKED', `Version ${version} of ${family} was revoked: ${revokedReason}`];
 }
@@ -113,12 +115,12 @@ function checkLocation(
   const { node, clusterId } = request;
   const [first, ...others] = clusterIds;
   if (typeof node !== 'string')
-    return first === undefined ? ['CLUSTER_NOT_FOUND', `There is no cluster ${clusterId}.`] : undefined;
-  const where = typeof clusterId === 'string' ? ` in the cluster ${clusterId}` : '';
-  if (first === undefined) return ['NODE_NOT_FOUND', `There is no node ${node}${where}.`];
+    return first === undefined ? ['CLUSTER_NOT_FOUND', `Cluster ${clusterId} does not exist.`] : undefined;
+  const where = typeof clusterId === 'string' ? ` in cluster ${clusterId}` : '';
+  if (first === undefined) return ['NODE_NOT_FOUND', `Node ${node} does not exist${where}.`];
   if (others.length === 0) return undefined;
   return [
     'NODE_AMBIGUOUS',
-    `Several clusters have a node ${node}; say which is meant: ${clusterIds.join(', ')}.`,
+    `Several clusters have a node named ${node}. Specify one of: ${clusterIds.join(', ')}.`,
   ];
 }

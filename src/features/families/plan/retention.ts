@@ -13,9 +13,10 @@ interface RetiredSearch {
 }
 
 /**
- * The versions that retention gives up: no channel points to them, and neither number of `keep` keeps them. Revoked ones
- * do not count among the newest. What is newer than every version that is READY stays: it is on its way.
- * A version that cannot be parsed is neither retired nor counted.
+ * Returns the versions to retire: those that no channel points to and that neither `keep.versions` nor
+ * `keep.days` retains. Revoked versions do not count towards `keep.versions`. Versions newer than the newest
+ * READY version are kept because they are still replicating. A version that cannot be parsed is neither
+ * retired nor counted.
  */
 export function findRetired({ family, versions, pointedTo, now }: RetiredSearch): Set<string> {
   const { keep, version } = family;
@@ -23,27 +24,26 @@ export function findRetired({ family, versions, pointedTo, now }: RetiredSearch)
   const newestFirst = versions
     .filter(({ hasOriginal, name }) => hasOriginal && isValidVersion(version.order, name))
     .toSorted((a, b) => compareVersions(version.order, b.name, a.name));
-  const usable = newestFirst.filter((one) => !isRevoked(one, now));
+  const usable = newestFirst.filter((candidate) => !isRevoked(candidate, now));
   const firstReady = usable.findIndex(({ readySince }) => readySince !== null);
-  const onTheirWay = firstReady < 0 ? usable.length : firstReady;
-  const newest = new Set(usable.slice(0, Math.max(onTheirWay, keep.versions ?? 0)));
+  const replicatingCount = firstReady < 0 ? usable.length : firstReady;
+  const newest = new Set(usable.slice(0, Math.max(replicatingCount, keep.versions ?? 0)));
   const oldest = keep.days === undefined ? undefined : now - keep.days * dayMs;
   return new Set(
     newestFirst
-      .filter((one) => !pointedTo.has(one.name) && !newest.has(one))
-      .filter(({ appearedAt }) => oldest === undefined || appearedAt.getTime() < oldest)
+      .filter((candidate) => !pointedTo.has(candidate.name) && !newest.has(candidate))
+      .filter(({ firstSeenAt }) => oldest === undefined || firstSeenAt.getTime() < oldest)
       .map(({ name }) => name),
   );
 }
 
-/** An original that is to go, as it was when that was settled. */
+/** The identity of an original at the time it was scheduled for removal. */
 export interface RemovalNotice {
   readonly name: string;
   readonly generation: string;
   readonly since: Date;
 }
 
-/** An original of a family and the version that it is. */
 export interface Member {
   readonly original: { readonly id: number; readonly name: string; readonly generation: string | null };
   readonly version: string | undefined;
@@ -52,18 +52,17 @@ export interface Member {
 interface RemovalSearch {
   readonly family: Pick<FamilySpec, 'removeOriginals'>;
   readonly members: readonly Member[];
-  /** Versions that retention has given up. */
   readonly retired: ReadonlySet<string>;
-  /** What was settled before, by the numbers of the originals' rows. */
+  /** Existing notices, by template ID. */
   readonly notices: ReadonlyMap<number, RemovalNotice>;
   /** Epoch milliseconds. */
   readonly now: number;
 }
 
 /**
- * The originals that a family gives up, by the numbers of their rows: those of retired versions, where the family says
- * `removeOriginals`. The days of grace begin when that is first so: also for one that comes late to an old version, is
- * rebuilt or renamed, or whose family said so only now.
+ * Returns removal notices, by template ID, for the originals of retired versions if `removeOriginals` is set.
+ * The grace period starts when an original first qualifies, even if its version was retired earlier. It
+ * restarts if the original is rebuilt or renamed.
  */
 export function findOriginalsToRemove({
   family,
@@ -76,14 +75,14 @@ export function findOriginalsToRemove({
   return new Map(
     members.flatMap(({ original: { id, name, generation }, version }) => {
       if (version === undefined || !retired.has(version) || generation === null) return [];
-      const known = notices.get(id);
-      const isSame = known?.name === name && known.generation === generation;
-      return [[id, isSame ? known : { name, generation, since: new Date(now) }] as const];
+      const existing = notices.get(id);
+      const isSame = existing?.name === name && existing.generation === generation;
+      return [[id, isSame ? existing : { name, generation, since: new Date(now) }] as const];
     }),
   );
 }
 
-/** From when on an original goes. */
+/** Returns the end of an original's grace period. */
 export function computeRemovalDate(
   { graceDays }: Pick<FamilySpec, 'graceDays'>,
   { since }: Pick<RemovalNotice, 'since'>,

@@ -6,26 +6,25 @@ import {
 } from '../../replication/index.ts';
 import { isRevoked, type VersionFacts } from './versions.ts';
 
-/** What was wanted of a guest when its tags were last put right. */
+/** The tags that Template Hub manages on a guest. */
 export interface DesiredTags {
-  /** By the policy; null where it says nothing of tags. */
+  /** Tags required by the policy. Null if the policy has no tag settings. */
   readonly byPolicy: readonly string[] | null;
-  /** Tags of channels. */
   readonly channels: readonly string[];
 }
 
-/** What the tags of a guest follow from. */
+/** The input for computing a guest's desired tags. */
 export interface TaggedGuest {
-  /** Those that the last scan saw. */
+  /** Tags as of the last scan. */
   readonly tags: readonly string[];
-  /** What was wanted last; undefined where nobody knows. */
+  /** The desired tags at the last sync, if recorded. */
   readonly last: DesiredTags | undefined;
-  /** Of a replica whose original is there: that one's tags, without those of channels. */
+  /** For a replica with an existing original, the original's tags excluding channel tags. */
   readonly originalTags: readonly string[] | undefined;
   readonly channels: {
-    /** All of its family. */
+    /** Tags of all channels of the guest's family. */
     readonly own: readonly string[];
-    /** Of those that point to it. */
+    /** Tags of the channels that point to the guest's version. */
     readonly wanted: readonly string[];
   };
 }
@@ -33,17 +32,18 @@ export interface TaggedGuest {
 const copyOnlyPolicy: ReplicaTags = { copy: true, add: [], remove: [] };
 
 /**
- * What is wanted of the tags of a guest. Where nobody knows what was wanted of a replica before, it is what it has in common
- * with its original. A policy that no longer speaks of tags gives replicas those of their original back, once. Pure.
+ * Computes the desired tags of a guest. Without a record of the last sync, the tags that a replica shares
+ * with its original serve as the baseline. If the policy's tag settings are removed, replicas revert to their
+ * original's tags once.
  */
 export function computeDesiredTags(
   { tags, last, originalTags, channels }: TaggedGuest,
   policy: ReplicaTags | undefined,
 ): { readonly facts: Omit<TagFacts, 'current'>; readonly wanted: DesiredTags } {
-  const known = last?.byPolicy ?? null;
-  const isMeant = originalTags !== undefined && (policy !== undefined || known !== null);
-  const byPolicy = isMeant ? computeReplicaTags(policy ?? copyOnlyPolicy, originalTags) : known;
-  const before = known ?? (isMeant ? intersect(originalTags, tags) : []);
+  const previous = last?.byPolicy ?? null;
+  const policyApplies = originalTags !== undefined && (policy !== undefined || previous !== null);
+  const byPolicy = policyApplies ? computeReplicaTags(policy ?? copyOnlyPolicy, originalTags) : previous;
+  const before = previous ?? (policyApplies ? intersect(originalTags, tags) : []);
   return {
     facts: {
       wanted: [...(byPolicy ?? []), ...channels.wanted],
@@ -51,48 +51,46 @@ export function computeDesiredTags(
       own: channels.own,
     },
     wanted: {
-      byPolicy: isMeant && policy === undefined ? null : byPolicy,
+      byPolicy: policyApplies && policy === undefined ? null : byPolicy,
       channels: channels.wanted,
     },
   };
 }
 
 function intersect(tags: readonly string[], others: readonly string[]): string[] {
-  const there = new Set(others.map(normalizeTag));
-  return tags.filter((tag) => there.has(normalizeTag(tag)));
+  const otherTags = new Set(others.map(normalizeTag));
+  return tags.filter((tag) => otherTags.has(normalizeTag(tag)));
 }
 
-/** What the tags of a guest are to be worked out from. */
+/** The input of the three-way tag merge. */
 export interface TagFacts {
-  /** Those that it has. */
   readonly current: readonly string[];
-  /** Those that we want. */
   readonly wanted: readonly string[];
-  /** Those that we wanted last, whoever put them there. */
+  /** The previously desired tags, regardless of who applied them. */
   readonly before: readonly string[];
-  /** Those that only we decide about. */
+  /** Tags managed exclusively by Template Hub. */
   readonly own: readonly string[];
 }
 
 /**
- * The tags that a guest is to have. Only what has changed in what we want is changed on it: a tag that somebody put there
- * stays, and one that somebody took off stays off. Tags of our own are there exactly where we want them. Pure.
+ * Merges tags by applying only the changes to the desired set, which preserves manual additions and removals.
+ * Tags in `own` always follow the desired set.
  */
 export function mergeTags({ current, wanted, before, own }: TagFacts): readonly string[] {
   const has = toSet(current);
   const isWanted = toSet(wanted);
   const wasWanted = toSet(before);
   const isOwn = toSet(own);
-  const stays = (tag: string) => isWanted.has(tag) || !(wasWanted.has(tag) || isOwn.has(tag));
-  const comes = (tag: string) => !has.has(tag) && (isOwn.has(tag) || !wasWanted.has(tag));
-  const kept = current.filter((tag) => stays(normalizeTag(tag)));
+  const shouldKeep = (tag: string) => isWanted.has(tag) || !(wasWanted.has(tag) || isOwn.has(tag));
+  const shouldAdd = (tag: string) => !has.has(tag) && (isOwn.has(tag) || !wasWanted.has(tag));
+  const retained = current.filter((tag) => shouldKeep(normalizeTag(tag)));
   const added = new Map(wanted.map((tag) => [normalizeTag(tag), tag]));
-  return [...kept, ...[...added].flatMap(([folded, tag]) => (comes(folded) ? tag : []))];
+  return [...retained, ...[...added].flatMap(([folded, tag]) => (shouldAdd(folded) ? tag : []))];
 }
 
-/** Whether two lists name the same tags. */
-export function isSameTags(one: readonly string[], other: readonly string[]): boolean {
-  const [left, right] = [toSet(one), toSet(other)];
+/** Compares two tag lists, ignoring order and case. */
+export function isSameTags(first: readonly string[], second: readonly string[]): boolean {
+  const [left, right] = [toSet(first), toSet(second)];
   return left.size === right.size && [...left].every((tag) => right.has(tag));
 }
 
@@ -100,26 +98,23 @@ function toSet(tags: readonly string[]): ReadonlySet<string> {
   return new Set(tags.map(normalizeTag));
 }
 
-/** What the tags of a family's channels follow from. */
 interface TaggedFamily {
   readonly channels: readonly { readonly name: string; readonly versionId: number | null }[];
   readonly versions: readonly (Pick<VersionFacts, 'revokedFrom'> & { readonly id: number })[];
 }
 
-/** The tags of a family's channels. */
 export interface ChannelTags {
-  /** All of them: nobody else decides who has these. */
+  /** All channel tags of the family. Template Hub manages these exclusively. */
   readonly own: readonly string[];
-  /** By the number of a version, those of the channels that point to it. None of a revoked one, which nobody may use. */
+  /** Channel tags by version ID. Revoked versions have none. */
   readonly byVersion: ReadonlyMap<number, readonly string[]>;
 }
 
-/** The tag of a channel. */
 function toChannelTag(channel: string): string {
   return normalizeTag(`${channelTagPrefix}${channel}`);
 }
 
-/** Which tags say where the channels of a family point at a time, epoch milliseconds. Pure. */
+/** Computes the channel tags of each version of a family. `now` is in epoch milliseconds. */
 export function computeChannelTags({ channels, versions }: TaggedFamily, now: number): ChannelTags {
   const usable = versions.filter((version) => !isRevoked(version, now));
   const tagsOf = (id: number) =>

@@ -1,24 +1,25 @@
 import { compareStrings } from '../../../lib/compare.ts';
 import type { VersionOrder } from '../spec.ts';
 
-/** What is known of a version that its state and the ways of channels follow from. */
+/** The facts that determine the state of a version. */
 export interface VersionFacts {
   readonly name: string;
-  /** When it was first seen. */
-  readonly appearedAt: Date;
-  /** Since when it is on every node where it is wanted; null while it is not. */
+  readonly firstSeenAt: Date;
+  /** When the version reached all target nodes. Null while any of them lacks it. */
   readonly readySince: Date | null;
   readonly retiredAt: Date | null;
-  /** From when on it may not be used; may lie ahead. */
+  /** When the revocation takes effect. May be in the future. */
   readonly revokedFrom: Date | null;
-  /** Whether any original of it is there. */
   readonly hasOriginal: boolean;
 }
 
-/** REPLICATING: not yet on every node where it is wanted. GONE: it is still spoken of, and no original of it is there. */
+/**
+ * REPLICATING: the version has not reached all target nodes. GONE: the version is still referenced but has no
+ * originals.
+ */
 export type VersionState = 'REPLICATING' | 'READY' | 'RETIRED' | 'REVOKED' | 'GONE';
 
-/** The state of a version at a time, epoch milliseconds. What may not be used is said first. */
+/** Computes the state of a version at `now` (epoch milliseconds). Unusable states take precedence. */
 export function computeVersionState(version: VersionFacts, now: number): VersionState {
   if (isRevoked(version, now)) return 'REVOKED';
   if (!version.hasOriginal) return 'GONE';
@@ -26,12 +27,12 @@ export function computeVersionState(version: VersionFacts, now: number): Version
   return version.readySince === null ? 'REPLICATING' : 'READY';
 }
 
-/** Whether a version may not be used at a time, epoch milliseconds. */
+/** Returns whether a revocation is in effect at `now` (epoch milliseconds). */
 export function isRevoked({ revokedFrom }: Pick<VersionFacts, 'revokedFrom'>, now: number): boolean {
   return revokedFrom !== null && revokedFrom.getTime() <= now;
 }
 
-/** What a version is compared by, one text after the other. */
+/** The sort key of a version, compared element by element. */
 type Parts = readonly string[];
 
 const parsers: Readonly<Record<VersionOrder, (text: string) => Parts | undefined>> = {
@@ -46,8 +47,8 @@ export function isValidVersion(order: VersionOrder, version: string): boolean {
 }
 
 /**
- * Compares two versions: a total order, in which only equal texts are equal. What is no version of the order comes before
- * all that are.
+ * Compares two versions in a total order in which only identical strings are equal. Unparsable versions sort
+ * first.
  */
 export function compareVersions(order: VersionOrder, a: string, b: string): number {
   const [left, right] = [parsers[order](a), parsers[order](b)];
@@ -56,44 +57,44 @@ export function compareVersions(order: VersionOrder, a: string, b: string): numb
   return compareParts(left, right) || compareStrings(a, b);
 }
 
-/** A part that is missing is less than any other. */
+/** A missing part sorts first. */
 function compareParts(left: Parts, right: Parts): number {
-  for (let place = 0; place < Math.max(left.length, right.length); place += 1) {
-    const difference = compareStrings(left[place] ?? '', right[place] ?? '');
+  for (let index = 0; index < Math.max(left.length, right.length); index += 1) {
+    const difference = compareStrings(left[index] ?? '', right[index] ?? '');
     if (difference !== 0) return difference;
   }
   return 0;
 }
 
-/** As semantic versioning has it, with any number of numbers: 24.04, v1.2.3-rc.1, 2024.10.2+build. */
+/** Parses a semantic version with any number of numeric components: 24.04, v1.2.3-rc.1, 2024.10.2+build. */
 function splitSemver(text: string): Parts | undefined {
-  const [, numbers, preview] =
+  const [, numbers, prerelease] =
     /^v?(\d+(?:\.\d+)*)(?:-([0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*))?(?:\+[0-9A-Za-z.-]+)?$/.exec(text) ?? [];
   if (numbers === undefined) return undefined;
-  // A zero at the end says nothing: 1.0 is 1.0.0.
+  // Trailing zeros are insignificant: 1.0 equals 1.0.0.
   const release = numbers
     .replace(/(?:\.0+)+$/, '')
     .split('.')
     .map(toNumberSortKey);
-  if (preview === undefined) return [...release, releaseMarker];
-  return [...release, prereleaseMarker, ...preview.split('.').map(toIdentifierSortKey)];
+  if (prerelease === undefined) return [...release, releaseMarker];
+  return [...release, prereleaseMarker, ...prerelease.split('.').map(toIdentifierSortKey)];
 }
 
-/** Stand behind the numbers: previews come before their release, and that before whatever has one number more. */
+/** Appended to the numeric components so that 1.2-rc < 1.2 < 1.2.1. */
 const prereleaseMarker = '!1';
 const releaseMarker = '!2';
 
-/** Numbers come before words. */
+/** Numeric identifiers sort before alphanumeric identifiers. */
 function toIdentifierSortKey(text: string): string {
   return /^\d+$/.test(text) ? `a${toNumberSortKey(text)}` : `b${text}`;
 }
 
-/** Year, month and day, in any of the usual ways to write them, and then any numbers: 2024-01-15, 20240115.2, 202401151030. */
+/** Parses a year, month and day followed by optional numbers: 2024-01-15, 20240115.2, 202401151030. */
 function splitDate(text: string): Parts | undefined {
-  const found =
+  const match =
     /^v?(\d{4})[-._]?(0[1-9]|1[0-2])[-._]?(0[1-9]|[12]\d|3[01])((?:\d{2,6})?(?:[-._:T ]\d+)*)Z?$/.exec(text);
-  if (found === null) return undefined;
-  return [...found.slice(1, 4), ...(found[4]?.match(/\d+/g) ?? []).map(toNumberSortKey)];
+  if (match === null) return undefined;
+  return [...match.slice(1, 4), ...(match[4]?.match(/\d+/g) ?? []).map(toNumberSortKey)];
 }
 
 function splitNumber(text: string): Parts | undefined {
@@ -101,7 +102,7 @@ function splitNumber(text: string): Parts | undefined {
   return whole === undefined ? undefined : [toNumberSortKey(whole), fraction.replace(/0+$/, '')];
 }
 
-/** Digits as a text that sorts as their number does, however many there are. */
+/** Prefixes digits with their length, so that string order equals numeric order. */
 function toNumberSortKey(digits: string): string {
   const short = digits.replace(/^0+(?=\d)/, '');
   return `${String(short.length).padStart(3, '0')}:${short}`;

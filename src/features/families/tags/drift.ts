@@ -1,4 +1,4 @@
-import type { GivenTags, Template } from '../../../../prisma/generated/sqlite/client.ts';
+import type { AppliedTags, Template } from '../../../../prisma/generated/sqlite/client.ts';
 import { finalPhases } from '../../../jobs/index.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../../store/database.ts';
@@ -13,52 +13,53 @@ import {
   type TaggedGuest,
 } from '../plan/tags.ts';
 
-/** A cluster whose templates are to have the right tags. */
+/** A cluster whose template tags are managed. */
 export interface TaggedCluster {
   readonly clusterId: string;
-  /** What its policy says of tags. */
   readonly policy: ReplicaTags | undefined;
-  /** The tags of the family that a version is of, where that has some. */
+  /** Returns the channel tags of a version's family, if the family enables them. */
   readonly findFamily: (versionId: number) => FamilyTags | undefined;
 }
 
-/** A template with what is wanted of its tags. */
 export interface GuestTagPlan {
   readonly guest: GuestTagState;
   readonly facts: Omit<TagFacts, 'current'>;
   readonly wanted: DesiredTags;
-  /** By what the last scan saw: how many tags more it would have; undefined where they are right. */
+  /** Net number of tags to add, based on the last scan. Undefined if the tags are in sync. */
   readonly tagCountChange: number | undefined;
 }
 
-/** A template whose tags are wrong. */
+/** A template whose tags differ from the desired tags. */
 export interface DriftedGuest extends GuestTagPlan {
-  /** Whether its node is there. */
+  /** Whether the template's node is online. */
   readonly isReachable: boolean;
 }
 
-/** What there is to be done about the tags of a cluster's templates now. */
+/** The pending tag updates of a cluster. */
 export interface TagDrift {
-  /** VMIDs of guests that are gone, and of which something is written down. */
+  /** VMIDs of guests that have a tag record but no longer exist. */
   readonly gone: readonly number[];
-  /** Templates whose tags are right, which is not written down. */
+  /** Templates whose tags are correct but whose tag record is out of date. */
   readonly unrecorded: readonly GuestTagPlan[];
-  /** Those that get a tag first. */
+  /** Sorted so that templates that gain tags come first. */
   readonly drifted: readonly DriftedGuest[];
 }
 
-type TagTables = Pick<Database, 'template' | 'givenTags' | 'replicationStep' | 'node'>;
+type TagTables = Pick<Database, 'template' | 'appliedTags' | 'replicationStep' | 'node'>;
 
-/** Finds what there is to be done by what is known now; undefined where that is nothing. `now` in epoch milliseconds. */
+/**
+ * Returns the pending tag updates of a cluster, or undefined if there are none. `now` is in epoch
+ * milliseconds.
+ */
 export async function findTagDrift(
   database: TagTables,
   { clusterId, policy, findFamily }: TaggedCluster,
   now: number,
 ): Promise<TagDrift | undefined> {
   const { gone, guests } = await readTagState(database, clusterId, findFamily);
-  const judged = guests.map((guest) => planGuestTags(guest, policy));
-  const unrecorded = judged.filter((one) => one.tagCountChange === undefined && !isRecorded(one));
-  const others = judged.filter(({ tagCountChange }) => tagCountChange !== undefined);
+  const desired = guests.map((guest) => planGuestTags(guest, policy));
+  const unrecorded = desired.filter((plan) => plan.tagCountChange === undefined && !isRecorded(plan));
+  const others = desired.filter(({ tagCountChange }) => tagCountChange !== undefined);
   const drifted = others.length > 0 ? await selectActionable(database, clusterId, { others, now }) : [];
   return gone.length + unrecorded.length + drifted.length > 0 ? { gone, unrecorded, drifted } : undefined;
 }
@@ -75,7 +76,7 @@ function planGuestTags(guest: GuestTagState, policy: ReplicaTags | undefined): G
   };
 }
 
-/** Those of which something can be done or told now. */
+/** Excludes templates that are busy or waiting for a retry. */
 async function selectActionable(
   database: TagTables,
   clusterId: string,
@@ -84,18 +85,18 @@ async function selectActionable(
   const busy = await findBusyVmids(database, clusterId);
   const online = await findOnlineNodes(database, clusterId);
   return others
-    .map((one) => ({ ...one, isReachable: online.has(one.guest.row.node) }))
-    .filter((one) => !busy.has(one.guest.row.vmid) && !isWaiting(one, now))
+    .map((plan) => ({ ...plan, isReachable: online.has(plan.guest.row.node) }))
+    .filter((plan) => !busy.has(plan.guest.row.vmid) && !isWaiting(plan, now))
     .sort((a, b) => (b.tagCountChange ?? 0) - (a.tagCountChange ?? 0));
 }
 
-/** It was told why its tags are not right, and that has not changed. */
+/** Returns whether a recorded failure still applies: the node is still offline, or the retry is not due. */
 function isWaiting({ guest: { note }, isReachable }: DriftedGuest, now: number): boolean {
   if (!isReachable) return note?.errorCode === 'NODE_OFFLINE';
   return (note?.retryAt?.getTime() ?? 0) > now;
 }
 
-/** Whether what is wanted is written down, and nothing else. */
+/** Returns whether the tag record matches the desired tags and has no error. */
 function isRecorded({ guest: { last, note }, wanted }: GuestTagPlan): boolean {
   const { byPolicy, channels } = last ?? { byPolicy: null, channels: [] };
   return (
@@ -106,19 +107,22 @@ function isRecorded({ guest: { last, note }, wanted }: GuestTagPlan): boolean {
   );
 }
 
-/** Guests that a step makes or removes, or whose bytes it copies: Proxmox would make us wait for those. */
+/**
+ * Returns the guests that active steps are creating, removing or cloning. Updating them would wait on a
+ * Proxmox lock.
+ */
 async function findBusyVmids(
   database: Pick<Database, 'replicationStep'>,
   clusterId: string,
 ): Promise<ReadonlySet<number | null>> {
   const steps = await database.replicationStep.findMany({
     where: { clusterId, phase: { notIn: [...finalPhases, 'PLANNED'] } },
-    select: { vmid: true, phase: true, copyVmid: true, sourceVmid: true },
+    select: { vmid: true, phase: true, cloneSourceVmid: true, sourceVmid: true },
   });
   return new Set(
     steps.flatMap((step) => [
       step.vmid,
-      step.phase === 'CLONING' ? (step.copyVmid ?? step.sourceVmid) : null,
+      step.phase === 'CLONING' ? (step.cloneSourceVmid ?? step.sourceVmid) : null,
     ]),
   );
 }
@@ -131,7 +135,6 @@ async function findOnlineNodes(
   return new Set(nodes.map(({ name }) => name));
 }
 
-/** The tags of a family's channels, with its name. */
 export interface FamilyTags extends ChannelTags {
   readonly family: string;
 }
@@ -152,44 +155,42 @@ const columns = {
 } as const;
 type Row = Pick<Template, keyof typeof columns>;
 
-/** A template of the store with what its tags follow from. */
 export interface GuestTagState extends TaggedGuest {
   readonly row: Row & { readonly node: string; readonly generation: string };
-  /** What is written down of its tags; undefined: nothing. */
-  readonly note: GivenTags | undefined;
-  /** The family that it belongs to, where that has tags for its channels. */
+  /** The stored tag record, if any. */
+  readonly note: AppliedTags | undefined;
+  /** The template's family, if that family enables channel tags. */
   readonly family: string | undefined;
 }
 
-/** What is known of a cluster's templates and their tags. */
 export interface ClusterTagState {
   readonly guests: readonly GuestTagState[];
-  /** VMIDs of which something is written down, and no such guest is there any more. */
+  /** VMIDs of guests that have a tag record but no longer exist. */
   readonly gone: readonly number[];
 }
 
 /**
- * The templates of a cluster that are there. What was made of an original belongs to its family as well, bases of classes
- * included: Proxmox copies tags with everything else.
+ * Reads the tag state of a cluster's existing templates. Replicas and class bases count as members of their
+ * original's family, because Proxmox copies tags when cloning.
  */
 export async function readTagState(
-  database: Pick<Database, 'template' | 'givenTags'>,
+  database: Pick<Database, 'template' | 'appliedTags'>,
   clusterId: string,
   findFamily: (versionId: number) => FamilyTags | undefined,
 ): Promise<ClusterTagState> {
   const where = { clusterId };
   const rows = await database.template.findMany({ where, select: columns, orderBy: { id: 'asc' } });
-  const notes = await database.givenTags.findMany({ where });
-  const noteOf = new Map(notes.map((note) => [`${note.vmid} ${note.generation}`, note]));
-  const findNote = ({ vmid, generation }: Row) => noteOf.get(`${vmid} ${generation}`);
-  // Of two rows with one id that counts which is there.
+  const records = await database.appliedTags.findMany({ where });
+  const recordsByKey = new Map(records.map((note) => [`${note.vmid} ${note.generation}`, note]));
+  const findRecord = ({ vmid, generation }: Row) => recordsByKey.get(`${vmid} ${generation}`);
+  // If two rows share a VMID, prefer the template that still exists.
   const byVmid = new Map(rows.toSorted((a, b) => Number(exists(a)) - Number(exists(b))).map(toEntry));
   const guests = rows.flatMap((row): GuestTagState[] => {
     const { node, generation } = row;
     if (!exists(row) || node === null || generation === null) return [];
     const original = findOriginal(row, byVmid);
     const family = original?.versionId ? findFamily(original.versionId) : undefined;
-    const note = findNote(row);
+    const note = findRecord(row);
     const isOriginal = row === original;
     const isCopy = !isOriginal && row.sourceVmid === original?.vmid && !row.isClassTemplate;
     const isCurrent = isOriginal || (isCopy && row.state === 'PRESENT' && original && exists(original));
@@ -207,7 +208,7 @@ export async function readTagState(
           isCopy && original && exists(original)
             ? without(splitNames(original.tags), [
                 ...(family?.own ?? []),
-                ...splitNames(findNote(original)?.channels ?? ''),
+                ...splitNames(findRecord(original)?.channels ?? ''),
               ])
             : undefined,
         channels: {
@@ -217,8 +218,8 @@ export async function readTagState(
       },
     ];
   });
-  const noted = new Set(guests.map(({ note }) => note));
-  return { guests, gone: notes.filter((note) => !noted.has(note)).map(({ vmid }) => vmid) };
+  const matched = new Set(guests.map(({ note }) => note));
+  return { guests, gone: records.filter((note) => !matched.has(note)).map(({ vmid }) => vmid) };
 }
 
 function toEntry(row: Row): [number, Row] {
@@ -229,13 +230,13 @@ function exists({ state }: Row): boolean {
   return state !== 'MISSING';
 }
 
-/** More links than that no lineage has: an original, the base of a class, a copy of that. */
+/** The longest lineage is an original, a class base and a replica of that base. */
 const maxLineageDepth = 3;
 
-/** The original that a template was made of, or is. */
+/** Follows a template's lineage to its original, which may be the template itself. */
 function findOriginal(row: Row, byVmid: ReadonlyMap<number, Row>): Row | undefined {
   let found: Row | undefined = row;
-  for (let links = 0; found && links <= maxLineageDepth; links += 1) {
+  for (let depth = 0; found && depth <= maxLineageDepth; depth += 1) {
     if (!found.isReplica && !found.isClassTemplate) return found;
     const source: Row | undefined = found.sourceVmid === null ? undefined : byVmid.get(found.sourceVmid);
     // An existing template at the source VMID of an orphan only reuses that VMID.
@@ -246,6 +247,6 @@ function findOriginal(row: Row, byVmid: ReadonlyMap<number, Row>): Row | undefin
 }
 
 function without(tags: readonly string[], others: readonly string[]): string[] {
-  const out = new Set(others.map(normalizeTag));
-  return tags.filter((tag) => !out.has(normalizeTag(tag)));
+  const excluded = new Set(others.map(normalizeTag));
+  return tags.filter((tag) => !excluded.has(normalizeTag(tag)));
 }

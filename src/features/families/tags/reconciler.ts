@@ -6,70 +6,75 @@ import { readFamilies } from '../repository.ts';
 import { findTagDrift, type FamilyTags, type TaggedCluster } from './drift.ts';
 import { syncClusterTags, type TagSyncContext } from './sync.ts';
 
-/** Keeps the tags of templates in Proxmox as policies and the channels of families want them. */
+/** Keeps the Proxmox tags of templates in sync with policies and family channels. */
 export interface TagReconciler {
-  /** Something may have changed: tags are looked at as soon as the last look is over. */
+  /** Requests a reconciliation, which starts after the current one finishes. */
   trigger(): void;
-  /** Resolves when nobody looks any more. */
+  /** Resolves when the reconciler is idle. */
   settled(): Promise<void>;
-  /** Lets the look that is under way come to its end for some seconds. The next keeper goes on. */
+  /**
+   * Gives the current reconciliation a few seconds to finish, then aborts it. The next reconciler completes
+   * the work.
+   */
   stop(): Promise<void>;
 }
 
 export interface TagReconcilerOptions extends Pick<TagSyncContext, 'clock' | 'random'> {
   readonly store: Store;
-  /** By the ids of the configured clusters. */
+  /** Keyed by cluster ID. */
   readonly clients: ReadonlyMap<string, unknown>;
   readonly replicator: Pick<Replicator, 'readPolicies' | 'withLease'>;
   readonly logger: TagSyncContext['logger'] & { error(fields: object, message: string): void };
 }
 
-/** Milliseconds that a look has to come to its end. */
 const stopTimeoutMs = 3000;
 
-/** Milliseconds until the next look where another server puts tags right now: it may go by what was known before. */
+/**
+ * Retry delay if another server holds the lease. A retry is needed because that server may be working from
+ * older data.
+ */
 const leaseRetryMs = 5000;
 
-const failureMessage = 'Tags of templates could not be looked at; the next scan tries again';
+const failureMessage = 'Failed to reconcile template tags; retrying after the next scan';
 
-/** Makes a keeper; nothing happens until it is nudged. Nudges during a look come to one look more. */
+/** Creates an idle reconciler. Triggers received during a reconciliation are coalesced into one more. */
 export function createTagReconciler(options: TagReconcilerOptions): TagReconciler {
   const stopping = new AbortController();
   const { signal } = stopping;
-  const bell = createWakeSignal(options.clock);
-  let isWanted = false;
+  const wakeSignal = createWakeSignal(options.clock);
+  let isPending = false;
   let isStopping = false;
-  let looking: Promise<void> | undefined;
-  const look = async () => {
-    while (isWanted && !signal.aborted) {
-      isWanted = false;
+  let running: Promise<void> | undefined;
+  const runLoop = async () => {
+    while (isPending && !signal.aborted) {
+      isPending = false;
       try {
         if (await reconcileClusters({ ...options, signal })) continue;
-        await bell.wait(leaseRetryMs, signal);
-        isWanted = !isStopping;
+        await wakeSignal.wait(leaseRetryMs, signal);
+        isPending = !isStopping;
       } catch (error) {
         if (!signal.aborted) options.logger.error({ err: error }, failureMessage);
       }
     }
-    looking = undefined;
+    running = undefined;
   };
   return {
     trigger: () => {
-      isWanted = true;
-      bell.notify();
-      looking ??= look();
+      isPending = true;
+      wakeSignal.notify();
+      running ??= runLoop();
     },
-    settled: async () => looking,
+    settled: async () => running,
     stop: async () => {
       isStopping = true;
-      isWanted = false;
-      bell.notify();
-      const over = new AbortController();
-      const patience = options.clock.sleep(stopTimeoutMs, over.signal).catch(() => undefined);
-      await Promise.race([looking, patience]);
-      over.abort();
-      stopping.abort(new Error('the server stops'));
-      await looking;
+      isPending = false;
+      wakeSignal.notify();
+      const timer = new AbortController();
+      const timeout = options.clock.sleep(stopTimeoutMs, timer.signal).catch(() => undefined);
+      await Promise.race([running, timeout]);
+      timer.abort();
+      stopping.abort(new Error('The server is shutting down'));
+      await running;
     },
   };
 }
@@ -78,33 +83,38 @@ interface ReconcileContext extends TagReconcilerOptions {
   readonly signal: AbortSignal;
 }
 
-/** False: another server is at it in some cluster. */
+/** Returns false if another server holds the tag lease of any cluster. */
 async function reconcileClusters(options: ReconcileContext): Promise<boolean> {
   const { clients, logger, signal } = options;
-  const keep = (cluster: TaggedCluster) =>
+  const reconcile = (cluster: TaggedCluster) =>
     reconcileCluster(options, cluster).catch((error: unknown) => {
       if (!signal.aborted) logger.error({ err: error, clusterId: cluster.clusterId }, failureMessage);
       return true;
     });
-  const done = await Promise.all((await readClusters(options, [...clients.keys()])).map(keep));
+  const done = await Promise.all((await readClusters(options, [...clients.keys()])).map(reconcile));
   return done.every(Boolean);
 }
 
-/** Whoever finds something to do does it, unless another server is at it; then by what is known once no other one is. */
+/**
+ * Acquires the lease if tags have drifted, then recomputes the drift and corrects it. Returns false if the
+ * lease is taken.
+ */
 async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluster): Promise<boolean> {
   const { store, clock, random, logger, replicator, signal } = options;
   const { clusterId } = cluster;
-  const find = (one: TaggedCluster) => findTagDrift(store.prisma, one, clock.now());
+  const find = (candidate: TaggedCluster) => findTagDrift(store.prisma, candidate, clock.now());
   if (!(await find(cluster))) return true;
-  return replicator.withLease({ clusterId, purpose: 'tags', signal }, (held) =>
-    syncClusterTags({ ...held, clock, random, logger }, async () => {
-      const [anew] = await readClusters(options, [clusterId]);
-      return anew && find(anew);
+  return replicator.withLease({ clusterId, purpose: 'tags', signal }, (leased) =>
+    syncClusterTags({ ...leased, clock, random, logger }, async () => {
+      const [reloaded] = await readClusters(options, [clusterId]);
+      return reloaded && find(reloaded);
     }),
   );
 }
 
-/** Those of which nobody wants anything of tags, and nobody did, are passed over; so are those that are paused. */
+/**
+ * Returns the clusters to reconcile, skipping paused clusters and those without tag settings or tag records.
+ */
 async function readClusters(
   options: ReconcileContext,
   clusterIds: readonly string[],
@@ -112,22 +122,22 @@ async function readClusters(
   const { store, replicator } = options;
   const findFamily = await readChannelTags(options);
   const policies = await replicator.readPolicies(clusterIds);
-  const noted = await store.prisma.givenTags.groupBy({ by: ['clusterId'] });
+  const recorded = await store.prisma.appliedTags.groupBy({ by: ['clusterId'] });
   const paused = await store.prisma.cluster.findMany({ where: { paused: true }, select: { id: true } });
   return clusterIds.flatMap((clusterId): TaggedCluster[] => {
     const { paused: isPaused = false, tags: policy } = policies.get(clusterId)?.policy ?? {};
-    const isMeant = findFamily ?? policy ?? noted.find((one) => one.clusterId === clusterId);
-    if (isPaused || paused.some(({ id }) => id === clusterId) || !isMeant) return [];
+    const isManaged = findFamily ?? policy ?? recorded.find((candidate) => candidate.clusterId === clusterId);
+    if (isPaused || paused.some(({ id }) => id === clusterId) || !isManaged) return [];
     return [{ clusterId, policy, findFamily: findFamily ?? (() => undefined) }];
   });
 }
 
-/** Finds the tags of a version's family; undefined where no family has tags for its channels. */
+/** Returns a lookup of channel tags by version ID, or undefined if no family enables them. */
 async function readChannelTags({
   store,
   clock,
 }: ReconcileContext): Promise<((versionId: number) => FamilyTags | undefined) | undefined> {
-  // Few have: the others are not read with all their versions after each scan.
+  // Few families enable tags. Filtering first avoids loading every version after each scan.
   const likely = await store.prisma.family.findMany({
     where: { spec: { contains: '"channels":"tags"' } },
     select: { name: true },
@@ -137,7 +147,7 @@ async function readChannelTags({
     store.prisma,
     likely.map(({ name }) => name),
   );
-  const known = new Map(
+  const tagsByVersion = new Map(
     families
       .filter(({ spec }) => spec.channels === 'tags')
       .flatMap((family) => {
@@ -145,5 +155,5 @@ async function readChannelTags({
         return family.versions.map(({ id }) => [id, tags] as const);
       }),
   );
-  return (versionId) => known.get(versionId);
+  return (versionId) => tagsByVersion.get(versionId);
 }

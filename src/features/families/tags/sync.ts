@@ -1,4 +1,4 @@
-import type { GivenTags } from '../../../../prisma/generated/sqlite/client.ts';
+import type { AppliedTags } from '../../../../prisma/generated/sqlite/client.ts';
 import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
 import { fromRowKind } from '../../../inventory/template-rows.ts';
 import { computeBackoff } from '../../../lib/backoff.ts';
@@ -14,33 +14,32 @@ import { isSameTags, mergeTags, type DesiredTags, type TagFacts } from '../plan/
 import type { DriftedGuest, GuestTagPlan, GuestTagState, TagDrift } from './drift.ts';
 
 /**
- * Puts the tags of a cluster's templates right, one after the other; those that get a tag go first, so that a channel is on
- * something at each moment. What stands in the way of one stops no other.
+ * Updates the tags of a cluster's templates sequentially. Additions come first, so that a channel's tag is
+ * always on some template. A failure on one template does not stop the others.
  *
- * @param findWork reads what there is to be done by what is known at that moment.
+ * @param findWork - Computes the current drift.
  */
 export async function syncClusterTags(
-  tools: TagSyncContext,
+  context: TagSyncContext,
   findWork: () => Promise<TagDrift | undefined>,
 ): Promise<void> {
-  const { store, client, signal } = tools;
+  const { store, client, signal } = context;
   const { clusterId } = client;
   const { gone, unrecorded, drifted } = (await findWork()) ?? { gone: [], unrecorded: [], drifted: [] };
   if (gone.length > 0) await store.transaction((database) => deleteTagRecords({ database, clusterId }, gone));
   for (const { guest, wanted } of unrecorded)
     await store.transaction((database) => recordAppliedTags({ database, clusterId }, guest, wanted));
-  for (const one of drifted) {
+  for (const plan of drifted) {
     signal.throwIfAborted();
-    const { vmid } = one.guest.row;
-    const judgeAnew = async () => (await findWork())?.drifted.find(({ guest }) => guest.row.vmid === vmid);
-    if (!(await syncGuestTags(tools, one, judgeAnew))) return;
+    const { vmid } = plan.guest.row;
+    const replan = async () => (await findWork())?.drifted.find(({ guest }) => guest.row.vmid === vmid);
+    if (!(await syncGuestTags(context, plan, replan))) return;
   }
 }
 
-/** What the tags of a cluster's templates are put right with, as long as no other server does that. */
+/** Dependencies of a tag sync, valid while the lease is held. */
 export interface TagSyncContext {
   readonly client: ProxmoxClient;
-  /** What is written goes through its transactions. */
   readonly store: Pick<Store, 'transaction'>;
   readonly clock: Clock;
   readonly random: Random;
@@ -51,7 +50,9 @@ export interface TagSyncContext {
   readonly signal: AbortSignal;
 }
 
-/** Of these the cluster suffers, not the guest: its scans tell, and the one that reaches it begins anew. */
+/**
+ * Errors that affect the whole cluster. Scans report them, and the next successful scan restarts the sync.
+ */
 const clusterErrorCodes: readonly ProxmoxErrorCode[] = [
   'UNREACHABLE',
   'TLS_UNTRUSTED',
@@ -61,39 +62,38 @@ const clusterErrorCodes: readonly ProxmoxErrorCode[] = [
   'NO_QUORUM',
 ];
 
-/** A minute after the first failure, later up to an hour. */
 const backOff = { firstMs: 60_000, maxMs: 3_600_000 };
 
 /**
- * Puts the tags of a template right, or writes down with words why that has to wait. Where somebody else changed it at the
- * same moment it is tried once more, by what is known then: `judgeAnew` tells, undefined where nothing is to be done.
+ * Updates a template's tags or records the failure. After a concurrent modification, recomputes the plan and
+ * retries once.
  *
- * @returns false when the cluster does not answer, so that others would fail as well.
+ * @returns False after a cluster-wide error, which would make the remaining updates fail too.
  */
 async function syncGuestTags(
-  tools: TagSyncContext,
+  context: TagSyncContext,
   { isReachable, ...drifted }: DriftedGuest,
-  judgeAnew: () => Promise<GuestTagPlan | undefined>,
+  replan: () => Promise<GuestTagPlan | undefined>,
 ): Promise<boolean> {
-  const { clock, random } = tools;
+  const { clock, random } = context;
   const { row, note } = drifted.guest;
   if (!isReachable) {
     const message = `node ${row.node} is not online`;
-    await reportFailure(tools, drifted.guest, { code: 'NODE_OFFLINE', message, retryAt: null });
+    await reportFailure(context, drifted.guest, { code: 'NODE_OFFLINE', message, retryAt: null });
     return true;
   }
   try {
-    await applyTags(tools, drifted).catch(async (error: unknown) => {
+    await applyTags(context, drifted).catch(async (error: unknown) => {
       if (!isProxmoxError(error, 'DIGEST_MISMATCH')) throw error;
-      const anew = await judgeAnew();
-      if (anew) await applyTags(tools, anew);
+      const updated = await replan();
+      if (updated) await applyTags(context, updated);
     });
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
     if (clusterErrorCodes.includes(error.code)) return false;
-    const pause = computeBackoff((note?.failures ?? 0) + 1, backOff, random);
-    const retryAt = new Date(clock.now() + pause);
-    await reportFailure(tools, drifted.guest, { code: error.code, message: describeError(error), retryAt });
+    const delayMs = computeBackoff((note?.failures ?? 0) + 1, backOff, random);
+    const retryAt = new Date(clock.now() + delayMs);
+    await reportFailure(context, drifted.guest, { code: error.code, message: describeError(error), retryAt });
   }
   return true;
 }
@@ -110,37 +110,36 @@ async function applyTags(
   if (tags === undefined) return;
   await store.transaction(async (database) => {
     await recordAppliedTags({ database, clusterId }, guest, wanted);
-    // As the next scan would find it.
+    // Use the same format as a scan.
     await database.template.updateMany({ where: { id }, data: { tags: tags.toSorted().join(';') } });
   });
-  logger.info({ clusterId, vmid, before: guest.tags, tags }, 'tags of a template were put right');
+  logger.info({ clusterId, vmid, before: guest.tags, tags }, 'Updated template tags');
 }
 
 async function reportFailure(
   { store, client: { clusterId }, logger }: TagSyncContext,
   guest: GuestTagState,
-  { code, message: why, retryAt }: TagFailure,
+  { code, message: cause, retryAt }: TagFailure,
 ): Promise<void> {
   const { vmid, name } = guest.row;
-  const message = `The tags of ${name} (${vmid} in ${clusterId}) are not right yet, and are tried again: ${why}`;
+  const message = `Failed to update the tags of ${name} (${vmid} in ${clusterId}), will retry: ${cause}`;
   logger.warn({ clusterId, vmid, code }, message);
-  const trouble = { code, message, retryAt };
-  await store.transaction((database) => recordFailure({ database, clusterId }, guest, trouble));
+  const failure = { code, message, retryAt };
+  await store.transaction((database) => recordFailure({ database, clusterId }, guest, failure));
 }
 
-/** A guest whose tags are to be put right. */
 export interface TagChange {
   readonly guest: GuestAddress;
-  /** Fingerprint of the template that is meant. */
+  /** Expected fingerprint of the template. */
   readonly generation: string;
   readonly facts: Omit<TagFacts, 'current'>;
 }
 
 /**
- * Puts the tags of a template right in Proxmox, by those that it has at this moment.
+ * Merges the desired tags with the template's current tags and writes the result to Proxmox.
  *
- * @returns the tags that it has now; undefined where it is not there any more: another guest in its place is left alone.
- * @throws ProxmoxError DIGEST_MISMATCH when somebody else changed it meanwhile
+ * @returns The resulting tags, or undefined if the template is gone or another guest has its VMID.
+ * @throws {ProxmoxError} `DIGEST_MISMATCH` if the configuration was modified concurrently.
  */
 async function writeTags(
   client: ProxmoxClient,
@@ -159,63 +158,59 @@ async function writeTags(
   return tags;
 }
 
-/** What keeps the tags of a guest from being put right. */
 export interface TagFailure {
   readonly code: string;
   readonly message: string;
-  /** It is not tried again before; null: as soon as what stands in the way is gone. */
+  /** Earliest retry time. Null means as soon as the blocker clears. */
   readonly retryAt: Date | null;
 }
 
-/** Where notes are written, and of which cluster. */
 interface RecordContext {
-  readonly database: Pick<Database, 'givenTags'>;
+  readonly database: Pick<Database, 'appliedTags'>;
   readonly clusterId: string;
 }
 
 const noFailure = { failures: 0, errorCode: null, errorMessage: null, retryAt: null, family: null };
 
-/** Of guests that are gone nothing is kept. */
 async function deleteTagRecords(
   { database, clusterId }: RecordContext,
   vmids: readonly number[],
 ): Promise<void> {
-  await database.givenTags.deleteMany({ where: { clusterId, vmid: { in: [...vmids] } } });
+  await database.appliedTags.deleteMany({ where: { clusterId, vmid: { in: [...vmids] } } });
 }
 
-/** Writes down that a guest is about to get tags of channels: whatever happens, they are known as ours. */
-async function recordIntent(notebook: RecordContext, guest: GuestTagState): Promise<void> {
-  const known = guest.last?.channels ?? [];
-  const channels = [...new Set([...known, ...guest.channels.wanted])];
-  if (channels.length > known.length)
-    await upsertTagRecord(notebook, guest, { channels: channels.join(';') });
+/** Records channel tags before they are applied, so that they are recognized as managed after a crash. */
+async function recordIntent(context: RecordContext, guest: GuestTagState): Promise<void> {
+  const recorded = guest.last?.channels ?? [];
+  const channels = [...new Set([...recorded, ...guest.channels.wanted])];
+  if (channels.length > recorded.length)
+    await upsertTagRecord(context, guest, { channels: channels.join(';') });
 }
 
-/** Writes down what is wanted of a guest's tags, now that they are right. Where that is nothing, nothing is kept. */
+/** Records the desired tags after a successful sync, or deletes the record if no tags are managed. */
 async function recordAppliedTags(
-  notebook: RecordContext,
+  context: RecordContext,
   guest: GuestTagState,
   { byPolicy, channels }: DesiredTags,
 ): Promise<void> {
-  const { database, clusterId } = notebook;
+  const { database, clusterId } = context;
   const { vmid } = guest.row;
   if (byPolicy === null && channels.length === 0)
-    await database.givenTags.deleteMany({ where: { clusterId, vmid } });
+    await database.appliedTags.deleteMany({ where: { clusterId, vmid } });
   else {
     const wanted = byPolicy?.join(';') ?? null;
-    await upsertTagRecord(notebook, guest, { wanted, channels: channels.join(';'), ...noFailure });
+    await upsertTagRecord(context, guest, { wanted, channels: channels.join(';'), ...noFailure });
   }
 }
 
-/** Writes down why a guest's tags are not right. */
 async function recordFailure(
-  notebook: RecordContext,
+  context: RecordContext,
   guest: GuestTagState,
   { code, message, retryAt }: TagFailure,
 ): Promise<void> {
   const failures = (guest.note?.failures ?? 0) + 1;
   const { family = null } = guest;
-  await upsertTagRecord(notebook, guest, {
+  await upsertTagRecord(context, guest, {
     failures,
     errorCode: code,
     errorMessage: message,
@@ -227,11 +222,11 @@ async function recordFailure(
 async function upsertTagRecord(
   { database, clusterId }: RecordContext,
   { row: { vmid, generation }, note }: GuestTagState,
-  change: Partial<GivenTags>,
+  change: Partial<AppliedTags>,
 ): Promise<void> {
-  // What was written of another guest under the id counts no more.
+  // Discard any values recorded for a previous guest with this VMID.
   const fresh = { wanted: null, channels: '', ...noFailure };
-  await database.givenTags.upsert({
+  await database.appliedTags.upsert({
     where: { clusterId_vmid: { clusterId, vmid } },
     create: { clusterId, vmid, generation, ...change },
     update: { generation, ...(note ? {} : fresh), ...change },

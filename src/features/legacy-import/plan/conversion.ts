@@ -14,7 +14,7 @@ import {
   type LegacyRow,
 } from '../values.ts';
 
-/** Everything of an old database that has a place in the store, with the old ids. */
+/** The importable content of a legacy database, still using legacy IDs. */
 export interface LegacyContent {
   readonly clusters: ClusterIndex;
   readonly templates: readonly TemplateDraft[];
@@ -23,23 +23,23 @@ export interface LegacyContent {
 }
 
 export interface ConversionOptions {
-  /** Clusters that the store has. */
+  /** Clusters already in the database. */
   readonly stored: readonly ClusterDraft[];
-  /** Clusters of the clusters file. */
+  /** Clusters from the clusters file. */
   readonly named: readonly ClusterDraft[];
   readonly now: Date;
   readonly notes: ImportNotes;
 }
 
-/** Tables of the predecessor that hold nothing Template Hub keeps, and why. */
+/** Legacy tables that are not imported, with the reason shown in the report. */
 const skippedTables: Readonly<Record<string, string>> = {
-  users: 'people and their passwords stay where they are; their names are kept beside what they own',
-  class_enrollments: 'Template Hub does not enrol students',
-  class_co_owners: 'Template Hub knows one teacher a class',
-  system_settings: 'settings are made by environment and clusters file',
+  users: 'accounts and passwords are not imported; user names are kept on the records they own',
+  class_enrollments: 'Template Hub does not manage enrollments',
+  class_co_owners: 'Template Hub supports one teacher per class',
+  system_settings: 'Template Hub is configured through environment variables and the clusters file',
 };
 
-/** Turns the tables of an old database into drafts of rows, without looking at what the store holds of them. */
+/** Converts legacy tables to draft rows, without comparing them with stored rows. */
 export function convertLegacy(tables: LegacyTables, options: ConversionOptions): LegacyContent {
   const { notes, now } = options;
   const legacyClusters = convertClusters(getTable(tables, 'clusters').rows, notes);
@@ -66,77 +66,76 @@ function readUsers(tables: LegacyTables): ReadonlyMap<number, string> {
 function reportSkippedTables(tables: LegacyTables, notes: ImportNotes): void {
   for (const [table, reason] of Object.entries(skippedTables)) {
     const { rows } = getTable(tables, table);
-    if (rows.length > 0) notes.left.push({ table, reason: `${rows.length} rows: ${reason}` });
+    if (rows.length > 0) notes.skipped.push({ table, reason: `${rows.length} rows: ${reason}` });
   }
 }
 
 function reportUnknownClusters(templates: readonly TemplateDraft[], notes: ImportNotes): void {
   const unknown = Map.groupBy(
     templates.filter((template) => template.clusterId === null),
-    (template) => template.clusterIp ?? 'no cluster address',
+    (template) => template.clusterIp ?? 'an empty address',
   );
   for (const [host, rows] of unknown) {
-    const reason = `${rows.length} rows are of ${host}, which no configured cluster has as host: taken without a cluster`;
-    notes.mended.push({ table: 'templates', reason });
+    const reason = `${rows.length} rows refer to ${host}, which matches no configured cluster; imported without a cluster`;
+    notes.repaired.push({ table: 'templates', reason });
   }
 }
 
-/** A cluster as the import knows it: no user, no password. */
+/** A cluster without its credentials. */
 export interface ClusterDraft extends ClusterEndpoints {
   readonly id: string;
   readonly name: string;
 }
 
-/** Clusters by id, and which of them a host names or once named. */
+/** Looks up clusters by ID or by current or former host. */
 export interface ClusterIndex {
   readonly clusters: readonly ClusterDraft[];
-  /** The cluster that a row's address leads to; undefined for an unknown one. */
   findByHost(host: string | null | undefined): ClusterDraft | undefined;
   has(id: string): boolean;
 }
 
-/** Rows of the predecessor's `clusters` table. */
+/** Converts the legacy `clusters` table. */
 function convertClusters(rows: readonly LegacyRow[], notes: ImportNotes): ClusterDraft[] {
   return rows.flatMap((row) => {
     const id = readText(row['cluster_id'])?.trim();
     const host = readText(row['host'])?.trim();
     const rowId = readInteger(row['id']);
     if (!id || !host) {
-      notes.left.push({ table: 'clusters', id: rowId, reason: 'has no cluster_id or no host' });
+      notes.skipped.push({ table: 'clusters', id: rowId, reason: 'cluster_id or host is missing' });
       return [];
     }
     if (readText(row['password'])) {
-      const reason = `the password of cluster ${id} is not taken over: put it into the clusters file`;
-      notes.left.push({ table: 'clusters', id: rowId, reason });
+      const reason = `the password of cluster ${id} was not imported; add it to the clusters file`;
+      notes.skipped.push({ table: 'clusters', id: rowId, reason });
     }
     return [{ id, name: readText(row['name'])?.trim() || id, host, port: readInteger(row['port']) ?? 8006 }];
   });
 }
 
 /**
- * One book of the clusters that are configured here, which may share a host, and those that the old database knew: it tells
- * them apart by their hosts alone. The first with an id or an address stands, and a further host of the same id still leads
- * to it.
+ * Indexes configured and legacy clusters together. Configured clusters may share a host, whereas legacy
+ * clusters are identified by host alone. The first cluster with a given ID or address wins, and later hosts
+ * with the same ID become its aliases.
  */
 function indexClusters(configured: readonly ClusterDraft[], legacy: readonly ClusterDraft[]): ClusterIndex {
   const byId = new Map<string, ClusterDraft>();
-  const idByPlace = new Map<string, string>();
+  const idByAddress = new Map<string, string>();
   const add = (cluster: ClusterDraft, id = cluster.id) => {
     if (!byId.has(id)) byId.set(id, cluster);
-    for (const place of listEndpointAliases(cluster)) if (!idByPlace.has(place)) idByPlace.set(place, id);
+    for (const address of listEndpointAliases(cluster)) if (!idByAddress.has(address)) idByAddress.set(address, id);
   };
-  for (const cluster of configured) add(cluster, idByPlace.get(formatEndpoint(cluster)));
-  for (const cluster of legacy) add(cluster, idByPlace.get(cluster.host));
+  for (const cluster of configured) add(cluster, idByAddress.get(formatEndpoint(cluster)));
+  for (const cluster of legacy) add(cluster, idByAddress.get(cluster.host));
   return {
     clusters: [...byId.values()],
-    findByHost: (host) => byId.get(idByPlace.get(host ?? '') ?? ''),
+    findByHost: (host) => byId.get(idByAddress.get(host ?? '') ?? ''),
     has: (id) => byId.has(id),
   };
 }
 
 type TemplateData = Omit<Prisma.TemplateCreateManyInput, 'id'>;
 
-/** A template row of the store, apart from the id that it will get. References are still the old ids. */
+/** A template row without its final ID. References still use legacy IDs. */
 export interface TemplateDraft extends TemplateData {
   readonly legacyId?: number;
   readonly clusterIp: string | null;
@@ -148,12 +147,11 @@ export interface TemplateDraft extends TemplateData {
   originalTemplateId: number | null;
 }
 
-/** What converting rows needs to know beside them. */
 export interface ConversionContext {
   readonly clusters: ClusterIndex;
-  /** User names by id. */
+  /** User names by legacy ID. */
   readonly users: ReadonlyMap<number, string>;
-  /** Creation time of rows that have none. */
+  /** Default for rows without a creation time. */
   readonly now: Date;
   readonly notes: ImportNotes;
 }
@@ -169,14 +167,14 @@ const trackingColumns = [
   'last_verified_at',
 ];
 
-/** Converts the `templates` table of any of its shapes; rows without a usable VMID are left. */
+/** Converts any schema version of the `templates` table, skipping rows without a valid VMID. */
 function convertTemplates(table: LegacyTable, context: ConversionContext): TemplateDraft[] {
   reportMissingColumns(table.columns, context.notes);
   return table.rows.flatMap((row) => {
     const vmid = readInteger(row['proxmox_vmid']);
     if (vmid === undefined || Math.abs(vmid) > maxInteger) {
-      const reason = `proxmox_vmid ${JSON.stringify(row['proxmox_vmid'])} is no VMID`;
-      context.notes.left.push({ table: 'templates', id: readInteger(row['id']), reason });
+      const reason = `proxmox_vmid ${JSON.stringify(row['proxmox_vmid'])} is not a valid VMID`;
+      context.notes.skipped.push({ table: 'templates', id: readInteger(row['id']), reason });
       return [];
     }
     return [convertTemplate(row, vmid, context)];
@@ -186,15 +184,15 @@ function convertTemplates(table: LegacyTable, context: ConversionContext): Templ
 function reportMissingColumns(columns: readonly string[], notes: ImportNotes): void {
   const missing = trackingColumns.filter((column) => !columns.includes(column));
   if (missing.length === 0) return;
-  const reason = `the table has no ${missing.join(', ')}: false and null were taken`;
-  notes.mended.push({ table: 'templates', reason });
+  const reason = `missing columns were imported as false or null: ${missing.join(', ')}`;
+  notes.repaired.push({ table: 'templates', reason });
 }
 
 function convertTemplate(row: LegacyRow, vmid: number, context: ConversionContext): TemplateDraft {
   const clusterIp = readText(row['cluster_ip']) ?? null;
   const cluster = context.clusters.findByHost(clusterIp);
   const legacyId = readId(row['id']);
-  const mend = (reason: string) => context.notes.mended.push({ table: 'templates', id: legacyId, reason });
+  const reportRepair = (reason: string) => context.notes.repaired.push({ table: 'templates', id: legacyId, reason });
   return {
     legacyId,
     name: readText(row['name']) ?? '',
@@ -202,21 +200,23 @@ function convertTemplate(row: LegacyRow, vmid: number, context: ConversionContex
     clusterIp: cluster?.host ?? clusterIp,
     clusterId: cluster?.id ?? null,
     node: readText(row['node']) ?? null,
-    isReplica: convertFlag(row, 'is_replica', mend),
+    isReplica: convertFlag(row, 'is_replica', reportRepair),
     sourceVmid: readInteger(row['source_vmid']) ?? null,
     sourceNode: readText(row['source_node']) ?? null,
-    isClassTemplate: convertFlag(row, 'is_class_template', mend),
+    isClassTemplate: convertFlag(row, 'is_class_template', reportRepair),
     classId: readId(row['class_id']) ?? null,
     originalTemplateId: readId(row['original_template_id']) ?? null,
-    createdBy: findUser(row['created_by_id'], context.users, mend),
-    createdAt: convertDate(row, 'created_at', mend) ?? context.now,
-    lastVerifiedAt: convertDate(row, 'last_verified_at', mend),
+    createdBy: findUser(row['created_by_id'], context.users, reportRepair),
+    createdAt: convertDate(row, 'created_at', reportRepair) ?? context.now,
+    lastVerifiedAt: convertDate(row, 'last_verified_at', reportRepair),
     imported: true,
     ...convertSpecs(row),
   };
 }
 
-/** What later versions cached of the guest's hardware; a scan overwrites it. */
+/**
+ * Converts the hardware details cached by later versions of the legacy application. A scan overwrites them.
+ */
 function convertSpecs(
   row: LegacyRow,
 ): Pick<TemplateData, 'cores' | 'memoryBytes' | 'diskBytes' | 'storageNames' | 'osType'> {
@@ -235,18 +235,18 @@ function convertSpecs(
 function findUser(
   value: unknown,
   users: ReadonlyMap<number, string>,
-  mend: (reason: string) => void,
+  reportRepair: (reason: string) => void,
 ): string | null {
   const id = readInteger(value);
   if (id === undefined) return null;
   const name = users.get(id);
-  if (name === undefined) mend(`created_by_id ${id} names no user: none was taken`);
+  if (name === undefined) reportRepair(`created_by_id ${id} refers to an unknown user; set to null`);
   return name ?? null;
 }
 
 type ClassData = Omit<Prisma.ClassCreateManyInput, 'id'>;
 
-/** A class of the store, apart from the id that it will get. */
+/** A class row without its final ID. */
 export interface ClassDraft extends ClassData {
   readonly legacyId?: number;
   readonly createdAt: Date;
@@ -254,7 +254,7 @@ export interface ClassDraft extends ClassData {
   joinToken: string | null;
 }
 
-/** Columns that have a place of their own; all others that hold something go into `settings`. */
+/** Columns that are mapped explicitly. All other non-null columns are stored in `settings`. */
 const mappedClassColumns = new Set([
   'id',
   'name',
@@ -271,7 +271,10 @@ const mappedClassColumns = new Set([
   'updated_at',
 ]);
 
-/** Converts the `classes` table; the source template is the original that the class's own template was made from. */
+/**
+ * Converts the `classes` table. The source of a class is the original that its class template was cloned
+ * from.
+ */
 function convertClasses(
   rows: readonly LegacyRow[],
   templates: readonly TemplateDraft[],
@@ -279,9 +282,9 @@ function convertClasses(
 ): ClassDraft[] {
   const templatesById = new Map(templates.map((template) => [template.legacyId, template]));
   return rows.map((row) => {
-    const own = templatesById.get(readId(row['template_id']));
-    const original = own?.originalTemplateId ? templatesById.get(own.originalTemplateId) : undefined;
-    return convertClass(row, original ?? own, context);
+    const classTemplate = templatesById.get(readId(row['template_id']));
+    const original = classTemplate?.originalTemplateId ? templatesById.get(classTemplate.originalTemplateId) : undefined;
+    return convertClass(row, original ?? classTemplate, context);
   });
 }
 
@@ -291,7 +294,7 @@ function convertClass(
   context: ConversionContext,
 ): ClassDraft {
   const legacyId = readId(row['id']);
-  const mend = (reason: string) => context.notes.mended.push({ table: 'classes', id: legacyId, reason });
+  const reportRepair = (reason: string) => context.notes.repaired.push({ table: 'classes', id: legacyId, reason });
   const cluster = readText(row['deployment_cluster']);
   return {
     legacyId,
@@ -299,8 +302,8 @@ function convertClass(
     teacher: context.users.get(readInteger(row['teacher_id']) ?? 0) ?? null,
     description: readText(row['description']) ?? null,
     joinToken: readText(row['join_token']) || null,
-    joinExpiresAt: convertDate(row, 'token_expires_at', mend),
-    joinNeverExpires: convertFlag(row, 'token_never_expires', mend),
+    joinExpiresAt: convertDate(row, 'token_expires_at', reportRepair),
+    joinNeverExpires: convertFlag(row, 'token_never_expires', reportRepair),
     clusterId: cluster && context.clusters.has(cluster) ? cluster : (source?.clusterId ?? null),
     sourceVmid: source?.vmid ?? null,
     sourceTemplateId: readId(row['template_id']) ?? null,
@@ -308,11 +311,11 @@ function convertClass(
     ...convertRange(readInteger(row['vmid_prefix'])),
     settings: JSON.stringify(collectSettings(row)),
     imported: true,
-    createdAt: convertDate(row, 'created_at', mend) ?? context.now,
+    createdAt: convertDate(row, 'created_at', reportRepair) ?? context.now,
   };
 }
 
-/** The predecessor gave a class the hundred VMIDs that begin with its prefix. */
+/** The legacy application reserved the 100 VMIDs that start with a class's prefix. */
 function convertRange(prefix: number | undefined): Pick<ClassData, 'vmidFirst' | 'vmidLast'> {
   return prefix === undefined ? {} : { vmidFirst: prefix * 100, vmidLast: prefix * 100 + 99 };
 }
@@ -323,13 +326,13 @@ function collectSettings(row: LegacyRow): LegacyRow {
   );
 }
 
-/** A machine of a class, apart from the id that it will get; `classId` is still the old id. */
+/** A class guest's row without its final ID. `classId` is still the legacy ID. */
 export interface MachineDraft extends Omit<Prisma.ClassMachineCreateManyInput, 'id'> {
   readonly legacyId?: number;
   readonly vmid: number;
 }
 
-/** Converts the `vm_assignments` table: who has which machine of which class. */
+/** Converts the `vm_assignments` table, which assigns the VMs of a class to users. */
 function convertMachines(
   rows: readonly LegacyRow[],
   classes: readonly ClassDraft[],
@@ -341,26 +344,26 @@ function convertMachines(
     const owner = classesById.get(readId(row['class_id']));
     const reason = findSkipReason(row, owner);
     if (reason !== undefined) {
-      context.notes.left.push({ table: 'vm_assignments', id: readInteger(row['id']), reason });
+      context.notes.skipped.push({ table: 'vm_assignments', id: readInteger(row['id']), reason });
       return [];
     }
     return owner ? [convertMachine(row, owner, { students, context })] : [];
   });
 }
 
-/** Why a row cannot be a machine of a class, or undefined. */
+/** Returns the reason why a row cannot be imported, or undefined if it can. */
 function findSkipReason(row: LegacyRow, owner: ClassDraft | undefined): string | undefined {
   const vmid = readInteger(row['proxmox_vmid']);
-  if (vmid === undefined || Math.abs(vmid) > maxInteger) return 'proxmox_vmid is no VMID';
-  if (readInteger(row['class_id']) === undefined) return `VM ${vmid} belongs to no class`;
+  if (vmid === undefined || Math.abs(vmid) > maxInteger) return 'proxmox_vmid is not a valid VMID';
+  if (readInteger(row['class_id']) === undefined) return `VM ${vmid} does not belong to a class`;
   if (!owner) return `VM ${vmid} belongs to class ${readInteger(row['class_id'])}, which does not exist`;
   if (readText(row['status']) === 'reserved')
-    return `VM ${vmid} is the base disk of class ${owner.name}, not a machine`;
+    return `VM ${vmid} is the base disk of class ${owner.name}, not a student or teacher VM`;
   return undefined;
 }
 
 interface MachineContext {
-  /** How many students each class has so far. */
+  /** Number of students converted so far, by class ID. */
   readonly students: Map<number, number>;
   readonly context: ConversionContext;
 }
@@ -371,8 +374,8 @@ function convertMachine(
   { students, context }: MachineContext,
 ): MachineDraft {
   const legacyId = readId(row['id']);
-  const mend = (reason: string) =>
-    context.notes.mended.push({ table: 'vm_assignments', id: legacyId, reason });
+  const reportRepair = (reason: string) =>
+    context.notes.repaired.push({ table: 'vm_assignments', id: legacyId, reason });
   const classId = readId(row['class_id']) ?? 0;
   const isTeacher = readFlag(row['is_teacher_vm']) === true || readFlag(row['is_template_vm']) === true;
   const number = (students.get(classId) ?? 0) + 1;
@@ -390,7 +393,7 @@ function convertMachine(
     assignedTo: context.users.get(readInteger(row['assigned_user_id']) ?? 0) ?? null,
     macAddress: readText(row['mac_address']) ?? null,
     legacy: JSON.stringify(row),
-    createdAt: convertDate(row, 'created_at', mend) ?? context.now,
-    assignedAt: convertDate(row, 'assigned_at', mend),
+    createdAt: convertDate(row, 'created_at', reportRepair) ?? context.now,
+    assignedAt: convertDate(row, 'assigned_at', reportRepair),
   };
 }

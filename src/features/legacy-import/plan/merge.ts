@@ -4,21 +4,23 @@ import type { ImportCounts, ImportNotes } from '../report.ts';
 import type { StoredContent, StoredTemplate } from '../stored-content.ts';
 import type { ClassDraft, ClusterDraft, LegacyContent, MachineDraft, TemplateDraft } from './conversion.ts';
 
-/** Everything that an import writes. */
+/** The database changes of an import. */
 export interface ImportPlan {
   readonly clusters: readonly ClusterDraft[];
   readonly classes: readonly Prisma.ClassCreateManyInput[];
   readonly templates: readonly Prisma.TemplateCreateManyInput[];
   readonly updates: readonly { id: number; data: TemplateUpdate }[];
   readonly machines: readonly Prisma.ClassMachineCreateManyInput[];
-  /** Ids below these are never to be given to new rows, so that a dangling reference stays dangling. */
+  /** New rows must get higher IDs than these, so that dangling references never resolve to them. */
   readonly highestIds: { readonly templates: number; readonly classes: number };
-  readonly taken: ImportCounts;
-  readonly completed: ImportCounts;
+  readonly created: ImportCounts;
+  readonly updated: ImportCounts;
   readonly unchanged: ImportCounts;
 }
 
-/** Compares what the file holds with what the store holds. Pure; the second time nothing is left to write. */
+/**
+ * Computes the changes needed to merge legacy content into the database. A repeated import yields no changes.
+ */
 export function mergeLegacy(content: LegacyContent, stored: StoredContent, notes: ImportNotes): ImportPlan {
   const clusters = content.clusters.clusters.filter(
     ({ id }) => !stored.clusters.some((row) => row.id === id),
@@ -46,13 +48,13 @@ export function mergeLegacy(content: LegacyContent, stored: StoredContent, notes
     })),
     machines: machines.creates,
     highestIds: { templates: templates.highestId, classes: classes.highestId },
-    taken: {
+    created: {
       clusters: clusters.length,
       templates: templates.creates.length,
       classes: classes.creates.length,
       machines: machines.creates.length,
     },
-    completed: { clusters: 0, templates: templates.updates.length, classes: 0, machines: 0 },
+    updated: { clusters: 0, templates: templates.updates.length, classes: 0, machines: 0 },
     unchanged: {
       clusters: content.clusters.clusters.length - clusters.length,
       templates: templates.unchanged,
@@ -62,7 +64,10 @@ export function mergeLegacy(content: LegacyContent, stored: StoredContent, notes
   };
 }
 
-/** Translates old ids; one that leads nowhere stays, unless it would lead to a foreign row of the store. */
+/**
+ * Returns a function that maps legacy IDs to final IDs. A dangling ID is kept, unless it would refer to an
+ * unrelated stored row.
+ */
 function createIdTranslator(ids: ReadonlyMap<number, number>, stored: readonly { readonly id: number }[]) {
   const foreign = new Set(stored.map((row) => row.id));
   return (id: number | null | undefined): number | null => {
@@ -74,19 +79,21 @@ function createIdTranslator(ids: ReadonlyMap<number, number>, stored: readonly {
 export interface ClassMerge {
   readonly creates: Prisma.ClassCreateManyInput[];
   readonly unchanged: number;
-  /** Old id → id in the store. */
+  /** Maps legacy IDs to final IDs. */
   readonly ids: ReadonlyMap<number, number>;
   readonly highestId: number;
 }
 
-/** Gives each class its id: that of the same class of an earlier import, its old one, or a new one. */
+/**
+ * Assigns each class its ID from an earlier import, its legacy ID or a new ID, in that order of preference.
+ */
 function mergeClasses(
   drafts: readonly ClassDraft[],
   context: { stored: StoredContent['classes']; claimed: readonly (number | null)[]; notes: ImportNotes },
 ): ClassMerge {
   const { stored, notes } = context;
   const oldIds = drafts.map((draft) => draft.legacyId);
-  const book = new IdAllocator(
+  const allocator = new IdAllocator(
     stored.map((row) => row.id),
     [...oldIds, ...context.claimed],
   );
@@ -95,19 +102,19 @@ function mergeClasses(
   const creates: Prisma.ClassCreateManyInput[] = [];
   for (const draft of drafts) {
     const row = stored.find((candidate) => isSameClass(candidate, draft));
-    const id = row?.id ?? (book.claim(draft.legacyId) ? draft.legacyId : book.next());
+    const id = row?.id ?? (allocator.claim(draft.legacyId) ? draft.legacyId : allocator.next());
     if (draft.legacyId !== undefined) ids.set(draft.legacyId, id);
     if (row) continue;
     if (id !== draft.legacyId) {
-      notes.mended.push({
+      notes.repaired.push({
         table: 'classes',
         id: draft.legacyId,
-        reason: `class ${draft.name} got the new id ${id}`,
+        reason: `class ${draft.name} was assigned the new ID ${id}`,
       });
     }
     creates.push(buildClassRow(draft, { id, tokens, notes }));
   }
-  return { creates, unchanged: drafts.length - creates.length, ids, highestId: book.highest };
+  return { creates, unchanged: drafts.length - creates.length, ids, highestId: allocator.highest };
 }
 
 function isSameClass(row: StoredContent['classes'][number], draft: ClassDraft): boolean {
@@ -122,8 +129,8 @@ function buildClassRow(
   const { legacyId, ...data } = draft;
   const isTaken = data.joinToken !== null && tokens.has(data.joinToken);
   if (isTaken) {
-    const reason = 'another class has its join token: none was taken';
-    notes.mended.push({ table: 'classes', id: legacyId, reason });
+    const reason = 'the join token is already used by another class; set to null';
+    notes.repaired.push({ table: 'classes', id: legacyId, reason });
   }
   tokens.add(data.joinToken);
   return { ...data, id, joinToken: isTaken ? null : data.joinToken };
@@ -134,27 +141,27 @@ export interface MachineMerge {
   readonly unchanged: number;
 }
 
-/** Machines that their class does not have yet; `classIds` translates old ids of classes. */
+/** Selects the guests that are not stored yet. `classIds` maps legacy class IDs to final IDs. */
 function mergeMachines(
   drafts: readonly MachineDraft[],
   stored: StoredContent['machines'],
   classIds: ReadonlyMap<number, number>,
 ): MachineMerge {
-  const known = new Set(stored.map((row) => `${row.classId}/${row.vmid}`));
-  const book = new IdAllocator(
+  const existing = new Set(stored.map((row) => `${row.classId}/${row.vmid}`));
+  const allocator = new IdAllocator(
     stored.map((row) => row.id),
     drafts.map((draft) => draft.legacyId),
   );
   const creates = drafts.flatMap(({ legacyId, ...data }) => {
     const classId = classIds.get(data.classId) ?? data.classId;
-    if (known.has(`${classId}/${data.vmid}`)) return [];
-    known.add(`${classId}/${data.vmid}`);
-    return [{ ...data, classId, id: book.claim(legacyId) ? legacyId : book.next() }];
+    if (existing.has(`${classId}/${data.vmid}`)) return [];
+    existing.add(`${classId}/${data.vmid}`);
+    return [{ ...data, classId, id: allocator.claim(legacyId) ? legacyId : allocator.next() }];
   });
   return { creates, unchanged: drafts.length - creates.length };
 }
 
-/** Facts that the file can add to a row which a scan has made. */
+/** Fields that an import can add to a row created by a scan. */
 export type TemplateUpdate = Partial<
   Pick<TemplateDraft, 'isReplica' | 'sourceVmid' | 'sourceNode' | 'isClassTemplate' | 'classId' | 'clusterId'>
 >;
@@ -163,23 +170,23 @@ export interface TemplateMerge {
   readonly creates: Prisma.TemplateCreateManyInput[];
   readonly updates: { id: number; data: TemplateUpdate }[];
   readonly unchanged: number;
-  /** Old id → id in the store. */
+  /** Maps legacy IDs to final IDs. */
   readonly ids: ReadonlyMap<number, number>;
-  /** The highest id in use or referred to. */
+  /** The highest ID that is used or referenced. */
   readonly highestId: number;
 }
 
-/** Decides for each draft whether it is new, known, or adds something; references are not translated yet. */
+/** Classifies each draft as new, unchanged or an update. References are translated later. */
 function mergeTemplates(
   drafts: readonly TemplateDraft[],
   stored: readonly StoredTemplate[],
   notes: ImportNotes,
 ): TemplateMerge {
-  const { distinct, twins } = dropDuplicates(drafts, notes);
+  const { distinct, duplicates } = dropDuplicates(drafts, notes);
   const match = createTemplateMatcher(stored);
   const builtAt = new Map(stored.map((row) => [`${row.clusterId} ${row.vmid}`, row.builtAt?.getTime()]));
   const references = drafts.flatMap((draft) => [draft.legacyId, draft.originalTemplateId]);
-  const book = new IdAllocator(
+  const allocator = new IdAllocator(
     stored.map((row) => row.id),
     references,
   );
@@ -189,27 +196,29 @@ function mergeTemplates(
   let unchanged = 0;
   for (const draft of distinct) {
     const row = match(draft);
-    const id = row?.id ?? assignId(draft, book, notes);
+    const id = row?.id ?? assignId(draft, allocator, notes);
     if (draft.legacyId !== undefined && !ids.has(draft.legacyId)) ids.set(draft.legacyId, id);
-    const isAnother =
+    const isReused =
       row !== undefined && isVmidReused(row, draft, builtAt.get(`${row.clusterId} ${draft.sourceVmid}`));
-    if (isAnother) {
-      const reason = `VMID ${draft.vmid} is another guest now, "${row.name}": what the row said of "${draft.name}" was not taken`;
-      notes.left.push({ table: 'templates', id: draft.legacyId, reason });
+    if (isReused) {
+      const reason = `VMID ${draft.vmid} now belongs to a different guest, "${row.name}", so the data of "${draft.name}" was not imported`;
+      notes.skipped.push({ table: 'templates', id: draft.legacyId, reason });
     }
-    const data = row && !isAnother ? computeUpdate(row, draft) : undefined;
+    const data = row && !isReused ? computeUpdate(row, draft) : undefined;
     if (!row) creates.push(buildTemplateRow(draft, id));
     else if (data) updates.push({ id, data });
     else unchanged += 1;
   }
-  for (const [twin, kept] of twins) ids.set(twin, ids.get(kept) ?? kept);
-  return { creates, updates, unchanged, ids, highestId: book.highest };
+  for (const [duplicate, retained] of duplicates) ids.set(duplicate, ids.get(retained) ?? retained);
+  return { creates, updates, unchanged, ids, highestId: allocator.highest };
 }
 
-/** Of several rows of one (cluster_ip, node, vmid) the one with the lowest id stands, with the latest verification. */
+/**
+ * Merges rows with the same (cluster_ip, node, vmid), keeping the lowest ID and the latest verification time.
+ */
 function dropDuplicates(drafts: readonly TemplateDraft[], notes: ImportNotes) {
   const byKey = new Map<string, TemplateDraft>();
-  const twins = new Map<number, number>();
+  const duplicates = new Map<number, number>();
   const inOrder = drafts.toSorted((a, b) => (a.legacyId ?? Infinity) - (b.legacyId ?? Infinity) || 0);
   const distinct = inOrder.filter((draft) => {
     const key = getUniqueKey(draft);
@@ -217,27 +226,27 @@ function dropDuplicates(drafts: readonly TemplateDraft[], notes: ImportNotes) {
     if (key !== undefined && !first) byKey.set(key, draft);
     if (!first) return true;
     if (draft.legacyId !== undefined && first.legacyId !== undefined)
-      twins.set(draft.legacyId, first.legacyId);
+      duplicates.set(draft.legacyId, first.legacyId);
     first.lastVerifiedAt = pickLatest(first.lastVerifiedAt, draft.lastVerifiedAt);
-    const reason = `VMID ${draft.vmid} on ${draft.node} of ${draft.clusterIp} is there twice: row ${first.legacyId} stands`;
-    notes.left.push({ table: 'templates', id: draft.legacyId, reason });
+    const reason = `duplicate row for VMID ${draft.vmid} on ${draft.node} (${draft.clusterIp}); kept row ${first.legacyId}`;
+    notes.skipped.push({ table: 'templates', id: draft.legacyId, reason });
     return false;
   });
-  return { distinct, twins };
+  return { distinct, duplicates };
 }
 
-function pickLatest(one: Date | null, other: Date | null): Date | null {
-  return one && (!other || one >= other) ? one : other;
+function pickLatest(first: Date | null, second: Date | null): Date | null {
+  return first && (!second || first >= second) ? first : second;
 }
 
-function assignId(draft: TemplateDraft, book: IdAllocator, notes: ImportNotes): number {
-  if (book.claim(draft.legacyId)) return draft.legacyId;
-  const id = book.next();
-  const why = draft.legacyId === undefined ? 'it had none' : 'another row has its own';
-  notes.mended.push({
+function assignId(draft: TemplateDraft, allocator: IdAllocator, notes: ImportNotes): number {
+  if (allocator.claim(draft.legacyId)) return draft.legacyId;
+  const id = allocator.next();
+  const cause = draft.legacyId === undefined ? 'it had no valid ID' : 'its legacy ID is already in use';
+  notes.repaired.push({
     table: 'templates',
     id: draft.legacyId,
-    reason: `"${draft.name}" got the new id ${id}: ${why}`,
+    reason: `"${draft.name}" was assigned the new ID ${id}: ${cause}`,
   });
   return id;
 }
@@ -247,7 +256,7 @@ function buildTemplateRow(draft: TemplateDraft, id: number): Prisma.TemplateCrea
   return { ...data, id };
 }
 
-/** Whether a scan has seen another guest under the draft's VMID. */
+/** Returns whether a scan found a different guest with the draft's VMID. */
 function isVmidReused(
   { imported, name, builtAt }: StoredTemplate,
   draft: TemplateDraft,
@@ -257,64 +266,66 @@ function isVmidReused(
   return isImportedVmidReused(draft, { name, builtAt: builtAt?.getTime() }, sourceBuiltAt);
 }
 
-/** What a row that a scan knows as an original, or of no cluster, learns from the file; undefined for nothing. */
+/**
+ * Returns the lineage, class or cluster that the draft adds to a stored row, or undefined if it adds nothing.
+ */
 function computeUpdate(row: StoredTemplate, draft: TemplateDraft): TemplateUpdate | undefined {
-  const learnsLineage = !row.imported && !row.isReplica && row.sourceVmid === null && draft.isReplica;
-  const learnsClass = !row.imported && !row.isClassTemplate && draft.isClassTemplate;
-  const learnsCluster = row.clusterId === null && draft.clusterId !== null;
-  if (!learnsLineage && !learnsClass && !learnsCluster) return undefined;
+  const addsLineage = !row.imported && !row.isReplica && row.sourceVmid === null && draft.isReplica;
+  const addsClass = !row.imported && !row.isClassTemplate && draft.isClassTemplate;
+  const addsCluster = row.clusterId === null && draft.clusterId !== null;
+  if (!addsLineage && !addsClass && !addsCluster) return undefined;
   return {
-    ...(learnsLineage && { isReplica: true, sourceVmid: draft.sourceVmid, sourceNode: draft.sourceNode }),
-    ...(learnsClass && { isClassTemplate: true, classId: draft.classId }),
-    ...(learnsCluster && { clusterId: draft.clusterId }),
+    ...(addsLineage && { isReplica: true, sourceVmid: draft.sourceVmid, sourceNode: draft.sourceNode }),
+    ...(addsClass && { isClassTemplate: true, classId: draft.classId }),
+    ...(addsCluster && { clusterId: draft.clusterId }),
   };
 }
 
 type TemplateLocation = Pick<TemplateDraft, 'clusterIp' | 'clusterId' | 'node' | 'vmid'>;
 
-/** The unique key of a template, or undefined where NULLs keep it from having one. */
+/** Returns the unique key of a template, or undefined if part of the key is NULL. */
 function getUniqueKey(template: TemplateLocation): string | undefined {
   if (template.clusterIp === null || template.node === null) return undefined;
   return JSON.stringify([template.clusterIp, template.node, template.vmid]);
 }
 
-/** Where a template is in its cluster; undefined where one of both is not known. */
+/** Returns a key based on the cluster ID, or undefined if the cluster or node is unknown. */
 function getLocationKey({ clusterId, node, vmid }: TemplateLocation): string | undefined {
   return typeof clusterId === 'string' && node !== null ? JSON.stringify([clusterId, node, vmid]) : undefined;
 }
 
 /**
- * Makes a function that finds the store's row for a draft: by the unique key, or by the place in its cluster where that has
- * another address now; for rows without a key by everything they have; and by the old id where the guest has moved since.
- * Each row is found once.
+ * Returns a function that matches a draft to a stored row, using each row at most once. It matches by unique
+ * key, by cluster ID if the address has changed, or by legacy ID if the guest has moved. Rows without a key
+ * are matched by VMID, name and location.
  */
 function createTemplateMatcher(stored: readonly StoredTemplate[]) {
   const byId = new Map(stored.map((row) => [row.id, row]));
   const byKey = new Map(stored.map((row) => [getUniqueKey(row), row]));
-  const byPlace = new Map(stored.map((row) => [getLocationKey(row), row]));
+  const byLocation = new Map(stored.map((row) => [getLocationKey(row), row]));
   const keyless = stored.filter((row) => getUniqueKey(row) === undefined);
   const found = new Set<number>();
 
   return function match(draft: TemplateDraft): StoredTemplate | undefined {
     const key = getUniqueKey(draft);
-    const row = key === undefined ? findKeyless(draft) : (findPlaced(draft, key) ?? findMoved(draft));
+    const row = key === undefined ? findKeyless(draft) : (findByLocation(draft, key) ?? findMoved(draft));
     if (!row || found.has(row.id)) return undefined;
     found.add(row.id);
     return row;
   };
 
-  /** Of several clusters on one host the address says less than the id. */
-  function findPlaced(draft: TemplateDraft, key: string): StoredTemplate | undefined {
-    const [sameKey, place] = [byKey.get(key), getLocationKey(draft)];
-    if (place === undefined || sameKey?.clusterId === draft.clusterId) return sameKey;
-    return byPlace.get(place) ?? sameKey;
+  /** Prefers the cluster ID to the address, because several clusters can share a host. */
+  function findByLocation(draft: TemplateDraft, key: string): StoredTemplate | undefined {
+    const [sameKey, location] = [byKey.get(key), getLocationKey(draft)];
+    if (location === undefined || sameKey?.clusterId === draft.clusterId) return sameKey;
+    return byLocation.get(location) ?? sameKey;
   }
 
   function findKeyless(draft: TemplateDraft): StoredTemplate | undefined {
     const isSame = (row: StoredTemplate) => row.vmid === draft.vmid && row.name === draft.name;
-    const isThere = (row: StoredTemplate) => row.clusterIp === draft.clusterIp && row.node === draft.node;
-    const alike = keyless.filter((row) => !found.has(row.id) && isSame(row) && isThere(row));
-    return alike.find((row) => row.id === draft.legacyId) ?? alike[0] ?? findMoved(draft);
+    const isSameLocation = (row: StoredTemplate) => row.clusterIp === draft.clusterIp && row.node === draft.node;
+    const candidates = keyless.filter((row) => !found.has(row.id) && isSame(row) && isSameLocation(row));
+    return candidates.find((row) => row.id === draft.legacyId) ?? candidates[0] ?? findMoved(draft);
   }
 
   function findMoved(draft: TemplateDraft): StoredTemplate | undefined {
@@ -323,34 +334,33 @@ function createTemplateMatcher(stored: readonly StoredTemplate[]) {
   }
 }
 
-/** Hands out ids of one table: the old one where it is free, otherwise one above all that were ever used. */
+/** Allocates IDs for one table, keeping legacy IDs if they are free. */
 class IdAllocator {
   readonly #used: Set<number>;
   #highest: number;
 
-  /** `taken` are ids of rows in the store, `claimed` old ids that no new row may get by chance. */
-  constructor(taken: Iterable<number>, claimed: Iterable<number | null | undefined>) {
-    this.#used = new Set(taken);
+  /** `taken` lists the IDs of stored rows. `claimed` lists legacy IDs that `next` must not return. */
+  constructor(created: Iterable<number>, claimed: Iterable<number | null | undefined>) {
+    this.#used = new Set(created);
     this.#highest = 0;
     for (const id of this.#used) this.#highest = Math.max(this.#highest, id);
     for (const id of claimed) this.#highest = Math.max(this.#highest, id ?? 0);
   }
 
-  /** True when the id was free; it is taken from now on. */
+  /** Reserves an ID. Returns false if it is already in use. */
   claim(id: number | undefined): id is number {
     if (id === undefined || this.#used.has(id)) return false;
     this.#used.add(id);
     return true;
   }
 
-  /** An id that nobody has or had. */
+  /** Allocates an ID above all known IDs. */
   next(): number {
     this.#highest += 1;
     this.#used.add(this.#highest);
     return this.#highest;
   }
 
-  /** The highest id known, given out or claimed. */
   get highest(): number {
     return this.#highest;
   }

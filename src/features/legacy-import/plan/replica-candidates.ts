@@ -1,7 +1,7 @@
 import { sanitizeLegacyName } from '../../../inventory/lineage/legacy.ts';
 import type { ReplicaCandidate } from '../report.ts';
 
-/** What recognising needs of a template. */
+/** The template fields needed to recognize a legacy replica. */
 export interface LegacyTemplate {
   readonly legacyId?: number;
   readonly name: string;
@@ -13,14 +13,14 @@ export interface LegacyTemplate {
   readonly sourceVmid?: number | null;
 }
 
-/** The predecessor's name for a copy on a node: `<name>-replica-<node>`, sanitised and cut to 63 characters. */
+/** Formats a legacy replica name: `<name>-replica-<node>`, sanitized and truncated to 63 characters. */
 export function formatLegacyReplicaName(name: string, node: string): string {
   return sanitizeLegacyName(`${name}-replica-${node}`);
 }
 
 /**
- * Finds the copies that the predecessor made and lost track of: rows with a copy's name that do not lead to an
- * original, and copies of copies. Rows that name their original properly are no candidates, and class templates never.
+ * Finds replicas that the legacy application lost track of: rows that have a replica name but no link to an
+ * original, and replicas of replicas. Class templates are ignored.
  */
 export function findReplicaCandidates(templates: readonly LegacyTemplate[]): ReplicaCandidate[] {
   const clusters = Map.groupBy(templates, (template) => template.clusterIp);
@@ -36,7 +36,10 @@ export function findReplicaCandidates(templates: readonly LegacyTemplate[]): Rep
 
 type CopySource = LegacyTemplate | string | undefined;
 
-/** What a template is a copy of: a row of its cluster, or only a name where that row is gone. */
+/**
+ * Returns a function that infers a template's source from its name. The result is the source row, or only its
+ * name if the row is gone.
+ */
 function createSourceFinder(cluster: readonly LegacyTemplate[]): (template: LegacyTemplate) => CopySource {
   const nodes = new Set(cluster.map((template) => template.node).filter((node) => node !== null));
   const byCopyName = new Map<string, LegacyTemplate>();
@@ -64,7 +67,7 @@ function followChain(
   return chain;
 }
 
-/** A replica whose source is an original of its cluster. */
+/** Returns whether a replica references an original in its cluster. */
 function isTrackedReplica(template: LegacyTemplate, cluster: readonly LegacyTemplate[]): boolean {
   if (!template.isReplica || template.sourceVmid === null || template.sourceVmid === undefined) return false;
   return cluster.some(

@@ -3,7 +3,10 @@ import type { Replicator } from '../../replication/index.ts';
 
 type FollowUpReplicator = Pick<Replicator, 'events' | 'readPolicies' | 'request'>;
 
-/** What has come over a link is copied on to the other nodes at once; without this the next pass does it. */
+/**
+ * Queues replication in the target cluster as soon as a transfer completes, instead of waiting for the next
+ * run.
+ */
 export function replicateAfterTransfers(
   replicator: FollowUpReplicator,
   logger: Pick<JobLogger, 'warn'>,
@@ -11,16 +14,16 @@ export function replicateAfterTransfers(
   replicator.events.on('step', ({ kind, phase, remoteClusterId: clusterId }) => {
     if (kind !== 'TRANSFER' || phase !== 'DONE' || clusterId === null) return;
     requestReplication(replicator, clusterId).catch((error: unknown) => {
-      logger.warn({ err: error, clusterId }, 'the next pass copies on what has come');
+      logger.warn({ err: error, clusterId }, 'Failed to queue replication of the transferred template; the next run will replicate it');
     });
   });
 }
 
-/** A cluster that has hours of its own for its passes keeps to them. */
+/** Requests a run unless the cluster has its own schedule. */
 async function requestReplication(
   { readPolicies, request }: FollowUpReplicator,
   clusterId: string,
 ): Promise<void> {
-  const inForce = (await readPolicies([clusterId])).get(clusterId);
-  if (inForce?.policy.schedule === undefined) await request({ clusterId, trigger: 'TIMER' });
+  const effective = (await readPolicies([clusterId])).get(clusterId);
+  if (effective?.policy.schedule === undefined) await request({ clusterId, trigger: 'TIMER' });
 }

@@ -29,56 +29,55 @@ import { getTaskLog } from '../../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { TaskResult } from '../../../proxmox/tasks/polling.ts';
 import type { LinkEndpoint, Link } from '../link.ts';
+import { tunnelTaskTypes } from '../stale-locks.ts';
 import { allocateTargetVmid, inspectTransferTarget, type TransferTarget } from './transfer-target.ts';
 
 const migrationTaskTypes = ['qmigrate', 'vzmigrate'];
-const tunnelTaskTypes = ['qmtunnel', 'vzmtunnel', 'vztunnel'];
 
-/** Broken transfers of one step: each may leave something at the target that only an administrator can remove. */
+/** Limit per step. Each failed migration can leave a locked guest on the target that only root can remove. */
 const maxFailedMigrations = 2;
 
-/** What a transfer goes over. */
 export interface TransferRoute {
   link: Link;
-  /** Where the node that it goes to is entered. */
-  findEntry(node: string): Promise<LinkEndpoint>;
+  /** Returns the endpoint of a target node. */
+  findEndpoint(node: string): Promise<LinkEndpoint>;
 }
 
 /**
- * MIGRATING: sends the clone to the other cluster, unless it is there. What is there decides, not how the task ended: what
- * has arrived is never sent again.
+ * MIGRATING: migrates the clone to the target cluster. The state of the target takes precedence over the task
+ * result, so a guest that has arrived is never transferred again.
  */
 export async function migrateToTarget(
   context: StepContext,
   step: StepRow,
-  { there, crossing }: { there: TransferTarget; crossing: TransferRoute },
+  { target, route }: { target: TransferTarget; route: TransferRoute },
 ): Promise<StepRow> {
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
   if (result === undefined) {
     const running = await adoptTask(context, step);
     if (running !== undefined) return running;
   }
-  const { sight, judgement } = await inspectTransferTarget(there);
-  if (judgement === 'OURS')
-    return completeMigration(context, await recordStaleVolumes(context, step, { there, sight }));
-  if (judgement === 'HIDDEN') throw new StepFailure('retry', describeHidden(there.vmid));
-  if (judgement === 'LOCKED') {
-    await awaitUnlock(there.context, there.step, {
+  const { inspection, ownership } = await inspectTransferTarget(target);
+  if (ownership === 'OURS')
+    return completeMigration(context, await recordStaleVolumes(context, step, { target, inspection }));
+  if (ownership === 'HIDDEN') throw new StepFailure('retry', describeHidden(target.vmid));
+  if (ownership === 'LOCKED') {
+    await awaitUnlock(target.context, target.step, {
       types: tunnelTaskTypes,
-      nodes: [there.node],
-      vmid: there.vmid,
+      nodes: [target.node],
+      vmid: target.vmid,
     });
     return step;
   }
   const guest = await findOwnGuest(context, step, migrationTaskTypes);
   if (guest === undefined) return step;
-  if (sight.state === 'present') return reassignTargetVmid(context, step, { there, guest, result });
+  if (inspection.state === 'present') return reassignTargetVmid(context, step, { target, guest, result });
   if (result !== undefined)
-    failWithoutEffect(result, { missing: `guest ${there.vmid} is not in cluster ${crossing.link.to}` });
-  return startMigration(context, step, { guest, there, crossing });
+    failWithoutEffect(result, { missing: `guest ${target.vmid} is not in cluster ${route.link.to}` });
+  return startMigration(context, step, { guest, target, route });
 }
 
-/** A transfer that an earlier process began, whose task nobody wrote down. */
+/** Adopts a running migration that an earlier process started without recording its UPID. */
 async function adoptTask(context: StepContext, step: StepRow): Promise<StepRow | undefined> {
   const { client, signal, journal } = context;
   const vmid = requireVmid(step);
@@ -91,39 +90,42 @@ async function adoptTask(context: StepContext, step: StepRow): Promise<StepRow |
   );
 }
 
-/** The copy is there. Its clone is gone, unless the transfer was broken off between the two. */
+/**
+ * Completes the phase once the copy has arrived, removing the source clone if an interrupted migration left
+ * it behind.
+ */
 async function completeMigration(context: StepContext, step: StepRow): Promise<StepRow> {
-  const sight = await inspectVmid(context.client, requireVmid(step), context.signal);
-  const isLeft = classifyOwnership(sight, step) === 'OURS' || classifyOwnership(sight, step) === 'LOCKED';
-  // One that is locked stays locked: the next pass finds it, and says what to do.
-  if (isLeft && sight.state === 'present' && sight.config.lock === undefined)
-    return beginDeletion(context, step, { guest: sight, stop: false, halfMade: true });
+  const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
+  const hasSourceClone = classifyOwnership(inspection, step) === 'OURS' || classifyOwnership(inspection, step) === 'LOCKED';
+  // A locked clone cannot be removed. The next run reports it with instructions.
+  if (hasSourceClone && inspection.state === 'present' && inspection.config.lock === undefined)
+    return beginDeletion(context, step, { guest: inspection, stop: false, halfMade: true });
   const done = { vmid: null, upid: null, attempts: 0, bytesDone: step.bytesTotal };
   return context.journal.writeStep(step, { ...done, phase: 'CONVERTING' });
 }
 
 /**
- * Another guest has the id, or what a broken transfer left has it and only an administrator can take it away: the copy
- * gets another one, and its marker says so before it goes.
+ * Assigns a new target VMID and updates the clone's lineage marker. Needed if the planned VMID is taken by
+ * another guest or by the locked remains of a failed transfer.
  */
 async function reassignTargetVmid(
   context: StepContext,
   step: StepRow,
-  { there, guest, result }: { there: TransferTarget; guest: PresentGuest; result: TaskResult | undefined },
+  { target, guest, result }: { target: TransferTarget; guest: PresentGuest; result: TaskResult | undefined },
 ): Promise<StepRow> {
-  const broken = result !== undefined && !isSuccess(result) ? describeTaskFailure(result) : undefined;
-  if (broken && broken.code !== 'VMID_TAKEN') {
+  const failure = result !== undefined && !isSuccess(result) ? describeTaskFailure(result) : undefined;
+  if (failure && failure.code !== 'VMID_TAKEN') {
     const isLast = step.attempts + 1 >= maxFailedMigrations || (result && !isRetryableTask(result));
-    if (isLast) throw new StepFailure('give-up', broken);
+    if (isLast) throw new StepFailure('give-up', failure);
   }
-  const remoteVmid = await allocateTargetVmid(context, there);
+  const remoteVmid = await allocateTargetVmid(context, target);
   const moved = await context.journal.writeStep(step, { remoteVmid, upid: null, remoteUpid: null });
   await writeTargetMarker(context, moved, guest);
-  if (broken === undefined) return moved;
-  throw new StepFailure('retry', broken);
+  if (failure === undefined) return moved;
+  throw new StepFailure('retry', failure);
 }
 
-/** Writes into the clone's notes which guest it will be at the target. */
+/** Writes a lineage marker with the target VMID to the clone's description. */
 async function writeTargetMarker(
   { client, lease, signal }: StepContext,
   step: StepRow,
@@ -137,42 +139,44 @@ async function writeTargetMarker(
 
 interface MigrationInput {
   guest: PresentGuest;
-  there: TransferTarget;
-  crossing: TransferRoute;
+  target: TransferTarget;
+  route: TransferRoute;
 }
 
 async function startMigration(
   context: StepContext,
   step: StepRow,
-  sending: MigrationInput,
+  input: MigrationInput,
 ): Promise<StepRow> {
-  const { guest, there, crossing } = sending;
+  const { guest, target, route } = input;
   const { client, journal, lease, signal } = context;
-  const { crossing: names } = readCloneState(step).recipe;
-  if (names === undefined) {
-    const message = `Step ${step.id} does not say what its storages are called in cluster ${crossing.link.to}.`;
+  const { crossing: mapping } = readCloneState(step).recipe;
+  if (mapping === undefined) {
+    const message = `Step ${step.id} has no storage mapping for cluster ${route.link.to}.`;
     throw new StepFailure('give-up', { code: 'INTERNAL', message });
   }
-  // The process may have died between the row and the notes.
-  if (guest.marker?.vmid !== there.vmid) await writeTargetMarker(context, step, guest);
-  const { host, port } = await crossing.findEntry(there.node);
-  const { token, fingerprint, bandwidthLimit: bwlimit } = crossing.link;
+  // A crash may have occurred between updating the step and updating the marker.
+  if (guest.marker?.vmid !== target.vmid) await writeTargetMarker(context, step, guest);
+  const { host, port } = await route.findEndpoint(target.node);
+  const { token, fingerprint, bandwidthLimit: bwlimit } = route.link;
   const endpoint = { host, port, token: token.reveal(), fingerprint };
   lease.assertHeld();
-  const { storage, bridge } = names;
-  const migration = { endpoint, vmid: there.vmid, storage, bridge, bwlimit, signal };
+  const { storage, bridge } = mapping;
+  const migration = { endpoint, vmid: target.vmid, storage, bridge, bwlimit, signal };
   const upid = await migrateToCluster(client, guest.address, migration);
-  const begun = await journal.writeStep(step, { upid, remoteUpid: null, bytesDone: countCloned(step) });
-  return recordTunnelTask(context, begun, upid);
+  const started = await journal.writeStep(step, { upid, remoteUpid: null, bytesDone: countCloned(step) });
+  return recordTunnelTask(context, started, upid);
 }
 
-/** Looks at a log that has just begun. */
 const maxLogPolls = 5;
 
-/** Writes down the task at the other end, which the first line of this one's log names. It is a help, no need. */
+/**
+ * Records the UPID of the target's tunnel task, taken from the start of the migration log. This is best
+ * effort.
+ */
 async function recordTunnelTask(context: StepContext, step: StepRow, upid: string): Promise<StepRow> {
   const { client, clock, signal, settings, journal } = context;
-  for (let looks = 0; looks < maxLogPolls; looks += 1) {
+  for (let polls = 0; polls < maxLogPolls; polls += 1) {
     try {
       const { lines } = await getTaskLog(client, upid, { start: 0, limit: 5, signal });
       const remoteUpid = findTunnelTask(lines);
@@ -181,22 +185,22 @@ async function recordTunnelTask(context: StepContext, step: StepRow, upid: strin
     } catch (error) {
       if (!isProxmoxError(error)) throw error;
     }
-    await clock.sleep(settings.lookMs / 4, signal);
+    await clock.sleep(settings.guestPollMs / 4, signal);
   }
   return step;
 }
 
 /**
- * Says in the step which volumes an earlier, broken transfer left under the copy's id at the target. A container's stay
- * there when its transfer breaks off (`found stale volume copy`), and the next one makes new ones beside them.
+ * Records volumes that an earlier failed transfer left under the target VMID. A failed container transfer
+ * leaves its volumes behind (`found stale volume copy`), and the next attempt allocates new ones.
  */
 export async function recordStaleVolumes(
   { journal }: StepContext,
   step: StepRow,
-  { there, sight }: { there: TransferTarget; sight: GuestInspection },
+  { target, inspection }: { target: TransferTarget; inspection: GuestInspection },
 ): Promise<StepRow> {
-  if (sight.state !== 'present') return step;
-  const stale = await findLeftoverVolumes(there.context, sight);
+  if (inspection.state !== 'present') return step;
+  const stale = await findLeftoverVolumes(target.context, inspection);
   if (stale.length === 0) return step;
   return journal.writeStep(step, {
     parameters: formatCloneState(addVolumeAdvice(readCloneState(step), stale)),

@@ -15,31 +15,31 @@ import type { LinkPlan, PlannedTransfer } from '../plan/types.ts';
 import { readLinks } from '../repository.ts';
 import { isSlotComplete, findDueSlot, recordSlot } from '../schedule.ts';
 
-/** What a pass over a cluster does for the links that lead away from it. */
-export async function planTransferSteps(tools: LinkContext, pass: PlannerContext): Promise<PlannerResult> {
-  const { observation, client, store, signal, random } = pass;
-  const links = (await readLinks(tools)).filter(({ from }) => from === pass.clusterId);
+/** Plans the steps of a replication run for the cluster's outgoing links. */
+export async function planTransferSteps(context: LinkContext, planner: PlannerContext): Promise<PlannerResult> {
+  const { observation, client, store, signal, random } = planner;
+  const links = (await readLinks(context)).filter(({ from }) => from === planner.clusterId);
   const names = await readTemplateNames(store, observation);
-  await releaseClones(store, pass.clusterId);
+  await releaseClones(store, planner.clusterId);
   const clones = await findLeftoverClones({ client, store, observation, names, signal });
-  const begun: PlannerResult[] = [];
+  const planned: PlannerResult[] = [];
   for (const link of links) {
-    const here = clones.filter(({ marker }) => marker.passage.to === link.to);
-    begun.push(await planStepsForLink(tools, link, { pass, here, names }));
+    const sourceClones = clones.filter(({ marker }) => marker.passage.to === link.to);
+    planned.push(await planStepsForLink(context, link, { planner, sourceClones, names }));
   }
-  const known = new Set(links.map(({ to }) => to));
-  const lost = clones.filter(
-    ({ marker, config }) => !known.has(marker.passage.to) && config.lock === undefined,
+  const targetIds = new Set(links.map(({ to }) => to));
+  const orphaned = clones.filter(
+    ({ marker, config }) => !targetIds.has(marker.passage.to) && config.lock === undefined,
   );
   return {
-    steps: [...begun.flatMap(({ steps }) => steps), ...lost.map((clone) => toRemovalSpec(clone, random))],
+    steps: [...planned.flatMap(({ steps }) => steps), ...orphaned.map((clone) => toRemovalSpec(clone, random))],
     onCreated: async (database) => {
-      for (const link of begun) await link.onCreated?.(database);
+      for (const link of planned) await link.onCreated?.(database);
     },
   };
 }
 
-/** Clones bear the names of their originals, of which some may be gone. */
+/** Returns the names that a transfer clone can have: those of current and missing templates. */
 async function readTemplateNames(
   { prisma }: Store,
   { clusterId, templates }: ClusterObservation,
@@ -48,7 +48,10 @@ async function readTemplateNames(
   return new Set([...templates, ...rows].map(({ name }) => name));
 }
 
-/** What failed steps left is found by its own mark: their rows need not keep its id. */
+/**
+ * Clears the VMIDs of failed and cancelled transfers. Their leftover clones are found by lineage marker
+ * instead.
+ */
 async function releaseClones(store: Store, clusterId: string): Promise<void> {
   await store.transaction(({ replicationStep }) =>
     replicationStep.updateMany({
@@ -59,40 +62,43 @@ async function releaseClones(store: Store, clusterId: string): Promise<void> {
 }
 
 interface LinkRunInput {
-  pass: PlannerContext;
-  here: readonly LeftoverClone[];
+  planner: PlannerContext;
+  sourceClones: readonly LeftoverClone[];
   names: ReadonlySet<string>;
 }
 
-/** A target that fails now has its turn in the next pass; the source's own replicas do not wait for it. */
+/**
+ * Plans one link. A Proxmox error defers the link to the next run, so that replication within the source
+ * cluster is not delayed.
+ */
 async function planStepsForLink(
-  tools: LinkContext,
+  context: LinkContext,
   link: Link,
-  { pass, here, names }: LinkRunInput,
+  { planner, sourceClones, names }: LinkRunInput,
 ): Promise<PlannerResult> {
-  const { observation, request, signal, random, store } = pass;
+  const { observation, request, signal, random, store } = planner;
   try {
-    const { plan, target } = await loadLinkPlan(tools, link, { observation, request, signal });
-    logPlan(tools, plan.lines, link);
+    const { plan, target } = await loadLinkPlan(context, link, { observation, request, signal });
+    logPlan(context, plan.lines, link);
     await updateCopyStates(store, plan);
-    const client = getClient(tools, link.to);
-    const came = await findLeftoverClones({ client, store, observation: target, names, signal });
-    const there = came.filter(({ marker }) => marker.kind === 'arrival' && marker.passage.from === link.from);
-    const turn = request === undefined ? await findDueSlot(tools, link) : undefined;
-    const begins = plan.blocker === undefined && (request !== undefined || turn !== undefined);
-    // What has arrived is finished at any time.
-    if (!begins)
-      return { steps: toLinkStepSpecs({ link, plan: { lines: [], steps: [] }, here: [], there, random }) };
-    const steps = toLinkStepSpecs({ link, plan, here, there, random });
-    const now = tools.clock.now();
-    if (turn === undefined || !isSlotComplete(turn, plan, now)) return { steps };
+    const client = getClient(context, link.to);
+    const received = await findLeftoverClones({ client, store, observation: target, names, signal });
+    const targetCopies = received.filter(({ marker }) => marker.kind === 'arrival' && marker.passage.from === link.from);
+    const slot = request === undefined ? await findDueSlot(context, link) : undefined;
+    const canStart = plan.blocker === undefined && (request !== undefined || slot !== undefined);
+    // Copies that have already arrived are converted regardless of blockers and schedule.
+    if (!canStart)
+      return { steps: toLinkStepSpecs({ link, plan: { lines: [], steps: [] }, sourceClones: [], targetCopies, random }) };
+    const steps = toLinkStepSpecs({ link, plan, sourceClones, targetCopies, random });
+    const now = context.clock.now();
+    if (slot === undefined || !isSlotComplete(slot, plan, now)) return { steps };
     return { steps, onCreated: (database) => recordSlot(database, link, now) };
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
     const { from, to } = link;
-    tools.logger.warn(
+    context.logger.warn(
       { from, to, code: error.code },
-      `nothing is sent over the link now: ${describeError(error)}`,
+      `Skipping the link in this run: ${describeError(error)}`,
     );
     return { steps: [] };
   }
@@ -108,7 +114,6 @@ function logPlan(
   logger.info({ from, to, reasons }, 'Link planned');
 }
 
-/** A planned transfer as an order to the step machine. */
 function toTransferSpec(step: PlannedTransfer, link: Link, token: string): CloneStepSpec {
   const { sourceVmid, sourceNode, sourceGeneration, name, detach, remove, storages } = step;
   const { storage, bridge, basis, node, vmid } = step;
@@ -119,11 +124,11 @@ function toTransferSpec(step: PlannedTransfer, link: Link, token: string): Clone
     sourceVmid,
     sourceNode,
     sourceGeneration,
-    copyVmid: sourceVmid,
-    copyNode: sourceNode,
-    // The clone is made beside its source: from there it goes.
+    cloneSourceVmid: sourceVmid,
+    cloneSourceNode: sourceNode,
+    // The clone is created on the source node and migrated from there.
     targetNode: sourceNode,
-    way: 'REMOTE_MIGRATE',
+    method: 'REMOTE_MIGRATE',
     name,
     bytes: BigInt(step.bytes),
     remote: { clusterId: link.to, node, vmid },
@@ -131,7 +136,7 @@ function toTransferSpec(step: PlannedTransfer, link: Link, token: string): Clone
       detach,
       remove,
       storages,
-      crossing: { storage, bridge, basis, atOnce: link.atOnce },
+      crossing: { storage, bridge, basis, concurrency: link.concurrency },
     },
   };
 }
@@ -139,41 +144,41 @@ function toTransferSpec(step: PlannedTransfer, link: Link, token: string): Clone
 export interface LinkStepsInput {
   link: Link;
   plan: Pick<LinkPlan, 'lines' | 'steps'>;
-  /** Clones at the source that were to go over this link. */
-  here: readonly LeftoverClone[];
-  /** Copies at the target that came over it and are no templates yet. */
-  there: readonly LeftoverClone[];
+  /** Leftover clones in the source cluster that were created for this link. */
+  sourceClones: readonly LeftoverClone[];
+  /** Copies in the target cluster that have not been converted to templates yet. */
+  targetCopies: readonly LeftoverClone[];
   random: Random;
 }
 
 /**
- * What a pass does for a link: it goes on with what is begun already, whoever knows of it, and begins the rest. A clone
- * that is of no use any more is removed. Pure but for the tokens.
+ * Builds the steps for a link: resumes interrupted transfers, even those unknown to the database, starts the
+ * remaining transfers, and removes clones that are no longer needed.
  */
-function toLinkStepSpecs({ link, plan, here, there, random }: LinkStepsInput): PlannedStepSpec[] {
-  // What is locked for good waits for an administrator; what has arrived is not sent again for that.
-  const arrived = there.filter(isUnlocked).map((guest) => toConversionSpec(guest, link));
-  const came = new Set(there.map(({ marker }) => marker.token));
-  const left = plan.steps.filter(
+function toLinkStepSpecs({ link, plan, sourceClones, targetCopies, random }: LinkStepsInput): PlannedStepSpec[] {
+  // A locked copy waits for an administrator and is not transferred again.
+  const arrived = targetCopies.filter(isUnlocked).map((guest) => toConversionSpec(guest, link));
+  const received = new Set(targetCopies.map(({ marker }) => marker.token));
+  const remaining = plan.steps.filter(
     (step) =>
-      !there.some(
+      !targetCopies.some(
         ({ marker }) => marker.source === step.sourceVmid && isSameGeneration(marker.generation, step),
       ),
   );
-  const later = plan.lines.filter(({ reason }) => reason?.code === 'NOT_REQUESTED');
-  const begun = here
-    .filter((guest) => !came.has(guest.marker.token) && (guest.busy || isUnlocked(guest)))
-    .filter(({ marker }) => !later.some(({ sourceVmid }) => sourceVmid === marker.source))
+  const deferred = plan.lines.filter(({ reason }) => reason?.code === 'NOT_REQUESTED');
+  const planned = sourceClones
+    .filter((guest) => !received.has(guest.marker.token) && (guest.busy || isUnlocked(guest)))
+    .filter(({ marker }) => !deferred.some(({ sourceVmid }) => sourceVmid === marker.source))
     .map((guest): PlannedStepSpec => {
-      const step = left.find(
+      const step = remaining.find(
         ({ sourceVmid, sourceGeneration }) =>
           sourceVmid === guest.marker.source && sourceGeneration === guest.marker.generation,
       );
       if (step === undefined) return toRemovalSpec(guest, random);
-      left.splice(left.indexOf(step), 1);
+      remaining.splice(remaining.indexOf(step), 1);
       return toResumeSpec(guest, step, link);
     });
-  return [...arrived, ...begun, ...left.map((step) => toTransferSpec(step, link, createToken(random)))];
+  return [...arrived, ...planned, ...remaining.map((step) => toTransferSpec(step, link, createToken(random)))];
 }
 
 function isUnlocked({ config }: LeftoverClone): boolean {
@@ -184,17 +189,17 @@ function isSameGeneration(generation: string, { sourceGeneration }: PlannedTrans
   return generation === sourceGeneration;
 }
 
-/** The clone is there, or on its way: its marker says which guest it will be. */
+/** Resumes the transfer of an existing clone, taking the target VMID from its lineage marker. */
 function toResumeSpec(
   { address, marker }: LeftoverClone,
   step: PlannedTransfer,
   link: Link,
 ): PlannedStepSpec {
-  const order = toTransferSpec({ ...step, vmid: marker.vmid }, link, marker.token);
-  return { ...order, vmid: address.vmid, adoptedIn: 'CLONING' };
+  const spec = toTransferSpec({ ...step, vmid: marker.vmid }, link, marker.token);
+  return { ...spec, vmid: address.vmid, adoptedIn: 'CLONING' };
 }
 
-/** All bytes are there: only the conversion is missing. */
+/** Resumes a transfer whose copy has arrived and only needs to be converted to a template. */
 function toConversionSpec({ address, config, marker }: LeftoverClone, link: Link): PlannedStepSpec {
   const { source: sourceVmid, generation: sourceGeneration, token } = marker;
   return {
@@ -203,9 +208,9 @@ function toConversionSpec({ address, config, marker }: LeftoverClone, link: Link
     guestKind: toRowKind(address.kind),
     sourceVmid,
     sourceGeneration,
-    // Nothing is done at the source any more.
+    // No work remains in the source cluster.
     targetNode: address.node,
-    way: 'REMOTE_MIGRATE',
+    method: 'REMOTE_MIGRATE',
     name: config.name ?? `VM ${address.vmid}`,
     remote: { clusterId: link.to, node: address.node, vmid: address.vmid },
     recipe: {},
@@ -213,14 +218,14 @@ function toConversionSpec({ address, config, marker }: LeftoverClone, link: Link
   };
 }
 
-/** A clone at the source that no link wants any more. */
+/** Builds a step that removes an unneeded clone from the source cluster. */
 function toRemovalSpec({ address, config, marker }: LeftoverClone, random: Random): PlannedStepSpec {
   const { vmid, node, kind: guestKind } = address;
-  const doomed = { vmid, node, guestKind, name: config.name ?? `VM ${vmid}`, sourceVmid: marker.source };
-  return toRemoveStepSpec(doomed, createToken(random), { halfMade: true });
+  const guest = { vmid, node, guestKind, name: config.name ?? `VM ${vmid}`, sourceVmid: marker.source };
+  return toRemoveStepSpec(guest, createToken(random), { halfMade: true });
 }
 
-/** Writes which copies are outdated, and which are not any more: only who sees both clusters can tell. */
+/** Marks copies as outdated or current. A scan cannot do this because it observes only one cluster. */
 async function updateCopyStates(
   store: Pick<Store, 'transaction'>,
   { from, to, lines }: LinkPlan,
@@ -229,7 +234,7 @@ async function updateCopyStates(
   const outdated = lines.flatMap(({ status, vmid, replacesVmid }) =>
     status === 'OUTDATED' ? (replacesVmid ?? vmid ?? []) : [],
   );
-  // An original can go back to what it was, by a backup say.
+  // An original can return to an earlier generation, for example when restored from a backup.
   const current = lines.flatMap(({ status, vmid }) => (status === 'PRESENT' && vmid ? vmid : []));
   if (outdated.length + current.length === 0) return;
   await store.transaction(async ({ template }) => {

@@ -18,18 +18,18 @@ import { findQuietEnd } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
 
 /**
- * The other end of a transfer: as if its copy were made there. A transfer is its source's work: who holds the lease of that
- * cluster makes the copy at both ends, and whoever works on the target leaves it alone.
+ * A view of a transfer step from the target cluster. The holder of the source cluster's lease does the work
+ * in both clusters, and runs of the target cluster leave the copy alone.
  */
 export interface TransferTarget {
   context: StepContext;
-  /** The step with the copy's place and id there. It is never written as it is. */
+  /** A copy of the step with the target's node and VMID. Must not be stored as is. */
   step: StepRow;
   vmid: number;
   node: string;
 }
 
-/** @throws StepFailure INTERNAL when the cluster is not configured any more */
+/** @throws {StepFailure} `SOURCE_GONE` if the target cluster is no longer configured. */
 export function openTransferTarget(
   clients: ReadonlyMap<string, ProxmoxClient>,
   context: StepContext,
@@ -38,40 +38,41 @@ export function openTransferTarget(
   const { remoteClusterId: clusterId, remoteVmid: vmid, remoteNode: node } = step;
   const client = clients.get(clusterId ?? '');
   if (client === undefined || vmid === null || node === null) {
-    const message = `Cluster ${clusterId ?? ''} is no longer in the clusters file: what was to be sent there stays`;
+    const message = `Cannot continue the transfer: cluster ${clusterId ?? ''} is no longer in the clusters file. Any clone already created was left in place`;
     throw new StepFailure('leave', { code: 'SOURCE_GONE', message });
   }
-  const places = { targetNode: node, copyNode: null, sourceNode: null };
+  const nodes = { targetNode: node, cloneSourceNode: null, sourceNode: null };
   const guarded = guardClient(client, context.lease);
-  return { context: { ...context, client: guarded }, step: { ...step, ...places, vmid }, vmid, node };
+  return { context: { ...context, client: guarded }, step: { ...step, ...nodes, vmid }, vmid, node };
 }
 
-/** What is under the copy's id there, and what it is to the step. */
+/** Inspects the target VMID and determines whether its guest belongs to the step. */
 export async function inspectTransferTarget({
   context,
   step,
   vmid,
-}: TransferTarget): Promise<{ sight: GuestInspection; judgement: Ownership }> {
-  const sight = await inspectVmid(context.client, vmid, context.signal);
-  return { sight, judgement: classifyOwnership(sight, step) };
+}: TransferTarget): Promise<{ inspection: GuestInspection; ownership: Ownership }> {
+  const inspection = await inspectVmid(context.client, vmid, context.signal);
+  return { inspection, ownership: classifyOwnership(inspection, step) };
 }
 
-/** What never ends is looked at again after a day: the rules may be others by then. */
+/** If quiet hours never end, the step is checked again after a day in case the rules have changed. */
 const maxDeferralMs = 24 * 60 * 60_000;
 
 /**
- * PLANNED: nothing is begun in the link's quiet hours. The copy's id at the target must still be free, for the clone's
- * marker names it. The clone itself gets another one, so that the marker is no claim of its.
+ * PLANNED: defers the step during the link's quiet hours, and otherwise ensures that the target VMID is free.
+ * The clone gets a different VMID, so that its lineage marker, which names the target VMID, does not apply in
+ * the source cluster.
  */
 export async function startTransfer(
   context: StepContext,
   step: StepRow,
-  { there, link }: { there: TransferTarget; link: Link },
+  { target, link }: { target: TransferTarget; link: Link },
 ): Promise<StepRow> {
   const now = context.clock.now();
   const opensAt = findQuietEnd(link, now) ?? now + maxDeferralMs;
   if (opensAt > now) return deferForQuietHours(context, step, { link, opensAt });
-  const remoteVmid = (await isTargetVmidFree(there)) ? there.vmid : await allocateTargetVmid(context, there);
+  const remoteVmid = (await isTargetVmidFree(target)) ? target.vmid : await allocateTargetVmid(context, target);
   const state = readCloneState(step);
   const parameters = formatCloneState({ ...state, avoid: [...new Set([...state.avoid, remoteVmid])] });
   return allocatePhase(context, await context.journal.writeStep(step, { remoteVmid, parameters }));
@@ -82,7 +83,7 @@ function deferForQuietHours(
   step: StepRow,
   { link, opensAt }: { link: Link; opensAt: number },
 ): Promise<StepRow> {
-  const errorMessage = `Quiet hours of the link to cluster ${link.to}: no copy is begun`;
+  const errorMessage = `Waiting for the quiet hours of the link to cluster ${link.to} to end`;
   return journal.writeStep(step, { notBefore: new Date(opensAt), errorCode: 'QUIET_HOURS', errorMessage });
 }
 
@@ -96,8 +97,8 @@ async function isTargetVmidFree({ context, vmid }: TransferTarget): Promise<bool
 }
 
 /**
- * An id at the target that nothing has and nobody was promised, and no guest of the source either, as in the plan: on
- * storage that both clusters share their volumes would have the same names.
+ * Picks a target VMID that is free and unreserved. It must also be unused in the source cluster, because
+ * volume names would collide on storage shared by both clusters.
  */
 export async function allocateTargetVmid(
   { store, client: source }: StepContext,
@@ -108,5 +109,5 @@ export async function allocateTargetVmid(
     readReservedVmids(store.prisma, client.clusterId),
     listClusterResources(source, { type: 'vm', signal }),
   ]);
-  return pickVmid(client, { claimed: new Set([...claimed, vmid, ...guests.map((one) => one.vmid)]), signal });
+  return pickVmid(client, { claimed: new Set([...claimed, vmid, ...guests.map((guest) => guest.vmid)]), signal });
 }

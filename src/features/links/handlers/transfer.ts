@@ -35,126 +35,135 @@ import {
   type TransferTarget,
 } from './transfer-target.ts';
 
-type TransferPhase = (context: StepContext, step: StepRow, there: TransferTarget) => Promise<StepRow>;
+type TransferPhase = (context: StepContext, step: StepRow, target: TransferTarget) => Promise<StepRow>;
 
 /** Phases in which a transfer no longer counts against the limits of its source cluster. */
 const remotePhases: readonly StepPhase[] = ['MIGRATING', 'CONVERTING', 'REGISTERING'];
 const remoteGroup: ConcurrencyGroup = ({ ready }) => ready;
 
-/** How a TRANSFER is done: cloned and prepared like any copy, sent to the other cluster, and made a template there. */
-export function createTransferStepHandler(tools: LinkContext): StepHandler {
-  const withThere = (work: TransferPhase) => async (context: StepContext, step: StepRow) =>
-    work(context, step, openTransferTarget(tools.clients, context, step));
+/**
+ * Creates the TRANSFER handler, which clones and configures the original, migrates the clone to the target
+ * cluster and converts it to a template.
+ */
+export function createTransferStepHandler(linkContext: LinkContext): StepHandler {
+  const withTarget = (work: TransferPhase) => async (context: StepContext, step: StepRow) =>
+    work(context, step, openTransferTarget(linkContext.clients, context, step));
   return {
     ...cloneStepTraits,
     phases: {
-      PLANNED: withThere(async (context, step, there) => {
-        const link = await findLink(tools, step);
-        return startTransfer(context, step, { there, link });
+      PLANNED: withTarget(async (context, step, target) => {
+        const link = await findLink(linkContext, step);
+        return startTransfer(context, step, { target, link });
       }),
-      CLONING: withThere(cloneForTransfer),
+      CLONING: withTarget(cloneForTransfer),
       PREPARING: configurePhase,
-      MIGRATING: withThere(async (context, step, there) => {
-        const link = await findLink(tools, step);
+      MIGRATING: withTarget(async (context, step, target) => {
+        const link = await findLink(linkContext, step);
         return migrateToTarget(context, step, {
-          there,
-          crossing: createTransferRoute(tools, link, context.signal),
+          target,
+          route: createTransferRoute(linkContext, link, context.signal),
         });
       }),
-      CONVERTING: withThere(convertAtTarget),
+      CONVERTING: withTarget(convertAtTarget),
       REGISTERING: createRegisterPhase(recordTransferredTemplate),
-      TAKING_BACK: withThere(rollBackTransfer),
+      ROLLING_BACK: withTarget(rollBackTransfer),
     },
     // A copy that has arrived is always finished, because the target cluster does not look for incomplete ones.
     uninterruptible: ['CONVERTING', 'REGISTERING'],
     concurrencyGroup: (step) => (remotePhases.includes(step.phase) ? remoteGroup : fullCloneGroup),
     canStart: (step, active) =>
       active.filter(({ remoteClusterId }) => remoteClusterId === step.remoteClusterId).length <
-      (readCloneState(step).recipe.crossing?.atOnce ?? 1),
+      (readCloneState(step).recipe.crossing?.concurrency ?? 1),
     isDetached: ({ phase, upid }) => phase === 'MIGRATING' && upid !== null,
   };
 }
 
-/** CONVERTING: with the target's own account. What is returned unchanged is the step as it is here. */
+/**
+ * CONVERTING: converts the copy using the target cluster's own account. Returns the source's view of the step
+ * if nothing changed.
+ */
 async function convertAtTarget(
   _context: StepContext,
   step: StepRow,
-  there: TransferTarget,
+  target: TransferTarget,
 ): Promise<StepRow> {
-  const converted = await convertPhase(there.context, there.step);
-  return converted === there.step ? step : converted;
+  const converted = await convertPhase(target.context, target.step);
+  return converted === target.step ? step : converted;
 }
 
 async function findLink(
-  tools: LinkContext,
+  linkContext: LinkContext,
   { clusterId: from, remoteClusterId: to }: StepRow,
 ): Promise<Link> {
-  const link = (await readLinks(tools)).find((one) => one.from === from && one.to === to);
+  const link = (await readLinks(linkContext)).find((candidate) => candidate.from === from && candidate.to === to);
   if (link) return link;
-  const message = `No link leads from ${from} to ${to ?? ''} any more: nothing is sent there`;
+  const message = `Cannot transfer the template: the link from ${from} to ${to ?? ''} no longer exists`;
   throw new StepFailure('give-up', { code: 'SOURCE_GONE', message });
 }
 
-function createTransferRoute(tools: LinkContext, link: Link, signal: AbortSignal): TransferRoute {
+function createTransferRoute(linkContext: LinkContext, link: Link, signal: AbortSignal): TransferRoute {
   return {
     link,
-    findEntry: async (node) => {
-      const entries = await probeEndpoints(tools, { link, paths: [], signal });
-      const found = entries.find((one) => one.node === node);
+    findEndpoint: async (node) => {
+      const endpoints = await probeEndpoints(linkContext, { link, paths: [], signal });
+      const found = endpoints.find((candidate) => candidate.node === node);
       if (found) return found.entry;
-      const fault =
-        entries.find((one) => one.fault !== undefined)?.fault ?? 'none of its entries is that node';
-      const message = `Node ${node} of cluster ${link.to} cannot be entered now: ${fault}`;
+      const error =
+        endpoints.find((candidate) => candidate.error !== undefined)?.error ?? 'the link has no endpoint for this node';
+      const message = `Cannot connect to node ${node} of cluster ${link.to}: ${error}`;
       throw new StepFailure('retry', { code: 'NODE_UNREACHABLE', message });
     },
   };
 }
 
-/** CLONING: as everywhere, unless the clone is on its way already, or there: then a database was lost meanwhile. */
+/**
+ * CLONING: clones the original. Skips to MIGRATING if the migration has already started, which happens when a
+ * step is recovered after a database loss.
+ */
 async function cloneForTransfer(
   context: StepContext,
   step: StepRow,
-  there: TransferTarget,
+  target: TransferTarget,
 ): Promise<StepRow> {
-  const isGone = step.upid === null && (await isMigrationStarted(context, step, there));
-  return isGone ? context.journal.writeStep(step, { phase: 'MIGRATING' }) : clonePhase(context, step);
+  const hasMigrated = step.upid === null && (await isMigrationStarted(context, step, target));
+  return hasMigrated ? context.journal.writeStep(step, { phase: 'MIGRATING' }) : clonePhase(context, step);
 }
 
 async function isMigrationStarted(
   context: StepContext,
   step: StepRow,
-  there: TransferTarget,
+  target: TransferTarget,
 ): Promise<boolean> {
-  const { judgement } = await inspectTransferTarget(there);
-  if (judgement === 'OURS' || judgement === 'LOCKED') return true;
-  const sight = await inspectVmid(context.client, requireVmid(step), context.signal);
+  const { ownership } = await inspectTransferTarget(target);
+  if (ownership === 'OURS' || ownership === 'LOCKED') return true;
+  const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
   return (
-    classifyOwnership(sight, step) === 'LOCKED' &&
-    sight.state === 'present' &&
-    sight.config.lock === 'migrate'
+    classifyOwnership(inspection, step) === 'LOCKED' &&
+    inspection.state === 'present' &&
+    inspection.config.lock === 'migrate'
   );
 }
 
 /**
- * TAKING_BACK: a transfer under way is let to its end, for one that is stopped leaves something at the target that only an
- * administrator can remove. What has arrived is finished, not sent again some day; else the clone is removed.
+ * ROLLING_BACK: waits for a running migration, because stopping it would leave a locked guest that only root
+ * can remove. If the copy has arrived, the transfer is completed. Otherwise the clone is removed.
  */
 async function rollBackTransfer(
   context: StepContext,
   step: StepRow,
-  there: TransferTarget,
+  target: TransferTarget,
 ): Promise<StepRow> {
-  const isSending = step.upid !== null && parseUpid(step.upid).type.endsWith('migrate');
-  if (isSending && step.upid !== null) await awaitTask(context, step, step.upid);
-  const { sight, judgement } = await inspectTransferTarget(there);
-  if (judgement === 'OURS') {
-    const arrived = await recordStaleVolumes(context, step, { there, sight });
+  const isMigrating = step.upid !== null && parseUpid(step.upid).type.endsWith('migrate');
+  if (isMigrating && step.upid !== null) await awaitTask(context, step, step.upid);
+  const { inspection, ownership } = await inspectTransferTarget(target);
+  if (ownership === 'OURS') {
+    const arrived = await recordStaleVolumes(context, step, { target, inspection });
     return context.journal.writeStep(arrived, { phase: 'CONVERTING', vmid: null, upid: null, attempts: 0 });
   }
-  return rollbackPhase(context, isSending ? await context.journal.writeStep(step, { upid: null }) : step);
+  return rollbackPhase(context, isMigrating ? await context.journal.writeStep(step, { upid: null }) : step);
 }
 
-/** Writes the row of a copy that has arrived, as the next scan of its cluster would find it. */
+/** Records a transferred template without waiting for the next scan of the target cluster. */
 async function recordTransferredTemplate(database: Database, step: StepRow, now: Date): Promise<void> {
   const { remoteClusterId: clusterId, remoteVmid: vmid, remoteNode: node, name, runId } = step;
   if (clusterId === null || vmid === null) return;
@@ -170,7 +179,7 @@ async function recordTransferredTemplate(database: Database, step: StepRow, now:
     sourceVmid: step.sourceVmid,
     sourceNode: step.sourceNode,
     sourceGeneration: step.sourceGeneration,
-    // An id that was used before says nothing about this guest; the next scan fills it in.
+    // Clear values left by a previous guest with this VMID. The next scan fills them in.
     generation: null,
     versionId: null,
     configDigest: null,
@@ -179,10 +188,10 @@ async function recordTransferredTemplate(database: Database, step: StepRow, now:
     reopenedAt: null,
     copiedAt: step.startedAt ?? now,
   } as const;
-  const known = await database.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
+  const existing = await database.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
   const clusterIp = await readClusterAddress(database, clusterId);
-  const template = known
-    ? await database.template.update({ where: { id: known.id }, data })
+  const template = existing
+    ? await database.template.update({ where: { id: existing.id }, data })
     : await database.template.create({ data: { ...data, vmid, clusterId, clusterIp } });
   // Callers without access to the source cluster can read this change.
   const detail = 'transferred from another cluster';

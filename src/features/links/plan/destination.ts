@@ -13,7 +13,7 @@ import { mapName } from '../link.ts';
 import { describeMissingPrivileges, findMissingPrivileges, listRequiredPrivileges } from './privileges.ts';
 import type { EndpointFacts, LinkPlanInput, LinkReason } from './types.ts';
 
-/** A node of the target that can take a guest, and where its disks will lie. */
+/** The target node of a transfer and the target storage of each disk. */
 export interface TransferDestination {
   node: string;
   facts: EndpointFacts;
@@ -28,41 +28,44 @@ interface DestinationQuery {
   ledgers: { target: SpaceLedger };
 }
 
-/** The entry with the most room left of those that can take the guest, or why the first cannot. Pure. */
+/**
+ * Chooses the eligible endpoint with the most free space. If none is eligible, returns the first endpoint's
+ * blocker.
+ */
 export function chooseDestination(
-  choice: DestinationQuery,
-): { place: TransferDestination } | { reason: LinkReason } {
-  const open = choice.input.target.entries.filter(({ node }) => node !== undefined);
-  const results = open.map((facts) => evaluateEndpoint(facts, choice));
-  const places = results.flatMap((result) => ('place' in result ? [result.place] : []));
-  const measure = (place: TransferDestination) => measureFreeSpace(place, choice.ledgers.target);
-  const [best] = places.toSorted((a, b) => measure(b) - measure(a));
-  if (best) return { place: best };
-  const message = `No node of cluster ${choice.input.link.to} can be entered`;
-  return results[0] ?? { reason: { code: 'NO_ENTRY', message } };
+  query: DestinationQuery,
+): { destination: TransferDestination } | { reason: LinkReason } {
+  const reachable = query.input.target.endpoints.filter(({ node }) => node !== undefined);
+  const results = reachable.map((facts) => evaluateEndpoint(facts, query));
+  const destinations = results.flatMap((result) => ('destination' in result ? [result.destination] : []));
+  const measure = (destination: TransferDestination) => measureFreeSpace(destination, query.ledgers.target);
+  const [best] = destinations.toSorted((a, b) => measure(b) - measure(a));
+  if (best) return { destination: best };
+  const message = `No endpoint of cluster ${query.input.link.to} is reachable`;
+  return results[0] ?? { reason: { code: 'NO_ENDPOINT', message } };
 }
 
-/** What earlier transfers of the same plan were promised counts as taken: so they are spread over the nodes. */
+/** Returns the free bytes left after earlier transfers in the plan, which spreads transfers across nodes. */
 function measureFreeSpace({ disks }: TransferDestination, ledger: SpaceLedger): number {
-  const rooms = disks.map(({ storage }) => ledger.getUnreservedBytes(getStorageKey(storage)) ?? 0);
-  return Math.min(...rooms, Number.MAX_SAFE_INTEGER);
+  const freeBytes = disks.map(({ storage }) => ledger.getUnreservedBytes(getStorageKey(storage)) ?? 0);
+  return Math.min(...freeBytes, Number.MAX_SAFE_INTEGER);
 }
 
 function evaluateEndpoint(
   facts: EndpointFacts,
-  choice: DestinationQuery,
-): { place: TransferDestination } | { reason: LinkReason } {
-  const { input, target, disks, original } = choice;
+  query: DestinationQuery,
+): { destination: TransferDestination } | { reason: LinkReason } {
+  const { input, target, disks, original } = query;
   const node = target.nodes.find(({ name }) => name === facts.node);
   if (!node) {
-    const message = `${facts.entry.host} is node ${facts.node ?? 'unknown'}, which cluster ${input.link.to} does not have`;
+    const message = `${facts.entry.host} is node ${facts.node ?? 'unknown'}, which is not a member of cluster ${input.link.to}`;
     return { reason: { code: 'NODE_UNKNOWN', message } };
   }
-  const refused = findNodeBlocker(node, target) ?? findMissingBridge(node.name, choice);
-  if (refused) return { reason: refused };
+  const blocker = findNodeBlocker(node, target) ?? findMissingBridge(node.name, query);
+  if (blocker) return { reason: blocker };
   const placed: TransferDestination['disks'] = [];
   for (const disk of disks) {
-    const found = findStorage(disk, { node: node.name, choice });
+    const found = findStorage(disk, { node: node.name, query });
     if ('reason' in found) return found;
     placed.push({ disk, storage: found.storage });
   }
@@ -70,7 +73,7 @@ function evaluateEndpoint(
     listRequiredPrivileges(
       {
         storages: [...new Set(placed.map(({ storage }) => storage.name))],
-        bridges: listBridges(choice),
+        bridges: listBridges(query),
         cloudinit: original.seen.details.disks.some(({ cloudinit }) => cloudinit),
       },
       input.target.observation.version,
@@ -78,8 +81,8 @@ function evaluateEndpoint(
     facts.permissions,
   );
   if (missing.length > 0)
-    return { reason: { code: 'RIGHT_MISSING', message: describeMissingPrivileges(missing, input.link.to) } };
-  return { place: { node: node.name, facts, disks: placed } };
+    return { reason: { code: 'PRIVILEGE_MISSING', message: describeMissingPrivileges(missing, input.link.to) } };
+  return { destination: { node: node.name, facts, disks: placed } };
 }
 
 function listBridges({ original, input }: DestinationQuery): string[] {
@@ -87,32 +90,32 @@ function listBridges({ original, input }: DestinationQuery): string[] {
   return [...new Set(cards.map(({ bridge }) => mapName(input.link.bridge, bridge)))];
 }
 
-function findMissingBridge(node: string, choice: DestinationQuery): LinkReason | undefined {
-  const known = choice.input.target.bridges.get(node);
-  const missing = listBridges(choice).find((bridge) => known?.has(bridge) === false);
+function findMissingBridge(node: string, query: DestinationQuery): LinkReason | undefined {
+  const bridges = query.input.target.bridges.get(node);
+  const missing = listBridges(query).find((bridge) => bridges?.has(bridge) === false);
   if (missing === undefined) return undefined;
-  const message = `Node ${node} of cluster ${choice.input.link.to} has no bridge ${missing}; name another one in the link's "bridge", or add it there`;
+  const message = `Node ${node} of cluster ${query.input.link.to} has no bridge ${missing}; create the bridge or change the link's "bridge" mapping`;
   return { code: 'BRIDGE_MISSING', message };
 }
 
 function findStorage(
   disk: CopiedDisk,
-  { node, choice }: { node: string; choice: DestinationQuery },
+  { node, query }: { node: string; query: DestinationQuery },
 ): { storage: ObservedStorage } | { reason: LinkReason } {
-  const { input, target, original } = choice;
+  const { input, target, original } = query;
   const name = mapName(input.link.storage, disk.storage.name);
   const storage = target.storages.find(node, name);
-  const where = `of node ${node} in cluster ${input.link.to}`;
+  const where = `on node ${node} in cluster ${input.link.to}`;
   if (!storage || !acceptsDisks(storage, original.seen.kind)) {
-    const message = `There is no storage ${name} ${where} that takes disks now; name another one for ${disk.storage.name} in the link's "storage"`;
+    const message = `Storage ${name} ${where} is unavailable or does not accept guest disks; change the link's "storage" mapping for ${disk.storage.name}`;
     return { reason: { code: 'STORAGE_UNAVAILABLE', message } };
   }
   if (!supportsLinkedClones(storage.type)) {
-    const message = `Storage ${name} (${storage.type}) ${where} cannot hold the bases of linked clones; name another one in the link's "storage"`;
+    const message = `Storage ${name} (${storage.type}) ${where} does not support linked clones; change the link's "storage" mapping`;
     return { reason: { code: 'STORAGE_CANNOT_HOLD_BASES', message } };
   }
   if (canMigrateVolume({ from: disk.storage.type, format: disk.format, to: storage.type }))
     return { storage };
-  const message = `Disk ${disk.drive} (${disk.format} on ${disk.storage.type}) cannot be carried to storage ${name} (${storage.type}) ${where}; name another one in the link's "storage"`;
+  const message = `Disk ${disk.drive} (${disk.format} on ${disk.storage.type}) cannot be migrated to storage ${name} (${storage.type}) ${where}; change the link's "storage" mapping`;
   return { reason: { code: 'FORMAT_NOT_CONVERTIBLE', message } };
 }

@@ -19,17 +19,17 @@ interface PlanContext {
   source: ClusterModel;
   target: ClusterModel;
   ledgers: Ledgers;
-  /** Ids that steps of this plan took. */
+  /** Target VMIDs already assigned by this plan. */
   taken: Set<number>;
 }
 
 /**
- * Which originals go over a link, and why not more. Pure. What came over a link before is sent to no third cluster, and
- * of bases of classes nothing is.
+ * Decides which originals to transfer over a link and gives a reason for each one skipped. Class bases and
+ * templates received over another link are never transferred.
  */
 export function planLink(input: LinkPlanInput): LinkPlan {
   const { link, source, target } = input;
-  const planning: PlanContext = {
+  const context: PlanContext = {
     input,
     source: buildClusterModel({ ...source, running: [] }),
     target: buildClusterModel({ ...target, running: [] }),
@@ -39,11 +39,11 @@ export function planLink(input: LinkPlanInput): LinkPlan {
     },
     taken: new Set(),
   };
-  const originals = planning.source.sources.filter(
+  const originals = context.source.sources.filter(
     ({ lineage }) => lineage.role === 'original' && lineage.origin === undefined,
   );
-  const blocker = findLinkBlocker(input, planning.target);
-  const results = originals.map((original) => planOriginal(original, { ...planning, blocker }));
+  const blocker = findLinkBlocker(input, context.target);
+  const results = originals.map((original) => planOriginal(original, { ...context, blocker }));
   return {
     from: link.from,
     to: link.to,
@@ -60,35 +60,35 @@ interface OriginalPlan {
 
 function planOriginal(
   original: PlanTemplate,
-  planning: PlanContext & { blocker?: LinkReason },
+  context: PlanContext & { blocker?: LinkReason },
 ): OriginalPlan {
-  const { input, blocker } = planning;
+  const { input, blocker } = context;
   const { vmid: sourceVmid, name: sourceName } = original;
   const base = { sourceVmid, sourceName, warnings: [] };
-  const copy = findCopy(original, planning);
-  const there = copy && { vmid: copy.vmid, node: copy.node ?? undefined };
-  if (copy && isCurrent(copy, original)) return { line: { ...base, ...there, status: 'PRESENT' } };
-  if (input.running.has(sourceVmid)) return { line: { ...base, ...there, status: 'BEING_MADE' } };
-  const unwanted = findExclusion(original, { input, isThere: copy !== undefined });
-  if (unwanted)
-    return { line: { ...base, ...there, status: copy ? 'OUTDATED' : 'NOT_WANTED', reason: unwanted } };
-  const refuse = (reason: LinkReason): OriginalPlan => {
-    const status = reason.code === 'REFUSED_BEFORE' ? 'FAILED' : 'NOT_POSSIBLE';
-    return { line: { ...base, ...there, status: copy ? 'OUTDATED' : status, reason } };
+  const copy = findCopy(original, context);
+  const existing = copy && { vmid: copy.vmid, node: copy.node ?? undefined };
+  if (copy && isCurrent(copy, original)) return { line: { ...base, ...existing, status: 'PRESENT' } };
+  if (input.running.has(sourceVmid)) return { line: { ...base, ...existing, status: 'IN_PROGRESS' } };
+  const exclusion = findExclusion(original, { input, hasCopy: copy !== undefined });
+  if (exclusion)
+    return { line: { ...base, ...existing, status: copy ? 'OUTDATED' : 'EXCLUDED', reason: exclusion } };
+  const block = (reason: LinkReason): OriginalPlan => {
+    const status = reason.code === 'PREVIOUSLY_REJECTED' ? 'FAILED' : 'BLOCKED';
+    return { line: { ...base, ...existing, status: copy ? 'OUTDATED' : status, reason } };
   };
-  const impossible = blocker ?? findSourceBlocker(original, planning.source);
-  if (impossible) return refuse(impossible);
+  const blockedBy = blocker ?? findSourceBlocker(original, context.source);
+  if (blockedBy) return block(blockedBy);
   if (!isObserved(original))
-    return refuse({ code: 'SOURCE_NOT_SEEN', message: `Template ${sourceVmid} was not seen` });
-  const draft = planTransfer(original, planning);
-  if ('reason' in draft) return refuse(draft.reason);
+    return block({ code: 'SOURCE_UNAVAILABLE', message: `Template ${sourceVmid} could not be read in the last scan` });
+  const draft = planTransfer(original, context);
+  if ('reason' in draft) return block(draft.reason);
   const { step, warnings } = draft;
-  planning.taken.add(step.vmid);
+  context.taken.add(step.vmid);
   const { vmid, node, bytes } = step;
   return {
     line: {
       ...base,
-      status: copy ? 'OUTDATED' : 'WANTED',
+      status: copy ? 'OUTDATED' : 'PLANNED',
       replacesVmid: copy?.vmid,
       vmid,
       node,
@@ -121,17 +121,17 @@ function findCopy(original: PlanTemplate, { input, target }: PlanContext): PlanT
   );
 }
 
-/** Whether a copy is of the generation that its original has; where nobody knows one of them, it is. */
+/** Returns whether a copy matches its original's generation. An unknown generation counts as a match. */
 function isCurrent({ lineage, row }: PlanTemplate, original: PlanTemplate): boolean {
   if (isReopenedSince(original.row, row)) return false;
-  const now = original.seen?.details.generation;
-  const then = lineage.origin?.generation;
-  return now === undefined || then === undefined || now === then;
+  const originalGeneration = original.seen?.details.generation;
+  const copyGeneration = lineage.origin?.generation;
+  return originalGeneration === undefined || copyGeneration === undefined || originalGeneration === copyGeneration;
 }
 
 function findExclusion(
   { vmid, name, seen }: PlanTemplate,
-  { input, isThere }: { input: LinkPlanInput; isThere: boolean },
+  { input, hasCopy }: { input: LinkPlanInput; hasCopy: boolean },
 ): LinkReason | undefined {
   const { link, request, retired } = input;
   const template = { vmid, name, tags: seen?.tags ?? [], pool: seen?.pool };
@@ -139,54 +139,60 @@ function findExclusion(
   if (matchesSelector(exclude, template))
     return { code: 'EXCLUDED_TEMPLATE', message: `The link excludes template ${vmid}` };
   if (include && !matchesSelector(include, template))
-    return { code: 'NOT_SELECTED', message: `The link's templates.include does not name template ${vmid}` };
+    return { code: 'NOT_SELECTED', message: `Template ${vmid} does not match the link's templates.include` };
   if (retired?.has(vmid))
     return {
       code: 'VERSION_RETIRED',
-      message: `The version of template ${vmid} was retired: it is not sent`,
+      message: `Template ${vmid} is not transferred because its version was retired`,
     };
-  if (isThere && link.outdated === 'keep')
+  if (hasCopy && link.outdated === 'keep')
     return { code: 'OUTDATED_KEPT', message: 'The link keeps copies of older generations (outdated: keep)' };
   if (isRequested(request, { source: { vmid }, node: '' })) return undefined;
-  return { code: 'NOT_REQUESTED', message: 'It is wanted, but this request asks for something else' };
+  return { code: 'NOT_REQUESTED', message: 'The template needs a transfer but is not included in this request' };
 }
 
 function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {
   return item.seen !== undefined;
 }
 
-/** One broken transfer is chance; with so many the next one would most likely leave one more. */
+/**
+ * One failed transfer may be an accident. At this number of leftovers, another attempt would probably add one
+ * more.
+ */
 const maxLeftovers = 2;
 
-/** Why nothing at all is sent over a link. What is not known of the target is never taken for missing there. Pure. */
-function findLinkBlocker(input: LinkPlanInput, there: ClusterModel): LinkReason | undefined {
+/**
+ * Returns the reason why the whole link is blocked, if any. An incomplete view of the target blocks the link,
+ * because an unseen copy may exist.
+ */
+function findLinkBlocker(input: LinkPlanInput, existing: ClusterModel): LinkReason | undefined {
   const { source, target, link, leftovers = [] } = input;
-  const closed = findClusterBlocker(source.observation) ?? findClusterBlocker(target.observation);
-  if (closed) return closed;
+  const clusterBlocker = findClusterBlocker(source.observation) ?? findClusterBlocker(target.observation);
+  if (clusterBlocker) return clusterBlocker;
   if (link.paused) return { code: 'PAUSED', message: `The link to cluster ${link.to} is paused` };
   if (target.paused) {
-    const message = `Replication of cluster ${link.to} is paused: nothing is sent there; let it go on with: hub replicate resume ${link.to}`;
+    const message = `Replication is paused in target cluster ${link.to}; to resume transfers, run: hub replicate resume ${link.to}`;
     return { code: 'PAUSED', message };
   }
-  const known = new Set(target.rows.map(({ vmid }) => vmid));
+  const trackedVmids = new Set(target.rows.map(({ vmid }) => vmid));
   const unread = target.observation.templates.find(
-    ({ vmid, details }) => details === undefined && !known.has(vmid),
+    ({ vmid, details }) => details === undefined && !trackedVmids.has(vmid),
   );
-  const dark = there.nodes.find(({ state, listed }) => state === 'ONLINE' && !listed);
-  if (unread ?? dark) {
-    const what = unread ? `template ${unread.vmid} on ${unread.node}` : `node ${dark?.name}`;
-    const message = `What is in cluster ${link.to} is not known for certain (${what} cannot be read), so nothing is sent there`;
+  const unlistedNode = existing.nodes.find(({ state, listed }) => state === 'ONLINE' && !listed);
+  if (unread ?? unlistedNode) {
+    const subject = unread ? `template ${unread.vmid} on ${unread.node}` : `node ${unlistedNode?.name}`;
+    const message = `Transfers to cluster ${link.to} are blocked because ${subject} cannot be read, so existing copies might be missed`;
     return { code: 'TARGET_NOT_LISTED', message };
   }
   if (leftovers.length >= maxLeftovers) {
-    const message = `Transfers to cluster ${link.to} break off, and each leaves something that only root can remove: nothing is sent there until that is done. ${leftovers.join(' ')}`;
+    const message = `Transfers to cluster ${link.to} are blocked until root removes the guests left by repeated failures. ${leftovers.join(' ')}`;
     return { code: 'LEFTOVERS', message };
   }
-  const open = target.entries.filter(({ node }) => node !== undefined);
-  if (open.length > 0) return undefined;
-  const [first] = target.entries;
-  const why = first?.fault ?? 'there is none';
-  return { code: 'NO_ENTRY', message: `The link's token finds no way into cluster ${link.to}: ${why}` };
+  const reachable = target.endpoints.filter(({ node }) => node !== undefined);
+  if (reachable.length > 0) return undefined;
+  const [first] = target.endpoints;
+  const cause = first?.error ?? 'no endpoint is configured';
+  return { code: 'NO_ENDPOINT', message: `Cannot connect to cluster ${link.to} with the link's token: ${cause}` };
 }
 
 function findClusterBlocker({
@@ -197,11 +203,11 @@ function findClusterBlocker({
   quorate,
 }: ClusterObservation): LinkReason | undefined {
   if (!reachable) {
-    const message = failure?.message ?? 'it does not answer';
-    return { code: 'CLUSTER_UNREACHABLE', message: `Cluster ${clusterId} cannot be reached: ${message}` };
+    const message = failure?.message ?? 'no response';
+    return { code: 'CLUSTER_UNREACHABLE', message: `Cluster ${clusterId} is unreachable: ${message}` };
   }
   if (guestsHidden)
     return { code: 'NO_GUESTS_VISIBLE', message: `Cluster ${clusterId}: ${guestsHidden.message}` };
   if (quorate !== false) return undefined;
-  return { code: 'NO_QUORUM', message: `Cluster ${clusterId} has no quorum and refuses every change` };
+  return { code: 'NO_QUORUM', message: `Cluster ${clusterId} has no quorum and cannot accept changes` };
 }

@@ -2,15 +2,15 @@ import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import { mapName } from '../link.ts';
 import type { EndpointFacts, LinkPlanInput } from './types.ts';
 
-/** What a guest that arrives has, as far as it needs rights. */
+/** The resources of a transferred guest that require privileges. */
 export interface IncomingGuest {
-  /** Names at the target. */
+  /** Storage and bridge names are those of the target cluster. */
   readonly storages: readonly string[];
   readonly bridges: readonly string[];
   readonly cloudinit: boolean;
 }
 
-/** A right that a link's token needs on a path. */
+/** A privilege that a link's token needs on an ACL path. */
 export interface RequiredPrivilege {
   readonly path: string;
   readonly privilege: string;
@@ -27,8 +27,8 @@ const guestPrivileges = [
 const cloudinitPrivileges = ['Config.CDROM', 'Config.Cloudinit'];
 
 /**
- * Rights at the target without which a transfer ends, some of them only once everything was copied. Paths as Proxmox
- * checks them; `version` 7 knows no rights on bridges. Pure.
+ * Lists the privileges that a transfer needs in the target cluster. Proxmox checks some of them only after
+ * copying all disks. Proxmox VE 7 has no bridge privileges.
  */
 export function listRequiredPrivileges(
   { storages, bridges, cloudinit }: IncomingGuest,
@@ -44,41 +44,40 @@ export function listRequiredPrivileges(
   ];
 }
 
-/** Where Proxmox looks whether a bridge may be used. */
+/** Returns the ACL path that controls the use of a bridge. */
 export function toNetworkPath(bridge: string): string {
   return `/sdn/zones/localnetwork/${bridge}`;
 }
 
-/** Those of them that are not held. Where rights could not be read, none are known to be missing. */
+/** Returns the required privileges that the token lacks. Paths that could not be read are not reported. */
 export function findMissingPrivileges(
   needed: readonly RequiredPrivilege[],
   permissions: Permissions | undefined,
 ): RequiredPrivilege[] {
   if (permissions === undefined) return [];
   return needed.filter(({ path, privilege }) => {
-    const held = permissions[path];
-    return held !== undefined && held[privilege] === undefined;
+    const granted = permissions[path];
+    return granted !== undefined && granted[privilege] === undefined;
   });
 }
 
-/** The missing rights in words, and the command that gives them. */
+/** Formats a message with the missing privileges and the command that grants them. */
 export function describeMissingPrivileges(missing: readonly RequiredPrivilege[], to: string): string {
   const list = missing.map(({ path, privilege }) => `${privilege} on ${path}`).join(', ');
   const privileges = [...new Set(missing.map(({ privilege }) => privilege))].sort().join(' ');
-  return `The link's token lacks rights in cluster ${to}: ${list}; on one of its nodes: pveum role modify TemplateHubLink -privs "${privileges}" -append 1`;
+  return `The link's token lacks privileges in cluster ${to}: ${list}; run on one of its nodes: pveum role modify TemplateHubLink -privs "${privileges}" -append 1`;
 }
 
-/** A way into the target, and what is wrong with it. */
 export interface LinkEndpointStatus {
   address: string;
   node?: string;
-  fault?: string;
+  error?: string;
 }
 
-/** Judges each entry of a link by what its templates need altogether. Pure. */
+/** Checks each endpoint of a link against the combined requirements of all source templates. */
 export function checkLinkEndpoints({ link, source, target }: LinkPlanInput): LinkEndpointStatus[] {
   const details = source.observation.templates.flatMap((template) => template.details ?? []);
-  const disks = details.flatMap((one) => one.disks.filter(({ cdrom }) => !cdrom));
+  const disks = details.flatMap((template) => template.disks.filter(({ cdrom }) => !cdrom));
   const storages = disks.flatMap(({ storage }) => (storage ? mapName(link.storage, storage) : []));
   const cards = details.flatMap(({ needs }) => needs.cards);
   const guest = {
@@ -87,15 +86,15 @@ export function checkLinkEndpoints({ link, source, target }: LinkPlanInput): Lin
     cloudinit: disks.some(({ cloudinit }) => cloudinit),
   };
   const needed = listRequiredPrivileges(guest, target.observation.version);
-  return target.entries.map((entry) => checkEndpoint(entry, needed, link.to));
+  return target.endpoints.map((entry) => checkEndpoint(entry, needed, link.to));
 }
 
 function checkEndpoint(
-  { entry, node, permissions, fault }: EndpointFacts,
+  { entry, node, permissions, error }: EndpointFacts,
   needed: ReturnType<typeof listRequiredPrivileges>,
   to: string,
 ): LinkEndpointStatus {
   const missing = findMissingPrivileges(needed, permissions);
-  const rights = missing.length > 0 ? describeMissingPrivileges(missing, to) : undefined;
-  return { address: `${entry.host}:${entry.port}`, node, fault: fault ?? rights };
+  const privilegeError = missing.length > 0 ? describeMissingPrivileges(missing, to) : undefined;
+  return { address: `${entry.host}:${entry.port}`, node, error: error ?? privilegeError };
 }

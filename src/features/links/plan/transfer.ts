@@ -14,7 +14,7 @@ import { mapName } from '../link.ts';
 import { chooseDestination, type TransferDestination } from './destination.ts';
 import type { LinkPlanInput, LinkReason, PlannedTransfer } from './types.ts';
 
-/** What is free at both ends, less what the plan has taken. */
+/** Free space in both clusters, minus the plan's reservations. */
 export interface Ledgers {
   source: SpaceLedger;
   target: SpaceLedger;
@@ -30,43 +30,48 @@ interface TransferContext {
 
 type TransferResult = { step: PlannedTransfer; warnings: Warning[] } | { reason: LinkReason };
 
-/** The transfer of one original, or why it is not possible: everything that can be known before a byte is copied. Pure. */
-export function planTransfer(original: ObservedPlanTemplate, drafting: TransferContext): TransferResult {
-  const { input, source } = drafting;
+/**
+ * Plans the transfer of one original, or returns a blocker that can be detected before any data is copied.
+ */
+export function planTransfer(original: ObservedPlanTemplate, context: TransferContext): TransferResult {
+  const { input, source } = context;
   const { vmid, seen } = original;
   const { kind, node, details } = seen;
   const facts = { ...unknownFacts, isRoot: input.source.isRoot };
-  const obstacle = findHostBlocker({ vmid, guest: details, node, target: '', migrates: true, facts });
-  if (obstacle) return { reason: obstacle };
+  const blocker = findHostBlocker({ vmid, guest: details, node, target: '', migrates: true, facts });
+  if (blocker) return { reason: blocker };
   const script = details.needs.files.find(({ key }) => key === 'hookscript');
   if (script && !input.source.isRoot) {
-    const message = `Template ${vmid} has a hook script (${script.volume}), which only root may give a guest at the target; take it out: qm set ${vmid} --delete hookscript`;
+    const message = `Template ${vmid} has a hook script (${script.volume}), which only root can set in the target cluster; remove it with: qm set ${vmid} --delete hookscript`;
     return { reason: { code: 'HOOK_SCRIPT', message } };
   }
   const described = resolveCopySource({ kind, node, disks: details.disks }, source.storages);
   if ('reason' in described) return described;
-  const chosen = chooseDestination({ original, disks: described.source.disks, ...drafting });
+  const chosen = chooseDestination({ original, disks: described.source.disks, ...context });
   if ('reason' in chosen) return chosen;
-  const free = pickVmid(drafting);
+  const free = pickVmid(context);
   if (free === undefined) {
-    const message = `No id is free in cluster ${input.link.to} that is free in ${input.link.from} as well`;
+    const message = `No VMID is free in both cluster ${input.link.to} and cluster ${input.link.from}`;
     return { reason: { code: 'NO_FREE_VMID', message } };
   }
   const step = toPlannedTransfer(original, {
     copy: described.source,
-    place: chosen.place,
+    destination: chosen.destination,
     vmid: free,
     input,
   });
   const repeated = findPreviousRejection(step, input);
   if (repeated) return { reason: repeated };
-  const room = reserveSpace(described.source, { place: chosen.place, drafting });
-  return 'reason' in room
-    ? room
-    : { step, warnings: [...room.warnings, ...listDriveWarnings(original, step)] };
+  const reservation = reserveSpace(described.source, { destination: chosen.destination, context });
+  return 'reason' in reservation
+    ? reservation
+    : { step, warnings: [...reservation.warnings, ...listDriveWarnings(original, step)] };
 }
 
-/** The lowest id that is free at both ends: at the source the copy's marker names it, and is to name nobody there. */
+/**
+ * Picks the lowest VMID that is free in both clusters. The clone's lineage marker names this VMID and must
+ * not match a guest in the source cluster.
+ */
 function pickVmid({ input: { source, target }, taken }: TransferContext): number | undefined {
   const guests = [...source.observation.guests, ...target.observation.guests];
   const used = new Set([...guests.map(({ vmid }) => vmid), ...target.claimed, ...taken]);
@@ -77,14 +82,14 @@ function pickVmid({ input: { source, target }, taken }: TransferContext): number
 
 interface TransferDetails {
   copy: CopySource;
-  place: TransferDestination;
+  destination: TransferDestination;
   vmid: number;
   input: LinkPlanInput;
 }
 
 function toPlannedTransfer(
   original: ObservedPlanTemplate,
-  { copy, place, vmid, input }: TransferDetails,
+  { copy, destination, vmid, input }: TransferDetails,
 ): PlannedTransfer {
   const { seen, name } = original;
   const { details, kind, node } = seen;
@@ -93,9 +98,9 @@ function toPlannedTransfer(
   const bridges = [...new Set(needs.cards.map(({ bridge }) => bridge))].sort();
   const { link } = input;
   const storage = formatMapping(storages, link.storage);
-  // A guest without a card must name one all the same.
+  // Proxmox requires a bridge even if the guest has no network device.
   const bridge = formatMapping(bridges, link.bridge) || mapName(link.bridge, 'vmbr0');
-  const { permissions, entry } = place.facts;
+  const { permissions, entry } = destination.facts;
   const hasScript = needs.files.some(({ key }) => key === 'hookscript');
   return {
     guestKind: kind,
@@ -104,7 +109,7 @@ function toPlannedTransfer(
     sourceGeneration: details.generation,
     name,
     bytes: details.diskBytes,
-    node: place.node,
+    node: destination.node,
     vmid,
     storage,
     bridge,
@@ -117,7 +122,7 @@ function toPlannedTransfer(
   };
 }
 
-/** `a:b,c:d`, as Proxmox wants it of every name. */
+/** Formats a mapping in the Proxmox syntax `a:b,c:d`, listing every name explicitly. */
 function formatMapping(names: readonly string[], map: Readonly<Record<string, string>>): string {
   return names.map((name) => `${name}:${mapName(map, name)}`).join(',');
 }
@@ -127,38 +132,38 @@ function digest(value: unknown): string {
 }
 
 function findPreviousRejection(step: PlannedTransfer, { rejections = [], request, link }: LinkPlanInput) {
-  const before = rejections.find(({ sourceVmid }) => sourceVmid === step.sourceVmid);
-  if (before === undefined || before.basis !== step.basis || request?.retry) return undefined;
-  const message = `${before.message.replace(/\.$/, '')} (run ${before.runId}). It is not sent again until the template, the link or its token's rights change, or somebody asks: hub replicate run --retry --cluster ${link.from} --vmid ${step.sourceVmid}`;
-  return { code: 'REFUSED_BEFORE', message } as const;
+  const previous = rejections.find(({ sourceVmid }) => sourceVmid === step.sourceVmid);
+  if (previous === undefined || previous.basis !== step.basis || request?.retry) return undefined;
+  const message = `${previous.message.replace(/\.$/, '')} (run ${previous.runId}). The transfer is not retried until the template, the link or the token's privileges change. To retry now, run: hub replicate run --retry --cluster ${link.from} --vmid ${step.sourceVmid}`;
+  return { code: 'PREVIOUSLY_REJECTED', message } as const;
 }
 
-/** The copy lies on the source's storages until it is gone, and on the target's for good. */
+/** Reserves temporary space in the source cluster and permanent space in the target cluster. */
 function reserveSpace(
   copy: CopySource,
-  { place, drafting }: { place: TransferDestination; drafting: TransferContext },
+  { destination, context }: { destination: TransferDestination; context: TransferContext },
 ): { warnings: Warning[] } | { reason: LinkReason } {
-  const { ledgers, input } = drafting;
-  const here = ledgers.source.reserve({
+  const { ledgers, input } = context;
+  const sourceSpace = ledgers.source.reserve({
     permanent: [],
     temporary: listSpaceUses(copy.disks, { target: copy.node }),
   });
-  if ('reason' in here) return here;
-  const permanent = place.disks.map(({ disk, storage }) => ({
+  if ('reason' in sourceSpace) return sourceSpace;
+  const permanent = destination.disks.map(({ disk, storage }) => ({
     key: getStorageKey(storage),
     bytes: disk.size,
     from: `${input.link.from}: ${getStorageKey(disk.storage)}`,
-    target: place.node,
+    target: destination.node,
   }));
-  const there = ledgers.target.reserve({ permanent, temporary: [] });
-  if ('reason' in there)
-    return { reason: { ...there.reason, message: `${input.link.to}: ${there.reason.message}` } };
-  return { warnings: [...here.warnings, ...there.warnings] };
+  const targetSpace = ledgers.target.reserve({ permanent, temporary: [] });
+  if ('reason' in targetSpace)
+    return { reason: { ...targetSpace.reason, message: `${input.link.to}: ${targetSpace.reason.message}` } };
+  return { warnings: [...sourceSpace.warnings, ...targetSpace.warnings] };
 }
 
 function listDriveWarnings({ vmid }: ObservedPlanTemplate, { detach, node }: PlannedTransfer): Warning[] {
   return detach.map((drive) => ({
-    code: 'CD_EMPTIED',
-    message: `CD drive ${drive} of the copy on ${node} is empty: what template ${vmid} has in it stays where it is`,
+    code: 'ISO_EJECTED',
+    message: `CD drive ${drive} of the copy on ${node} will be empty: the media of template ${vmid} is not transferred`,
   }));
 }

@@ -7,46 +7,45 @@ import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { PlannedPlacementStatus, PlanRequest, PlanRow } from '../../replication/index.ts';
 import type { LinkEndpoint, Link } from '../link.ts';
 
-/** Why a template is not brought to the other cluster, as words for programs. The list is closed. */
+/** Machine-readable reasons why a template is not transferred. */
 export type LinkReasonCode =
   | ReasonCode
-  | 'NO_ENTRY'
+  | 'NO_ENDPOINT'
   | 'TARGET_NOT_LISTED'
   | 'BRIDGE_MISSING'
   | 'NO_FREE_VMID'
   | 'LEFTOVERS'
   | 'HOOK_SCRIPT';
 
-/** A code and a sentence that says what to do. */
 export interface LinkReason {
   code: LinkReasonCode;
   message: string;
 }
 
-/** One of the two clusters as it is. */
+/** The current state of the source or target cluster. */
 export interface LinkSide {
   findFamily?: FamilyLookup;
   observation: ClusterObservation;
   rows: readonly PlanRow[];
 }
 
-/** What is known of a node of the target by asking it with the link's own token. */
+/** The result of probing an endpoint with the link's token. */
 export interface EndpointFacts {
   entry: LinkEndpoint;
-  /** The node that answers there; undefined when none does, or it does not let us in. */
+  /** Undefined if the endpoint is unreachable or rejects the token. */
   node?: string;
-  /** What the token may do, by path; undefined when that could not be read. */
+  /** The token's privileges by path. Undefined if they could not be read. */
   permissions?: Permissions;
-  /** Why it is no way in. */
-  fault?: string;
+  /** The reason why the endpoint is unusable. */
+  error?: string;
 }
 
-/** A transfer that was refused for good. */
+/** A transfer that Proxmox rejected with a permanent error. */
 export interface RejectedTransfer {
   sourceVmid: number;
   runId: number;
   message: string;
-  /** What it was planned from. */
+  /** Digest of the planning input. The transfer is retried if it changes. */
   basis: string;
 }
 
@@ -54,18 +53,17 @@ export interface LinkPlanInput {
   link: Link;
   source: LinkSide & { isRoot: boolean };
   target: LinkSide & {
-    entries: readonly EndpointFacts[];
-    /** Somebody holds its replication. */
+    endpoints: readonly EndpointFacts[];
     paused?: boolean;
     bridges: ClusterFacts['bridges'];
-    /** The lowest id that it gives to new guests. */
+    /** The target's next free VMID. */
     firstVmid: number;
-    /** Ids that are promised to others. */
+    /** VMIDs reserved by other steps. */
     claimed: ReadonlySet<number>;
   };
-  /** What broken transfers have left at the target, in words: what root has to run there. */
+  /** Cleanup instructions, one for each guest that a failed transfer left in the target cluster. */
   leftovers?: readonly string[];
-  /** VMIDs of originals that are under way to the target. */
+  /** VMIDs of the originals with a transfer in progress. */
   running: ReadonlySet<number>;
   rejections?: readonly RejectedTransfer[];
   /** VMIDs of originals whose version was retired. */
@@ -73,23 +71,22 @@ export interface LinkPlanInput {
   request?: PlanRequest;
 }
 
-/** One original of the source, and what is the case at the target. */
+/** The status of one original in the target cluster. */
 export interface LinkPlacement {
   sourceVmid: number;
   sourceName: string;
   status: PlannedPlacementStatus;
   /** VMID of the outdated copy that the planned transfer replaces. */
   replacesVmid?: number;
-  /** The copy that is there, or will be. */
+  /** VMID of the existing or planned copy. */
   vmid?: number;
   node?: string;
   reason?: LinkReason;
   warnings: Warning[];
-  /** Bytes to be sent; with a step. */
+  /** Bytes to transfer. Set only if a transfer is planned. */
   bytes?: number;
 }
 
-/** A template to be sent. */
 export interface PlannedTransfer {
   guestKind: GuestKind;
   sourceVmid: number;
@@ -97,16 +94,16 @@ export interface PlannedTransfer {
   sourceGeneration: string;
   name: string;
   bytes: number;
-  /** Where it goes. */
+  /** `node` and `vmid` refer to the target cluster. */
   node: string;
   vmid: number;
-  /** Maps `a:b,c:d` as Proxmox takes them. */
+  /** Storage and bridge mappings in the Proxmox syntax `a:b,c:d`. */
   storage: string;
   bridge: string;
-  /** CD drives to be emptied, and keys to be taken out, before it goes. */
+  /** CD drives to eject (`detach`) and options to delete (`remove`) before the migration. */
   detach: string[];
   remove: string[];
-  /** Storages of the source that are read and written on the way. */
+  /** Source storages that the transfer reads and writes. */
   storages: string[];
   basis: string;
 }
@@ -114,9 +111,9 @@ export interface PlannedTransfer {
 export interface LinkPlan {
   from: string;
   to: string;
-  /** Why nothing at all is sent. */
+  /** Set if the whole link is blocked. */
   blocker?: LinkReason;
-  /** By the originals' VMIDs. */
+  /** Sorted by source VMID. */
   lines: LinkPlacement[];
   steps: PlannedTransfer[];
 }

@@ -18,19 +18,19 @@ import type { ReplicationPolicy } from '../policy/policy.ts';
 import { formatReplicaName } from '../policy/replica-name.ts';
 import type { ReplicationRunContext } from '../runtime.ts';
 
-/** A step that failed or was cancelled and left something under its id, and what is there now. */
+/** A failed or cancelled step that may have left a guest at its VMID. */
 export interface LeftoverStep {
   step: StepRow;
-  /** Undefined when its node does not answer: nothing is known. */
+  /** The current state of the VMID, or undefined if it could not be read. */
   inspection?: GuestInspection;
 }
 
-/** A replica that is no template yet, and that no step of the store knows. */
+/** An incomplete replica that no step in the database accounts for. */
 export interface UntrackedClone {
   guest: PresentGuest & { marker: NonNullable<PresentGuest['marker']> };
 }
 
-/** Steps of earlier runs whose guest could not be taken back: they still name its id. */
+/** Finds the steps of earlier runs that still hold a VMID because their guest was not rolled back. */
 export async function findLeftoverSteps({
   engine,
   cluster,
@@ -39,7 +39,7 @@ export async function findLeftoverSteps({
   const steps = await engine.store.prisma.replicationStep.findMany({
     where: {
       clusterId: cluster.id,
-      // Transfers between clusters are found again by their links.
+      // Links recover their own transfers.
       kind: { in: ['REPLICA', 'CLASS_BASE', 'CLASS_TEACHER', 'CLASS_STUDENT'] },
       phase: { in: ['FAILED', 'CANCELLED'] },
       vmid: { not: null },
@@ -49,14 +49,14 @@ export async function findLeftoverSteps({
   return Promise.all(
     steps.map(async (step) => ({
       step,
-      sight: await tryInspect(cluster.client, step.vmid ?? 0, signal),
+      inspection: await tryInspect(cluster.client, step.vmid ?? 0, signal),
     })),
   );
 }
 
 /**
- * Half-made replicas nobody knows of: the database was lost, or a call that had been given up for lost was executed late.
- * Only guests that bear a replica's name, or none yet, are read.
+ * Finds incomplete replicas without a step. They appear if the database was lost or Proxmox executed a
+ * timed-out request late. Inspects only guests that are unnamed or named like a replica.
  */
 export async function findUntrackedClones(
   { engine, cluster, signal }: ReplicationRunContext,
@@ -64,30 +64,30 @@ export async function findUntrackedClones(
 ): Promise<UntrackedClone[]> {
   const names = replicaNames(observation, policy);
   const online = observation.nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name);
-  const suspects = observation.guests.filter(
+  const candidates = observation.guests.filter(
     ({ template, running, name }) => !template && !running && (name === undefined || names.has(name)),
   );
-  const looks = suspects
+  const inspections = candidates
     .filter(({ node }) => online.includes(node))
     .map(({ vmid }) => tryInspect(cluster.client, vmid, signal));
-  const found = (await Promise.all(looks)).flatMap(
+  const found = (await Promise.all(inspections)).flatMap(
     (inspection) => (inspection && toUntrackedClone(inspection)) ?? [],
   );
   const tokens = found.map(({ guest }) => guest.marker.token);
-  const known = await engine.store.prisma.replicationStep.findMany({
+  const trackedSteps = await engine.store.prisma.replicationStep.findMany({
     where: {
       token: { in: tokens },
       OR: [{ phase: { notIn: ['DONE', 'FAILED', 'CANCELLED'] } }, { vmid: { not: null } }],
     },
     select: { token: true },
   });
-  const taken = new Set(known.map(({ token }) => token));
-  const unknown = found.filter(({ guest }) => !taken.has(guest.marker.token));
-  const look = { client: cluster.client, observation, signal };
+  const trackedTokens = new Set(trackedSteps.map(({ token }) => token));
+  const unknown = found.filter(({ guest }) => !trackedTokens.has(guest.marker.token));
+  const context = { client: cluster.client, observation, signal };
   const finished = await Promise.all(
-    unknown.map(({ guest }) => ignoreProxmoxError(wasFinished(guest, look))),
+    unknown.map(({ guest }) => ignoreProxmoxError(wasFinished(guest, context))),
   );
-  return unknown.filter((_stray, index) => finished[index] === false);
+  return unknown.filter((_clone, index) => finished[index] === false);
 }
 
 function tryInspect(
@@ -98,17 +98,17 @@ function tryInspect(
   return ignoreProxmoxError(inspectVmid(client, vmid, signal));
 }
 
-/** A guest that cannot be read now is looked at again in the next pass. */
-async function ignoreProxmoxError<Answer>(asked: Promise<Answer>): Promise<Answer | undefined> {
+/** The next run inspects unreadable guests again. */
+async function ignoreProxmoxError<Result>(request: Promise<Result>): Promise<Result | undefined> {
   try {
-    return await asked;
+    return await request;
   } catch (error) {
     if (isProxmoxError(error)) return undefined;
     throw error;
   }
 }
 
-/** Names that replicas of the templates that are there would have. */
+/** Returns every replica name that the policy could generate for the existing templates. */
 function replicaNames({ templates, nodes }: ClusterObservation, policy: ReplicationPolicy): Set<string> {
   const pairs = templates.flatMap(({ name, vmid }) => nodes.map((node) => ({ name, vmid, node: node.name })));
   return new Set(pairs.map((pair) => formatReplicaName(policy.namePattern, pair)));
@@ -127,12 +127,12 @@ interface InspectionContext {
 }
 
 /**
- * Whether a replica that is no template was one once, so that it is a person's machine now and no half-made copy. Its
- * base volumes tell: Proxmox makes a VM a template before it makes the first. (A container may have them from a
- * conversion that broke off; nobody can tell, so it stays, too.) Where disks have no bases, or were moved since, its
- * tasks tell: what is half made was never converted, nor started. And nobody protects what is half made, or takes a
- * snapshot of it.
- * @throws ProxmoxError when its node does not answer.
+ * Distinguishes a finished replica that a user turned into a regular guest from an incomplete copy. The
+ * evidence is a snapshot, protection that was not inherited, a start or conversion task, or base volumes
+ * (Proxmox sets a VM's template flag before creating them). A container's base volumes may come from an
+ * interrupted conversion, but it is kept to be safe.
+ *
+ * @throws {ProxmoxError} If the node is unreachable.
  */
 async function wasFinished(
   { address, config, marker }: PresentGuest,
@@ -144,7 +144,10 @@ async function wasFinished(
   return starts.length > 0 || conversions.length > 0;
 }
 
-/** A clone has the protection of what it was cloned from: of its source, or of another replica of that. */
+/**
+ * Returns whether a clone could have inherited protection from its source or from another replica of that
+ * source.
+ */
 function inheritsProtection(source: number | undefined, { templates }: ClusterObservation): boolean {
   return templates.some(
     ({ vmid, details }) =>
@@ -153,32 +156,32 @@ function inheritsProtection(source: number | undefined, { templates }: ClusterOb
 }
 
 export interface CloneAssignment {
-  /** Planned steps that a stray is the beginning of. */
-  adopted: { step: PlannedStep; stray: UntrackedClone }[];
-  /** Strays of no use. */
+  /** Planned steps that can resume from an untracked clone. */
+  adopted: { step: PlannedStep; untracked: UntrackedClone }[];
+  /** Untracked clones that no step needs. */
   surplus: UntrackedClone[];
-  /** Planned steps that have to begin from nothing. */
+  /** Planned steps that start from scratch. */
   rest: PlannedStep[];
 }
 
 /**
- * Gives strays to the planned steps whose beginnings they are: same source, same generation, and on the way: on the
- * target node already, or on the node that the copy is made on. Pure.
+ * Matches untracked clones to planned steps. A clone must have the step's source and generation, and be on
+ * the target node or on the node that the step migrates from.
  */
 export function assignUntrackedClones(
   steps: readonly PlannedStep[],
-  strays: readonly UntrackedClone[],
+  untrackedClones: readonly UntrackedClone[],
 ): CloneAssignment {
   const rest = [...steps];
   const adopted: CloneAssignment['adopted'] = [];
   const surplus: UntrackedClone[] = [];
-  for (const stray of strays) {
-    const fits = rest.filter((step) => canAdopt(stray, step));
-    const step = fits.find(({ targetNode }) => targetNode === stray.guest.address.node) ?? fits[0];
-    if (step === undefined) surplus.push(stray);
+  for (const untracked of untrackedClones) {
+    const matches = rest.filter((step) => canAdopt(untracked, step));
+    const step = matches.find(({ targetNode }) => targetNode === untracked.guest.address.node) ?? matches[0];
+    if (step === undefined) surplus.push(untracked);
     else {
       rest.splice(rest.indexOf(step), 1);
-      adopted.push({ step, stray });
+      adopted.push({ step, untracked });
     }
   }
   return { adopted, surplus, rest };
@@ -187,76 +190,80 @@ export function assignUntrackedClones(
 function canAdopt({ guest }: UntrackedClone, step: PlannedStep): boolean {
   const { marker, address } = guest;
   const sameSource = marker.source === step.sourceVmid && marker.generation === step.sourceGeneration;
-  const onTheWay =
-    address.node === step.targetNode || (step.migrate !== undefined && address.node === step.copyNode);
-  return sameSource && onTheWay && address.kind === step.guestKind;
+  const isOnRoute =
+    address.node === step.targetNode || (step.migrate !== undefined && address.node === step.cloneSourceNode);
+  return sameSource && isOnRoute && address.kind === step.guestKind;
 }
 
-/** What becomes of a leftover step: a change of its row, and whether it stands for a planned step from now on. */
+/** The update to apply to a leftover step. */
 export interface Reopening {
   step: StepRow;
   change: StepChange;
-  /** It stands for the planned step of its pair, which is not begun then. */
+  /** Whether the leftover step takes the place of the newly planned step for its placement. */
   active: boolean;
 }
 
 /**
- * Decides about what earlier runs left: nothing is there any more; it turned into a template all the same; or it is gone
- * on with in this run, finished or taken back. Where the plan cannot tell now whether it is wanted, it stays. Pure.
+ * Decides how to recover a leftover step: release its VMID if the guest is gone, mark it DONE if the template
+ * is complete, or else resume or roll it back in this run. Leaves it unchanged if the plan cannot determine
+ * whether the replica is needed.
  */
 export function reopenStep(
   { step, inspection }: LeftoverStep,
   { runId, plan, request }: { runId: number; plan: Plan; request?: PlanRequest },
 ): Reopening {
-  // Until it is known what is there, nothing else is begun for the same pair. What we may not see may never be known:
-  // somebody who asks for another try gets a copy under another id.
+  // Block the placement until the guest can be inspected. A hidden guest may never become readable, so an
+  // explicit retry creates a copy with another VMID.
   if (inspection === undefined) return { step, change: {}, active: true };
   if (inspection.state === 'hidden') return { step, change: {}, active: request?.retry !== true };
-  const judgement = classifyOwnership(inspection, step);
-  if (judgement === 'ABSENT' || judgement === 'FOREIGN')
+  const ownership = classifyOwnership(inspection, step);
+  if (ownership === 'ABSENT' || ownership === 'FOREIGN')
     return { step, change: { vmid: null }, active: false };
-  const finished = judgement === 'OURS' && inspection.state === 'present' && inspection.config.template;
+  const finished = ownership === 'OURS' && inspection.state === 'present' && inspection.config.template;
   if (finished && inspection.address.node === step.targetNode)
     return { step, change: { ...doneColumns, bytesDone: step.bytesTotal }, active: false };
-  const wish = findDemand(step, plan);
-  if (wish === 'UNKNOWN') return { step, change: {}, active: false };
+  const demand = findDemand(step, plan);
+  if (demand === 'UNKNOWN') return { step, change: {}, active: false };
   const state = readCloneState(step);
-  const fresh = { runId, attempts: 0, notBefore: null, upid: null, finishedAt: null, refusedAt: null };
-  if (wish === 'WANTED' && state.verdict === undefined)
-    return { step, change: { ...fresh, ...renew(step, plan), phase: 'CLONING' }, active: true };
-  // Planned in another way by now, it is not made again in the old one: the plan's own step is begun beside it.
-  const again = wish === 'WANTED' && !hasMethodChanged(step, plan);
-  const parameters = formatCloneState({ ...state, verdict: again ? 'RETRY' : 'CANCEL', rounds: 0 });
-  // What was refused and is not wanted again for that reason stays refused; it copies nothing any more.
-  const memory = again ? renew(step, plan) : { refusedAt: step.refusedAt, bytesTotal: 0n };
-  const change = { ...fresh, ...memory, phase: 'TAKING_BACK', parameters } as const;
-  return { step, change, active: again || wish !== 'WANTED' };
+  const reset = { runId, attempts: 0, notBefore: null, upid: null, finishedAt: null, refusedAt: null };
+  if (demand === 'PLANNED' && state.verdict === undefined)
+    return { step, change: { ...reset, ...renew(step, plan), phase: 'CLONING' }, active: true };
+  // If the copy method has changed, only roll back. The newly planned step creates the replica.
+  const shouldRetry = demand === 'PLANNED' && !hasMethodChanged(step, plan);
+  const parameters = formatCloneState({ ...state, verdict: shouldRetry ? 'RETRY' : 'CANCEL', rounds: 0 });
+  // A step that only rolls back keeps its rejection record and copies no data.
+  const retained = shouldRetry ? renew(step, plan) : { refusedAt: step.refusedAt, bytesTotal: 0n };
+  const change = { ...reset, ...retained, phase: 'ROLLING_BACK', parameters } as const;
+  return { step, change, active: shouldRetry || demand !== 'PLANNED' };
 }
 
-/** It goes on from what is the case now; what is made in another way than is planned now keeps what that was planned from. */
+/** Updates the step's basis and size from the current plan, unless the copy method has changed. */
 function renew(step: StepRow, plan: Plan): StepChange {
-  const planned = plan.steps.find((one) => isSamePlacement(one, step));
+  const planned = plan.steps.find((candidate) => isSamePlacement(candidate, step));
   if (planned === undefined || hasMethodChanged(step, plan)) return {};
   return { basis: formatBasis(planned.basis), bytesTotal: BigInt(planned.bytes) };
 }
 
-/** Whether the plan has another source of the bytes, other storages or other calls for it. */
+/** Returns whether the current plan uses a different clone source, storage or copy method. */
 function hasMethodChanged(step: StepRow, { steps }: Plan): boolean {
-  const planned = steps.find((one) => isSamePlacement(one, step));
+  const planned = steps.find((candidate) => isSamePlacement(candidate, step));
   if (planned === undefined || step.basis === null) return false;
-  return hasBasisChanged(parseBasis(step.basis), { way: planned.basis.way });
+  return hasBasisChanged(parseBasis(step.basis), { method: planned.basis.method });
 }
 
-/** Only replicas are wanted by a plan: what is half made of anything else is made anew when somebody asks again. */
-function findDemand(step: StepRow, { steps, placements }: Plan): 'WANTED' | 'UNWANTED' | 'UNKNOWN' {
-  if (step.kind !== 'REPLICA') return 'UNWANTED';
-  if (steps.some((planned) => isSamePlacement(planned, step))) return 'WANTED';
+/**
+ * Determines whether the plan still needs the step's guest. Guests other than replicas are recreated only on
+ * request.
+ */
+function findDemand(step: StepRow, { steps, placements }: Plan): 'PLANNED' | 'EXCLUDED' | 'UNKNOWN' {
+  if (step.kind !== 'REPLICA') return 'EXCLUDED';
+  if (steps.some((planned) => isSamePlacement(planned, step))) return 'PLANNED';
   const placement = placements.find(
     ({ sourceVmid, node }) => sourceVmid === step.sourceVmid && node === step.targetNode,
   );
-  if (placement === undefined) return 'UNWANTED';
-  const settled = placement.status === 'PRESENT' || placement.status === 'NOT_WANTED';
-  return settled || placement.reason?.code === 'REFUSED_BEFORE' ? 'UNWANTED' : 'UNKNOWN';
+  if (placement === undefined) return 'EXCLUDED';
+  const settled = placement.status === 'PRESENT' || placement.status === 'EXCLUDED';
+  return settled || placement.reason?.code === 'PREVIOUSLY_REJECTED' ? 'EXCLUDED' : 'UNKNOWN';
 }
 
 const doneColumns = { phase: 'DONE', errorCode: null, errorMessage: null, errorDetail: null } as const;

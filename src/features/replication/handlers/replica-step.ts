@@ -36,50 +36,49 @@ import {
 import type { PlanBasis, PlannedStep } from '../plan/types.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 
-/** Tries of reading what a copy was planned from. */
 const maxReadAttempts = 5;
 
 /**
- * A refusal is remembered with what the copy was planned from, as far as that is still so: where somebody has changed it
- * meanwhile, it may come back, and is no reason then. What was not known of it is read now. What we may not read has not
- * changed, as far as we know; where Proxmox does not answer nothing is remembered.
+ * Records a rejection together with its planning inputs. Records nothing if Proxmox is unreachable, or if the
+ * inputs have changed since planning, because that change may have caused the failure. Inputs that the
+ * account cannot read count as unchanged.
  */
 async function describeRejection(context: StepContext, step: StepRow): Promise<RejectionRecord> {
   const refusedAt = new Date(context.clock.now());
   if (step.basis === null) return { refusedAt };
   const basis = parseBasis(step.basis);
-  const now = await readCurrentBasis(context, step);
-  if (now === undefined || hasBasisChanged(basis, now)) return {};
-  return { refusedAt, basis: formatBasis({ ...basis, rights: basis.rights ?? now.rights }) };
+  const current = await readCurrentBasis(context, step);
+  if (current === undefined || hasBasisChanged(basis, current)) return {};
+  return { refusedAt, basis: formatBasis({ ...basis, rights: basis.rights ?? current.rights }) };
 }
 
-/** What the copy was planned from, as it is now; undefined when Proxmox does not tell, however often it is asked. */
+/** Reads the current planning inputs. Returns undefined if every attempt fails. */
 async function readCurrentBasis(
   context: StepContext,
   step: StepRow,
 ): Promise<Partial<PlanBasis> | undefined> {
   const { clock, random, settings, signal } = context;
-  for (let tries = 1; tries <= maxReadAttempts; tries += 1) {
+  for (let attempt = 1; attempt <= maxReadAttempts; attempt += 1) {
     try {
-      const [template, storages, rights] = await Promise.all([
+      const [template, storages, privileges] = await Promise.all([
         unlessForbidden(readTemplate(context, step)),
         unlessForbidden(readStorages(context, step)),
         unlessForbidden(readPrivileges(context, step)),
       ]);
-      return { template, storages, rights };
+      return { template, storages, rights: privileges };
     } catch (error) {
       signal.throwIfAborted();
       if (!isProxmoxError(error)) throw error;
-      await clock.sleep(computeBackoff(tries, settings.backOff, random), signal);
+      await clock.sleep(computeBackoff(attempt, settings.backOff, random), signal);
     }
   }
   return undefined;
 }
 
-/** An answer, or undefined where there will be none, however often it is asked for. */
-async function unlessForbidden<Answer>(asked: Promise<Answer>): Promise<Answer | undefined> {
+/** Converts a permanent Proxmox error to undefined. */
+async function unlessForbidden<Result>(request: Promise<Result>): Promise<Result | undefined> {
   try {
-    return await asked;
+    return await request;
   } catch (error) {
     if (isProxmoxError(error) && toFailure(error).action === 'give-up') return undefined;
     throw error;
@@ -87,23 +86,23 @@ async function unlessForbidden<Answer>(asked: Promise<Answer>): Promise<Answer |
 }
 
 async function readTemplate({ client, signal }: StepContext, step: StepRow): Promise<string | undefined> {
-  const { guestKind, sourceVmid, sourceNode, copyVmid, copyNode } = step;
-  if (sourceNode === null || copyVmid === null || copyNode === null) return undefined;
+  const { guestKind, sourceVmid, sourceNode, cloneSourceVmid, cloneSourceNode } = step;
+  if (sourceNode === null || cloneSourceVmid === null || cloneSourceNode === null) return undefined;
   const kind = fromRowKind(guestKind);
   const [source, copy] = await Promise.all([
     getGuestConfig(client, { kind, vmid: sourceVmid, node: sourceNode }, { signal }),
-    getGuestConfig(client, { kind, vmid: copyVmid, node: copyNode }, { signal }),
+    getGuestConfig(client, { kind, vmid: cloneSourceVmid, node: cloneSourceNode }, { signal }),
   ]);
   return digestTemplate([source.digest, copy.digest]);
 }
 
 async function readStorages({ client, signal }: StepContext, step: StepRow): Promise<string> {
   const storages = createStorageMap(observeStorages(await listClusterResources(client, { signal })));
-  return digestStorages([step.copyNode ?? '', step.targetNode].flatMap((node) => storages.all(node)));
+  return digestStorages([step.cloneSourceNode ?? '', step.targetNode].flatMap((node) => storages.all(node)));
 }
 
 async function readPrivileges({ client, signal }: StepContext, step: StepRow): Promise<string> {
-  return digestPrivileges(await getPermissions(client, { signal }), [step.sourceVmid, step.copyVmid ?? 0]);
+  return digestPrivileges(await getPermissions(client, { signal }), [step.sourceVmid, step.cloneSourceVmid ?? 0]);
 }
 
 /** REPLICA: copies a template to another node of its cluster. */
@@ -115,19 +114,19 @@ export const replicaStepHandler: StepHandler = {
     PREPARING: configurePhase,
     MIGRATING: migratePhase,
     CONVERTING: convertPhase,
-    REGISTERING: createRegisterPhase((database, step, now) => recordCreatedTemplate(database, step, { now })),
-    TAKING_BACK: rollbackPhase,
+    REGISTERING: createRegisterPhase((database, step, current) => recordCreatedTemplate(database, step, { now: current })),
+    ROLLING_BACK: rollbackPhase,
   },
   describeRejection,
 };
 
-/** A planned replica as an order to the step machine. */
+/** Converts a planned replica to a step spec for the job engine. */
 export function toReplicaStepSpec(
   step: PlannedStep,
   policy: ReplicationPolicy,
   token: string,
 ): CloneStepSpec {
-  const { guestKind, way, sourceVmid, sourceNode, sourceGeneration, copyVmid, copyNode, targetNode } = step;
+  const { guestKind, method, sourceVmid, sourceNode, sourceGeneration, cloneSourceVmid, cloneSourceNode, targetNode } = step;
   const { clone, migrate, prepare, bandwidthLimit, storages } = step;
   return {
     kind: 'REPLICA',
@@ -136,11 +135,11 @@ export function toReplicaStepSpec(
     sourceVmid,
     sourceNode,
     sourceGeneration,
-    copyVmid,
-    copyNode,
+    cloneSourceVmid,
+    cloneSourceNode,
     targetNode,
     targetStorage: step.targetStorage,
-    way,
+    method,
     name: step.name,
     classId: step.classId,
     replacesVmid: step.replacesVmid,

@@ -48,65 +48,65 @@ export function createReplicationRunHandler(engine: ReplicationRuntime): RunHand
 }
 
 /**
- * Surveys the cluster and writes the run's steps, all in one transaction: what is planned, what earlier runs left half
- * made, and what is to be removed; and with them why nothing is made elsewhere. A run without steps that is found later was not prepared yet, so it is safe to repeat.
+ * Scans the cluster, then stores the new copies, recovered leftovers, removals and placement decisions in one
+ * transaction. A crash before the commit leaves the run without steps, so planning is safe to repeat.
  */
 async function planRun(context: ReplicationRunContext, run: RunRow): Promise<PlanFailure | undefined> {
-  const seen = await loadRunPlan(context, run);
-  const { blocker } = seen.plan;
+  const scan = await loadRunPlan(context, run);
+  const { blocker } = scan.plan;
   if (blocker?.code === 'NO_GUESTS_VISIBLE')
-    return { ...blocker, final: seen.observation.failure?.code === blocker.code };
-  if (!seen.observation.reachable || blocker?.code === 'NO_QUORUM') {
-    const fault = seen.observation.failure ?? blocker;
+    return { ...blocker, final: scan.observation.failure?.code === blocker.code };
+  if (!scan.observation.reachable || blocker?.code === 'NO_QUORUM') {
+    const failure = scan.observation.failure ?? blocker;
     return {
-      code: fault?.code ?? 'UNREACHABLE',
-      message: fault?.message ?? 'The cluster cannot be reached.',
+      code: failure?.code ?? 'UNREACHABLE',
+      message: failure?.message ?? 'The cluster is unreachable.',
     };
   }
   if (blocker !== undefined) {
-    await context.journal.transaction((database) => savePlanDecisions(database, seen.plan));
+    await context.journal.transaction((database) => savePlanDecisions(database, scan.plan));
     return undefined;
   }
   const leftovers = await findLeftoverSteps(context);
   const request = readManualRequest(run);
   const reopened = leftovers.map((leftover) =>
-    reopenStep(leftover, { runId: run.id, plan: seen.plan, request }),
+    reopenStep(leftover, { runId: run.id, plan: scan.plan, request }),
   );
-  const drafted = await buildStepSpecs(context, seen, reopened);
-  const takenUp = await runPlanners(context, seen.observation, request);
-  const orders = [...drafted, ...takenUp.flatMap((part) => part.steps)];
-  await writePlannedRun(context, run, { plan: seen.plan, reopened, orders, takenUp });
-  logPlan(context, run, { seen, steps: orders.length });
+  const drafted = await buildStepSpecs(context, scan, reopened);
+  const contributions = await runPlanners(context, scan.observation, request);
+  const specs = [...drafted, ...contributions.flatMap((part) => part.steps)];
+  await writePlannedRun(context, run, { plan: scan.plan, reopened, specs, contributions });
+  logPlan(context, run, { scan, steps: specs.length });
   return undefined;
 }
 
-/** What the plan came to, and how often each reason stood in the way. */
+/** Logs the number of steps and the number of placements per reason code. */
 function logPlan(
   { engine, cluster }: ReplicationRunContext,
   run: RunRow,
-  { seen, steps }: { seen: ClusterPlan; steps: number },
+  { scan, steps }: { scan: ClusterPlan; steps: number },
 ): void {
   const reasons: Record<string, number> = {};
-  for (const { reason } of seen.plan.placements) {
+  for (const { reason } of scan.plan.placements) {
     if (reason !== undefined) reasons[reason.code] = (reasons[reason.code] ?? 0) + 1;
   }
-  for (const remark of seen.plan.remarks)
-    engine.logger.warn({ runId: run.id, clusterId: cluster.id }, remark);
+  for (const warning of scan.plan.warnings)
+    engine.logger.warn({ runId: run.id, clusterId: cluster.id }, warning);
   engine.logger.info(
     { runId: run.id, clusterId: cluster.id, steps, reasons },
     'Template replication planned',
   );
 }
 
-/** Removals that became possible by what the run made: the old ones that were replaced. */
+/** Adds steps that remove the replicas this run has replaced, and returns their number. */
 async function planReplacedRemovals(context: ReplicationRunContext, run: RunRow): Promise<number> {
-  const seen = await loadRunPlan(context, run);
-  const orders = await buildRemoveSpecs(
+  const scan = await loadRunPlan(context, run);
+  const specs = await buildRemoveSpecs(
     context,
-    seen.plan.removals.filter(({ why }) => why === 'REPLACED'),
+    scan.plan.removals.filter(({ cause }) => cause === 'REPLACED'),
   );
-  await writePlannedRun(context, run, { plan: seen.plan, reopened: [], orders, takenUp: [] });
-  return orders.length;
+  await writePlannedRun(context, run, { plan: scan.plan, reopened: [], specs, contributions: [] });
+  return specs.length;
 }
 
 function loadRunPlan(
@@ -116,36 +116,36 @@ function loadRunPlan(
   return scanAndPlan({ engine, cluster, request: readManualRequest(run), lease, signal });
 }
 
-/** What somebody asked for; undefined of a run that is about everything. */
+/** Returns the scope of a manual run, or undefined for an automatic run. */
 function readManualRequest(run: RunRow): PlanRequest | undefined {
-  const { asked, ...request } = storedRequestSchema.parse(JSON.parse(run.request));
-  return asked ? request : undefined;
+  const { asked: isManual, ...request } = storedRequestSchema.parse(JSON.parse(run.request));
+  return isManual ? request : undefined;
 }
 
 async function buildStepSpecs(
   context: ReplicationRunContext,
-  seen: ClusterPlan,
+  scan: ClusterPlan,
   reopened: readonly Reopening[],
 ): Promise<PlannedStepSpec[]> {
   const { random } = context.engine;
-  const active = reopened.filter((one) => one.active);
-  const steps = seen.plan.steps.filter(
+  const active = reopened.filter((reopening) => reopening.active);
+  const steps = scan.plan.steps.filter(
     (planned) => !active.some(({ step }) => isSamePlacement(planned, step)),
   );
-  const { adopted, surplus, rest } = assignUntrackedClones(steps, await findUntrackedClones(context, seen));
+  const { adopted, surplus, rest } = assignUntrackedClones(steps, await findUntrackedClones(context, scan));
   return [
-    ...adopted.map(({ step, stray }) =>
-      adopt(toReplicaStepSpec(step, seen.policy, stray.guest.marker.token), stray),
+    ...adopted.map(({ step, untracked }) =>
+      adopt(toReplicaStepSpec(step, scan.policy, untracked.guest.marker.token), untracked),
     ),
-    ...rest.map((step) => toReplicaStepSpec(step, seen.policy, createToken(random))),
-    ...surplus.map((stray) =>
-      toRemoveStepSpec(toRemovalTarget(stray), createToken(random), { halfMade: true }),
+    ...rest.map((step) => toReplicaStepSpec(step, scan.policy, createToken(random))),
+    ...surplus.map((untracked) =>
+      toRemoveStepSpec(toRemovalTarget(untracked), createToken(random), { halfMade: true }),
     ),
-    ...(await buildRemoveSpecs(context, seen.plan.removals)),
+    ...(await buildRemoveSpecs(context, scan.plan.removals)),
   ];
 }
 
-/** What other parts of the house have to do, or could not remove earlier. */
+/** Collects the steps that other features add to the run. */
 async function runPlanners(
   { engine, cluster, lease, signal }: ReplicationRunContext,
   observation: ClusterObservation,
@@ -154,12 +154,12 @@ async function runPlanners(
   const { random, hooks } = engine;
   const { id: clusterId, client } = cluster;
   const store = guardStore(engine.store, lease);
-  const pass = { store, random, client, clusterId, observation, request, signal };
-  return Promise.all(hooks.planners.map((plan) => plan(pass)));
+  const plannerContext = { store, random, client, clusterId, observation, request, signal };
+  return Promise.all(hooks.planners.map((plan) => plan(plannerContext)));
 }
 
-function adopt(order: CloneStepSpec, { guest }: UntrackedClone): PlannedStepSpec {
-  return { ...order, vmid: guest.address.vmid, adoptedIn: 'CLONING' };
+function adopt(spec: CloneStepSpec, { guest }: UntrackedClone): PlannedStepSpec {
+  return { ...spec, vmid: guest.address.vmid, adoptedIn: 'CLONING' };
 }
 
 function toRemovalTarget({ guest }: UntrackedClone): RemovalTarget {
@@ -168,16 +168,16 @@ function toRemovalTarget({ guest }: UntrackedClone): RemovalTarget {
   return { vmid, node, guestKind, name: config.name ?? `VM ${vmid}`, sourceVmid: marker.source };
 }
 
-/** What something stands in the way of stays, and is looked at again in the next pass. */
+/** Builds the removal steps. Blocked removals are logged and checked again by the next run. */
 async function buildRemoveSpecs(
   { engine, cluster, signal }: ReplicationRunContext,
   removals: readonly PlannedRemoval[],
 ): Promise<StepSpec[]> {
   const { remove, keep } = await partitionRemovals({ client: cluster.client, signal }, removals);
-  for (const { vmid, why, reason } of keep)
+  for (const { vmid, cause, reason } of keep)
     engine.logger.info(
-      { clusterId: cluster.id, vmid, why, code: reason.code },
-      `${why === 'RETIRED_ORIGINAL' ? 'original' : 'replica'} stays: ${reason.message}`,
+      { clusterId: cluster.id, vmid, cause, code: reason.code },
+      `${cause === 'RETIRED_ORIGINAL' ? 'original' : 'replica'} not removed: ${reason.message}`,
     );
   return remove.map((removal) => toRemoveStepSpec(removal, createToken(engine.random)));
 }
@@ -185,36 +185,36 @@ async function buildRemoveSpecs(
 interface PlannedRun {
   plan: Plan;
   reopened: readonly Reopening[];
-  orders: readonly PlannedStepSpec[];
-  /** What else is written with them. */
-  takenUp: readonly Pick<PlannerResult, 'onCreated'>[];
+  specs: readonly PlannedStepSpec[];
+  /** Hooks to call in the transaction that creates the steps. */
+  contributions: readonly Pick<PlannerResult, 'onCreated'>[];
 }
 
 async function writePlannedRun(
   { journal, cluster, engine }: ReplicationRunContext,
   run: RunRow,
-  { plan, reopened, orders, takenUp }: PlannedRun,
+  { plan, reopened, specs, contributions }: PlannedRun,
 ): Promise<void> {
   const clusterId = cluster.id;
-  const rows = orders.map((order) => toRow(order, { runId: run.id, clusterId, now: engine.clock.now() }));
+  const rows = specs.map((spec) => toRow(spec, { runId: run.id, clusterId, now: engine.clock.now() }));
   await journal.transaction(async (database) => {
     for (const { step, change } of reopened)
       await database.replicationStep.update({ where: { id: step.id }, data: change });
-    // A token belongs to one row: that of a step which ended long ago gives way to the one that goes on with its guest.
+    // Tokens are unique, so a step that adopts a guest replaces the finished step that created it.
     const tokens = rows.map(({ token }) => token);
     await database.replicationStep.deleteMany({ where: { token: { in: tokens } } });
     for (const data of chunk(rows)) await database.replicationStep.createMany({ data });
     await recount(database, run.id);
     await savePlanDecisions(database, plan);
-    for (const part of takenUp) await part.onCreated?.(database);
+    for (const part of contributions) await part.onCreated?.(database);
   });
 }
 
 function toRow(
-  { adoptedIn, ...order }: PlannedStepSpec,
-  place: { runId: number; clusterId: string; now: number },
+  { adoptedIn, ...spec }: PlannedStepSpec,
+  context: { runId: number; clusterId: string; now: number },
 ): StepData {
-  const { now, ...ids } = place;
-  const data = { ...toNewStep(order), ...ids };
+  const { now, ...ids } = context;
+  const data = { ...toNewStep(spec), ...ids };
   return adoptedIn ? { ...data, phase: adoptedIn, startedAt: new Date(now) } : data;
 }

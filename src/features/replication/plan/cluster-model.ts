@@ -6,26 +6,24 @@ import { compareStrings } from '../../../lib/compare.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { PlanInput, PlanRow, RunningStep } from './types.ts';
 
-/** What is planned with: the observation and the rows, joined and indexed. */
+/** The planner's indexed view of a cluster, which joins the scan with the database rows. */
 export interface ClusterModel {
   nodes: ObservedNode[];
   storages: StorageMap;
-  /** Originals and class bases by vmid, sorted. */
+  /** Originals and class bases, sorted by VMID. */
   sources: PlanTemplate[];
   sameNames: SameNameIndex;
   /** Replicas by `source/node`, sorted by vmid. The source is undefined if its VMID was reused. */
   replicas: Map<string, PlanTemplate[]>;
-  /** Steps under way by `source/node`. */
+  /** Unfinished steps by `source/node`. */
   running: Map<string, RunningStep>;
   gone: ReadonlySet<number>;
-  /** What the cluster said of itself beyond its lists, where it was asked. */
+  /** Privileges and host resources, if they were read. */
   facts?: ClusterFacts;
 }
 
-/** What of a plan's input a world is made of. */
 export type ClusterModelInput = Pick<PlanInput, 'observation' | 'rows' | 'running' | 'facts' | 'findFamily'>;
 
-/** One (source, node) as a key. */
 export function formatPlacementKey(sourceVmid: number | undefined, node: string | null): string {
   return `${sourceVmid}/${node}`;
 }
@@ -71,7 +69,7 @@ function isReplicaStep({ kind }: RunningStep): boolean {
   return kind === 'REPLICA';
 }
 
-/** Of several rows of one vmid (left by the predecessor) the one that knows a source speaks. */
+/** Keeps one row per VMID, preferring a row with a source. The legacy application could create duplicates. */
 function deduplicateRows(rows: readonly PlanRow[]): PlanRow[] {
   const chosen = new Map<number, PlanRow>();
   for (const row of [...rows].sort(byVmid)) {
@@ -89,11 +87,11 @@ function joinTemplates(
   const lineageOf = (vmid: number): Lineage => lineages.get(vmid) ?? { role: 'original', marked: false };
   const observed = new Set(templates.map(({ vmid }) => vmid));
   const chosen = deduplicateRows(rows);
-  const known = new Map(chosen.map((row) => [row.vmid, row]));
+  const rowsByVmid = new Map(chosen.map((row) => [row.vmid, row]));
   const items = templates.map((template): PlanTemplate => {
     const { vmid, kind, name, node, details, seen } = template;
     const lineage = lineageOf(vmid);
-    const row = known.get(vmid);
+    const row = rowsByVmid.get(vmid);
     return {
       vmid,
       kind,
@@ -116,11 +114,11 @@ function byVmid(a: { vmid: number }, b: { vmid: number }): number {
 }
 
 /**
- * Originals of one kind that bear one name on different nodes: perhaps one template that was made by hand on each node.
- * Identity is never a name, so it takes a word of the policy to treat them as one. One whose node is off counts as well.
+ * Groups originals with the same kind and name on different nodes, including offline nodes. They may be
+ * manual copies of one template, but are treated as such only if the policy sets `sameName: merge`.
  */
 export interface SameNameIndex {
-  /** The others, by vmid; empty for a name that is there once. */
+  /** Lists the originals with the same name on other nodes, sorted by VMID. */
   others(source: PlanTemplate): readonly PlanTemplate[];
 }
 
@@ -130,24 +128,22 @@ function indexSameNames(sources: readonly PlanTemplate[]): SameNameIndex {
   return {
     others: (source) => {
       const group = groups.get(`${source.kind} ${source.name}`) ?? [];
-      return group.includes(source) ? group.filter((one) => one.node !== source.node) : [];
+      return group.includes(source) ? group.filter((other) => other.node !== source.node) : [];
     },
   };
 }
 
-/** A template that is there, or was there and is merely not seen now. */
+/** A template that exists, or is presumed to exist although this scan could not read it. */
 export interface PlanTemplate {
   vmid: number;
   name: string;
   node: string | null;
-  /** Undefined where the cluster does not list it. */
+  /** Undefined if the cluster does not list the template. */
   kind?: GuestKind;
   lineage: Lineage;
-  /** What the store knows of it. */
   row?: PlanRow;
-  /** Undefined when this scan did not see it: it is neither copied nor held for missing. */
+  /** Undefined if this scan could not read the template. It is then neither copied nor considered missing. */
   seen?: ObservedTemplate & { details: TemplateDetails };
 }
 
-/** A source that was seen. */
 export type ObservedPlanTemplate = PlanTemplate & { seen: NonNullable<PlanTemplate['seen']> };

@@ -1,52 +1,51 @@
-import type { PlanVerdict } from '../../../../prisma/generated/sqlite/client.ts';
+import type { PlacementDecision as DecisionRow } from '../../../../prisma/generated/sqlite/client.ts';
 import type { ReasonCode } from '../../../guests/index.ts';
 import type { PlannedPlacement, Plan } from './types.ts';
 
-/** Why an original has no current replica on a node, as a plan says it. */
-export type PlacementDecision = Omit<PlanVerdict, 'clusterId'>;
+/** A plan's explanation of why an original has no current replica on a node. */
+export type PlacementDecision = Omit<DecisionRow, 'clusterId'>;
 
-/** What a plan changes about the verdicts that are known. */
 export interface DecisionChanges {
-  /** New ones, and those that are others by now. */
-  readonly written: readonly PlacementDecision[];
-  /** Those that hold no longer; changed ones are among them. */
-  readonly taken: readonly PlacementDecision[];
+  /** New and changed decisions to insert. */
+  readonly toInsert: readonly PlacementDecision[];
+  /** Obsolete decisions to delete, including the old versions of changed decisions. */
+  readonly toDelete: readonly PlacementDecision[];
 }
 
-/** What the state of a node says, which is kept with the node and may be another at any time. */
+/** These reasons are not stored as decisions, because the node's row has more current information. */
 const nodeStateCodes: ReadonlySet<ReasonCode> = new Set(['NODE_OFFLINE', 'NODE_UNKNOWN']);
 
 /**
- * Compares what is known with a plan. One that could not see its cluster changes nothing; where it did not look as far as
- * storage and space, what stood in the way there still counts. Pure.
+ * Compares the stored decisions with a plan. A plan that could not read the cluster changes nothing. A stored
+ * blocker is kept if the plan did not reach the storage checks for its placement.
  */
-export function diffPlacementDecisions(known: readonly PlacementDecision[], plan: Plan): DecisionChanges {
-  if (plan.blocker !== undefined && plan.blocker.code !== 'PAUSED') return { written: [], taken: [] };
-  const left = new Map(known.map((verdict) => [formatKey(verdict), verdict]));
+export function diffPlacementDecisions(stored: readonly PlacementDecision[], plan: Plan): DecisionChanges {
+  if (plan.blocker !== undefined && plan.blocker.code !== 'PAUSED') return { toInsert: [], toDelete: [] };
+  const obsolete = new Map(stored.map((decision) => [formatKey(decision), decision]));
   const steps = new Set(plan.steps.map((step) => formatKey({ ...step, node: step.targetNode })));
-  const written: PlacementDecision[] = [];
+  const toInsert: PlacementDecision[] = [];
   for (const placement of plan.placements) {
     const key = formatKey(placement);
-    const before = left.get(key);
-    const verdict = toDecision(placement, { before, hasStep: steps.has(key) });
-    if (before && verdict && isSame(before, verdict)) left.delete(key);
-    else if (verdict) written.push(verdict);
+    const before = obsolete.get(key);
+    const decision = toDecision(placement, { before, hasStep: steps.has(key) });
+    if (before && decision && isSame(before, decision)) obsolete.delete(key);
+    else if (decision) toInsert.push(decision);
   }
-  return { written, taken: [...left.values()] };
+  return { toInsert, toDelete: [...obsolete.values()] };
 }
 
 function toDecision(
   { sourceVmid, node, status, reason }: PlannedPlacement,
   { before, hasStep }: { before: PlacementDecision | undefined; hasStep: boolean },
 ): PlacementDecision | undefined {
-  if (status === 'PRESENT' || status === 'BEING_MADE' || hasStep) return undefined;
-  const isOpen = reason === undefined || reason.code === 'NOT_REQUESTED' || nodeStateCodes.has(reason.code);
-  if (isOpen || status === 'WANTED')
-    return before?.status === 'NOT_WANTED' || before?.status === 'SHARED' ? undefined : before;
+  if (status === 'PRESENT' || status === 'IN_PROGRESS' || hasStep) return undefined;
+  const isUndecided = reason === undefined || reason.code === 'NOT_REQUESTED' || nodeStateCodes.has(reason.code);
+  if (isUndecided || status === 'PLANNED')
+    return before?.status === 'EXCLUDED' || before?.status === 'SHARED' ? undefined : before;
   return {
     sourceVmid,
     node,
-    status: reason.code === 'SHARED_STORAGE' && status === 'NOT_WANTED' ? 'SHARED' : status,
+    status: reason.code === 'SHARED_STORAGE' && status === 'EXCLUDED' ? 'SHARED' : status,
     reasonCode: reason.code,
     reason: reason.message,
   };

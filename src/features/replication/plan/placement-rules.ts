@@ -6,20 +6,20 @@ import { findNodeExclusion, findTemplateExclusion } from '../policy/selection.ts
 import { formatPlacementKey, type ClusterModel, type PlanTemplate } from './cluster-model.ts';
 import type { PlanInput, PlannedPlacement, PlanRequest } from './types.ts';
 
-/** A placement for which a step may be drafted; `outdated` is what the step would replace. */
+/** A placement that needs a copy. `outdated` is the replica that the copy would replace. */
 export interface CopyCandidate {
   source: PlanTemplate;
   node: string;
   outdated?: PlanTemplate;
 }
 
-/** What is the case at one (source, node): settled, or open for a step. */
+/** The status of a placement, with a candidate if it needs a copy. */
 export interface PlacementEvaluation {
   placement: PlannedPlacement;
   candidate?: CopyCandidate;
 }
 
-/** Judges one (source, node) by everything but storage and space. */
+/** Evaluates one placement against all rules except those for storage and free space. */
 export function evaluatePlacement(
   { source, node }: { source: PlanTemplate; node: ClusterModel['nodes'][number] },
   { input, model }: { input: PlanInput; model: ClusterModel },
@@ -39,19 +39,19 @@ export function evaluatePlacement(
 
   const outdated = replicas[0];
   const running = model.running.get(formatPlacementKey(source.vmid, node.name));
-  if (running) return { placement: { ...base, status: 'BEING_MADE', vmid: running.vmid ?? outdated?.vmid } };
+  if (running) return { placement: { ...base, status: 'IN_PROGRESS', vmid: running.vmid ?? outdated?.vmid } };
 
-  const refusal = findPlacementReasons({ source, node }, { input, model });
-  if (!outdated) return evaluateMissing(base, { source, refusal });
+  const reasons = findPlacementReasons({ source, node }, { input, model });
+  if (!outdated) return evaluateMissing(base, { source, reasons });
   return evaluateOutdated(
     { ...base, status: 'OUTDATED', vmid: outdated.vmid },
-    { source, outdated, refusal, input },
+    { source, outdated, reasons, input },
   );
 }
 
 type PlacementBase = Omit<PlannedPlacement, 'status'>;
 
-/** What speaks against a step: the policy, or the state of the node or source. */
+/** Reasons not to copy. Exclusions come from the policy, blockers from the state of the cluster. */
 interface PlacementReasons {
   exclusion?: Reason;
   blocker?: Reason;
@@ -77,12 +77,12 @@ function findPlacementReasons(
 
 function evaluateMissing(
   base: PlacementBase,
-  { source, refusal }: { source: PlanTemplate; refusal: PlacementReasons },
+  { source, reasons }: { source: PlanTemplate; reasons: PlacementReasons },
 ): PlacementEvaluation {
-  const { exclusion, blocker } = refusal;
-  if (exclusion) return { placement: { ...base, status: 'NOT_WANTED', reason: exclusion } };
-  if (blocker) return { placement: { ...base, status: 'NOT_POSSIBLE', reason: blocker } };
-  return { placement: { ...base, status: 'WANTED' }, candidate: { source, node: base.node } };
+  const { exclusion, blocker } = reasons;
+  if (exclusion) return { placement: { ...base, status: 'EXCLUDED', reason: exclusion } };
+  if (blocker) return { placement: { ...base, status: 'BLOCKED', reason: blocker } };
+  return { placement: { ...base, status: 'PLANNED' }, candidate: { source, node: base.node } };
 }
 
 function evaluateOutdated(
@@ -90,21 +90,21 @@ function evaluateOutdated(
   {
     source,
     outdated,
-    refusal,
+    reasons,
     input,
-  }: { source: PlanTemplate; outdated: PlanTemplate; refusal: PlacementReasons; input: PlanInput },
+  }: { source: PlanTemplate; outdated: PlanTemplate; reasons: PlacementReasons; input: PlanInput },
 ): PlacementEvaluation {
-  const reason = refusal.exclusion ?? refusal.blocker;
+  const reason = reasons.exclusion ?? reasons.blocker;
   if (reason) return { placement: { ...placement, reason } };
   if (input.policy.outdated === 'replace')
     return { placement, candidate: { source, node: placement.node, outdated } };
-  const message = 'The policy keeps replicas of older generations (outdated: keep)';
+  const message = 'The policy keeps outdated replicas (outdated: keep)';
   return { placement: { ...placement, reason: { code: 'OUTDATED_KEPT', message } } };
 }
 
 /**
- * A replica is outdated when both generations are known and differ, or its source was seen to be no template since it
- * was made.
+ * Returns false if the generations are known to differ, or the source has been a regular guest since the
+ * replica was copied.
  */
 export function isCurrentReplica({ lineage, row }: PlanTemplate, source: PlanTemplate): boolean {
   if (isReopenedSince(source.row, row)) return false;
@@ -113,30 +113,30 @@ export function isCurrentReplica({ lineage, row }: PlanTemplate, source: PlanTem
   return generation === undefined || sourceGeneration === undefined || generation === sourceGeneration;
 }
 
-/** Why a source is not wanted on a node; undefined when it is. */
+/** Returns the reason a source should not be replicated to a node, if any. */
 function findExclusion(
   { source, node }: { source: PlanTemplate; node: string },
   { policy, classes = [], request, retired }: Pick<PlanInput, 'policy' | 'classes' | 'request' | 'retired'>,
 ): Reason | undefined {
-  const refused = findNodeExclusion(policy, node);
-  if (refused) return refused;
+  const nodeExclusion = findNodeExclusion(policy, node);
+  if (nodeExclusion) return nodeExclusion;
   if (source.lineage.role !== 'class-base') {
     if (retired?.has(source.vmid)) {
-      const message = `The version of template ${source.vmid} was retired: no more replicas of it are made`;
+      const message = `Template ${source.vmid} belongs to a retired version and is no longer replicated`;
       return { code: 'VERSION_RETIRED', message };
     }
-    const asked = request !== undefined && isRequested(request, { source, node });
-    return findTemplateExclusion(policy, { ...toSelectable(source), vmid: source.vmid }, asked);
+    const requested = request !== undefined && isRequested(request, { source, node });
+    return findTemplateExclusion(policy, { ...toSelectable(source), vmid: source.vmid }, requested);
   }
   const demand = classes.find(({ classId }) => classId === source.lineage.classId);
   if (demand?.nodes.includes(node)) return undefined;
   return {
-    code: 'CLASS_DOES_NOT_ASK',
-    message: `No class asks for its base template ${source.vmid} on node ${node}`,
+    code: 'NOT_REQUIRED_BY_CLASS',
+    message: `No class requires base template ${source.vmid} on node ${node}`,
   };
 }
 
-/** Whether a request (or the lack of one) covers a pair. */
+/** Returns whether a request covers a placement. An undefined request covers all placements. */
 export function isRequested(
   request: PlanRequest | undefined,
   { source, node }: { source: Pick<PlanTemplate, 'vmid'>; node: string },
@@ -145,22 +145,22 @@ export function isRequested(
   return (
     (vmids === undefined || vmids.includes(source.vmid)) &&
     (nodes === undefined || nodes.includes(node)) &&
-    (places === undefined || places.some((place) => place.vmid === source.vmid && place.node === node))
+    (places === undefined || places.some((placement) => placement.vmid === source.vmid && placement.node === node))
   );
 }
 
-/** Why a source cannot be copied now, wherever to. */
+/** Returns the reason a source cannot currently be copied to any node, if there is one. */
 export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Reason | undefined {
   const online = model.nodes.some(({ name, state }) => name === source.node && state === 'ONLINE');
   if (!source.seen || !online) {
-    const message = `Template ${source.vmid} on node ${source.node ?? 'unknown'} was not seen by this scan`;
-    return { code: 'SOURCE_NOT_SEEN', message };
+    const message = `The scan could not read template ${source.vmid} on node ${source.node ?? 'unknown'}`;
+    return { code: 'SOURCE_UNAVAILABLE', message };
   }
   const lock = source.seen.lock ?? source.seen.details.lock;
   if (lock === undefined) return undefined;
   return {
     code: 'SOURCE_LOCKED',
-    message: `Template ${source.vmid} is locked (${lock}); it is tried again later`,
+    message: `Template ${source.vmid} is locked (${lock}); a later run will retry`,
   };
 }
 
@@ -169,7 +169,9 @@ interface SharedStorageInput {
   readonly model: Pick<ClusterModel, 'storages'>;
 }
 
-/** With `sharedStorage: skip`, a template wholly on storage that the node shares is as good as there. */
+/**
+ * With `sharedStorage: skip`, excludes a node that can reach all of the template's disks on shared storage.
+ */
 function findSharedStorageExclusion(
   pair: { source: PlanTemplate; node: string },
   input: SharedStorageInput,
@@ -177,22 +179,24 @@ function findSharedStorageExclusion(
   const storages = findSharedStorages(pair, input);
   if (storages === undefined || storages.some(({ active }) => !active)) return undefined;
   const { source, node } = pair;
-  const message = `Template ${source.vmid} lies on storage that node ${node} shares, and the policy keeps one copy there`;
+  const message = `Template ${source.vmid} is available to node ${node} on shared storage and needs no replica (sharedStorage: skip)`;
   return { code: 'SHARED_STORAGE', message };
 }
 
-/** Such a storage may be away from the node for a while, as after a start: that is no reason for a copy. */
+/**
+ * Avoids creating a replica just because shared storage is temporarily inactive, for example after a reboot.
+ */
 function findSharedStorageBlocker(
   pair: { source: PlanTemplate; node: string },
   input: SharedStorageInput,
 ): Reason | undefined {
-  const away = findSharedStorages(pair, input)?.find(({ active }) => !active);
-  if (away === undefined) return undefined;
-  const message = `Storage ${away.name}, which node ${pair.node} shares, is not active there now`;
+  const inactive = findSharedStorages(pair, input)?.find(({ active }) => !active);
+  if (inactive === undefined) return undefined;
+  const message = `Shared storage ${inactive.name} is currently inactive on node ${pair.node}`;
   return { code: 'STORAGE_UNAVAILABLE', message };
 }
 
-/** The storages of a template, as a node sees them, where the policy counts them as shared and the node shares all of them. */
+/** Returns the template's storages if the policy skips shared storage and the node shares all of them. */
 function findSharedStorages(
   { source, node }: { source: PlanTemplate; node: string },
   { policy, model }: SharedStorageInput,
@@ -219,27 +223,27 @@ interface SameNameInput {
   policy: Pick<ReplicationPolicy, 'sameName'>;
 }
 
-/** With `sameName: one`: why another one of the name stands for this one on a node. */
+/** With `sameName: merge`, excludes a placement that another original with the same name covers. */
 function findSameNameExclusion({ source, node, others, policy }: SameNameInput): Reason | undefined {
-  if (policy.sameName !== 'one') return undefined;
-  const there = others.find((other) => other.node === node);
-  if (there) {
-    const message = `Template ${there.vmid} on node ${node} bears the same name, and the policy treats them as one (sameName: one)`;
+  if (policy.sameName !== 'merge') return undefined;
+  const onNode = others.find((other) => other.node === node);
+  if (onNode) {
+    const message = `Template ${onNode.vmid} on node ${node} has the same name and counts as the same template (sameName: merge)`;
     return { code: 'SAME_NAME', message };
   }
   const first = others.find(({ vmid }) => vmid < source.vmid);
   if (first === undefined) return undefined;
-  const message = `Template ${first.vmid} bears the same name and is copied in its place (sameName: one)`;
+  const message = `Template ${first.vmid} has the same name and is replicated instead (sameName: merge)`;
   return { code: 'SAME_NAME', message };
 }
 
-/** Without it: two of a name become one on each node for each of them, which is seldom what was meant. */
+/** Warns that originals with the same name are replicated separately, which is rarely intended. */
 export function listSameNameWarnings({
   source,
   others,
 }: Pick<SameNameInput, 'source' | 'others'>): Warning[] {
   if (others.length === 0) return [];
   const named = others.map(({ vmid, node }) => `${vmid} on ${node}`).join(', ');
-  const message = `${source.name} is there more than once (${source.vmid} on ${source.node}, ${named}), and each is copied by itself; if it is one template made by hand on each node, set sameName: one in the policy`;
+  const message = `Several templates are named ${source.name} (${source.vmid} on ${source.node}, ${named}), and each is replicated separately. If they are copies of the same template, set sameName: merge in the policy`;
   return [{ code: 'SAME_NAME', message }];
 }

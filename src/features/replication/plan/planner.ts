@@ -23,18 +23,18 @@ import { draftStep, type StepDraft } from './step-draft.ts';
 import type { PastRejection, PlannedPlacement, Plan, PlanInput, PlannedStep } from './types.ts';
 
 /**
- * What should be there minus what is there. Pure: the same input, in whatever order its lists are, gives the same plan,
- * and the plan of a cluster in which everything wanted is there has no steps.
+ * Computes the copies and removals that bring a cluster to its desired state. The function is pure and
+ * independent of input order. The plan for a fully replicated cluster has no steps.
  */
 export function planReplication(input: PlanInput): Plan {
   const { observation, policy } = input;
   const model = buildClusterModel(input);
   const blocker = findClusterBlocker(input);
   const ledger = createSpaceLedger(observation.storages, policy.overcommit);
-  const placed = model.sources
+  const evaluations = model.sources
     .flatMap((source) => model.nodes.map((node) => evaluatePlacement({ source, node }, { input, model })))
     .sort(bySizeDescending);
-  const results = placed.map((one) => planPlacement(one, { input, model, ledger }));
+  const results = evaluations.map((evaluation) => planPlacement(evaluation, { input, model, ledger }));
   const steps = blocker ? [] : results.flatMap(({ step }) => step ?? []);
   const removals = blocker ? { now: [], later: [] } : planReplicaRemovals({ input, model, policy }, steps);
   const originals = blocker ? { ready: [], deferred: [] } : planOriginalRemovals({ input, model });
@@ -43,7 +43,7 @@ export function planReplication(input: PlanInput): Plan {
     blocker,
     placements: results.map(({ placement }) => placement).sort(bySourceAndNode),
     steps,
-    remarks: findUnknownPolicyNames(policy, {
+    warnings: findUnknownPolicyNames(policy, {
       nodes: observation.nodes.map(({ name }) => name),
       storages: [...new Set(observation.storages.map(({ name }) => name))],
       templates: model.sources,
@@ -54,18 +54,18 @@ export function planReplication(input: PlanInput): Plan {
   };
 }
 
-/** Why nothing at all is begun. */
+/** Returns the reason no work can start on the cluster, if any. */
 function findClusterBlocker({ observation, policy }: PlanInput): Reason | undefined {
   const { reachable, quorate, clusterId, failure, guestsHidden } = observation;
   if (!reachable) {
     return {
       code: 'CLUSTER_UNREACHABLE',
-      message: failure?.message ?? `Cluster ${clusterId} cannot be reached`,
+      message: failure?.message ?? `Cluster ${clusterId} is unreachable`,
     };
   }
   if (guestsHidden) return { code: 'NO_GUESTS_VISIBLE', message: guestsHidden.message };
   if (quorate === false) {
-    return { code: 'NO_QUORUM', message: `Cluster ${clusterId} has no quorum and refuses every change` };
+    return { code: 'NO_QUORUM', message: `Cluster ${clusterId} has no quorum and rejects all changes` };
   }
   return policy.paused
     ? { code: 'PAUSED', message: `Replication of cluster ${clusterId} is paused` }
@@ -78,14 +78,14 @@ interface PlanningContext {
   ledger: SpaceLedger;
 }
 
-/** Storage and space have the last word on an opening. */
+/** Creates a step for a copy candidate if the storages and their free space allow it. */
 function planPlacement(
   { placement, candidate }: PlacementEvaluation,
   { input, model, ledger }: PlanningContext,
 ): { placement: PlannedPlacement; step?: PlannedStep } {
   if (!candidate || !isObserved(candidate.source)) return { placement };
   if (!isRequested(input.request, candidate)) {
-    const message = 'It is wanted, but this request asks for other templates or nodes';
+    const message = 'The policy requires this replica, but the request covers only other templates or nodes';
     return { placement: { ...placement, reason: { code: 'NOT_REQUESTED', message } } };
   }
   const draft = draftStep({
@@ -99,11 +99,14 @@ function planPlacement(
   const result = 'reason' in draft ? draft : admitDraft(draft, { input, model, ledger });
   if ('reason' in result) return { placement: blockPlacement(placement, result.reason) };
   const { step, warnings } = result;
-  const told = warnings.length === 0 ? {} : { warnings };
-  return { placement: { ...placement, way: step.way, ...told }, step };
+  const optionalWarnings = warnings.length === 0 ? {} : { warnings };
+  return { placement: { ...placement, method: step.method, ...optionalWarnings }, step };
 }
 
-/** A draft may be carried out unless it was refused before, or there is no room. */
+/**
+ * Accepts a draft and reserves its space, unless Proxmox rejected the same copy earlier or space is
+ * insufficient.
+ */
 function admitDraft(
   draft: StepDraft,
   { input, model, ledger }: PlanningContext,
@@ -112,11 +115,11 @@ function admitDraft(
   const past = input.request?.retry ? undefined : findPastRejection(step, input);
   const repeated = findRejectionBlocker(past, step);
   if (repeated) return { reason: repeated };
-  const room = ledger.reserve(draft.route);
-  if ('reason' in room) return room;
+  const reservation = ledger.reserve(draft.route);
+  if ('reason' in reservation) return reservation;
   const source = model.sources.find(({ vmid }) => vmid === step.sourceVmid);
-  const named = source ? listSameNameWarnings({ source, others: model.sameNames.others(source) }) : [];
-  return { ...draft, warnings: [...draft.warnings, ...room.warnings, ...named] };
+  const nameWarnings = source ? listSameNameWarnings({ source, others: model.sameNames.others(source) }) : [];
+  return { ...draft, warnings: [...draft.warnings, ...reservation.warnings, ...nameWarnings] };
 }
 
 function findPastRejection(step: PlannedStep, { rejections = [] }: PlanInput): PastRejection | undefined {
@@ -126,12 +129,12 @@ function findPastRejection(step: PlannedStep, { rejections = [] }: PlanInput): P
 }
 
 function blockPlacement(placement: PlannedPlacement, reason: Reason): PlannedPlacement {
-  // What was tried and refused has failed; what nobody would try is not possible.
-  const status = reason.code === 'REFUSED_BEFORE' ? 'FAILED' : 'NOT_POSSIBLE';
+  // FAILED means that a copy was attempted; BLOCKED means that none can be attempted.
+  const status = reason.code === 'PREVIOUSLY_REJECTED' ? 'FAILED' : 'BLOCKED';
   return { ...placement, status: placement.status === 'OUTDATED' ? 'OUTDATED' : status, reason };
 }
 
-/** Current replicas that were seen on nodes that are online, and can be copied instead of the source. */
+/** Lists the current replicas on online nodes that can be cloned instead of the source. */
 function findCloneSources({ source }: CopyCandidate, model: ClusterModel): ObservedPlanTemplate[] {
   const online = model.nodes.filter(({ state }) => state === 'ONLINE');
   return (
@@ -139,7 +142,7 @@ function findCloneSources({ source }: CopyCandidate, model: ClusterModel): Obser
       .flatMap(({ name }) => model.replicas.get(formatPlacementKey(source.vmid, name)) ?? [])
       .filter(isObserved)
       .filter((copy) => copy.lineage.marked && !copy.seen.lock && isCurrentReplica(copy, source))
-      // One that was no template in between may hold anything.
+      // A replica that has been a regular guest may have been modified.
       .filter((copy) => !isReopenedSince(copy.row, copy.row))
       .sort((a, b) => a.vmid - b.vmid)
   );
@@ -149,7 +152,7 @@ function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {
   return item.seen !== undefined;
 }
 
-/** Longest copies first: whoever takes the steps in this order is not left waiting for a long one at the end. */
+/** Sorts the largest copies first, so that a long copy does not delay the end of the run. */
 function bySizeDescending(a: PlacementEvaluation, b: PlacementEvaluation): number {
   return getCopyBytes(b) - getCopyBytes(a) || bySourceAndNode(a.placement, b.placement);
 }

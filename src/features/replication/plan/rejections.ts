@@ -14,7 +14,7 @@ const basisSchema = z.object({
   policy: z.string(),
   storages: z.string(),
   rights: z.string().optional(),
-  way: z.string(),
+  method: z.string(),
   room: z.number().optional(),
 });
 
@@ -26,32 +26,32 @@ export function parseBasis(text: string): PlanBasis {
   return basisSchema.parse(JSON.parse(text));
 }
 
-/** Room that somebody has made on a full storage; less comes and goes by itself. */
+/** Smaller gains in free space are normal fluctuation and do not justify a retry. */
 const significantFreedBytes = 2 ** 30;
 
-/** Why a copy is not tried again: it was refused, and nothing that matters has changed since. Pure. */
+/** Returns a blocker if Proxmox rejected this copy earlier and its planning inputs have not changed. */
 export function findRejectionBlocker(
-  refusal: PastRejection | undefined,
+  rejection: PastRejection | undefined,
   { basis, bytes }: { basis: PlanBasis; bytes: number },
 ): Reason | undefined {
-  if (refusal === undefined) return undefined;
-  const before = parseBasis(refusal.basis);
+  if (rejection === undefined) return undefined;
+  const before = parseBasis(rejection.basis);
   if (hasBasisChanged(before, basis)) return undefined;
-  if (refusal.code === 'STORAGE_FULL' && hasFreedSpace(before, { basis, bytes })) return undefined;
-  const { runId, message, sourceVmid, targetNode } = refusal;
+  if (rejection.code === 'STORAGE_FULL' && hasFreedSpace(before, { basis, bytes })) return undefined;
+  const { runId, message, sourceVmid, targetNode } = rejection;
   return {
-    code: 'REFUSED_BEFORE',
-    message: `${message.replace(/\.$/, '')} (run ${runId}). It is not copied again until the template, the policy, rights or storages change, or somebody asks: hub replicate run --retry --vmid ${sourceVmid} --node ${targetNode}`,
+    code: 'PREVIOUSLY_REJECTED',
+    message: `${message.replace(/\.$/, '')} (run ${runId}). The copy will be retried when the template, policy, privileges or storages change. To retry now, run: hub replicate run --retry --vmid ${sourceVmid} --node ${targetNode}`,
   };
 }
 
-const basisParts = ['template', 'policy', 'storages', 'rights', 'way'] as const;
+const basisParts = ['template', 'policy', 'storages', 'rights', 'method'] as const;
 
-/** What is not known now, or was not then, has not changed. */
+/** Compares two sets of planning inputs. A part that is unknown on either side counts as unchanged. */
 export function hasBasisChanged(before: PlanBasis, now: Partial<PlanBasis>): boolean {
   return basisParts.some((part) => {
-    const [then, today] = [before[part], now[part]];
-    return then !== undefined && today !== undefined && then !== today;
+    const [previous, current] = [before[part], now[part]];
+    return previous !== undefined && current !== undefined && previous !== current;
   });
 }
 
@@ -72,43 +72,45 @@ export interface BasisInput {
   facts?: ClusterFacts;
 }
 
-/** Pure. */
+/** Fingerprints the inputs that a step was planned from. */
 export function computeBasis({ step, source, copy, policy, storages, facts }: BasisInput): PlanBasis {
-  const { copyNode, targetNode } = step;
+  const { cloneSourceNode, targetNode } = step;
   const { storage, namePattern, vmidRange, bandwidthLimit, fullCloneOnly, overcommit } = policy;
-  const around = [copyNode, targetNode].flatMap((node) => storages.all(node));
-  const room = around
+  const nodeStorages = [cloneSourceNode, targetNode].flatMap((node) => storages.all(node));
+  const freeBytes = nodeStorages
     .filter((storage) => step.storages.includes(getStorageKey(storage)))
     .flatMap(({ available }) => available ?? []);
-  const { way, clone, migrate, prepare, copyVmid, storages: written } = step;
+  const { method, clone, migrate, prepare, cloneSourceVmid, storages: storageKeys } = step;
   return {
     template: digestTemplate([source.seen.details.digest, copy.seen.details.digest]),
     policy: digest([storage, namePattern, vmidRange, bandwidthLimit, fullCloneOnly, overcommit]),
-    storages: digestStorages(around),
-    rights: facts?.permissions && digestPrivileges(facts.permissions, [source.vmid, copyVmid]),
-    way: digest([way, clone, migrate, prepare, copyVmid, copyNode, written]),
-    room: room.length === 0 ? undefined : Math.min(...room),
+    storages: digestStorages(nodeStorages),
+    rights: facts?.permissions && digestPrivileges(facts.permissions, [source.vmid, cloneSourceVmid]),
+    method: digest([method, clone, migrate, prepare, cloneSourceVmid, cloneSourceNode, storageKeys]),
+    room: freeBytes.length === 0 ? undefined : Math.min(...freeBytes),
   };
 }
 
-/** The configurations of the template and of the guest whose bytes are copied. */
+/** Hashes the configuration digests of the source and of the guest that is cloned. */
 export function digestTemplate(configurations: readonly [source: string, copy: string]): string {
   return digest(configurations);
 }
 
-/** Storages of the node that is copied from, then of the one that is copied to, each by name. */
+/**
+ * Hashes storage definitions. Pass the source node's storages, then the target node's, each sorted by name.
+ */
 export function digestStorages(storages: readonly ObservedStorage[]): string {
   return digest(storages.map(({ node, name, type, shared, content }) => [node, name, type, shared, content]));
 }
 
-/** Our rights; other guests come and go with rights of their own. */
+/** Hashes the account's privileges, ignoring those on guests other than `vmids`. */
 export function digestPrivileges(permissions: Permissions, vmids: readonly number[]): string {
   const chosen = Object.entries(permissions)
     .filter(([path]) => {
       const vmid = /^\/vms\/(\d+)$/.exec(path)?.[1];
       return vmid === undefined || vmids.includes(Number(vmid));
     })
-    .map(([path, held]) => [path, Object.entries(held).map(String).toSorted()] as const)
+    .map(([path, granted]) => [path, Object.entries(granted).map(String).toSorted()] as const)
     .sort(([a], [b]) => compareStrings(a, b));
   return digest(chosen);
 }

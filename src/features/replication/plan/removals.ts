@@ -16,27 +16,26 @@ interface RemovalInput {
   policy: ReplicationPolicy;
 }
 
-/** When a removal may be begun: now, or once the steps of the plan are done. */
+/** Removals that can start now, and removals that must wait for the plan's copies. */
 export interface PlannedRemovals {
   now: PlannedRemoval[];
   later: PlannedRemoval[];
 }
 
 /**
- * Replicas that are to go: outdated ones beside a current one, those of retired versions, and orphans where the policy
- * says so. Only guests whose
- * own marker says that Template Hub made them, and only on nodes that are online. What stands in the way of one (a
- * person's protection, linked clones, a lock) is looked at when it is known that it is to go.
+ * Selects the replicas to remove: replaced replicas, replicas of retired versions and, if the policy allows,
+ * orphans. Considers only guests with their own lineage marker on online nodes. Blockers such as protection,
+ * linked clones and locks are checked later.
  */
 export function planReplicaRemovals(removal: RemovalInput, steps: readonly PlannedStep[]): PlannedRemovals {
   const replicas = [...removal.model.replicas.values()].flat();
   const planned = new Set(
     steps.map(({ sourceVmid, targetNode }) => formatPlacementKey(sourceVmid, targetNode)),
   );
-  const judged = replicas.map((replica) => decideRemoval(replica, removal, planned));
+  const decisions = replicas.map((replica) => decideRemoval(replica, removal, planned));
   const pick = (when: RemovalDecision['when']) =>
-    judged
-      .flatMap((verdict) => (verdict?.when === when ? [verdict.removal] : []))
+    decisions
+      .flatMap((decision) => (decision?.when === when ? [decision.removal] : []))
       .sort((a, b) => a.vmid - b.vmid);
   return { now: pick('NOW'), later: pick('LATER') };
 }
@@ -57,36 +56,36 @@ function decideRemoval(
   if (!lineage.marked || !seen || !marker || sourceVmid === undefined) return undefined;
   const { node, kind: guestKind } = seen;
   if (!isRequested(input.request, { source: { vmid: sourceVmid }, node })) return undefined;
-  if (!model.nodes.some((one) => one.name === node && one.state === 'ONLINE')) return undefined;
-  // What its marker must say, which may name a source that a later one stands for by now.
+  if (!model.nodes.some((candidate) => candidate.name === node && candidate.state === 'ONLINE')) return undefined;
+  // Use the source in the marker, which a newer source may have superseded in the resolved lineage.
   const { source: marked, token: made } = marker;
   const removal = { kind: 'REMOVE', guestKind, vmid, node, name, sourceVmid: marked, made } as const;
   if (lineage.sourceReused) {
     if (policy.orphans !== 'remove' || lineage.classId !== undefined) return undefined;
     const isConfirmed = input.observation.templates.some(
-      (one) => one.vmid === sourceVmid && one.seen && one.details,
+      (candidate) => candidate.vmid === sourceVmid && candidate.seen && candidate.details,
     );
-    return isConfirmed ? { removal: { ...removal, why: 'ORPHANED' }, when: 'NOW' } : undefined;
+    return isConfirmed ? { removal: { ...removal, cause: 'ORPHANED' }, when: 'NOW' } : undefined;
   }
-  const source = model.sources.find((one) => one.vmid === sourceVmid);
+  const source = model.sources.find((candidate) => candidate.vmid === sourceVmid);
   if (source?.lineage.role === 'original' && input.retired?.has(sourceVmid)) {
     const isBusy = model.running.has(formatPlacementKey(sourceVmid, node));
-    return isBusy ? undefined : { removal: { ...removal, why: 'RETIRED' }, when: 'NOW' };
+    return isBusy ? undefined : { removal: { ...removal, cause: 'RETIRED' }, when: 'NOW' };
   }
   if (lineage.renewed && isReferencedByMarker(vmid, model)) return undefined;
   if (source && policy.outdated === 'replace') {
     const when = decideOutdatedRemoval({ ...replica, seen }, { source, model, planned });
-    return when && { removal: { ...removal, why: 'REPLACED' }, when };
+    return when && { removal: { ...removal, cause: 'REPLACED' }, when };
   }
   const orphaned = !source && model.gone.has(sourceVmid) && lineage.classId === undefined;
   if (!orphaned || policy.orphans !== 'remove' || maySourceReappear(sourceVmid, guestKind, input))
     return undefined;
-  return { removal: { ...removal, why: 'ORPHANED' }, when: 'NOW' };
+  return { removal: { ...removal, cause: 'ORPHANED' }, when: 'NOW' };
 }
 
 /**
- * Whether the guest under a source's id, which is no template, may become that source again: somebody works on it, or
- * builds it anew. One of another kind, or one that was made at another time and has another name, only took its id.
+ * Returns whether the regular guest at a source's VMID may be that source being edited or rebuilt. A guest of
+ * another kind, or with both a different creation time and a different name, has only reused the VMID.
  */
 function maySourceReappear(sourceVmid: number, kind: GuestKind, { observation, rows }: PlanInput): boolean {
   const guest = observation.guests.find(({ vmid }) => vmid === sourceVmid);
@@ -97,14 +96,17 @@ function maySourceReappear(sourceVmid: number, kind: GuestKind, { observation, r
 }
 
 /**
- * Whether the markers of other replicas name this one. A copy from another cluster goes after those that were made from
- * it: without it nothing would tell what they are replicas of.
+ * Returns whether other replicas name this one as their source. A copy from another cluster must outlive its
+ * own replicas, because their lineage is resolved through it.
  */
 function isReferencedByMarker(vmid: number, { replicas }: ClusterModel): boolean {
   return [...replicas.values()].flat().some(({ seen }) => seen?.details.marker?.source === vmid);
 }
 
-/** New before old: something current must be on the node, and no step may be under way there. */
+/**
+ * Allows the removal of an outdated replica only once its node has a current copy and no step is in progress
+ * there.
+ */
 function decideOutdatedRemoval(
   replica: ObservedPlanTemplate,
   { source, model, planned }: { source: PlanTemplate; model: ClusterModel; planned: ReadonlySet<string> },
@@ -112,20 +114,19 @@ function decideOutdatedRemoval(
   const { node } = replica.seen;
   const pair = formatPlacementKey(source.vmid, node);
   if (isCurrentReplica(replica, source) || model.running.has(pair)) return undefined;
-  const isThere = model.replicas.get(pair)?.some((other) => isCurrentReplica(other, source));
-  if (source.node === node || isThere) return 'NOW';
+  const hasReplacement = model.replicas.get(pair)?.some((other) => isCurrentReplica(other, source));
+  if (source.node === node || hasReplacement) return 'NOW';
   return planned.has(pair) ? 'LATER' : undefined;
 }
 
-/** Originals that their families give up: those that go now, and those that stay for now. */
 export interface PlannedOriginalRemovals {
   ready: PlannedRemoval[];
   deferred: DeferredOriginalRemoval[];
 }
 
 /**
- * Sorts the originals that their families give up. One that was not seen, lies on a node that is not online, or is no
- * original is left alone in silence. What is made of one goes before it.
+ * Splits the originals pending removal into ready and deferred. An original is deferred while it has copies.
+ * Skips guests that were not scanned, are not on an online node or are no longer originals.
  */
 export function planOriginalRemovals({
   input,
@@ -135,8 +136,8 @@ export function planOriginalRemovals({
   model: ClusterModel;
 }): PlannedOriginalRemovals {
   const planned: PlannedOriginalRemovals = { ready: [], deferred: [] };
-  for (const { vmid, goesAt, stays, tags: _tags, ...original } of input.leaving ?? []) {
-    const source = model.sources.find((one) => one.vmid === vmid);
+  for (const { vmid, removeAfter, blocker, tags: _tags, ...original } of input.pendingRemovals ?? []) {
+    const source = model.sources.find((candidate) => candidate.vmid === vmid);
     const isOriginal = source?.lineage.role === 'original' && !source.lineage.marked;
     if (!isOriginal || !source.seen || source.name !== original.name) continue;
     const { node, kind: guestKind } = source.seen;
@@ -145,7 +146,7 @@ export function planOriginalRemovals({
     const copies = [...[...model.replicas.values()].flat(), ...model.sources].filter(
       ({ lineage }) => lineage.sourceVmid === vmid,
     );
-    const reason = stays ?? (copies.length > 0 ? describeDependentCopies(vmid, copies) : undefined);
+    const reason = blocker ?? (copies.length > 0 ? describeDependentCopies(vmid, copies) : undefined);
     const removal = {
       kind: 'REMOVE',
       guestKind,
@@ -153,9 +154,9 @@ export function planOriginalRemovals({
       node,
       name: source.name,
       sourceVmid: vmid,
-      why: 'RETIRED_ORIGINAL',
+      cause: 'RETIRED_ORIGINAL',
       original,
-      goesAt,
+      removeAfter,
     } as const;
     if (reason) planned.deferred.push({ ...removal, reason });
     else planned.ready.push(removal);

@@ -15,79 +15,81 @@ import {
 import type { ObservedStorage } from '../../../inventory/observation.ts';
 import type { CloneParameters, MigrateParameters, CopyMethod } from './types.ts';
 
-/** A way from one guest to one node that the storages allow. */
+/** The clone and migration that copy a guest to a node, and the space they need. */
 export interface CopyRoute extends SpaceDemand {
-  way: CopyMethod;
+  method: CopyMethod;
   clone: CloneParameters;
   migrate?: MigrateParameters;
-  /** Where the disks will lie; undefined when they keep the names of their storages. */
+  /** Undefined if each disk goes to a storage with the same name as its source storage. */
   targetStorage?: string;
 }
 
-/** A route, or why there is none. */
 export type RouteResult = { route: CopyRoute } | { reason: Reason };
 
 export interface RouteRequest {
   source: CopySource;
   target: string;
-  /** The storage the policy names for the target node. */
-  wanted?: string;
+  /** The storage that the policy specifies for the target node. */
+  policyStorage?: string;
   storages: StorageMap;
-  /** Also storage on which no linked clones are possible. */
+  /** Whether to allow storages that do not support linked clones. */
   fullCloneOnly: boolean;
 }
 
-/** The cheapest way from a guest to another node that the storages allow, or the reason why there is none. */
+/** Finds the cheapest route for copying a guest to another node, or the reason none exists. */
 export function findRoute(request: RouteRequest): RouteResult {
-  const { wanted, target } = request;
-  if (wanted === undefined) return findRouteByNames(request);
-  const storage = findUsableStorage(request, wanted);
+  const { policyStorage, target } = request;
+  if (policyStorage === undefined) return findRouteByNames(request);
+  const storage = findUsableStorage(request, policyStorage);
   if (!storage) {
     return blockedBy(
       'STORAGE_UNAVAILABLE',
-      `Storage ${wanted}, which the policy names, takes no disks on node ${target} now`,
+      `Storage ${policyStorage} from the policy is unavailable on node ${target} or does not accept guest disks`,
     );
   }
   return checkLinkedCloneSupport(request, [storage]) ?? routeToStorage(request, storage);
 }
 
-/** Without a word of the policy, disks go to storages of the same names where the target has them. */
+/**
+ * Prefers target storages with the same names as the source storages. Used if the policy specifies no
+ * storage.
+ */
 function findRouteByNames(request: RouteRequest): RouteResult {
   const { source, target } = request;
   const same = source.disks.map(({ storage }) => findUsableStorage(request, storage.name));
   if (!same.every((storage) => storage !== undefined)) {
-    return routeToAnyStorage(request, `No storage on node ${target} can take the disks of the template`);
+    return routeToAnyStorage(request, `No storage on node ${target} accepts the template's disks`);
   }
   if (!canCloneInPlace(request)) return routeToAnyStorage(request, '');
-  const refused = checkLinkedCloneSupport(request, same);
-  if (refused) {
-    const elsewhere = routeToAnyStorage(request, '');
-    return 'route' in elsewhere ? elsewhere : refused;
+  const blocked = checkLinkedCloneSupport(request, same);
+  if (blocked) {
+    const fallback = routeToAnyStorage(request, '');
+    return 'route' in fallback ? fallback : blocked;
   }
   if (isFullyShared(request)) return routeToSameStorages(request, 'SHARED_TARGET');
   const moves = source.disks.every((disk, index) => canMove(disk, same[index]));
   return moves ? routeToSameStorages(request, 'LOCAL_MIGRATE') : routeToAnyStorage(request, '');
 }
 
-/** The target lacks a name: the roomiest storage that a way leads to. */
+/** Falls back to the target storage with the most free space, preferring routes without a conversion. */
 function routeToAnyStorage(request: RouteRequest, message: string): RouteResult {
   const usable = request.storages.usable(request.target, request.source.kind);
   const candidates = usable.filter(({ type }) => supportsLinkedClones(type) || request.fullCloneOnly);
   const results = candidates.map((storage) => routeToStorage(request, storage));
   const routes = results.flatMap((result) => ('route' in result ? [result.route] : []));
-  const best = routes.find(({ way }) => way !== 'CONVERTING_CLONE') ?? routes[0];
+  const best = routes.find(({ method }) => method !== 'CONVERTING_CLONE') ?? routes[0];
   if (best) return { route: best };
   return results[0] ?? checkLinkedCloneSupport(request, usable) ?? blockedBy('NO_STORAGE', message);
 }
 
-/** All disks to one storage of the target. */
+/** Finds a route that puts all disks on one target storage. */
 function routeToStorage(request: RouteRequest, storage: ObservedStorage): RouteResult {
   const { source, target } = request;
   const permanent = listSpaceUses(source.disks, { target: request.target, storage });
-  const near = request.storages.find(source.node, storage.name);
-  if (storage.shared && near?.active && canCloneToTarget(request)) {
+  const onSource = request.storages.find(source.node, storage.name);
+  if (storage.shared && onSource?.active && canCloneToTarget(request)) {
     const clone = { target, storage: storage.name };
-    return { route: { way: 'SHARED_TARGET', clone, targetStorage: storage.name, permanent, temporary: [] } };
+    return { route: { method: 'SHARED_TARGET', clone, targetStorage: storage.name, permanent, temporary: [] } };
   }
   const direct = source.disks.every((disk) => canMove(disk, storage) && !disk.storage.shared);
   if (direct && !storage.shared && canCloneInPlace(request)) {
@@ -95,7 +97,7 @@ function routeToStorage(request: RouteRequest, storage: ObservedStorage): RouteR
     const temporary = listSpaceUses(source.disks, { target });
     return {
       route: {
-        way: 'LOCAL_MIGRATE_STORAGE',
+        method: 'LOCAL_MIGRATE_STORAGE',
         clone: {},
         migrate,
         targetStorage: storage.name,
@@ -107,12 +109,15 @@ function routeToStorage(request: RouteRequest, storage: ObservedStorage): RouteR
   return findConvertingRoute({ source, target, storage, storages: request.storages });
 }
 
-/** Whether a clone that names no storage is accepted: the template's own must be meant for disks, too. */
+/** Proxmox accepts a clone without a `storage` parameter only if the source storages allow guest disks. */
 function canCloneInPlace({ source }: RouteRequest): boolean {
   return source.disks.every(({ storage }) => acceptsDisks(storage, source.kind));
 }
 
-/** A clone may be handed to another node when every storage of the source is shared; a container's target alone counts. */
+/**
+ * A VM can be cloned to another node only if all its storages are shared. For containers, only the target
+ * storage matters.
+ */
 function canCloneToTarget(request: RouteRequest): boolean {
   return request.source.kind === 'lxc' || isFullyShared(request);
 }
@@ -124,21 +129,21 @@ function isFullyShared({ source, storages }: RouteRequest): boolean {
 
 function routeToSameStorages(
   { source, target, storages }: RouteRequest,
-  way: 'SHARED_TARGET' | 'LOCAL_MIGRATE',
+  method: 'SHARED_TARGET' | 'LOCAL_MIGRATE',
 ): RouteResult {
   const permanent = source.disks.flatMap(({ storage, size }) => {
-    const there = storages.find(target, storage.name);
-    return there ? [{ key: getStorageKey(there), bytes: size, from: getStorageKey(storage), target }] : [];
+    const onTarget = storages.find(target, storage.name);
+    return onTarget ? [{ key: getStorageKey(onTarget), bytes: size, from: getStorageKey(storage), target }] : [];
   });
-  if (way === 'SHARED_TARGET') return { route: { way, clone: { target }, permanent, temporary: [] } };
+  if (method === 'SHARED_TARGET') return { route: { method, clone: { target }, permanent, temporary: [] } };
   const temporary = listSpaceUses(
     source.disks.filter(({ storage }) => !storage.shared),
     { target },
   );
-  return { route: { way, clone: {}, migrate: { target }, permanent, temporary } };
+  return { route: { method, clone: {}, migrate: { target }, permanent, temporary } };
 }
 
-/** A shared disk does not move at all; a local one is carried as it is. */
+/** Shared disks stay in place during a migration. Local disks are transferred without conversion. */
 function canMove({ storage, format }: CopiedDisk, to: ObservedStorage | undefined): boolean {
   if (!to) return false;
   if (storage.shared && to.shared && storage.name === to.name) return true;
@@ -155,38 +160,38 @@ function findUsableStorage(
 
 function checkLinkedCloneSupport(
   { fullCloneOnly }: RouteRequest,
-  finals: readonly ObservedStorage[],
+  destinations: readonly ObservedStorage[],
 ): RouteResult | undefined {
-  const unfit = fullCloneOnly ? undefined : finals.find(({ type }) => !supportsLinkedClones(type));
-  if (!unfit) return undefined;
-  const message = `Storage ${unfit.name} (${unfit.type}) cannot hold the bases of linked clones; name another one in the policy's storage, or set fullCloneOnly`;
+  const unsupported = fullCloneOnly ? undefined : destinations.find(({ type }) => !supportsLinkedClones(type));
+  if (!unsupported) return undefined;
+  const message = `Storage ${unsupported.name} (${unsupported.type}) does not support linked clones. Choose another storage in the policy, or set fullCloneOnly: replicate`;
   return blockedBy('STORAGE_CANNOT_HOLD_BASES', message);
 }
 
 export interface ConvertingRequest {
   source: CopySource;
   target: string;
-  /** Where the disks are to lie in the end. */
+  /** The destination storage. */
   storage: ObservedStorage;
   storages: StorageMap;
 }
 
 /**
- * A full clone converts anything to anything on its own node, a migration nothing: so the copy is cloned to a storage
- * there whose volumes can be carried to the target's. Where the target's storage is shared, that storage is it.
+ * Finds a route through an intermediate storage on the source node, because a full clone can convert disk
+ * formats but a migration cannot. If the destination is shared, the clone writes to it directly.
  */
 function findConvertingRoute(request: ConvertingRequest): RouteResult {
   const { source, target, storage, storages } = request;
-  const ways = storages.usable(source.node, source.kind).filter((one) => canMigrateVia(one, request));
-  // A storage of the same name needs no mapping; otherwise the roomiest comes first.
-  const via = ways.find(({ name }) => name === storage.name) ?? ways[0];
+  const candidates = storages.usable(source.node, source.kind).filter((candidate) => canMigrateVia(candidate, request));
+  // Prefer a storage with the same name, which needs no mapping, then the one with the most free space.
+  const via = candidates.find(({ name }) => name === storage.name) ?? candidates[0];
   if (!via) {
-    const message = `Nothing on node ${source.node} converts the template's disks for storage ${storage.name} (${storage.type}) of node ${target}; give both nodes a storage of the same type`;
+    const message = `No storage on node ${source.node} can migrate disks to storage ${storage.name} (${storage.type}) on node ${target}. Add a storage of the same type to both nodes`;
     return blockedBy('FORMAT_NOT_CONVERTIBLE', message);
   }
   const renamed = via.name !== storage.name;
   const route: CopyRoute = {
-    way: 'CONVERTING_CLONE',
+    method: 'CONVERTING_CLONE',
     clone: { storage: via.name, format: needsRaw(via, request) ? 'raw' : undefined },
     migrate: { target, targetStorage: renamed ? storage.name : undefined },
     targetStorage: storage.name,
@@ -202,8 +207,11 @@ function canMigrateVia(via: ObservedStorage, { storage }: ConvertingRequest): bo
   return canMigrateVolume({ from: via.type, format: 'raw', to: storage.type });
 }
 
-/** Storages of files keep the source's format unless told otherwise, and then only files can take it. */
+/**
+ * A clone to file storage keeps the source format by default, but only raw images can migrate to block
+ * storage.
+ */
 function needsRaw(via: ObservedStorage, { storage, source }: ConvertingRequest): boolean {
-  const foreign = source.disks.some(({ format }) => format !== 'raw');
-  return source.kind === 'qemu' && isFileStorage(via.type) && !isFileStorage(storage.type) && foreign;
+  const hasNonRawDisk = source.disks.some(({ format }) => format !== 'raw');
+  return source.kind === 'qemu' && isFileStorage(via.type) && !isFileStorage(storage.type) && hasNonRawDisk;
 }

@@ -21,7 +21,7 @@ import type { CopyMethod, CopyPreparation, PlannedStep } from './types.ts';
 
 export interface DraftRequest {
   source: ObservedPlanTemplate;
-  /** Guests whose bytes are the source's: itself first, then current replicas. */
+  /** The guests that can be cloned: the source first, then its current replicas. */
   copies: readonly ObservedPlanTemplate[];
   target: string;
   policy: ReplicationPolicy;
@@ -29,14 +29,14 @@ export interface DraftRequest {
   replacesVmid?: number;
 }
 
-/** A step, the route it takes, and what deserves a look. */
+/** A planned step whose space has not been reserved yet. */
 export interface StepDraft {
   step: PlannedStep;
   route: CopyRoute;
   warnings: Warning[];
 }
 
-/** From the cheapest, which copies nothing over the network, to the dearest. */
+/** Cheapest first. */
 const methodsByCost: readonly CopyMethod[] = [
   'SHARED_TARGET',
   'LOCAL_MIGRATE',
@@ -44,7 +44,7 @@ const methodsByCost: readonly CopyMethod[] = [
   'CONVERTING_CLONE',
 ];
 
-/** The cheapest step that brings a source to a node, or why there is none. */
+/** Drafts the cheapest step that copies a source to a node, or returns the reason none is possible. */
 export function draftStep(request: DraftRequest): StepDraft | { reason: Reason } {
   const results = request.copies.map((copy) => ({ copy, result: routeFrom(copy, request) }));
   const routes = results.flatMap(({ copy, result }) =>
@@ -56,13 +56,13 @@ export function draftStep(request: DraftRequest): StepDraft | { reason: Reason }
       request.copies.indexOf(a.copy) - request.copies.indexOf(b.copy),
   )[0];
   if (best) return buildDraft(request, best);
-  const [refusal] = results.flatMap(({ result }) => ('reason' in result ? [result] : []));
-  return refusal ?? blockedBy('SOURCE_NOT_SEEN', 'Nothing can be copied from');
+  const [blocked] = results.flatMap(({ result }) => ('reason' in result ? [result] : []));
+  return blocked ?? blockedBy('SOURCE_UNAVAILABLE', 'Neither the template nor a current replica is available to clone');
 }
 
-/** The bytes that pass through the source's node come first, then how the step is done. */
+/** Ranks routes by whether they need temporary space on the source node, then by copy method. */
 function getRouteCost(route: CopyRoute): number {
-  return (route.temporary.length > 0 ? methodsByCost.length : 0) + methodsByCost.indexOf(route.way);
+  return (route.temporary.length > 0 ? methodsByCost.length : 0) + methodsByCost.indexOf(route.method);
 }
 
 function routeFrom(copy: ObservedPlanTemplate, { target, policy, model }: DraftRequest): RouteResult {
@@ -72,7 +72,7 @@ function routeFrom(copy: ObservedPlanTemplate, { target, policy, model }: DraftR
   const result = findRoute({
     source: described.source,
     target,
-    wanted: getTargetStorage(policy, target),
+    policyStorage: getTargetStorage(policy, target),
     storages: model.storages,
     fullCloneOnly: policy.fullCloneOnly === 'replicate',
   });
@@ -111,13 +111,13 @@ function buildStep(
   return {
     kind: 'REPLICA',
     guestKind: seen.kind,
-    way: route.way,
+    method: route.method,
     sourceVmid: vmid,
     sourceNode: seen.node,
     sourceGeneration: seen.details.generation,
     sourceDescription: seen.details.description,
-    copyVmid: copy.vmid,
-    copyNode: copy.seen.node,
+    cloneSourceVmid: copy.vmid,
+    cloneSourceNode: copy.seen.node,
     targetNode: target,
     targetStorage: route.targetStorage,
     clone: route.clone,
@@ -150,7 +150,7 @@ function toKey({ key }: { key: string }): string {
   return key;
 }
 
-/** What the copy's configuration loses on its way, and what is worth telling of it. */
+/** Determines the CD images and options to remove from the copy, and the resulting warnings. */
 function planPreparation(
   { seen, vmid }: ObservedPlanTemplate,
   { target, route, model }: { target: string; route: CopyRoute; model: ClusterModel },
@@ -158,14 +158,14 @@ function planPreparation(
   const { disks, protection, onboot, needs } = seen.details;
   const { facts = unknownFacts, storages } = model;
   const isShared = (storage: string) => {
-    const there = storages.find(target, storage);
-    return there?.shared === true && there.active;
+    const onTarget = storages.find(target, storage);
+    return onTarget?.shared === true && onTarget.active;
   };
   const detached = disks.filter(({ cdrom, storage, hostDrive }) =>
     storage === undefined ? hostDrive && route.migrate !== undefined : cdrom && !isShared(storage),
   );
   const script = needs.files.find(({ key }) => key === 'hookscript');
-  // Only root's own login may change it; for all others the copy keeps what the template has.
+  // Only root@pam may change the hook script. With other accounts, the copy keeps it.
   const drop =
     script !== undefined &&
     facts.isRoot &&
@@ -178,14 +178,14 @@ function planPreparation(
     },
     warnings: [
       ...detached.map(({ drive, volume }): Warning => ({
-        code: 'CD_EMPTIED',
-        message: `CD drive ${drive} of the replica on node ${target} is empty: ${volume ?? "the host's drive"} of template ${vmid} cannot be taken there`,
+        code: 'ISO_EJECTED',
+        message: `CD drive ${drive} of the replica will be empty: ${volume ?? 'the host drive'} of template ${vmid} cannot be moved to node ${target}`,
       })),
       ...(drop
         ? [
             {
               code: 'HOOK_SCRIPT_REMOVED' as const,
-              message: `The replica on node ${target} has no hook script: ${script.volume} is not there`,
+              message: `The replica will have no hook script because ${script.volume} is missing on node ${target}`,
             },
           ]
         : []),
@@ -200,7 +200,7 @@ interface HostWarningInput {
   model: ClusterModel;
 }
 
-/** What a replica has of its host, or misses there: it is made all the same. */
+/** Lists warnings about host resources that are missing or different on the target node. */
 function listHostWarnings({ seen, vmid }: ObservedPlanTemplate, step: HostWarningInput): Warning[] {
   const { target, route, prepare, model } = step;
   const { needs, disks } = seen.details;
@@ -216,11 +216,11 @@ function listHostWarnings({ seen, vmid }: ObservedPlanTemplate, step: HostWarnin
   return [
     ...missing.map(({ code, message }) => ({
       code,
-      message: `${message}: machines like template ${vmid} do not start there`,
+      message: `${message}, so clones of template ${vmid} will not start there`,
     })),
     ...local.map(({ key }): Warning => ({
       code: 'HOST_DEVICE',
-      message: `${key} of the replica is a device of whatever node it is on`,
+      message: `${key} is a host device, so the replica will use the hardware of its own node`,
     })),
     ...listDiskWarnings({ disks, vmid }),
   ];
@@ -231,6 +231,6 @@ function listDiskWarnings({
   vmid,
 }: Pick<ObservedPlanTemplate['seen']['details'], 'disks'> & { vmid: number }): Warning[] {
   if (disks.some(isCopiedDisk)) return [];
-  const message = `Template ${vmid} has no disk: what is made of it is empty`;
+  const message = `Template ${vmid} has no disks, so its clones will be empty`;
   return [{ code: 'NO_DISK', message }];
 }

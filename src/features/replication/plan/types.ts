@@ -7,24 +7,24 @@ import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 
 /**
- * How a replica comes to its node:
- * - SHARED_TARGET: one full clone with `target`; every storage is shared.
- * - LOCAL_MIGRATE: full clone on the node of the copy's source, offline migration to the same storage names, conversion.
- * - LOCAL_MIGRATE_STORAGE: the same with `targetstorage`.
- * - CONVERTING_CLONE: the clone goes to another `storage` first, whose type can be migrated to the target's.
+ * How a replica reaches its node:
+ * - SHARED_TARGET: a full clone directly to the target node, on shared storage.
+ * - LOCAL_MIGRATE: a local full clone, then an offline migration to storages with the same names.
+ * - LOCAL_MIGRATE_STORAGE: like LOCAL_MIGRATE, but with `targetstorage`.
+ * - CONVERTING_CLONE: a full clone to an intermediate storage from which the disks can be migrated.
  */
 export type CopyMethod = 'SHARED_TARGET' | 'LOCAL_MIGRATE' | 'LOCAL_MIGRATE_STORAGE' | 'CONVERTING_CLONE';
 
 export type PlannedPlacementStatus =
   | 'PRESENT'
-  | 'WANTED'
-  | 'BEING_MADE'
+  | 'PLANNED'
+  | 'IN_PROGRESS'
   | 'OUTDATED'
   | 'FAILED'
-  | 'NOT_POSSIBLE'
-  | 'NOT_WANTED';
+  | 'BLOCKED'
+  | 'EXCLUDED';
 
-/** One (original, node) and what is the case there. There is one for every original (and class base) and node. */
+/** The planned status of one original or class base on one node. A plan contains every combination. */
 export interface PlannedPlacement {
   sourceVmid: number;
   sourceName: string;
@@ -32,82 +32,78 @@ export interface PlannedPlacement {
   status: PlannedPlacementStatus;
   /** The original itself is on this node. */
   original: boolean;
-  /** The guest that is there: the original, a replica or an outdated replica. */
+  /** VMID of the original or replica on the node. */
   vmid?: number;
-  /** How it will be made; with WANTED and OUTDATED where there is a step. */
-  way?: CopyMethod;
-  /** Why it is not possible, not wanted, or outdated without a step. */
+  /** Set if the plan has a step for this placement. */
+  method?: CopyMethod;
+  /** The reason no copy is planned. */
   reason?: Reason;
-  /** What deserves a look although the replica is made; where there is a step. */
+  /** Problems that do not prevent the planned copy. */
   warnings?: Warning[];
-  /** Of class bases and their replicas. */
+  /** Set for class bases and their replicas. */
   classId?: number;
 }
 
-/** Parameters of the clone call beyond newid, name, description and `full: 1`. */
+/** Parameters of the clone request in addition to `newid`, `name`, `description` and `full`. */
 export interface CloneParameters {
-  /** The node the new guest is handed to; only with SHARED_TARGET. */
+  /** The target node. Set only for SHARED_TARGET. */
   target?: string;
   storage?: string;
-  /** Where the copy must be converted to be movable. */
+  /** Set if the disks must be converted before they can migrate. */
   format?: 'raw';
 }
 
-/** Parameters of the migration; undefined where there is none. */
 export interface MigrateParameters {
   target: string;
   targetStorage?: string;
 }
 
-/**
- * What is done to the copy's configuration before it moves and is converted; the source is never touched. Tags stay as
- * the clone inherits them.
- */
+/** Changes to the copy's configuration before migration and conversion. Inherited tags are kept. */
 export interface CopyPreparation {
   /** CD drives whose image the target node cannot reach. */
   detach: string[];
   /**
-   * Keys that a replica must not inherit: `protection` (it could not be taken back), `onboot` (the unfinished copy would
-   * start with its node), `hookscript` where we are root, who alone may take it out, and the target cannot read it.
+   * Options to remove: `protection` (would block a rollback), `onboot` (would start the incomplete copy when
+   * its node boots), and `hookscript` if the target lacks the file and the account is root@pam.
    */
   remove: string[];
 }
 
 /**
- * What a copy was planned from, in fingerprints: where a copy was refused and none of it has changed, the next one would
- * be refused as well.
+ * Fingerprints of a copy's planning inputs, stored as JSON. A rejected copy is not retried until one of them
+ * changes.
  */
 export interface PlanBasis {
-  /** The configuration of the template, and of the guest whose bytes are copied. */
+  /** The configurations of the source and of the guest that is cloned. */
   template: string;
-  /** What of the policy says how copies are made. */
+  /** The policy settings that affect copying. */
   policy: string;
-  /** Storages of both nodes, without their room. */
+  /** The storages of both nodes, excluding their free space. */
   storages: string;
-  /** Our rights; undefined when they could not be read. */
+  /** The account's privileges. Undefined if they could not be read. */
   rights?: string;
-  /** How it is done. */
-  way: string;
-  /** Bytes free on the fullest storage that it writes to; undefined where none says. */
+  /** The copy method and its parameters. */
+  method: string;
+  /** The lowest free space, in bytes, that any of the step's storages reports. */
   room?: number;
 }
 
-/** A replica to be made. */
+/** A replica to create. */
 export interface PlannedStep {
   kind: 'REPLICA';
   guestKind: GuestKind;
-  way: CopyMethod;
+  method: CopyMethod;
   /** The lineage source: an original or a class base. */
   sourceVmid: number;
   sourceNode: string;
   sourceGeneration: string;
-  /** The source's description, for the marker to be added to. */
+  /** The source's description, to which the lineage marker is appended. */
   sourceDescription: string;
-  /** Whose bytes are copied: the source, or a current replica of it where that saves a copy over the network. */
-  copyVmid: number;
-  copyNode: string;
+  /** The guest to clone: the source, or a current replica if that avoids a network transfer. */
+  cloneSourceVmid: number;
+  cloneSourceNode: string;
   targetNode: string;
-  /** Where the disks will lie; undefined when they keep the names of the source's storages. */
+  /** Undefined if each disk goes to a storage with the same name as its source storage. */
   targetStorage?: string;
   clone: CloneParameters;
   migrate?: MigrateParameters;
@@ -116,98 +112,95 @@ export interface PlannedStep {
   bytes: number;
   /** KiB/s. */
   bandwidthLimit?: number;
-  /** Storages that the copy reads and writes, as `node/name`, or `name` where shared. */
+  /** Keys of the storages that the copy reads and writes (see `getStorageKey`). */
   storages: string[];
-  /** The outdated replica that is removed once this one is done. */
+  /** The outdated replica to remove once this step is done. */
   replacesVmid?: number;
   classId?: number;
-  /** What it was planned from. */
   basis: PlanBasis;
 }
 
-/** A replica, or an original that its family gives up, that is to be removed once nothing stands in its way. */
+/** A replica or retired original to remove unless a blocker is found. */
 export interface PlannedRemoval {
   kind: 'REMOVE';
   guestKind: GuestKind;
   vmid: number;
   node: string;
   name: string;
-  /** Of an original its own. */
+  /** For an original, its own VMID. */
   sourceVmid: number;
-  /** Of a replica: the token in its marker. Another copy may have its id by the time it is to go. */
+  /** The token in a replica's lineage marker. Guards against VMID reuse. */
   made?: string | undefined;
-  why: 'REPLACED' | 'ORPHANED' | 'RETIRED' | 'RETIRED_ORIGINAL';
-  /** Of an original: as what it was given up, and from when on it goes. */
+  cause: 'REPLACED' | 'ORPHANED' | 'RETIRED' | 'RETIRED_ORIGINAL';
+  /** The identity that an original must still have when it is removed. */
   original?: RetiredOriginal;
-  goesAt?: Date;
+  removeAfter?: Date;
 }
 
-/** An original that is to go, and why it stays for now. */
 export interface DeferredOriginalRemoval extends PlannedRemoval {
   reason: DeferralReason;
 }
 
-/** What the store knows that keeps an original that is to go. */
+/** A dependent or grace period that delays the removal of an original. */
 export interface DeferralReason {
-  code: DependentCode | 'IN_GRACE';
+  code: DependentCode | 'IN_GRACE_PERIOD';
   message: string;
 }
 
 export interface Plan {
   clusterId: string;
-  /** Why nothing is begun at all: unreachable, blind, no quorum, paused. */
+  /** Set if no work can start: the cluster is unreachable, paused, without quorum or shows no guests. */
   blocker?: Reason;
   /** Sorted by source and node. */
   placements: PlannedPlacement[];
-  /** Longest first. */
+  /** Largest copy first. */
   steps: PlannedStep[];
   removals: PlannedRemoval[];
-  /** Originals that their families give up, and that stay for now. */
+  /** Retired originals that cannot be removed yet. */
   deferredOriginals: DeferredOriginalRemoval[];
-  /** What deserves a look of the policy as a whole, a sentence each. */
-  remarks: string[];
-  /** Removals that the steps will make possible: outdated replicas that get a successor. */
+  /** Warnings about the policy as a whole. */
+  warnings: string[];
+  /** Outdated replicas to remove once the steps have created their replacements. */
   laterRemovals: PlannedRemoval[];
 }
 
 /**
- * What a template's row knows beyond the observation: lineage without a marker, and that it was there when it is merely
- * not seen now. A row of the `Template` model fits.
+ * The `Template` columns that supplement a scan with unmarked lineage and with templates that it could not
+ * read.
  */
 export interface PlanRow extends LineageRow, CopyTimes {
   node: string | null;
-  /** When it was last found to be no template, or gone. */
+  /** When the template was last found to be missing or a regular guest. */
   reopenedAt: Date | null;
-  /** When the guest was made; containers do not say. */
+  /** The guest's creation time. Proxmox does not record it for containers. */
   builtAt: Date | null;
   /** PRESENT, MISSING, OUTDATED or ORPHANED. */
   state: string;
 }
 
-/** A step that is under way. A row of the `ReplicationStep` model that is not final fits. */
+/** The columns of an unfinished step that the planner needs. */
 export interface RunningStep {
   kind: string;
   sourceVmid: number;
   targetNode: string;
-  /** The new guest's id once it is claimed. */
+  /** Null until the step has claimed a VMID. */
   vmid: number | null;
 }
 
-/** Where a class wants its base template. */
 export interface ClassDemand {
   classId: number;
-  /** Nodes that need a replica of the base. */
+  /** Nodes that need a replica of the class's base template. */
   nodes: string[];
 }
 
-/** A copy that Proxmox refused in a way that a repeat does not change. */
+/** A copy that Proxmox rejected with a permanent error. */
 export interface PastRejection {
   sourceVmid: number;
   targetNode: string;
   runId: number;
   code: string;
   message: string;
-  /** What it was planned from, as `formatBasis` wrote it. */
+  /** The planning inputs, serialized by `formatBasis`. */
   basis: string;
 }
 
@@ -218,39 +211,39 @@ export interface PlanInput {
   rows: readonly PlanRow[];
   running: readonly RunningStep[];
   classes?: readonly ClassDemand[];
-  /** VMIDs of originals whose version was retired: no replicas of them are wanted any more. */
+  /** VMIDs of originals that are no longer replicated because their version is retired. */
   retired?: ReadonlySet<number>;
-  /** Originals that their families give up, with what keeps them for now. */
-  leaving?: readonly (PendingOriginalRemoval & { readonly stays?: DeferralReason })[];
-  /** What the cluster said of itself beyond its lists; without it nothing of that kind is known. */
+  /** Originals pending removal, each with its blocker if it has one. */
+  pendingRemovals?: readonly (PendingOriginalRemoval & { readonly blocker?: DeferralReason })[];
+  /** Privileges and host resources. If omitted, the checks that need them are skipped. */
   facts?: ClusterFacts;
-  /** The last copies for their source and node, where Proxmox refused them for good. */
+  /** The latest permanent rejection of each placement. */
   rejections?: readonly PastRejection[];
-  /** What was asked for: with it only these sources and nodes get steps, in the mode ON_DEMAND too. */
+  /** Restricts the steps to the requested placements, and enables them in ON_DEMAND mode. */
   request?: PlanRequest;
 }
 
-/** A source and a node that it is to be on. */
+/** A source VMID and a target node. */
 export interface PlacementKey {
   vmid: number;
   node: string;
 }
 
 export interface PlanRequest {
-  /** Sources; all when undefined. */
+  /** Source VMIDs. Defaults to all sources. */
   vmids?: readonly number[];
-  /** Target nodes; all when undefined. */
+  /** Target nodes. Defaults to all nodes. */
   nodes?: readonly string[];
-  /** Only these of all sources and nodes; all when undefined. */
+  /** Individual placements. Defaults to all placements. */
   places?: readonly PlacementKey[];
-  /** Also what was refused before and would be refused again, as far as is known. */
+  /** Whether to retry rejected copies even if their planning inputs have not changed. */
   retry?: boolean;
 }
 
-/** An original that its family gives up, and from when on it goes. */
+/** A retired original and the earliest time at which it may be removed. */
 export interface PendingOriginalRemoval extends RetiredOriginal {
   readonly vmid: number;
-  /** As the last scan saw them, sorted, parted by semicolons. */
+  /** Tags from the last scan, sorted and separated by semicolons. */
   readonly tags: string;
-  readonly goesAt: Date;
+  readonly removeAfter: Date;
 }

@@ -1,37 +1,37 @@
-/** What a name pattern is filled from. */
+/** Values for the placeholders in a name pattern. */
 export interface NameParts {
   /** The source's name. */
   name: string;
   /** The target node. */
   node: string;
-  /** The source's vmid. */
+  /** The source's VMID. */
   vmid: number;
 }
 
 const maxNameLength = 63;
 
 /**
- * The name of a replica after a pattern such as `<name>-replica`. What Proxmox would refuse becomes hyphens, and of a
- * result of more than 63 characters only the source's name is cut, so that what the pattern adds is never lost.
+ * Expands a pattern such as `<name>-replica` to a valid guest name. If the result exceeds 63 characters, the
+ * source name is truncated first, to preserve the rest of the pattern.
  */
 export function formatReplicaName(pattern: string, { name, node, vmid }: NameParts): string {
   const filled = pattern.replaceAll('<node>', node).replaceAll('<vmid>', String(vmid));
   const source = sanitizeGuestName(name);
   const full = sanitizeGuestName(filled.replaceAll('<name>', source));
   if (full.length <= maxNameLength) return full || `template-${vmid}`;
-  const places = filled.split('<name>').length - 1;
-  const room =
-    places === 0
+  const placeholders = filled.split('<name>').length - 1;
+  const maxSourceLength =
+    placeholders === 0
       ? 0
-      : Math.max(0, Math.floor((maxNameLength - (filled.length - places * '<name>'.length)) / places));
+      : Math.max(0, Math.floor((maxNameLength - (filled.length - placeholders * '<name>'.length)) / placeholders));
   return (
-    truncateName(sanitizeGuestName(filled.replaceAll('<name>', source.slice(0, room)))) || `template-${vmid}`
+    truncateName(sanitizeGuestName(filled.replaceAll('<name>', source.slice(0, maxSourceLength)))) || `template-${vmid}`
   );
 }
 
 /**
- * A name by Proxmox's rules: labels of letters, digits and hyphens, joined by dots, none of them beginning or ending
- * with a hyphen. Whatever else is there becomes one hyphen, with the hyphens around it. Empty when nothing is left.
+ * Converts a string to the DNS name format that Proxmox requires: dot-separated labels of letters, digits and
+ * inner hyphens. Each run of invalid characters becomes one hyphen. The result may be empty.
  */
 export function sanitizeGuestName(name: string): string {
   return name

@@ -1,32 +1,30 @@
 import { z } from 'zod';
 
-/** What tags that say where channels of families point begin with. */
+/** Prefix of the tags that show which version a channel points to. */
 export const channelTagPrefix = 'channel-';
 
-/** Tags by Proxmox's rules. */
+/** The tag format that Proxmox accepts. */
 const tag = z
   .string()
   .regex(
     /^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,123}$/,
-    'must be a tag: letters, digits and "_", behind the first also ".", "+" and "-"',
+    'must start with a letter, digit or "_" and contain only letters, digits, "_", ".", "+" and "-"',
   );
 
-/** Which tags replicas have. */
 export const replicaTagsSchema = z
   .strictObject({
-    /** Those of the original. */
+    /** Whether to copy the original's tags. */
     copy: z.boolean().default(true),
-    /** These as well. */
     add: z
       .array(
         tag.refine(
           (name) => !name.toLowerCase().startsWith(channelTagPrefix),
-          `must not begin with "${channelTagPrefix}": such tags follow the channels of families`,
+          `must not start with "${channelTagPrefix}", which is reserved for channel tags`,
         ),
       )
       .max(50)
       .default([]),
-    /** Of the original's not these. */
+    /** Tags of the original that are not copied. */
     remove: z.array(tag).max(50).default([]),
   })
   .superRefine(({ add, remove }, context) => {
@@ -36,22 +34,22 @@ export const replicaTagsSchema = z
         context.addIssue({
           code: 'custom',
           path: ['add', index],
-          message: `${name} is in "remove" as well: leave it out of one of them`,
+          message: `${name} cannot be in both "add" and "remove"`,
         });
   });
 
 export type ReplicaTags = z.output<typeof replicaTagsSchema>;
 
-/** Two tags with the same result are one: most datacenters write them in small letters. */
+/** Normalizes a tag for comparison. Proxmox lowercases tags by default. */
 export function normalizeTag(name: string): string {
   return name.toLowerCase();
 }
 
-/** The tags that a replica should have, by those of its original. Pure. */
+/** Computes a replica's desired tags from the tags of its original. */
 export function computeReplicaTags(
   { copy, add, remove }: ReplicaTags,
-  ofOriginal: readonly string[],
+  originalTags: readonly string[],
 ): readonly string[] {
   const removed = new Set(remove.map(normalizeTag));
-  return [...(copy ? ofOriginal.filter((name) => !removed.has(normalizeTag(name))) : []), ...add];
+  return [...(copy ? originalTags.filter((name) => !removed.has(normalizeTag(name))) : []), ...add];
 }

@@ -2,7 +2,6 @@ import type { Reason } from '../../../guests/index.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
 import type { ReplicationPolicy, TemplateSelector } from './policy.ts';
 
-/** What a selector looks at. */
 export interface SelectableTemplate {
   vmid: number;
   name: string;
@@ -10,7 +9,7 @@ export interface SelectableTemplate {
   pool?: string;
 }
 
-/** Whether any of the selector's lists names the template. */
+/** Returns whether the template matches any criterion of the selector. */
 export function matchesSelector(
   selector: TemplateSelector,
   { vmid, name, tags, pool }: SelectableTemplate,
@@ -23,11 +22,14 @@ export function matchesSelector(
   );
 }
 
-/** Why the policy does not want a template anywhere; undefined when it does. `asked`: somebody asked for it. */
+/**
+ * Returns the reason the policy excludes a template from all nodes, if any. `isRequested` satisfies ON_DEMAND
+ * mode.
+ */
 export function findTemplateExclusion(
   policy: ReplicationPolicy,
   template: SelectableTemplate,
-  asked: boolean,
+  isRequested: boolean,
 ): Reason | undefined {
   const { include, exclude } = policy.templates;
   if (matchesSelector(exclude, template)) {
@@ -37,27 +39,27 @@ export function findTemplateExclusion(
   if (!included) {
     return {
       code: 'NOT_SELECTED',
-      message: `The policy's templates.include does not name template ${template.vmid}`,
+      message: `Template ${template.vmid} does not match templates.include in the policy`,
     };
   }
-  if (policy.mode !== 'ON_DEMAND' || asked) return undefined;
+  if (policy.mode !== 'ON_DEMAND' || isRequested) return undefined;
   return {
     code: 'ON_DEMAND',
-    message: 'The policy replicates only on demand: ask for it with the replicate mutation',
+    message: 'The policy replicates only on demand. Use the replicate mutation to request a copy',
   };
 }
 
-/** Why the policy wants nothing on a node; undefined when it does. */
+/** Returns the reason the policy excludes a node, if any. */
 export function findNodeExclusion(policy: ReplicationPolicy, node: string): Reason | undefined {
   const { include, exclude } = policy.nodes;
   if (matchesAnyGlob(exclude, node)) {
     return { code: 'EXCLUDED_NODE', message: `The policy excludes node ${node}` };
   }
   if (include === undefined || matchesAnyGlob(include, node)) return undefined;
-  return { code: 'EXCLUDED_NODE', message: `The policy's nodes.include does not name node ${node}` };
+  return { code: 'EXCLUDED_NODE', message: `Node ${node} does not match nodes.include in the policy` };
 }
 
-/** The storage the policy names for replicas on a node. */
+/** Returns the storage that the policy specifies for a node, if any. */
 export function getTargetStorage(policy: ReplicationPolicy, node: string): string | undefined {
   return policy.storage[node] ?? policy.storage['*'];
 }

@@ -1,7 +1,10 @@
 import { parseCron } from '../../../lib/cron.ts';
 import type { ReplicationPolicy } from './policy.ts';
 
-/** When the next pass of the policy's schedule is due after `after`, epoch milliseconds; undefined without a schedule. */
+/**
+ * Returns the first scheduled time later than `after`, in epoch milliseconds, or undefined if there is no
+ * schedule.
+ */
 export function findNextCronTime(
   policy: Pick<ReplicationPolicy, 'schedule' | 'timezone'>,
   after: number,
@@ -10,36 +13,37 @@ export function findNextCronTime(
   return parseCron(policy.schedule, policy.timezone)?.nextRun(new Date(after))?.getTime();
 }
 
-/** When a pass last began, what the clock says, and how far passes are apart where the policy has no schedule. */
 export interface RunDueInput {
-  /** Epoch milliseconds; undefined when there was none yet. */
+  /** Epoch milliseconds, or undefined before the first run. */
   lastStartedAt: number | undefined;
   now: number;
   intervalMs: number;
 }
 
-/** How far ahead the clock of another server may be, milliseconds. */
+/** How far another server's clock may be ahead. */
 const maxClockSkewMs = 60_000;
 
-/** Whether a moment that is over lies ahead: the clock was set back since, and it says nothing about what is due. Pure. */
+/** Detects a past event with a future timestamp, which means that the clock was set back. */
 function isInFuture(moment: number, now: number): boolean {
   return moment > now + maxClockSkewMs;
 }
 
-/** When scans were, what the clock says, and how far they are apart. */
 export interface ScanDueInput {
-  /** End of the last one, or of the last try; epoch milliseconds, 0 when there was none yet. */
+  /** End of the last scan attempt in epoch milliseconds, or 0 before the first attempt. */
   readonly last: number;
   readonly now: number;
   readonly intervalMs: number;
 }
 
-/** When the next scan is due, epoch milliseconds; a moment that is over means now. Pure. */
+/** Returns the due time of the next scan in epoch milliseconds, which may be in the past. */
 export function findNextScanTime({ last, now, intervalMs }: ScanDueInput): number {
   return isInFuture(last, now) ? now : last + intervalMs;
 }
 
-/** When the timer begins the next pass, epoch milliseconds: the first one now. Undefined when the schedule has none. Pure. */
+/**
+ * Returns the due time of the next run in epoch milliseconds, or undefined if the schedule has ended. The
+ * first run is due now.
+ */
 export function findNextRunTime(
   policy: Pick<ReplicationPolicy, 'schedule' | 'timezone'>,
   { lastStartedAt, now, intervalMs }: RunDueInput,
@@ -54,17 +58,17 @@ const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 
 type QuietHoursPolicy = Pick<ReplicationPolicy, 'quietHours' | 'timezone'>;
 
-/** Whether no copy may be begun at `now` (epoch milliseconds), by the clocks of the policy's time zone. */
+/** Returns whether `now` (epoch milliseconds) is within quiet hours in the policy's time zone. */
 export function inQuietHours(policy: QuietHoursPolicy, now: number): boolean {
   return createQuietHoursPredicate(policy)(now);
 }
 
-/** The first whole minute after `now` outside the quiet hours, `now` itself if it is; undefined when they never end. */
+/** Returns the end of the current quiet hours, `now` outside quiet hours, or undefined if they never end. */
 export function findQuietEnd(policy: QuietHoursPolicy, now: number): number | undefined {
   const isQuiet = createQuietHoursPredicate(policy);
   if (!isQuiet(now)) return now;
   const first = Math.floor(now / minuteMs) + 1;
-  // By the minute: clocks are put forward and back, and a week shows every combination of days.
+  // Step by minute to handle daylight saving changes. Eight days cover every weekday.
   for (let step = 0; step <= 8 * dayMinutes; step += 1) {
     const moment = (first + step) * minuteMs;
     if (!isQuiet(moment)) return moment;
@@ -72,7 +76,7 @@ export function findQuietEnd(policy: QuietHoursPolicy, now: number): number | un
   return undefined;
 }
 
-/** The first whole minute of the quiet hours that `now` is in; undefined when it is not, or they never began. */
+/** Returns the start of the current quiet hours, or undefined if they are not in effect or are permanent. */
 export function findQuietStart(policy: QuietHoursPolicy, now: number): number | undefined {
   const isQuiet = createQuietHoursPredicate(policy);
   if (!isQuiet(now)) return undefined;
@@ -112,7 +116,7 @@ function createWallClock(timeZone: string): (now: number) => { day: number; minu
   };
 }
 
-/** Of a time of day such as 22:30. */
+/** Converts `HH:MM` to minutes since midnight. */
 function toMinutes(time: string): number {
   return Number(time.slice(0, 2)) * 60 + Number(time.slice(3));
 }

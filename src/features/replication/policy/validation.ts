@@ -4,45 +4,43 @@ import { didYouMean } from '../../../lib/suggestions.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from './policy.ts';
 import type { SelectableTemplate } from './selection.ts';
 
-/** One thing that is wrong with a policy. */
 export interface PolicyIssue {
-  /** Keys from the policy on, for example ['limits', 'perCluster']; empty for the policy as a whole. */
+  /** Path within the policy, such as `['limits', 'perCluster']`. Empty for the policy as a whole. */
   path: readonly string[];
   message: string;
 }
 
-/** A policy that cannot be taken as it is written. */
 export class InvalidPolicyError extends HubError {
-  /** Everything that is wrong with it, at least one fault. */
-  readonly faults: readonly PolicyIssue[];
+  /** All validation issues. Never empty. */
+  readonly issues: readonly PolicyIssue[];
 
-  constructor(faults: readonly PolicyIssue[]) {
-    const words = faults.map(({ path, message }) => `${path.join('.') || 'policy'}: ${message}`);
-    super('INVALID_POLICY', `The replication policy does not fit. ${words.join('; ')}`);
-    this.faults = faults;
+  constructor(issues: readonly PolicyIssue[]) {
+    const messages = issues.map(({ path, message }) => `${path.join('.') || 'policy'}: ${message}`);
+    super('INVALID_POLICY', `Invalid replication policy: ${messages.join('; ')}`);
+    this.issues = issues;
   }
 }
 
-/** A written policy with its defaults filled in. @throws InvalidPolicyError with all faults at once */
-export function validatePolicy(written: unknown): ReplicationPolicy {
-  const result = replicationPolicySchema.safeParse(written);
+/** Validates a policy and applies the defaults. @throws {InvalidPolicyError} Lists every issue. */
+export function validatePolicy(input: unknown): ReplicationPolicy {
+  const result = replicationPolicySchema.safeParse(input);
   if (result.success) return result.data;
   throw new InvalidPolicyError(
     result.error.issues.map(({ path, message }) => ({ path: path.map(String), message })),
   );
 }
 
-/** What a policy can name of a cluster. */
+/** The cluster resources that a policy can refer to. */
 export interface ClusterResourceNames {
   readonly nodes: readonly string[];
   readonly storages: readonly string[];
-  /** Originals. */
+  /** Originals only. */
   readonly templates: readonly Pick<SelectableTemplate, 'vmid' | 'name'>[];
 }
 
 /**
- * Nodes, storages and templates that a policy names and the cluster does not have, a sentence each: mistyped, mostly. Lists that are
- * empty are not known, and nothing follows from them. Pure.
+ * Returns a warning for each node, storage or template in the policy that the cluster lacks, usually because
+ * of a typo. An empty resource list counts as unknown and is not checked.
  */
 export function findUnknownPolicyNames(
   policy: ReplicationPolicy,
@@ -50,13 +48,13 @@ export function findUnknownPolicyNames(
 ): string[] {
   const { include = [], exclude } = policy.nodes;
   const storageNodes = Object.keys(policy.storage).filter((node) => node !== '*');
-  const wanted = [
+  const references = [
     ...include.map((name) => ({ key: 'nodes.include', name })),
     ...exclude.map((name) => ({ key: 'nodes.exclude', name })),
     ...storageNodes.map((name) => ({ key: 'storage', name })),
   ];
   return [
-    ...wanted
+    ...references
       .filter(({ name }) => nodes.length > 0 && !nodes.some((node) => matchesGlob(name, node)))
       .map(({ key, name }) => formatUnknownName(key, `node "${name}"`, didYouMean(name, nodes))),
     ...Object.values(policy.storage)
@@ -66,7 +64,7 @@ export function findUnknownPolicyNames(
   ];
 }
 
-/** What `templates.include` names is meant to be there; what is excluded may be of another cluster. */
+/** Checks only `templates.include`, because exclusions may be meant for another cluster. */
 function findUnknownTemplates(
   { templates: { include } }: ReplicationPolicy,
   templates: ClusterResourceNames['templates'],
@@ -84,6 +82,6 @@ function findUnknownTemplates(
   ];
 }
 
-function formatUnknownName(key: string, what: string, instead: string): string {
-  return `The policy's ${key} names ${what}, which the cluster does not have${instead}`;
+function formatUnknownName(key: string, resource: string, suggestion: string): string {
+  return `The policy's ${key} refers to ${resource}, which does not exist in the cluster${suggestion}`;
 }

@@ -7,57 +7,57 @@ import { builder } from '../builder.ts';
 import { runMutation, definePayload } from '../payloads.ts';
 import { AccessRole, ApiTokenRef } from './types.ts';
 
-const idDescription = 'Global id of the token, or its number.';
+const idDescription = 'Global ID or database ID of the token.';
 
 const CreateTokenInput = builder.inputType('CreateTokenInput', {
-  description: 'What a token is to be good for.',
+  description: 'Input for `createToken`.',
   fields: (t) => ({
     name: t.string({
       required: true,
-      description: 'Whose it is, or what it is for: at most 100 characters.',
+      description: 'Owner or purpose of the token. At most 100 characters.',
     }),
-    role: t.field({ type: AccessRole, required: true, description: 'What it is good for.' }),
+    role: t.field({ type: AccessRole, required: true, description: 'Role that the token grants.' }),
     clusterIds: t.stringList({
-      description: 'Ids of the only clusters that there are for its owner; all when absent.',
+      description: 'Restricts the token to these clusters. Defaults to all clusters.',
     }),
     expiresAt: t.field({
       type: 'DateTime',
       required: true,
-      description: 'It is good until then.',
+      description: 'When the token expires.',
     }),
   }),
 });
 
 const RevokeTokenInput = builder.inputType('RevokeTokenInput', {
-  description: 'Which token is to be taken away.',
+  description: 'Input for `revokeToken`.',
   fields: (t) => ({ id: t.id({ required: true, description: idDescription }) }),
 });
 
 const RotateTokenInput = builder.inputType('RotateTokenInput', {
-  description: 'Which token is to get another secret.',
+  description: 'Input for `rotateToken`.',
   fields: (t) => ({
     id: t.id({ required: true, description: idDescription }),
     expiresAt: t.field({
       type: 'DateTime',
-      description: 'It is good until then; as before when absent.',
+      description: 'New expiration time. Unchanged if omitted.',
     }),
   }),
 });
 
-/** Makes the payload type of a mutation that shows a token's text. */
+/** Defines the payload of a mutation that returns a token secret. */
 function defineSecretPayload(name: string, description: string) {
   return definePayload<IssuedToken>(name, {
     description,
     fields: (t) => ({
       token: t.string({
         nullable: true,
-        description: 'The text that its owner sends, shown this once; null when there are errors.',
+        description: 'The bearer token, which is returned only once. Null on error.',
         resolve: ({ result }) => result?.text,
       }),
       apiToken: t.field({
         type: ApiTokenRef,
         nullable: true,
-        description: 'What is known of it; null when there are errors.',
+        description: "The token's metadata. Null on error.",
         resolve: ({ result }) => result?.row,
       }),
     }),
@@ -67,12 +67,12 @@ function defineSecretPayload(name: string, description: string) {
 const CreatePayload = defineSecretPayload('CreateTokenPayload', 'The new token.');
 const RotatePayload = defineSecretPayload('RotateTokenPayload', 'The token with its new secret.');
 const RevokePayload = definePayload<ApiToken>('RevokeTokenPayload', {
-  description: 'The token that is good no longer.',
+  description: 'The revoked token.',
   fields: (t) => ({
     apiToken: t.field({
       type: ApiTokenRef,
       nullable: true,
-      description: 'What is known of it; null when there are errors.',
+      description: "The token's metadata. Null on error.",
       resolve: ({ result }) => result,
     }),
   }),
@@ -82,24 +82,24 @@ builder.mutationFields((t) => ({
   createToken: t.field({
     authScopes: { hubAdmin: true },
     type: CreatePayload,
-    args: { input: t.arg({ type: CreateTokenInput, required: true, description: 'The token.' }) },
-    description: 'Makes a token and shows its text, this once.',
+    args: { input: t.arg({ type: CreateTokenInput, required: true, description: 'The token to create.' }) },
+    description: 'Creates an API token. Its secret cannot be retrieved later.',
     resolve: (_parent, { input }, context) => runMutation(async () => requireTokens(context).create(input)),
   }),
   revokeToken: t.field({
     authScopes: { hubAdmin: true },
     type: RevokePayload,
-    args: { input: t.arg({ type: RevokeTokenInput, required: true, description: 'Which token.' }) },
-    description: 'Takes a token away for good. What is watched with it ends within 5 s.',
+    args: { input: t.arg({ type: RevokeTokenInput, required: true, description: 'The token to revoke.' }) },
+    description: 'Permanently revokes a token. Its subscriptions are closed within 5 seconds.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireTokens(context).revoke(parseId('ApiToken', input.id))),
   }),
   rotateToken: t.field({
     authScopes: { hubAdmin: true },
     type: RotatePayload,
-    args: { input: t.arg({ type: RotateTokenInput, required: true, description: 'Which token.' }) },
+    args: { input: t.arg({ type: RotateTokenInput, required: true, description: 'The token to rotate.' }) },
     description:
-      'Gives a token another secret and shows its text, this once. The former one is no longer good.',
+      "Replaces a token's secret and invalidates the previous one. The new secret cannot be retrieved later.",
     resolve: (_parent, { input: { id, expiresAt } }, context) =>
       runMutation(async () =>
         requireTokens(context).rotate(parseId('ApiToken', id), { expiresAt: expiresAt ?? undefined }),
@@ -107,8 +107,8 @@ builder.mutationFields((t) => ({
   }),
 }));
 
-/** The service of tokens. @throws {RequestError} NOT_AVAILABLE on a server that was put together without. */
+/** @throws {RequestError} `NOT_AVAILABLE` if the server has no token service. */
 function requireTokens({ services }: GraphqlContext): TokenService {
   if (services.tokens) return services.tokens;
-  throw new RequestError('NOT_AVAILABLE', 'this server makes no tokens');
+  throw new RequestError('NOT_AVAILABLE', 'Token management is not available on this server.');
 }

@@ -12,20 +12,20 @@ import { builder } from '../builder.ts';
 
 export const AccessRole = builder.enumType(stored.AccessRole, {
   name: 'AccessRole',
-  description: 'What a caller may do. Each role may do what the ones before it may.',
+  description: 'A permission level. ADMIN includes OPERATOR, which includes VIEWER.',
   values: {
-    VIEWER: { description: 'Reads.' },
-    OPERATOR: { description: 'Also scans, replicates and deploys.' },
-    ADMIN: { description: 'Also policies, removals, tokens and webhooks.' },
+    VIEWER: { description: 'Has read-only access.' },
+    OPERATOR: { description: 'Can read, scan, replicate and deploy classes.' },
+    ADMIN: { description: 'Has operator access, and can remove guests and manage policies, tokens and webhooks.' },
   },
 });
 
 const ApiTokenState = builder.enumType('ApiTokenState', {
-  description: 'Whether a token is good.',
+  description: 'Validity of an API token.',
   values: {
-    ACTIVE: { description: 'It is good.' },
-    EXPIRED: { description: 'Its time is over.' },
-    REVOKED: { description: 'It was taken away.' },
+    ACTIVE: { description: 'The token is valid.' },
+    EXPIRED: { description: 'The token has expired.' },
+    REVOKED: { description: 'The token was revoked.' },
   } as const,
 });
 
@@ -33,50 +33,49 @@ export const ApiTokenRef = builder.prismaNode('ApiToken', {
   extensions: { model: 'ApiToken' },
   authScopes: { hubAdmin: true },
   nullable: true,
-  description: 'A token that lets a caller in. Its secret is shown once, by the mutation that makes it.',
-  id: { field: 'id', description: 'Global id, for `node`.' },
+  description: 'An API token. Its secret is returned only on creation or rotation.',
+  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
   select: {},
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { description: 'Number of the token; the text of it begins with it.' }),
-    name: t.exposeString('name', { description: 'Whose it is, or what it is for.' }),
-    role: t.expose('role', { type: AccessRole, description: 'What it is good for.' }),
+    databaseId: t.exposeInt('id', { description: "Database ID, which is also part of the token's prefix." }),
+    name: t.exposeString('name', { description: 'Owner or purpose of the token.' }),
+    role: t.expose('role', { type: AccessRole, description: 'Role that the token grants.' }),
     clusterIds: t.stringList({
       nullable: true,
       select: { clusters: true },
-      description: 'Ids of the only clusters that there are for its owner; null for all.',
+      description: 'Clusters that the token is restricted to. Null if unrestricted.',
       resolve: ({ clusters }) => parseTokenClusters(clusters),
     }),
     state: t.field({
       type: ApiTokenState,
       select: { revokedAt: true, expiresAt: true },
-      description: 'Whether it is good now.',
+      description: 'Current validity of the token.',
       resolve: (token, _args, context) => getTokenState(token, readTimeUncached(context)),
     }),
-    createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When it was made.' }),
+    createdAt: t.expose('createdAt', { type: 'DateTime', description: 'Creation time.' }),
     expiresAt: t.expose('expiresAt', {
       type: 'DateTime',
-      description: 'It is good until then.',
+      description: 'When the token expires.',
     }),
     rotatedAt: t.expose('rotatedAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When its secret was last replaced.',
+      description: 'When the secret was last rotated.',
     }),
     lastUsedAt: t.expose('lastUsedAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When it last let somebody in, to the minute; null when it never did.',
+      description: 'When the token was last used, to the minute. Null if never used.',
     }),
     revokedAt: t.expose('revokedAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When it was taken away.',
+      description: 'When the token was revoked.',
     }),
   }),
 });
 
-/** The tokens in the order they were made. */
 const tokenList: PagedList<PageArguments, null> = {
   model: 'ApiToken',
   orders: () => [{ column: 'id', direction: 'asc' }],
@@ -90,7 +89,7 @@ builder.queryField('apiTokens', (t) =>
       type: ApiTokenRef,
       authScopes: { hubAdmin: true },
       complexity: pageComplexity,
-      description: 'The tokens in the order they were made, revoked ones among them.',
+      description: 'Lists API tokens, including revoked tokens, oldest first.',
       resolve: (_parent, args, context, info) =>
         resolvePage(tokenList, { args, context, info }, (rows) => context.prisma.apiToken.findMany(rows)),
     },
@@ -99,18 +98,18 @@ builder.queryField('apiTokens', (t) =>
       description: 'A page of tokens.',
       fields: (c) => ({ totalCount: c.int(totalCountField) }),
     },
-    { name: 'ApiTokenEdge', description: 'One row of a page of tokens.' },
+    { name: 'ApiTokenEdge', description: 'A token and its cursor.' },
   ),
 );
 
 const ViewerRef = builder.objectRef<Caller>('Viewer').implement({
-  description: 'Who asks, and what they may.',
+  description: 'The identity and permissions of the caller.',
   fields: (t) => ({
-    name: t.exposeString('name', { description: 'Name of the token, or who signed in.' }),
-    role: t.expose('role', { type: AccessRole, description: 'What they may do.' }),
+    name: t.exposeString('name', { description: 'Name of the token or signed-in user.' }),
+    role: t.expose('role', { type: AccessRole, description: "The caller's role." }),
     clusterIds: t.stringList({
       nullable: true,
-      description: 'Ids of the only clusters that there are for them; null for all.',
+      description: 'Clusters that the caller is restricted to. Null if unrestricted.',
       resolve: ({ clusters }) => (clusters ? [...clusters] : null),
     }),
   }),
@@ -119,19 +118,19 @@ const ViewerRef = builder.objectRef<Caller>('Viewer').implement({
 builder.queryField('viewer', (t) =>
   t.field({
     type: ViewerRef,
-    description: 'Who asks, as this server knows them.',
+    description: 'Returns the current caller.',
     resolve: (_parent, _args, context) => readCallerUncached(context),
   }),
 );
 
 const AuditOutcome = builder.enumType(stored.AuditOutcome, {
   name: 'AuditOutcome',
-  description: 'What came of something that somebody asked for.',
+  description: 'Outcome of an audited action.',
   values: {
-    BEGUN: { description: 'It began; where this stays, the process ended before it did.' },
-    DONE: { description: 'It was done.' },
-    REFUSED: { description: 'It was refused to this caller: no valid token, or not their role.' },
-    FAILED: { description: 'It could not be done as it was asked.' },
+    STARTED: { description: 'The action is in progress, or the process exited before it finished.' },
+    DONE: { description: 'The action succeeded.' },
+    DENIED: { description: 'Access was denied because of invalid credentials or an insufficient role.' },
+    FAILED: { description: 'The action failed.' },
   },
 });
 
@@ -139,52 +138,51 @@ const AuditEventRef = builder.prismaNode('AuditEvent', {
   extensions: { model: 'AuditEvent' },
   authScopes: { hubAdmin: true },
   nullable: true,
-  description: 'Something that somebody did, or was refused.',
-  id: { field: 'id', description: 'Global id, for `node`.' },
+  description: 'An audit log entry for a performed or denied action.',
+  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
   select: {},
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { description: 'Number of the row.' }),
-    at: t.expose('at', { type: 'DateTime', description: 'When it was asked for.' }),
-    who: t.exposeString('who', { description: 'Whoever asked: the name of a token, for example.' }),
-    tokenId: t.exposeInt('tokenId', { nullable: true, description: 'Number of the token they had.' }),
-    role: t.expose('role', { type: AccessRole, nullable: true, description: 'The role they had.' }),
-    origin: t.exposeString('origin', {
+    databaseId: t.exposeInt('id', { description: 'Database ID.' }),
+    at: t.expose('at', { type: 'DateTime', description: 'When the action was requested.' }),
+    actor: t.exposeString('actor', { description: 'Name of the caller, such as a token name.' }),
+    tokenId: t.exposeInt('tokenId', { nullable: true, description: 'Database ID of the token used.' }),
+    role: t.expose('role', { type: AccessRole, nullable: true, description: "The caller's role at the time." }),
+    clientAddress: t.exposeString('clientAddress', {
       nullable: true,
-      description: 'Address that the request came from; null for a command on the store.',
+      description: 'Client address. Null for a CLI command that opened the database directly.',
     }),
-    what: t.exposeString('what', {
+    action: t.exposeString('action', {
       description:
-        'A mutation, a query that was refused, method and path of a request, or `removeOriginal`: what retention does.',
+        'A mutation name, a denied query field, an HTTP method and path, or `removeOriginal` for removal by a retention rule.',
     }),
     input: t.exposeString('input', {
       nullable: true,
-      description: 'Input of a mutation as JSON, secrets left out.',
+      description: 'The mutation input as JSON, without secrets.',
     }),
-    outcome: t.expose('outcome', { type: AuditOutcome, description: 'What came of it.' }),
+    outcome: t.expose('outcome', { type: AuditOutcome, description: 'Outcome of the action.' }),
     code: t.exposeString('code', {
       nullable: true,
-      description: 'Why it was not done, as a word for programs.',
+      description: 'Error code, if the action failed or was denied.',
     }),
-    runId: t.exposeInt('runId', { nullable: true, description: 'Number of the run that does it.' }),
+    runId: t.exposeInt('runId', { nullable: true, description: 'Database ID of the run that performs the action.' }),
     count: t.exposeInt('count', {
-      description: 'How often the same was refused to the same address within a minute.',
+      description: 'Number of identical denials for the same address within one minute.',
     }),
   }),
 });
 
 interface AuditArguments extends PageArguments {
-  readonly who?: string | null;
-  readonly what?: string | null;
+  readonly actor?: string | null;
+  readonly action?: string | null;
   readonly outcome?: stored.AuditOutcome | null;
   readonly since?: Date | null;
 }
 
-/** Who did what, the newest first. */
 const auditList: PagedList<AuditArguments, Omit<AuditArguments, keyof PageArguments>> = {
   model: 'AuditEvent',
   orders: () => [{ column: 'id', direction: 'desc' }],
-  read: ({ who, what, outcome, since }) => ({ who, what, outcome, since }),
+  read: ({ actor, action, outcome, since }) => ({ actor, action, outcome, since }),
   where: ({ since, ...equal }, row) =>
     all([...equalColumns(equal, row), ...writeOperators({ gte: since }, row, 'at')]),
 };
@@ -196,20 +194,20 @@ builder.queryField('auditEvents', (t) =>
       authScopes: { hubAdmin: true },
       complexity: pageComplexity,
       args: {
-        who: t.arg.string({ description: 'Only those of this name.' }),
-        what: t.arg.string({ description: 'Only this, such as `replicate`.' }),
-        outcome: t.arg({ type: AuditOutcome, description: 'Only those that ended so.' }),
-        since: t.arg({ type: 'DateTime', description: 'Only those at this time or later.' }),
+        actor: t.arg.string({ description: 'Filter by actor name.' }),
+        action: t.arg.string({ description: 'Filter by action, such as `replicate`.' }),
+        outcome: t.arg({ type: AuditOutcome, description: 'Filter by outcome.' }),
+        since: t.arg({ type: 'DateTime', description: 'Return only entries at or after this time.' }),
       },
-      description: 'Who did what, or was refused it, the newest first.',
+      description: 'Lists audit log entries, newest first.',
       resolve: (_parent, args, context, info) =>
         resolvePage(auditList, { args, context, info }, (rows) => context.prisma.auditEvent.findMany(rows)),
     },
     {
       name: 'AuditEventConnection',
-      description: 'A page of what was done.',
+      description: 'A page of audit log entries.',
       fields: (c) => ({ totalCount: c.int(totalCountField) }),
     },
-    { name: 'AuditEventEdge', description: 'One row of a page of what was done.' },
+    { name: 'AuditEventEdge', description: 'An audit log entry and its cursor.' },
   ),
 );

@@ -10,10 +10,9 @@ import { TemplateRef } from '../templates/types.ts';
 import { ClassPlanRef } from './plan.ts';
 import { ClassMachineRef, ClassRef } from './types.ts';
 
-/** Descriptions of the two ways in which an input names its class. */
 const classKey = {
-  id: 'Global id of the class, or its number.',
-  classId: 'Number of the class, when there is no id.',
+  id: 'Global ID or database ID of the class.',
+  classId: 'Database ID of the class, as an alternative to `id`.',
 } as const;
 
 interface ClassKey {
@@ -22,17 +21,16 @@ interface ClassKey {
 }
 
 /**
- * An input about a class as the service takes it: the class by its number, nulls left out.
- *
- * @throws {MutationError} INVALID_INPUT when it does not say which class.
+ * Converts a GraphQL input for the class service: resolves the class ID and drops nulls.
+ * @throws {MutationError} `INVALID_INPUT` if no class is specified.
  */
 function readClassInput<Input extends ClassKey>({ id, classId, ...input }: Input) {
   const number = parseIdArguments('Class', { id, databaseId: classId });
-  if (number === undefined) throw new MutationError('INVALID_INPUT', 'say which class by "id" or "classId"');
+  if (number === undefined) throw new MutationError('INVALID_INPUT', 'Specify the class by "id" or "classId".');
   return { ...dropNulls(input), classId: number };
 }
 
-/** Makes the payload type of a mutation that answers a class, its plan and its run. */
+/** Defines the payload of a mutation that returns a class, a plan and a run. */
 function defineClassPayload(name: string, description: string) {
   return definePayload<ClassResult>(name, {
     description,
@@ -40,32 +38,31 @@ function defineClassPayload(name: string, description: string) {
       class: t.field({
         type: ClassRef,
         nullable: true,
-        description: 'The class as it is now; null when there are errors.',
+        description: 'The current state of the class. Null on error.',
         resolve: ({ result }) => result?.class,
       }),
       plan: t.field({
         type: ClassPlanRef,
         nullable: true,
-        description: 'What is done, or in a dry run would be; null when there are errors.',
+        description: 'The planned changes. Null on error.',
         resolve: ({ result }) => result?.plan,
       }),
       run: t.field({
         type: ReplicationRunRef,
         nullable: true,
-        description: 'The run that does it; null in a dry run and when nothing has to be done.',
+        description: 'The run that applies the plan. Null in a dry run or if no changes are needed.',
         resolve: ({ result }) => result?.run,
       }),
     }),
   });
 }
 
-/** Descriptions of the fields that the inputs about classes have in common. */
 const classFields = {
-  dryRun: 'Only answer the plan.',
+  dryRun: 'Return the plan without applying it.',
 } as const;
 
 const VmidRangeInput = builder.inputType('VmidRangeInput', {
-  description: 'VMIDs from the first to the last, both included.',
+  description: 'An inclusive range of VMIDs.',
   fields: (t) => ({
     first: t.int({ required: true, description: 'The lowest VMID, at least 100.' }),
     last: t.int({ required: true, description: 'The highest VMID.' }),
@@ -73,41 +70,41 @@ const VmidRangeInput = builder.inputType('VmidRangeInput', {
 });
 
 const CreateClassInput = builder.inputType('CreateClassInput', {
-  description: 'What a class is to be like.',
+  description: 'Input for `createClass`.',
   fields: (t) => ({
     name: t.string({ required: true, description: 'Name of the class.' }),
-    teacher: t.string({ description: 'Who teaches it.' }),
-    description: t.string({ description: 'What it is about.' }),
-    clusterId: t.string({ required: true, description: 'Id of the clusters file.' }),
-    sourceVmid: t.int({ required: true, description: 'VMID of the original that it is made from.' }),
-    nodes: t.stringList({ description: 'Nodes that may hold students; all when absent.' }),
-    pool: t.string({ description: 'Pool of its machines in Proxmox; it must exist.' }),
-    tags: t.stringList({ description: 'Tags of its machines in Proxmox.' }),
+    teacher: t.string({ description: 'Name of the teacher.' }),
+    description: t.string({ description: 'Description of the class.' }),
+    clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
+    sourceVmid: t.int({ required: true, description: 'VMID of the original template to clone.' }),
+    nodes: t.stringList({ description: 'Nodes that may host student VMs. Defaults to all nodes.' }),
+    pool: t.string({ description: 'Existing Proxmox resource pool for the class VMs.' }),
+    tags: t.stringList({ description: 'Proxmox tags for the class VMs.' }),
     namePattern: t.string({
-      description: "Names of students' machines; <class>, <teacher>, <n>, <nn> and <nnn> are put in.",
+      description: 'Name pattern for student VMs. Supports `<class>`, `<teacher>`, `<n>`, `<nn>` and `<nnn>`.',
     }),
     vmids: t.field({
       type: VmidRangeInput,
-      description: 'VMIDs of its guests; the first free hundreds from 10000 on when absent.',
+      description: 'VMID range for the class. Defaults to the first free blocks of 100, starting at 10000.',
     }),
-    students: t.int({ description: 'How many students it will have; 30 when absent.' }),
-    teacherMachine: t.boolean({ description: 'Whether the teacher gets a machine; true when absent.' }),
+    students: t.int({ description: 'Number of students. Default 30.' }),
+    teacherMachine: t.boolean({ description: 'Whether to create a teacher VM. Default true.' }),
     storage: t.string({
-      description: "Storage of the teacher's machine and the bases; the original's when absent.",
+      description: "Storage for the teacher VM and base templates. Defaults to the original's storage.",
     }),
-    snapshot: t.string({ description: "Name of a snapshot that each student's machine begins with." }),
-    start: t.boolean({ description: "Whether students' machines are started at once; false when absent." }),
+    snapshot: t.string({ description: 'Name of an initial snapshot to take of each student VM.' }),
+    start: t.boolean({ description: 'Whether to start student VMs after creation. Default false.' }),
     allowFullClones: t.boolean({
-      description: 'Whether machines may be full copies where the storage can not make linked clones.',
+      description: 'Allow full clones if the storage does not support linked clones.',
     }),
     dryRun: t.boolean({
       defaultValue: false,
-      description: 'Only answer what `deployClass` would make for it; the class is not booked.',
+      description: 'Return the deployment plan without creating the class.',
     }),
   }),
 });
 
-/** A class that was booked, or what would be made for it. */
+/** The new class, or its deployment plan in a dry run. */
 type CreateClassResult =
   | { readonly class: Class; readonly plan?: never }
   | { readonly plan: ClassPlan; readonly class?: never };
@@ -118,13 +115,13 @@ const CreateClassPayload = definePayload<CreateClassResult>('CreateClassPayload'
     class: t.field({
       type: ClassRef,
       nullable: true,
-      description: 'The class; null in a dry run and when there are errors.',
+      description: 'The new class. Null in a dry run or on error.',
       resolve: ({ result }) => result?.class,
     }),
     plan: t.field({
       type: ClassPlanRef,
       nullable: true,
-      description: 'What would be made for it; only in a dry run.',
+      description: 'The deployment plan. Set only in a dry run.',
       resolve: ({ result }) => result?.plan,
     }),
   }),
@@ -133,29 +130,29 @@ const CreateClassPayload = definePayload<CreateClassResult>('CreateClassPayload'
 builder.mutationField('createClass', (t) =>
   t.field({
     type: CreateClassPayload,
-    args: { input: t.arg({ type: CreateClassInput, required: true, description: 'The class.' }) },
+    args: { input: t.arg({ type: CreateClassInput, required: true, description: 'The class to create.' }) },
     description:
-      'Books a class and gives it a range of VMIDs. Nothing is made in Proxmox before `deployClass`.',
+      'Creates a class and reserves its VMID range. Call `deployClass` to create its guests in Proxmox.',
     resolve: (_parent, { input }, context) =>
       runMutation<CreateClassResult>(async () => {
         const classes = requireService(context, 'classes');
-        const { dryRun, ...order } = dropNulls(input);
-        if (dryRun) return { plan: await classes.previewClass(order) };
-        return { class: await classes.createClass(order) };
+        const { dryRun, ...spec } = dropNulls(input);
+        if (dryRun) return { plan: await classes.previewClass(spec) };
+        return { class: await classes.createClass(spec) };
       }),
   }),
 );
 
 const DeployClassInput = builder.inputType('DeployClassInput', {
-  description: 'Which class is to be deployed.',
+  description: 'Input for `deployClass`.',
   fields: (t) => ({
     id: t.id({ description: classKey.id }),
     classId: t.int({ description: classKey.classId }),
     students: t.int({
-      description: 'How many students it is to have; what was said before when absent.',
+      description: 'Total number of students. Unchanged if omitted.',
     }),
     allowFullClones: t.boolean({
-      description: 'Whether machines may be full copies; what was said before when absent.',
+      description: 'Whether to allow full clones. Unchanged if omitted.',
     }),
     dryRun: t.boolean({ defaultValue: false, description: classFields.dryRun }),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
@@ -163,25 +160,25 @@ const DeployClassInput = builder.inputType('DeployClassInput', {
 });
 
 const AddStudentsInput = builder.inputType('AddStudentsInput', {
-  description: 'How many students a class is to have more.',
+  description: 'Input for `addStudents`.',
   fields: (t) => ({
     id: t.id({ description: classKey.id }),
     classId: t.int({ description: classKey.classId }),
-    count: t.int({ required: true, description: 'How many more, at least 1.' }),
+    count: t.int({ required: true, description: 'Number of students to add, at least 1.' }),
     dryRun: t.boolean({ defaultValue: false, description: classFields.dryRun }),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   }),
 });
 
-const DeployClassPayload = defineClassPayload('DeployClassPayload', 'The class that is deployed.');
-const AddStudentsPayload = defineClassPayload('AddStudentsPayload', 'The class that gets more students.');
+const DeployClassPayload = defineClassPayload('DeployClassPayload', 'Result of `deployClass`.');
+const AddStudentsPayload = defineClassPayload('AddStudentsPayload', 'Result of `addStudents`.');
 
 builder.mutationFields((t) => ({
   deployClass: t.field({
     type: DeployClassPayload,
-    args: { input: t.arg({ type: DeployClassInput, required: true, description: 'Which class.' }) },
+    args: { input: t.arg({ type: DeployClassInput, required: true, description: 'The class to deploy.' }) },
     description:
-      "Makes what is missing of a class: base templates, the teacher's machine, and students' machines as linked clones. Asking again mends a class.",
+      'Creates the missing guests of a class: base templates, the teacher VM, and student VMs as linked clones. Call it again to repair a degraded class.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
         requireService(context, 'classes').deployClass({
@@ -192,8 +189,8 @@ builder.mutationFields((t) => ({
   }),
   addStudents: t.field({
     type: AddStudentsPayload,
-    args: { input: t.arg({ type: AddStudentsInput, required: true, description: 'Which class.' }) },
-    description: 'Makes machines for more students.',
+    args: { input: t.arg({ type: AddStudentsInput, required: true, description: 'The class and the number of students to add.' }) },
+    description: 'Creates VMs for additional students.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
         requireService(context, 'classes').addStudents({
@@ -205,14 +202,14 @@ builder.mutationFields((t) => ({
 }));
 
 const ResetStudentInput = builder.inputType('ResetStudentInput', {
-  description: "Which students' machines are made anew.",
+  description: 'Input for `resetStudent`.',
   fields: (t) => ({
     id: t.id({ description: classKey.id }),
     classId: t.int({ description: classKey.classId }),
-    numbers: t.intList({ required: true, description: 'Numbers of the students.' }),
+    numbers: t.intList({ required: true, description: 'Student numbers whose VMs to reset.' }),
     refreshBase: t.boolean({
       defaultValue: false,
-      description: 'From a base of the original as it is now; such a base is made where there is none.',
+      description: 'Clone from the current generation of the original, creating a new base template if needed.',
     }),
     confirm: t.string({ description: confirmDescription('the class') }),
     dryRun: t.boolean({ defaultValue: false, description: classFields.dryRun }),
@@ -221,7 +218,7 @@ const ResetStudentInput = builder.inputType('ResetStudentInput', {
 });
 
 const DeleteClassInput = builder.inputType('DeleteClassInput', {
-  description: 'Which class is to be deleted.',
+  description: 'Input for `deleteClass`.',
   fields: (t) => ({
     id: t.id({ description: classKey.id }),
     classId: t.int({ description: classKey.classId }),
@@ -231,15 +228,15 @@ const DeleteClassInput = builder.inputType('DeleteClassInput', {
   }),
 });
 
-const ResetStudentPayload = defineClassPayload('ResetStudentPayload', 'The class with the new machines.');
-const DeleteClassPayload = defineClassPayload('DeleteClassPayload', 'The class that is deleted.');
+const ResetStudentPayload = defineClassPayload('ResetStudentPayload', 'Result of `resetStudent`.');
+const DeleteClassPayload = defineClassPayload('DeleteClassPayload', 'Result of `deleteClass`.');
 
 builder.mutationFields((t) => ({
   resetStudent: t.field({
     type: ResetStudentPayload,
-    args: { input: t.arg({ type: ResetStudentInput, required: true, description: 'Which students.' }) },
+    args: { input: t.arg({ type: ResetStudentInput, required: true, description: 'The students to reset.' }) },
     description:
-      "Replaces students' machines by fresh ones without touching the others. The old one goes when the new one is there.",
+      'Replaces the selected student VMs with fresh clones. Each old VM is removed only after its replacement exists.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
         requireService(context, 'classes').resetStudent({
@@ -251,9 +248,9 @@ builder.mutationFields((t) => ({
   deleteClass: t.field({
     authScopes: { admin: true },
     type: DeleteClassPayload,
-    args: { input: t.arg({ type: DeleteClassInput, required: true, description: 'Which class.' }) },
+    args: { input: t.arg({ type: DeleteClassInput, required: true, description: 'The class to delete.' }) },
     description:
-      'Removes what was made for a class, children before bases. The original and what others attached stay.',
+      'Removes the guests created for a class, clones before base templates. The original and attached VMs are kept.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
         requireService(context, 'classes').deleteClass({
@@ -265,27 +262,27 @@ builder.mutationFields((t) => ({
 }));
 
 const AttachClassMachineInput = builder.inputType('AttachClassMachineInput', {
-  description: 'Which machine is to belong to which class.',
+  description: 'Input for `attachClassMachine`.',
   fields: (t) => ({
     id: t.id({ description: classKey.id }),
     classId: t.int({ description: classKey.classId }),
-    vmid: t.int({ required: true, description: 'VMID of the machine, in the cluster of the class.' }),
+    vmid: t.int({ required: true, description: "VMID of a guest in the class's cluster." }),
     role: t.field({
       type: MachineRole,
       defaultValue: 'STUDENT',
-      description: 'Whose machine it is.',
+      description: 'Whether the VM belongs to the teacher or a student.',
     }),
-    assignedTo: t.string({ description: 'Who works on it.' }),
+    assignedTo: t.string({ description: 'Person the VM is assigned to.' }),
   }),
 });
 
 const AttachClassMachinePayload = definePayload<ClassMachine>('AttachClassMachinePayload', {
-  description: 'The machine as it was attached.',
+  description: 'Result of `attachClassMachine`.',
   fields: (t) => ({
     machine: t.field({
       type: ClassMachineRef,
       nullable: true,
-      description: 'The machine; null when there are errors.',
+      description: 'The attached VM. Null on error.',
       resolve: ({ result }) => result,
     }),
   }),
@@ -295,42 +292,42 @@ builder.mutationField('attachClassMachine', (t) =>
   t.field({
     type: AttachClassMachinePayload,
     args: {
-      input: t.arg({ type: AttachClassMachineInput, required: true, description: 'Which machine.' }),
+      input: t.arg({ type: AttachClassMachineInput, required: true, description: 'The VM to attach.' }),
     },
-    description: 'Books a machine that somebody else made for a class. `deleteClass` leaves it.',
+    description: 'Adds an externally created VM to a class. `deleteClass` does not remove it.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireService(context, 'classes').attachMachine(readClassInput(input))),
   }),
 );
 
 const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput', {
-  description: 'Which template is the base of which class. The same input again changes nothing.',
+  description: 'Input for `registerClassTemplate`. Repeating the same input has no effect.',
   fields: (t) => ({
     id: t.id({ description: classKey.id }),
     classId: t.int({ description: classKey.classId }),
-    clusterId: t.string({ required: true, description: 'Id of the clusters file.' }),
+    clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
     vmid: t.int({ required: true, description: 'VMID of the base template.' }),
     sourceVmid: t.int({ required: true, description: 'VMID of the original that it was cloned from.' }),
-    node: t.string({ required: true, description: 'Name of the node that it is on.' }),
+    node: t.string({ required: true, description: 'Node that hosts the template.' }),
     name: t.string({
-      description: 'Name in Proxmox; made from the name of the class when absent and not known.',
+      description: 'Name in Proxmox. Defaults to the recorded name, or to a name derived from the class.',
     }),
     writeMarker: t.boolean({
       defaultValue: false,
       description:
-        "Also write the lineage into the template's description in Proxmox, so that a lost database can be rebuilt.",
+        "Also write a lineage marker to the template's description in Proxmox, so that a lost database can be rebuilt.",
     }),
-    dryRun: t.boolean({ defaultValue: false, description: 'Only check the input.' }),
+    dryRun: t.boolean({ defaultValue: false, description: 'Validate the input without saving it.' }),
   }),
 });
 
 const RegisterClassTemplatePayload = definePayload<Template | null>('RegisterClassTemplatePayload', {
-  description: 'The base template as it was registered.',
+  description: 'Result of `registerClassTemplate`.',
   fields: (t) => ({
     template: t.field({
       type: TemplateRef,
       nullable: true,
-      description: 'The template; null in a dry run and when there are errors.',
+      description: 'The registered template. Null in a dry run or on error.',
       resolve: ({ result }) => result,
     }),
   }),
@@ -343,11 +340,11 @@ builder.mutationField('registerClassTemplate', (t) =>
       input: t.arg({
         type: RegisterClassTemplateInput,
         required: true,
-        description: 'Which template and class.',
+        description: 'The template to register and its class.',
       }),
     },
     description:
-      'Records that a template is the base template of a class. Nothing is changed in Proxmox, unless writeMarker says so.',
+      'Registers an existing template as the base template of a class. Proxmox is modified only if `writeMarker` is true.',
     resolve: (_parent, { input }, context) =>
       runMutation(() => requireService(context, 'classes').registerClassTemplate(readClassInput(input))),
   }),

@@ -8,53 +8,53 @@ import type {
 import { builder } from '../builder.ts';
 
 const ClassGuestRole = builder.enumType('ClassGuestRole', {
-  description: 'What a guest is to a class.',
+  description: 'Role of a guest in a class.',
   values: {
-    TEACHER: { description: "The teacher's machine." },
-    BASE: { description: "A base template that students' machines are linked clones of." },
-    STUDENT: { description: "A student's machine." },
+    TEACHER: { description: 'The teacher VM.' },
+    BASE: { description: 'A base template from which student VMs are cloned.' },
+    STUDENT: { description: 'A student VM.' },
   } as const,
 });
 
 const ClassTransfer = builder.enumType('ClassTransfer', {
-  description: 'How a guest comes to its node.',
+  description: 'Method used to place a guest on its target node.',
   values: {
-    SAME_NODE: { description: 'It is cloned on its node.' },
-    TARGET: { description: 'The clone is handed to its node: every storage is shared.' },
-    MIGRATE: { description: 'It is cloned on another node and moved.' },
+    SAME_NODE: { description: 'Clone locally on the target node.' },
+    TARGET: { description: 'Clone directly to the target node over shared storage.' },
+    MIGRATE: { description: 'Clone on another node, then migrate.' },
   } as const,
 });
 
 const ClassKeepReason = builder.enumType('ClassKeepReason', {
-  description: 'Why a guest of a class stays.',
+  description: 'Reason why a class guest is not removed.',
   values: {
-    NOT_MADE_HERE: { description: 'Template Hub did not make it.' },
-    NOT_OURS_ANY_MORE: {
+    NOT_MANAGED: { description: 'Template Hub did not create the guest.' },
+    NO_LONGER_MANAGED: {
       description:
-        'It no longer carries the marker of the class, or somebody made a template of a machine, or the reverse.',
+        'The guest has lost its class marker, or was converted to or from a template.',
     },
-    STILL_IN_USE: { description: 'Guests that stay hang on it.' },
-    ALREADY_GONE: { description: 'It is gone already.' },
-    NODE_OFFLINE: { description: 'Its node does not answer.' },
-    PROTECTED: { description: 'Somebody has protected it against removal.' },
-    HA_MANAGED: { description: 'HA manages it.' },
-    REPLICATION_JOB: { description: 'A job of Proxmox replicates its disks.' },
-    HAS_LINKED_CLONES: { description: 'Linked clones hang on it.' },
-    RUNNING: { description: 'It runs.' },
-    FORBIDDEN: { description: 'The account lacks a right that its removal needs.' },
-    LOCKED: { description: 'It is locked.' },
+    STILL_IN_USE: { description: 'Retained guests depend on this guest.' },
+    ALREADY_GONE: { description: 'The guest no longer exists.' },
+    NODE_OFFLINE: { description: "The guest's node is offline." },
+    PROTECTED: { description: 'The guest has protection enabled.' },
+    HA_MANAGED: { description: 'The guest is managed by Proxmox HA.' },
+    REPLICATION_JOB: { description: 'The guest has a Proxmox storage replication job.' },
+    HAS_LINKED_CLONES: { description: 'Linked clones depend on this guest.' },
+    RUNNING: { description: 'The guest is running.' },
+    FORBIDDEN: { description: 'The Proxmox account lacks a privilege required to remove the guest.' },
+    LOCKED: { description: 'The guest is locked.' },
   } as const,
 });
 
 const PlannedClassGuest = builder.objectRef<PlannedGuest>('PlannedClassGuest').implement({
-  description: 'A guest that is made for a class.',
+  description: 'A guest that a class plan creates.',
   fields: (t) => ({
-    role: t.expose('role', { type: ClassGuestRole, description: 'What it is to the class.' }),
-    number: t.exposeInt('number', { nullable: true, description: 'Number of a student, from 1.' }),
+    role: t.expose('role', { type: ClassGuestRole, description: 'Role of the guest in the class.' }),
+    number: t.exposeInt('number', { nullable: true, description: 'Student number, starting at 1.' }),
     name: t.exposeString('name', { description: 'Name in Proxmox.' }),
-    node: t.exposeString('node', { description: 'The node it will be on.' }),
-    full: t.exposeBoolean('full', { description: 'A full copy; false is a linked clone.' }),
-    transfer: t.expose('transfer', { type: ClassTransfer, description: 'How it comes to its node.' }),
+    node: t.exposeString('node', { description: 'Target node.' }),
+    full: t.exposeBoolean('full', { description: 'True for a full clone, false for a linked clone.' }),
+    transfer: t.expose('transfer', { type: ClassTransfer, description: 'Method used to place the guest on the target node.' }),
     bytes: t.field({
       type: 'BigInt',
       description: 'Bytes to be copied; 0 for linked clones.',
@@ -64,65 +64,65 @@ const PlannedClassGuest = builder.objectRef<PlannedGuest>('PlannedClassGuest').i
 });
 
 const PlannedClassRemoval = builder.objectRef<PlannedGuestRemoval>('PlannedClassRemoval').implement({
-  description: 'A guest of a class that is removed.',
+  description: 'A guest that a class plan removes.',
   fields: (t) => ({
-    role: t.expose('role', { type: ClassGuestRole, description: 'What it is to the class.' }),
-    number: t.exposeInt('number', { nullable: true, description: 'Number of a student, from 1.' }),
-    vmid: t.exposeInt('vmid', { description: 'Its VMID.' }),
+    role: t.expose('role', { type: ClassGuestRole, description: 'Role of the guest in the class.' }),
+    number: t.exposeInt('number', { nullable: true, description: 'Student number, starting at 1.' }),
+    vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
     name: t.exposeString('name', { description: 'Name in Proxmox.' }),
-    node: t.exposeString('node', { description: 'The node it is on.' }),
+    node: t.exposeString('node', { description: 'Node that hosts the guest.' }),
   }),
 });
 
 const RetainedClassGuest = builder.objectRef<RetainedGuest>('KeptClassGuest').implement({
-  description: 'A guest of a class that stays when the class is deleted.',
+  description: 'A guest that is kept when its class is deleted.',
   fields: (t) => ({
-    role: t.expose('role', { type: ClassGuestRole, description: 'What it is to the class.' }),
-    vmid: t.exposeInt('vmid', { description: 'Its VMID.' }),
+    role: t.expose('role', { type: ClassGuestRole, description: 'Role of the guest in the class.' }),
+    vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
     name: t.exposeString('name', { nullable: true, description: 'Name in Proxmox.' }),
-    node: t.exposeString('node', { nullable: true, description: 'The node it is on.' }),
-    reason: t.expose('reason', { type: ClassKeepReason, description: 'Why, as a word for programs.' }),
-    message: t.exposeString('message', { description: 'Why, in words.' }),
+    node: t.exposeString('node', { nullable: true, description: 'Node that hosts the guest.' }),
+    reason: t.expose('reason', { type: ClassKeepReason, description: 'Machine-readable reason code.' }),
+    message: t.exposeString('message', { description: 'Human-readable reason.' }),
   }),
 });
 
-export const IncompleteGuestRef = builder.objectRef<IncompleteGuest>('ClassTakeBack').implement({
-  description: 'A half-made guest of an earlier run of a class that is taken back.',
+export const IncompleteGuestRef = builder.objectRef<IncompleteGuest>('IncompleteGuest').implement({
+  description: 'A partially created guest from an earlier class run that must be rolled back.',
   fields: (t) => ({
-    vmid: t.exposeInt('vmid', { description: 'Its VMID.' }),
-    name: t.exposeString('name', { description: 'Name that it was to have.' }),
-    node: t.exposeString('node', { description: 'The node it was to be on.' }),
+    vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
+    name: t.exposeString('name', { description: 'Intended name of the guest.' }),
+    node: t.exposeString('node', { description: 'Intended node of the guest.' }),
     message: t.exposeString('message', {
-      description: 'Why it was left, and what an administrator may have to do.',
+      description: 'Why the guest was left incomplete, and any manual action required.',
     }),
   }),
 });
 
 export const ClassPlanRef = builder.objectRef<ClassPlan>('ClassPlan').implement({
-  description: 'What is done, or in a dry run would be done, about a class.',
+  description: 'The changes planned for a class.',
   fields: (t) => ({
-    make: t.field({
+    create: t.field({
       type: [PlannedClassGuest],
-      description: 'Guests to be made, in the order in which they begin.',
-      resolve: ({ make }) => make,
+      description: 'Guests to create, in start order.',
+      resolve: ({ create }) => create,
     }),
     remove: t.field({
       type: [PlannedClassRemoval],
-      description: 'Guests to be removed, children before bases.',
+      description: 'Guests to remove, clones before base templates.',
       resolve: ({ remove }) => remove,
     }),
     keep: t.field({
       type: [RetainedClassGuest],
-      description: 'Guests that stay, and why.',
+      description: 'Guests that are kept, with reasons.',
       resolve: ({ keep }) => keep,
     }),
-    takeBack: t.field({
+    rollBack: t.field({
       type: [IncompleteGuestRef],
-      description: 'What earlier runs left half made; it is taken back while the rest is done.',
-      resolve: ({ takeBack }) => takeBack,
+      description: 'Incomplete guests from earlier runs, which are rolled back alongside the other changes.',
+      resolve: ({ rollBack }) => rollBack,
     }),
     warnings: t.stringList({
-      description: 'What deserves a look, in words.',
+      description: 'Warnings that do not block the plan.',
       resolve: ({ warnings }) => warnings,
     }),
   }),

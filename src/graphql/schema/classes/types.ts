@@ -12,37 +12,34 @@ import { splitList } from '../conversions.ts';
 import { ClassState, MachineRole, MachineState } from '../enums.ts';
 import { IncompleteGuestRef } from './plan.ts';
 
-/** Finds the teacher's machine among those of a class. */
 const teacherMachine = { where: { role: 'TEACHER' }, orderBy: { id: 'asc' }, take: 1 } as const;
 
-/** The order of students' machines. */
 const byNumber: Prisma.ClassMachineOrderByWithRelationInput[] = [{ number: 'asc' }, { id: 'asc' }];
 
-/** How many runs of a class are shown. */
 const maxRecentRuns = 20;
 
 export const ClassMachineRef = builder.prismaNode('ClassMachine', {
   extensions: { model: 'ClassMachine' },
   nullable: true,
-  description: "A machine of a class: the teacher's, or one student's.",
-  id: { field: 'id', description: 'Global id, for `node`.' },
+  description: 'A teacher or student VM in a class.',
+  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
   select: {},
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Number of the row.' }),
-    role: t.expose('role', { type: MachineRole, description: 'Whose machine it is.' }),
-    state: t.expose('state', { type: MachineState, description: 'What is known of it.' }),
+    databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Database ID.' }),
+    role: t.expose('role', { type: MachineRole, description: 'Whether the VM belongs to the teacher or a student.' }),
+    state: t.expose('state', { type: MachineState, description: 'Last known state of the VM.' }),
     number: t.exposeInt('number', {
       nullable: true,
-      description: "Number of a student's machine in the class, from 1.",
+      description: 'Student number, starting at 1.',
     }),
-    vmid: t.exposeInt('vmid', { nullable: true, description: 'Its VMID; null while it is only planned.' }),
-    node: t.exposeString('node', { nullable: true, description: 'Name of the node it is on.' }),
+    vmid: t.exposeInt('vmid', { nullable: true, description: 'Proxmox VMID. Null while the VM is only planned.' }),
+    node: t.exposeString('node', { nullable: true, description: 'Node that hosts the guest.' }),
     name: t.exposeString('name', { nullable: true, description: 'Name in Proxmox.' }),
-    assignedTo: t.exposeString('assignedTo', { nullable: true, description: 'Who works on it.' }),
+    assignedTo: t.exposeString('assignedTo', { nullable: true, description: 'Person the VM is assigned to.' }),
     baseVmid: t.exposeInt('baseVmid', {
       nullable: true,
-      description: 'VMID of the base it is a linked clone of.',
+      description: 'VMID of the base template that this VM is a linked clone of.',
     }),
   }),
 });
@@ -50,86 +47,85 @@ export const ClassMachineRef = builder.prismaNode('ClassMachine', {
 export const ClassRef = builder.prismaNode('Class', {
   extensions: { model: 'Class' },
   nullable: true,
-  description: "A teacher's class: its base templates, and the machines of its teacher and students.",
-  id: { field: 'id', description: 'Global id, for `node`.' },
+  description: 'A teaching class, consisting of base templates, a teacher VM and student VMs.',
+  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
   select: {},
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
       extensions: exposesColumn('id'),
-      description: 'Number of the class; what REST calls `class_id`.',
+      description: 'Database ID (`class_id` in the REST API).',
     }),
     name: t.exposeString('name', { description: 'Name of the class.' }),
-    teacher: t.exposeString('teacher', { nullable: true, description: 'Who teaches it.' }),
-    description: t.exposeString('description', { nullable: true, description: 'What it is about.' }),
-    state: t.expose('state', { type: ClassState, description: 'How far it is.' }),
+    teacher: t.exposeString('teacher', { nullable: true, description: 'Name of the teacher.' }),
+    description: t.exposeString('description', { nullable: true, description: 'Description of the class.' }),
+    state: t.expose('state', { type: ClassState, description: 'Deployment state of the class.' }),
     sourceVmid: t.exposeInt('sourceVmid', {
       nullable: true,
-      description: 'VMID of the original it is made from.',
+      description: 'VMID of the original template.',
     }),
-    pool: t.exposeString('pool', { nullable: true, description: 'Pool of its machines in Proxmox.' }),
+    pool: t.exposeString('pool', { nullable: true, description: 'Proxmox resource pool of the class VMs.' }),
     nodes: t.stringList({
-      description: 'Nodes that hold students; empty for all.',
+      description: 'Nodes that may host student VMs. Empty means all nodes.',
       ...computed<Pick<Class, 'nodes'>, string[]>({ nodes: true }, ({ nodes }) => splitList(nodes)),
     }),
-    vmidFirst: t.exposeInt('vmidFirst', { nullable: true, description: 'First VMID of its range.' }),
-    vmidLast: t.exposeInt('vmidLast', { nullable: true, description: 'Last VMID of its range.' }),
+    vmidFirst: t.exposeInt('vmidFirst', { nullable: true, description: 'First VMID of the reserved range.' }),
+    vmidLast: t.exposeInt('vmidLast', { nullable: true, description: 'Last VMID of the reserved range.' }),
     namePattern: t.exposeString('namePattern', {
-      description: "Pattern of the names of students' machines.",
+      description: 'Name pattern for student VMs.',
     }),
     tags: t.stringList({
-      description: 'Tags of its machines in Proxmox.',
+      description: 'Proxmox tags for the class VMs.',
       ...computed<Pick<Class, 'tags'>, string[]>({ tags: true }, ({ tags }) => splitList(tags)),
     }),
-    createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When it was made.' }),
-    updatedAt: t.expose('updatedAt', { type: 'DateTime', description: 'When it last changed.' }),
+    createdAt: t.expose('createdAt', { type: 'DateTime', description: 'Creation time.' }),
+    updatedAt: t.expose('updatedAt', { type: 'DateTime', description: 'Last modification time.' }),
     cluster: t.relation('cluster', {
       ...belongsTo('cluster'),
       nullable: true,
-      description: 'Where its machines are.',
+      description: 'Cluster that hosts the class.',
     }),
     baseTemplates: t.relation('templates', {
       ...related('templates', { where: { isClassTemplate: true }, orderBy: { id: 'asc' } }),
-      description: 'Its base template and the replicas of it, by database id.',
+      description: 'The base template and its replicas, sorted by database ID.',
     }),
     machines: t.relation('machines', {
       ...related('machines', { orderBy: { id: 'asc' } }),
-      description: "Its machines: the teacher's and the students'.",
+      description: 'All teacher and student VMs.',
     }),
     students: t.relation('machines', {
       ...related('machines', { where: { role: 'STUDENT' }, orderBy: byNumber }),
-      description: "The students' machines by number.",
+      description: 'Student VMs, sorted by student number.',
     }),
     teacherMachine: t.field({
       type: ClassMachineRef,
       nullable: true,
       select: (_args, _context, nested) => ({ machines: nested(teacherMachine) }),
       extensions: describeField({ kind: 'relation', relation: 'machines', query: teacherMachine }),
-      description: "The teacher's machine; null while there is none.",
+      description: 'The teacher VM, if any.',
       resolve: ({ machines }) => machines[0] ?? null,
     }),
-    leaving: t.relation('looseGuests', {
-      ...related('looseGuests', { where: { state: 'LEAVING' }, orderBy: { vmid: 'asc' } }),
+    pendingRemovals: t.relation('leftoverGuests', {
+      ...related('leftoverGuests', { where: { state: 'PENDING_REMOVAL' }, orderBy: { vmid: 'asc' } }),
       description:
-        'What was made for it, is to go and is still there, and why. It goes without being asked again.',
+        'Guests that are pending removal, with reasons. Removal is retried automatically.',
     }),
-    halfMade: t.field({
+    incompleteGuests: t.field({
       type: [IncompleteGuestRef],
       extensions: alsoReads('ReplicationRun/still', 'ReplicationStep/still'),
       select: { id: true },
-      description: 'What its runs left half made; it is taken back by the next run.',
+      description: 'Guests left incomplete by earlier runs. The next run rolls them back.',
       resolve: ({ id }, _args, { prisma }) => findIncompleteGuests(prisma, id),
     }),
     runs: t.relation('runs', {
       ...related('runs', { orderBy: { id: 'desc' }, take: maxRecentRuns }),
-      description: `Its last ${maxRecentRuns} runs, the newest first.`,
+      description: `The ${maxRecentRuns} most recent runs, newest first.`,
     }),
   }),
 });
 
 const classById = defineLookupById('Class', 'class');
 
-/** The classes by name. */
 const classesByName: RowsRead<object, object> = {
   kind: 'list',
   list: {
@@ -148,11 +144,11 @@ builder.queryFields((t) => ({
     type: 'Class',
     nullable: true,
     args: {
-      id: t.arg.id({ description: 'Global id of the class, or its number.' }),
-      databaseId: t.arg.int({ description: 'Number of the class, when there is no id.' }),
+      id: t.arg.id({ description: 'Global ID or database ID of the class.' }),
+      databaseId: t.arg.int({ description: 'Database ID of the class, as an alternative to `id`.' }),
     },
     extensions: describeRoot(classById),
-    description: 'One class, by its id or its number; null when there is none.',
+    description: 'Returns a class by ID, or null if not found.',
     resolve: (query, _parent, args, { prisma, store }) =>
       resolveOne(classById, { args, store, keys: numberKeys }, (rows) =>
         prisma.class.findMany({ ...query, ...rows }),
@@ -161,7 +157,7 @@ builder.queryFields((t) => ({
   classes: t.prismaField({
     type: ['Class'],
     extensions: describeRoot(classesByName),
-    description: 'The classes by name.',
+    description: 'Lists all classes, sorted by name.',
     resolve: (query, _parent, args, { prisma, store }) =>
       resolveList(classesByName, { args, store, keys: numberKeys }, (rows) =>
         prisma.class.findMany({ ...query, ...rows }),

@@ -6,7 +6,7 @@ import { RequestError } from '../../errors.ts';
 import { builder } from '../builder.ts';
 import { MutationError } from '../payloads.ts';
 
-/** Refuses the id of a cluster that the store has never heard of. @throws {RequestError} CLUSTER_NOT_FOUND */
+/** Validates an optional cluster ID. @throws {RequestError} `CLUSTER_NOT_FOUND` */
 export async function requireCluster(
   { cluster }: PrismaClient,
   { clusterId }: { readonly clusterId?: string | null },
@@ -19,8 +19,9 @@ export async function requireCluster(
 }
 
 /**
- * Refuses the name of a node that a cluster does not have: a mistyped name is no node that is far from all templates. Of
- * a cluster that no scan has reached nothing is known. @throws {RequestError} BAD_USER_INPUT
+ * Validates a node name, so that a typo is not treated as a node without templates. Clusters that have never
+ * been scanned accept any name.
+ * @throws {RequestError} `BAD_USER_INPUT` if the node does not exist.
  */
 export async function requireNode(
   { node }: PrismaClient,
@@ -32,7 +33,7 @@ export async function requireNode(
     select: { name: true },
     orderBy: { name: 'asc' },
   });
-  const names = nodes.map((one) => one.name);
+  const names = nodes.map((row) => row.name);
   if (names.length === 0 || names.includes(name)) return;
   throw new RequestError(
     'BAD_USER_INPUT',
@@ -40,23 +41,23 @@ export async function requireNode(
   );
 }
 
-/** Arguments of every query that can be narrowed to a cluster. */
+/** Arguments shared by queries that can filter by cluster. */
 export const clusterArguments = builder.args((t) => ({
-  clusterIp: t.string({ description: 'Only in clusters with this address, a host without a port.' }),
+  clusterIp: t.string({ description: 'Filter by cluster address (host without port).' }),
   clusterId: t.string({
-    description: 'Only in the cluster with this id of the clusters file; wins over `clusterIp`.',
+    description: 'Filter by cluster ID. Takes precedence over `clusterIp`.',
   }),
 }));
 
-/** Makes the input type of a mutation that is about one cluster. */
+/** Defines a mutation input that contains only a cluster ID. */
 export function defineClusterInput(name: string, description: string) {
   return builder.inputType(name, {
     description,
-    fields: (t) => ({ clusterId: t.string({ required: true, description: 'Id of the clusters file.' }) }),
+    fields: (t) => ({ clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }) }),
   });
 }
 
-/** A cluster of the store. @throws {MutationError} CLUSTER_NOT_FOUND */
+/** Loads a cluster by ID. @throws {MutationError} `CLUSTER_NOT_FOUND` */
 export async function readCluster(clusterId: string, { prisma }: GraphqlContext): Promise<Cluster> {
   const cluster = await prisma.cluster.findUnique({ where: { id: clusterId } });
   if (cluster) return cluster;

@@ -6,7 +6,6 @@ import { definePayload, requireService, runMutation } from '../payloads.ts';
 import { defineClusterInput, readCluster } from './arguments.ts';
 import { ClusterRef } from './types.ts';
 
-/** Makes the payload type of a mutation that answers a cluster. */
 function defineClusterPayload(name: string, description: string) {
   return definePayload<Cluster>(name, {
     description,
@@ -14,26 +13,26 @@ function defineClusterPayload(name: string, description: string) {
       cluster: t.field({
         type: ClusterRef,
         nullable: true,
-        description: 'The cluster; null when there are errors.',
+        description: 'The cluster. Null on error.',
         resolve: ({ result }) => result,
       }),
     }),
   });
 }
 
-const PausePayload = defineClusterPayload('PauseReplicationPayload', 'The cluster that is held.');
-const ResumePayload = defineClusterPayload('ResumeReplicationPayload', 'The cluster that goes on.');
-const ScanPayload = defineClusterPayload('ScanClusterPayload', 'The cluster as the scan left it.');
-const PauseInput = defineClusterInput('PauseReplicationInput', 'Which cluster is to be held.');
-const ResumeInput = defineClusterInput('ResumeReplicationInput', 'Which cluster is to go on.');
-const ScanInput = defineClusterInput('ScanClusterInput', 'Which cluster is to be scanned.');
+const PausePayload = defineClusterPayload('PauseReplicationPayload', 'Result of `pauseReplication`.');
+const ResumePayload = defineClusterPayload('ResumeReplicationPayload', 'Result of `resumeReplication`.');
+const ScanPayload = defineClusterPayload('ScanClusterPayload', 'Result of `scanCluster`.');
+const PauseInput = defineClusterInput('PauseReplicationInput', 'Input for `pauseReplication`.');
+const ResumeInput = defineClusterInput('ResumeReplicationInput', 'Input for `resumeReplication`.');
+const ScanInput = defineClusterInput('ScanClusterInput', 'Input for `scanCluster`.');
 
 builder.mutationFields((t) => ({
   pauseReplication: t.field({
     type: PausePayload,
-    args: { input: t.arg({ type: PauseInput, required: true, description: 'Which cluster.' }) },
+    args: { input: t.arg({ type: PauseInput, required: true, description: 'The target cluster.' }) },
     description:
-      'Holds the replication of a cluster: steps under way are finished, no other begins. It survives restarts.',
+      'Pauses replication on a cluster. Running steps finish, but no new steps start. The pause persists across restarts.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => {
         await requireService(context, 'replicator').pause(input.clusterId, getActorName(context.caller));
@@ -42,8 +41,8 @@ builder.mutationFields((t) => ({
   }),
   resumeReplication: t.field({
     type: ResumePayload,
-    args: { input: t.arg({ type: ResumeInput, required: true, description: 'Which cluster.' }) },
-    description: 'Lets the replication of a cluster go on.',
+    args: { input: t.arg({ type: ResumeInput, required: true, description: 'The target cluster.' }) },
+    description: 'Resumes replication on a paused cluster.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => {
         await requireService(context, 'replicator').resume(input.clusterId);
@@ -52,9 +51,9 @@ builder.mutationFields((t) => ({
   }),
   scanCluster: t.field({
     type: ScanPayload,
-    args: { input: t.arg({ type: ScanInput, required: true, description: 'Which cluster.' }) },
+    args: { input: t.arg({ type: ScanInput, required: true, description: 'The target cluster.' }) },
     description:
-      'Observes a cluster now and records what is there; replicates nothing. What failed is on the cluster.',
+      "Scans a cluster and updates the inventory without replicating. Scan failures are reported in the cluster's error fields.",
     resolve: (_parent, { input }, context) =>
       runMutation(async () => {
         await requireService(context, 'replicator').scan(input.clusterId);
@@ -64,55 +63,55 @@ builder.mutationFields((t) => ({
 }));
 
 const FindingLevel = builder.enumType('FindingLevel', {
-  description: 'How much a finding matters.',
+  description: 'Severity of a diagnostic finding.',
   values: {
-    OK: { description: 'It is as it should be.' },
-    WARNING: { description: 'It works, but deserves a look.' },
-    FAILURE: { description: 'Something does not work.' },
+    OK: { description: 'The check passed.' },
+    WARNING: { description: 'The check found a potential problem.' },
+    FAILURE: { description: 'The check failed.' },
   } as const,
 });
 
 const levels = { ok: 'OK', warn: 'WARNING', fail: 'FAILURE' } as const;
 
 const ClusterFinding = builder.objectRef<DoctorCheck>('ClusterFinding').implement({
-  description: 'What one look at a cluster came to.',
+  description: 'The result of one diagnostic check.',
   fields: (t) => ({
     level: t.field({
       type: FindingLevel,
-      description: 'How much it matters.',
+      description: 'Severity of the finding.',
       resolve: ({ level }) => levels[level],
     }),
     subject: t.exposeString('subject', {
-      description: 'What was looked at, a word: `connection`, `rights`, `storages`…',
+      description: 'Area that was checked, such as `connection` or `storages`.',
     }),
-    message: t.exposeString('message', { description: 'What was found, in words.' }),
+    message: t.exposeString('message', { description: 'Description of the finding.' }),
     commands: t.stringList({
       description:
-        'Commands that put it right: `pveum …` on a node of the cluster, `hub …` where this server runs.',
+        'Commands that fix the problem. Run `pveum` commands on a cluster node and `hub` commands on the Template Hub host.',
       resolve: ({ commands }) => [...(commands ?? [])],
     }),
   }),
 });
 
-const DiagnosePayload = definePayload<readonly DoctorCheck[]>('ExamineClusterPayload', {
-  description: 'What was found of the cluster.',
+const DiagnosePayload = definePayload<readonly DoctorCheck[]>('DiagnoseClusterPayload', {
+  description: 'Result of `diagnoseCluster`.',
   fields: (t) => ({
     findings: t.field({
       type: [ClusterFinding],
-      description: 'One of each look at least; empty when there are errors.',
+      description: 'At least one finding per check. Empty on error.',
       resolve: ({ result }) => [...(result ?? [])],
     }),
   }),
 });
 
-const DiagnoseInput = defineClusterInput('ExamineClusterInput', 'Which cluster is to be examined.');
+const DiagnoseInput = defineClusterInput('DiagnoseClusterInput', 'Input for `diagnoseCluster`.');
 
-builder.mutationField('examineCluster', (t) =>
+builder.mutationField('diagnoseCluster', (t) =>
   t.field({
     type: DiagnosePayload,
-    args: { input: t.arg({ type: DiagnoseInput, required: true, description: 'Which cluster.' }) },
+    args: { input: t.arg({ type: DiagnoseInput, required: true, description: 'The target cluster.' }) },
     description:
-      'Looks at a cluster from all sides, as `hub doctor` does: what keeps replication from working, and the commands that put it right. It changes nothing. A cluster that does not answer is a finding.',
+      'Runs the read-only checks of `hub doctor` and returns problems that affect replication, with commands to fix them. An unreachable cluster is reported as a finding.',
     resolve: (_parent, { input }, context) =>
       runMutation(() => requireService(context, 'doctor').diagnose(input.clusterId)),
   }),

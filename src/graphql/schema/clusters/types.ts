@@ -12,37 +12,34 @@ import { builder } from '../builder.ts';
 import { ClusterStatus, GuestKind, LeftoverGuestRole, LeftoverGuestState, NodeState } from '../enums.ts';
 import { ReplicationPolicyRef } from '../replication/policy.ts';
 
-/** A row of a node or a storage, with the measures of its cluster. */
+/** A node or storage row with its cluster's measurements. */
 interface MeasuredRow {
   readonly name: string;
   readonly node?: string;
   readonly cluster: { readonly measures: unknown };
 }
 
-/** What is selected of a row besides its own names. */
 const selectMeasurements = { cluster: { select: { measures: true } } } as const;
 
-/** Describes a field that shows what scans measured of a node or a storage: the row of its cluster has it. */
-function measurementField<Value>(show: (measure: Measurement) => Value) {
+/** Returns the options of a node or storage field that is read from the `measures` JSON of its cluster. */
+function measurementField<Value>(getValue: (measure: Measurement) => Value) {
   return {
-    resolve: ({ cluster, ...row }: MeasuredRow) => show(findMeasurement(cluster.measures, row)),
+    resolve: ({ cluster, ...row }: MeasuredRow) => getValue(findMeasurement(cluster.measures, row)),
     extensions: {
       ...alsoReads('Cluster'),
       ...describeField({
         kind: 'subquery',
         write: writeMeasure,
-        finish: (found) => show(parseMeasurement(found)),
+        finish: (found) => getValue(parseMeasurement(found)),
       }),
     },
   };
 }
 
-/** Bytes as the API has them. */
 function toBytes(bytes: number | null | undefined): bigint | null {
   return bytes === null || bytes === undefined ? null : BigInt(Math.round(bytes));
 }
 
-/** A time of a measure. */
 function toTime(text: string | null | undefined): Date | null {
   return text === null || text === undefined ? null : new Date(text);
 }
@@ -59,63 +56,62 @@ function writeMeasure(row: RowRef): Sql {
 
 const storageOrder: Prisma.StorageOrderByWithRelationInput[] = [{ node: 'asc' }, { name: 'asc' }];
 
-/** What templates of a cluster are that are there. */
 const presentTemplates = { state: { not: 'MISSING' } } as const;
 
 export const ClusterRef = builder.prismaNode('Cluster', {
   extensions: { model: 'Cluster' },
   nullable: true,
-  description: 'A Proxmox VE cluster of the clusters file, and what the last scan saw of it.',
-  id: { field: 'id', description: 'Global id, for `node`.' },
+  description: 'A Proxmox VE cluster and its state at the last scan.',
+  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
   select: {},
   findUnique: (id) => ({ id }),
   fields: (t) => ({
-    clusterId: t.exposeID('id', { extensions: exposesColumn('id'), description: 'Id of the clusters file.' }),
-    name: t.exposeString('name', { description: 'Name of the clusters file.' }),
-    host: t.exposeString('host', { description: 'Address as configured; what REST calls `cluster_ip`.' }),
+    clusterId: t.exposeID('id', { extensions: exposesColumn('id'), description: 'Cluster ID, as defined in the clusters file.' }),
+    name: t.exposeString('name', { description: 'Display name, as defined in the clusters file.' }),
+    host: t.exposeString('host', { description: 'Configured address (`cluster_ip` in the REST API).' }),
     port: t.exposeInt('port', { description: 'Port of the Proxmox API.' }),
     configured: t.exposeBoolean('configured', {
-      description: 'False once the clusters file no longer names it.',
+      description: 'False if the cluster was removed from the clusters file.',
     }),
-    paused: t.exposeBoolean('paused', { description: 'True while its replication is held.' }),
+    paused: t.exposeBoolean('paused', { description: 'Whether replication is paused.' }),
     pausedAt: t.expose('pausedAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'Since when it is held; null when it is not.',
+      description: 'When replication was paused. Null if not paused.',
     }),
     pausedBy: t.exposeString('pausedBy', {
       nullable: true,
-      description: 'Who holds it; null when nobody does, and where that is not known.',
+      description: 'Who paused replication. Null if not paused or unknown.',
     }),
     pveName: t.exposeString('pveName', {
       nullable: true,
-      description: "The cluster's own name; null on a stand-alone node and before the first scan.",
+      description: 'Cluster name reported by Proxmox. Null for a standalone node or before the first scan.',
     }),
     version: t.exposeString('version', { nullable: true, description: 'Version of Proxmox VE.' }),
     quorate: t.exposeBoolean('quorate', {
       nullable: true,
-      description: 'Whether it has a quorum; null before a scan.',
+      description: 'Whether the cluster has quorum. Null before the first scan.',
     }),
     certificateExpiresAt: t.expose('certificateExpiresAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When the certificate expires that it showed last; null before a scan reached it.',
+      description: 'When the most recently seen TLS certificate expires. Null until a scan reaches the cluster.',
     }),
-    status: t.expose('status', { type: ClusterStatus, description: 'What came of its last scan.' }),
+    status: t.expose('status', { type: ClusterStatus, description: 'Cluster health at the last scan.' }),
     statusSince: t.expose('statusSince', {
       type: 'DateTime',
       nullable: true,
-      description: 'Since when its status is what it is; null where that is not known.',
+      description: 'When the status last changed. Null if unknown.',
     }),
     lastScanStartedAt: t.expose('lastScanStartedAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When the last scan began, whatever came of it.',
+      description: 'When the last scan started, regardless of its outcome.',
     }),
     lastScanAt: t.expose('lastScanAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When the last scan that reached it ended.',
+      description: 'Completion time of the last scan that reached the cluster.',
     }),
     lastErrorAt: t.expose('lastErrorAt', {
       type: 'DateTime',
@@ -124,16 +120,16 @@ export const ClusterRef = builder.prismaNode('Cluster', {
     }),
     lastErrorCode: t.exposeString('lastErrorCode', {
       nullable: true,
-      description: 'Why, as a word for programs.',
+      description: 'Error code of the last failed scan.',
     }),
-    lastErrorMessage: t.exposeString('lastErrorMessage', { nullable: true, description: 'Why, in words.' }),
+    lastErrorMessage: t.exposeString('lastErrorMessage', { nullable: true, description: 'Error message of the last failed scan.' }),
   }),
 });
 
 builder.prismaObjectFields('Cluster', (t) => ({
-  looseGuests: t.relation('looseGuests', {
-    ...related('looseGuests', { orderBy: { vmid: 'asc' } }),
-    description: 'Guests with our marker that nothing stands for any more.',
+  leftoverGuests: t.relation('leftoverGuests', {
+    ...related('leftoverGuests', { orderBy: { vmid: 'asc' } }),
+    description: 'Guests that have a Template Hub marker but are no longer tracked as a template or class VM.',
   }),
   replicationPolicy: t.field({
     type: ReplicationPolicyRef,
@@ -141,16 +137,16 @@ builder.prismaObjectFields('Cluster', (t) => ({
     extensions: alsoReads('ReplicationPolicy'),
     select: { id: true },
     description:
-      'How its templates are replicated; null on a server that runs offline, and once the clusters file no longer names it.',
+      'The effective replication policy. Null if the server is offline or the cluster is no longer configured.',
     resolve: ({ id }, _args, { loaders }) => loaders.policy.load(id),
   }),
   nodes: t.relation('nodes', {
     ...related('nodes', { orderBy: { name: 'asc' } }),
-    description: 'Its nodes by name.',
+    description: "The cluster's nodes, sorted by name.",
   }),
   storages: t.relation('storages', {
     ...related('storages', { orderBy: storageOrder }),
-    description: 'Its storages as each node sees them, by node and name.',
+    description: 'The storages of each node, sorted by node and name.',
   }),
   templateCount: t.relationCount('templates', {
     where: presentTemplates,
@@ -158,7 +154,7 @@ builder.prismaObjectFields('Cluster', (t) => ({
       ...alsoReads('Template'),
       ...describeField({ kind: 'count', relation: 'templates', where: presentTemplates }),
     },
-    description: 'How many templates are there: originals, replicas and class templates.',
+    description: 'Number of originals, replicas and class templates, excluding missing templates.',
   }),
 }));
 
@@ -167,43 +163,43 @@ builder.prismaNode('Node', {
   nullable: true,
   name: 'ClusterNode',
   description: 'A node of a cluster.',
-  id: { field: 'id', description: 'Global id, for `node`.' },
+  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
   select: {},
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Number of the row.' }),
-    name: t.exposeString('name', { description: 'Name in its cluster.' }),
+    databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Database ID.' }),
+    name: t.exposeString('name', { description: 'Name of the node.' }),
     state: t.expose('state', {
       type: NodeState,
-      description: 'Whether it answers, as far as its cluster was reached.',
+      description: 'Availability of the node at the last scan.',
     }),
     version: t.exposeString('version', {
       nullable: true,
-      description: 'Version of Proxmox VE on it, as last asked.',
+      description: 'Last reported Proxmox VE version.',
     }),
-    cpus: t.exposeInt('cpus', { nullable: true, description: 'Processors.' }),
-    memoryTotal: t.expose('memoryTotal', { type: 'BigInt', nullable: true, description: 'Memory, bytes.' }),
+    cpus: t.exposeInt('cpus', { nullable: true, description: 'Number of CPUs.' }),
+    memoryTotal: t.expose('memoryTotal', { type: 'BigInt', nullable: true, description: 'Total memory, in bytes.' }),
     memoryUsed: t.field({
       type: 'BigInt',
       nullable: true,
       select: { name: true, ...selectMeasurements },
       ...measurementField(({ used }) => toBytes(used)),
-      description: 'Memory in use, bytes.',
+      description: 'Used memory, in bytes.',
     }),
-    guests: t.exposeInt('guests', { nullable: true, description: 'Guests of any kind on it.' }),
+    guests: t.exposeInt('guests', { nullable: true, description: 'Number of guests on the node.' }),
     lastSeenAt: t.field({
       type: 'DateTime',
       nullable: true,
       select: { name: true, ...selectMeasurements },
       ...measurementField(({ seenAt }) => toTime(seenAt)),
-      description: 'When it last answered a scan.',
+      description: 'When a scan last reached the node.',
     }),
     lastErrorCode: t.exposeString('lastErrorCode', {
       nullable: true,
-      description: 'Why its guests could not be listed in the last scan, as a word for programs.',
+      description: "Error code, if the last scan could not list the node's guests.",
     }),
-    lastErrorMessage: t.exposeString('lastErrorMessage', { nullable: true, description: 'Why, in words.' }),
-    cluster: t.relation('cluster', { ...belongsTo('cluster'), description: 'Its cluster.' }),
+    lastErrorMessage: t.exposeString('lastErrorMessage', { nullable: true, description: 'Message for `lastErrorCode`.' }),
+    cluster: t.relation('cluster', { ...belongsTo('cluster'), description: 'The cluster that contains the node.' }),
   }),
 });
 
@@ -211,7 +207,6 @@ interface ClustersArguments {
   readonly includeRemoved?: boolean | null;
 }
 
-/** The clusters by id. */
 const clusters: RowsRead<ClustersArguments, { includeRemoved: boolean }> = {
   kind: 'list',
   list: {
@@ -223,7 +218,6 @@ const clusters: RowsRead<ClustersArguments, { includeRemoved: boolean }> = {
   read: ({ includeRemoved }) => ({ includeRemoved: includeRemoved ?? false }),
 };
 
-/** One cluster. */
 const clusterById: RowsRead<{ readonly clusterId: string }, { id: SqlValue }> = {
   kind: 'one',
   list: {
@@ -241,11 +235,11 @@ builder.queryFields((t) => ({
     args: {
       includeRemoved: t.arg.boolean({
         defaultValue: false,
-        description: 'Also those that the clusters file no longer names.',
+        description: 'Include clusters that were removed from the clusters file.',
       }),
     },
     extensions: describeRoot(clusters),
-    description: 'The clusters by id.',
+    description: 'Lists clusters, sorted by ID.',
     resolve: (query, _parent, args, { prisma, store }) =>
       resolveList(clusters, { args, store, keys: stringKeys }, (rows) =>
         prisma.cluster.findMany({ ...query, ...rows }),
@@ -254,9 +248,9 @@ builder.queryFields((t) => ({
   cluster: t.prismaField({
     type: 'Cluster',
     nullable: true,
-    args: { clusterId: t.arg.string({ required: true, description: 'Id of the clusters file.' }) },
+    args: { clusterId: t.arg.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }) },
     extensions: describeRoot(clusterById),
-    description: 'One cluster; null when there is none with that id.',
+    description: 'Returns a cluster by ID, or null if not found.',
     resolve: (query, _parent, args, { prisma, store }) =>
       resolveOne(clusterById, { args, store, keys: stringKeys }, (rows) =>
         prisma.cluster.findMany({ ...query, ...rows }),
@@ -267,69 +261,69 @@ builder.queryFields((t) => ({
 builder.prismaObject('Storage', {
   extensions: { model: 'Storage' },
   name: 'ClusterStorage',
-  description: 'A storage as one node sees it. One that several nodes share is there once for each of them.',
+  description: 'A storage on one node. Shared storage is listed once per node.',
   select: {},
   fields: (t) => ({
     node: t.exposeString('node', { description: 'Name of the node.' }),
     name: t.exposeString('name', { description: 'Name of the storage.' }),
-    type: t.exposeString('type', { description: "Proxmox's word for what it is, for example lvmthin." }),
-    shared: t.exposeBoolean('shared', { description: 'Whether it is the same on every node that has it.' }),
+    type: t.exposeString('type', { description: 'Proxmox storage type, such as `lvmthin`.' }),
+    shared: t.exposeBoolean('shared', { description: 'Whether the storage is shared between nodes.' }),
     active: t.exposeBoolean('active', {
-      description: 'Whether the node reached it when the last scan asked.',
+      description: 'Whether the storage was active on the node at the last scan.',
     }),
     totalBytes: t.field({
       type: 'BigInt',
       nullable: true,
       select: { node: true, name: true, ...selectMeasurements },
       ...measurementField(({ total }) => toBytes(total)),
-      description: 'Its size; null where Proxmox does not tell.',
+      description: 'Capacity in bytes. Null if Proxmox does not report it.',
     }),
     availableBytes: t.field({
       type: 'BigInt',
       nullable: true,
       select: { node: true, name: true, ...selectMeasurements },
       ...measurementField(({ available }) => toBytes(available)),
-      description: 'What is free, an estimate on thin storages; null where Proxmox does not tell.',
+      description: 'Free space in bytes, estimated for thin storage. Null if Proxmox does not report it.',
     }),
     lastSeenAt: t.field({
       type: 'DateTime',
       nullable: true,
       select: { node: true, name: true, ...selectMeasurements },
       ...measurementField(({ seenAt }) => toTime(seenAt)),
-      description: 'When a scan last saw it; null when none did.',
+      description: 'When a scan last found the storage. Null if never found.',
     }),
   }),
 });
 
-builder.prismaObject('LooseGuest', {
-  extensions: { model: 'LooseGuest' },
+builder.prismaObject('LeftoverGuest', {
+  extensions: { model: 'LeftoverGuest' },
   description:
-    'A guest that Template Hub made and that nothing stands for any more. It is listed until Proxmox calls its VMID free.',
+    'A guest created by Template Hub that is no longer tracked as a template or class VM. It is listed until Proxmox reports its VMID as free.',
   select: {},
   fields: (t) => ({
-    vmid: t.exposeInt('vmid', { description: 'Its VMID.' }),
+    vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
     name: t.exposeString('name', { description: 'Name in Proxmox.' }),
-    node: t.exposeString('node', { description: 'The node it is on.' }),
+    node: t.exposeString('node', { description: 'Node that hosts the guest.' }),
     kind: t.expose('kind', { type: GuestKind, description: 'Virtual machine or container.' }),
-    role: t.expose('role', { type: LeftoverGuestRole, description: 'What it was made for.' }),
-    state: t.expose('state', { type: LeftoverGuestState, description: 'What becomes of it.' }),
+    role: t.expose('role', { type: LeftoverGuestRole, description: 'Original purpose of the guest.' }),
+    state: t.expose('state', { type: LeftoverGuestState, description: 'Cleanup state of the guest.' }),
     number: t.exposeInt('number', {
       nullable: true,
-      description: 'Number of the student whose machine it was.',
+      description: 'Student number, if the guest was a student VM.',
     }),
     classId: t.exposeInt('classId', {
       nullable: true,
-      description: 'Number of the class that it was made for.',
+      description: 'Database ID of the class that the guest was created for.',
     }),
     reasonCode: t.exposeString('reasonCode', {
       nullable: true,
-      description: 'Why it is still there, as a word for programs, for example PROTECTED.',
+      description: 'Code for why the guest has not been removed, such as PROTECTED.',
     }),
     reason: t.exposeString('reason', {
       nullable: true,
-      description: 'Why it is still there and what to do, in words; null while its removal is under way.',
+      description: 'Why the guest has not been removed and how to resolve this. Null while removal is in progress.',
     }),
-    since: t.expose('since', { type: 'DateTime', description: 'Since when it is listed here.' }),
-    lookedAt: t.expose('lookedAt', { type: 'DateTime', description: 'When it was last looked at.' }),
+    since: t.expose('since', { type: 'DateTime', description: 'When the guest was first recorded as a leftover.' }),
+    lastCheckedAt: t.expose('lastCheckedAt', { type: 'DateTime', description: 'When the guest was last checked.' }),
   }),
 });

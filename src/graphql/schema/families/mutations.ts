@@ -12,35 +12,35 @@ import { definePayload, MutationError, runMutation } from '../payloads.ts';
 /** @throws {MutationError} OFFLINE */
 function requireFamilies({ services }: GraphqlContext): FamilyService {
   if (services.families) return services.families;
-  throw new MutationError('OFFLINE', 'This server has no service of families.');
+  throw new MutationError('OFFLINE', 'Family management is not available on this server.');
 }
 
 const descriptions = {
   family: 'Name of the family.',
-  dryRun: 'Only say what would be done. Default false.',
+  dryRun: 'Preview the result without applying it. Default false.',
 } as const;
 
 const ChannelMovedRef = builder.objectRef<ChannelMoveResult>('ChannelTarget').implement({
-  description: 'Where a channel points now, or in a dry run would.',
+  description: 'An applied or previewed channel move.',
   fields: (t) => ({
     family: t.exposeString('family', { description: descriptions.family }),
     channel: t.exposeString('channel', { description: 'Name of the channel.' }),
     fromVersion: t.exposeString('from', {
       nullable: true,
-      description: 'The version before; null for none.',
+      description: 'The previous version, if any.',
     }),
-    toVersion: t.exposeString('to', { description: 'The version now.' }),
+    toVersion: t.exposeString('to', { description: 'The new version.' }),
   }),
 });
 
 function defineMovePayload(name: string) {
   return definePayload<ChannelMoveResult>(name, {
-    description: 'What became of the channel.',
+    description: 'Result of moving a channel.',
     fields: (t) => ({
       moved: t.field({
         type: ChannelMovedRef,
         nullable: true,
-        description: 'Where it points; null when there are errors.',
+        description: 'The channel move. Null on error.',
         resolve: ({ result }) => result,
       }),
     }),
@@ -51,61 +51,61 @@ const PromotePayload = defineMovePayload('PromoteVersionPayload');
 const RollbackPayload = defineMovePayload('RollbackChannelPayload');
 
 const PromoteInput = builder.inputType('PromoteVersionInput', {
-  description: 'Which channel is to point to which version.',
+  description: 'Input for `promoteVersion`.',
   fields: (t) => ({
     family: t.string({ required: true, description: descriptions.family }),
-    version: t.string({ required: true, description: 'The version.' }),
-    channel: t.string({ required: true, description: 'The channel; one that is not there yet is made.' }),
-    reason: t.string({ description: 'Why, for the history.' }),
-    force: t.boolean({ description: 'Also to a version that is not READY. Never to a revoked one.' }),
+    version: t.string({ required: true, description: 'Name of the version.' }),
+    channel: t.string({ required: true, description: 'Name of the channel, which is created if it does not exist.' }),
+    reason: t.string({ description: 'Reason to record in the channel history.' }),
+    force: t.boolean({ description: 'Allow a version that is not READY. Revoked versions are always rejected.' }),
     dryRun: t.boolean({ description: descriptions.dryRun }),
   }),
 });
 
 const RollbackInput = builder.inputType('RollbackChannelInput', {
-  description: 'Which channel is to go back.',
+  description: 'Input for `rollbackChannel`.',
   fields: (t) => ({
     family: t.string({ required: true, description: descriptions.family }),
-    channel: t.string({ required: true, description: 'The channel.' }),
-    reason: t.string({ description: 'Why, for the history.' }),
+    channel: t.string({ required: true, description: 'Name of the channel.' }),
+    reason: t.string({ description: 'Reason to record in the channel history.' }),
     dryRun: t.boolean({ description: descriptions.dryRun }),
   }),
 });
 
 const RevokeInput = builder.inputType('RevokeVersionInput', {
-  description: 'Which version may not be used any more.',
+  description: 'Input for `revokeVersion`.',
   fields: (t) => ({
     family: t.string({ required: true, description: descriptions.family }),
-    version: t.string({ required: true, description: 'The version.' }),
-    reason: t.string({ required: true, description: 'Why: whoever asks for the version is told.' }),
-    from: t.field({ type: 'DateTime', description: 'From when on; at once unless told.' }),
+    version: t.string({ required: true, description: 'Name of the version.' }),
+    reason: t.string({ required: true, description: 'Reason shown to clients that request the version.' }),
+    from: t.field({ type: 'DateTime', description: 'When the revocation takes effect. Defaults to now.' }),
     dryRun: t.boolean({ description: descriptions.dryRun }),
   }),
 });
 
 const RevocationRef = builder.objectRef<RevocationResult>('VersionRevocation').implement({
-  description: 'What a revocation means.',
+  description: 'The effects of revoking a version.',
   fields: (t) => ({
-    version: t.exposeString('version', { description: 'The version.' }),
-    from: t.expose('from', { type: 'DateTime', description: 'From when on it may not be used.' }),
+    version: t.exposeString('version', { description: 'Name of the version.' }),
+    from: t.expose('from', { type: 'DateTime', description: 'When the revocation takes effect.' }),
     channels: t.stringList({
-      description: 'Channels that point to it and have to be moved by hand: who asks for them is refused.',
+      description: 'Channels that still point to the version. They fail to resolve until they are moved manually.',
       resolve: ({ channels }) => [...channels],
     }),
     classIds: t.intList({
-      description: 'Numbers of the classes that were made from it.',
+      description: 'Database IDs of the classes created from the version.',
       resolve: ({ classIds }) => [...classIds],
     }),
   }),
 });
 
 const RevokePayload = definePayload<RevocationResult>('RevokeVersionPayload', {
-  description: 'What became of the version.',
+  description: 'Result of `revokeVersion`.',
   fields: (t) => ({
     revocation: t.field({
       type: RevocationRef,
       nullable: true,
-      description: 'What it means; null when there are errors.',
+      description: 'The effects of the revocation. Null on error.',
       resolve: ({ result }) => result,
     }),
   }),
@@ -115,8 +115,8 @@ builder.mutationFields((t) => ({
   promoteVersion: t.field({
     authScopes: { hubOperator: true },
     type: PromotePayload,
-    args: { input: t.arg({ type: PromoteInput, required: true, description: 'What is to point where.' }) },
-    description: 'Points a channel of a family to a version. `latest` moves by itself.',
+    args: { input: t.arg({ type: PromoteInput, required: true, description: 'The version and channel.' }) },
+    description: 'Points a channel to a version. The `latest` channel is managed automatically.',
     resolve: (_parent, { input }, context) =>
       runMutation(() =>
         requireFamilies(context).promote({
@@ -129,16 +129,16 @@ builder.mutationFields((t) => ({
   rollbackChannel: t.field({
     authScopes: { hubOperator: true },
     type: RollbackPayload,
-    args: { input: t.arg({ type: RollbackInput, required: true, description: 'Which channel.' }) },
-    description: 'Points a channel to what it pointed to before, further back where that was revoked.',
+    args: { input: t.arg({ type: RollbackInput, required: true, description: 'The channel to roll back.' }) },
+    description: 'Points a channel to its previous version, skipping revoked versions.',
     resolve: (_parent, { input }, context) =>
       runMutation(() => requireFamilies(context).rollback(readMove(input, context))),
   }),
   revokeVersion: t.field({
     authScopes: { hubOperator: true },
     type: RevokePayload,
-    args: { input: t.arg({ type: RevokeInput, required: true, description: 'Which version, and why.' }) },
-    description: 'Revokes a version: nobody is given it any more. `latest` goes to another one.',
+    args: { input: t.arg({ type: RevokeInput, required: true, description: 'The version to revoke.' }) },
+    description: 'Revokes a version so that it no longer resolves. The `latest` channel moves to another version.',
     resolve: (_parent, { input }, context) =>
       runMutation(() =>
         requireFamilies(context).revoke({
@@ -147,7 +147,7 @@ builder.mutationFields((t) => ({
           reason: input.reason,
           from: input.from ?? undefined,
           dryRun: input.dryRun ?? false,
-          who: context.caller.name,
+          actor: context.caller.name,
         }),
       ),
   }),
@@ -155,60 +155,60 @@ builder.mutationFields((t) => ({
 
 function readMove(input: typeof RollbackInput.$inferInput, { caller }: GraphqlContext) {
   const { family, channel, reason, dryRun } = input;
-  return { family, channel, reason: reason ?? undefined, dryRun: dryRun ?? false, who: caller.name };
+  return { family, channel, reason: reason ?? undefined, dryRun: dryRun ?? false, actor: caller.name };
 }
 
 const SaveFamilyInput = builder.inputType('SaveFamilyInput', {
-  description: 'A family that is to hold from now on; it replaces the one of its name.',
+  description: 'Input for `saveFamily`.',
   fields: (t) => ({
-    rules: t.string({ required: true, description: 'JSON in the form of the clusters file, name included.' }),
-    dryRun: t.boolean({ description: 'Store nothing, only say what would belong to it. Default false.' }),
+    rules: t.string({ required: true, description: 'The family definition, including its name, as JSON in the format of the clusters file.' }),
+    dryRun: t.boolean({ description: 'Return the matching originals without saving the family. Default false.' }),
   }),
 });
 
 const RemoveFamilyInput = builder.inputType('RemoveFamilyInput', {
-  description: 'Which family is to be forgotten.',
+  description: 'Input for `removeFamily`.',
   fields: (t) => ({
     name: t.string({ required: true, description: 'Name of the family.' }),
-    dryRun: t.boolean({ description: 'Only say whether it could be. Default false.' }),
+    dryRun: t.boolean({ description: 'Validate the request without removing the family. Default false.' }),
   }),
 });
 
 const FamilyMemberRef = builder.objectRef<FamilyMember>('FamilyMember').implement({
   description: 'An original that belongs to a family.',
   fields: (t) => ({
-    clusterId: t.exposeString('clusterId', { description: 'Id of its cluster.' }),
-    vmid: t.exposeInt('vmid', { description: 'Its VMID.' }),
-    name: t.exposeString('name', { description: 'Its name.' }),
+    clusterId: t.exposeString('clusterId', { description: 'Cluster ID.' }),
+    vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
+    name: t.exposeString('name', { description: 'Name of the original.' }),
     version: t.exposeString('version', {
       nullable: true,
-      description: 'The version that it is; null when none can be read.',
+      description: 'Version of the original. Null if it cannot be determined.',
     }),
-    keptBy: t.exposeString('keptBy', {
+    claimedBy: t.exposeString('claimedBy', {
       nullable: true,
-      description: 'Name of a family that claims it as well and keeps it; null when this one has it.',
+      description: 'Name of another family that also matches the original and takes precedence, if any.',
     }),
   }),
 });
 
 const SaveFamilyPayload = definePayload<SavedFamily>('SaveFamilyPayload', {
-  description: 'What belongs to the family.',
+  description: 'Result of `saveFamily`.',
   fields: (t) => ({
     members: t.field({
       type: [FamilyMemberRef],
       nullable: true,
-      description: 'Its originals, the newest version first; null when there are errors.',
+      description: 'The matching originals, newest version first. Null on error.',
       resolve: ({ result }) => (result ? [...result.members] : null),
     }),
   }),
 });
 
 const RemoveFamilyPayload = definePayload<{ readonly name: string }>('RemoveFamilyPayload', {
-  description: 'Which family was forgotten.',
+  description: 'Result of `removeFamily`.',
   fields: (t) => ({
     name: t.string({
       nullable: true,
-      description: 'Its name; null when there are errors.',
+      description: 'Name of the removed family. Null on error.',
       resolve: ({ result }) => result?.name,
     }),
   }),
@@ -218,8 +218,8 @@ builder.mutationFields((t) => ({
   saveFamily: t.field({
     authScopes: { hubAdmin: true },
     type: SaveFamilyPayload,
-    args: { input: t.arg({ type: SaveFamilyInput, required: true, description: 'The family.' }) },
-    description: 'Makes a family, or changes the one of its name. A dry run shows what would belong to it.',
+    args: { input: t.arg({ type: SaveFamilyInput, required: true, description: 'The family to save.' }) },
+    description: 'Creates a family or replaces the family with the same name. A dry run previews its members.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
         requireFamilies(context).save({ family: readJson(input.rules), dryRun: input.dryRun ?? false }),
@@ -228,8 +228,8 @@ builder.mutationFields((t) => ({
   removeFamily: t.field({
     authScopes: { hubAdmin: true },
     type: RemoveFamilyPayload,
-    args: { input: t.arg({ type: RemoveFamilyInput, required: true, description: 'Which family.' }) },
-    description: 'Forgets a family with its versions, channels and history. Its templates stay.',
+    args: { input: t.arg({ type: RemoveFamilyInput, required: true, description: 'The family to remove.' }) },
+    description: 'Removes a family with its versions, channels and history. Its templates are kept.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
         requireFamilies(context).remove({ name: input.name, dryRun: input.dryRun ?? false }),
@@ -242,7 +242,7 @@ function readJson(text: string): unknown {
     return JSON.parse(text);
   } catch (error) {
     if (error instanceof SyntaxError)
-      throw new MutationError('INVALID_INPUT', 'The rules are no JSON.', ['input', 'rules']);
+      throw new MutationError('INVALID_INPUT', 'The rules are not valid JSON.', ['input', 'rules']);
     throw error;
   }
 }

@@ -16,12 +16,12 @@ import { builder } from '../builder.ts';
 import { TemplateRef } from '../templates/types.ts';
 import { readTimeForRevocations } from './types.ts';
 
-/** The template to clone from, or why there is none. */
+/** Resolves a family and channel to the template to clone. */
 const templateResolution: AggregateRead<ResolutionRequest, ResolutionRequest, ResolutionFact, Resolution> = {
   kind: 'aggregate',
   read: (request) => {
     if (typeof request.node === 'string' || typeof request.clusterId === 'string') return request;
-    throw new RequestError('BAD_USER_INPUT', 'say where the clone is to be, by "node" or "clusterId"');
+    throw new RequestError('BAD_USER_INPUT', 'Specify the clone\'s location with "node" or "clusterId".');
   },
   select: (request, target, { write }) => selectResolvedVersion(request, target, write),
   cacheModels: [
@@ -34,7 +34,8 @@ const templateResolution: AggregateRead<ResolutionRequest, ResolutionRequest, Re
     'ReplicationStep/still',
   ],
   parse: parseResolutionFact,
-  // What a revocation means depends on the time, and what is not there wants words: the resolver finds both.
+  // Revocations depend on the current time, and failed lookups need an explanation. The resolver handles
+  // both.
   needsResolver: (facts, request) => {
     const { pointer, instances } = collectResolutionFacts(facts);
     const instance = findVersionInstance(instances, request);
@@ -48,56 +49,56 @@ const templateResolution: AggregateRead<ResolutionRequest, ResolutionRequest, Re
 };
 
 const ResolutionReason = builder.enumType('ResolutionReason', {
-  description: 'Why there is no template to clone from.',
+  description: 'Reason why a template could not be resolved.',
   values: {
-    FAMILY_NOT_FOUND: { description: 'There is no such family.' },
+    FAMILY_NOT_FOUND: { description: 'The family does not exist.' },
     CHANNEL_NOT_FOUND: { description: 'The family has neither a channel nor a version of that name.' },
-    CHANNEL_EMPTY: { description: 'The channel points to no version yet.' },
-    REVOKED: { description: 'The version may not be used.' },
-    CLUSTER_NOT_FOUND: { description: 'There is no such cluster.' },
-    NODE_NOT_FOUND: { description: 'There is no such node.' },
+    CHANNEL_EMPTY: { description: 'The channel does not point to a version yet.' },
+    REVOKED: { description: 'The version was revoked.' },
+    CLUSTER_NOT_FOUND: { description: 'The cluster does not exist.' },
+    NODE_NOT_FOUND: { description: 'The node does not exist.' },
     NODE_AMBIGUOUS: { description: 'Several clusters have a node of that name.' },
     NOT_IN_CLUSTER: { description: 'The version is not in the cluster.' },
-    NOT_ON_NODE: { description: 'The version is not on the node, or only an outdated replica of it.' },
+    NOT_ON_NODE: { description: 'The node has no up-to-date copy of the version.' },
   } as const,
 });
 
 const TemplateResolution = builder.objectRef<Resolution>('TemplateResolution').implement({
-  description: 'The template to clone from, or why there is none.',
+  description: 'The template to clone, or the reason why none is available.',
   extensions: plainType,
   fields: (t) => ({
-    family: t.exposeString('family', { description: 'Name of the family that was asked for.' }),
+    family: t.exposeString('family', { description: 'Name of the requested family.' }),
     version: t.exposeString('version', {
       nullable: true,
-      description: 'The version that the channel points to; null when there is none.',
+      description: 'The version that the channel points to, if any.',
     }),
     vmid: t.int({
       nullable: true,
-      description: 'VMID of the template to clone from; null when there is none.',
+      description: 'VMID of the template to clone. Null if none is available.',
       resolve: ({ instance }) => instance?.vmid,
     }),
     node: t.string({
       nullable: true,
-      description: 'The node that it is on.',
+      description: 'Node that hosts the template.',
       resolve: ({ instance }) => instance?.node,
     }),
     clusterId: t.string({
       nullable: true,
-      description: 'Id of its cluster.',
+      description: 'Cluster ID.',
       resolve: ({ instance }) => instance?.clusterId,
     }),
     template: t.field({
       type: TemplateRef,
       nullable: true,
-      description: 'All that is known of it: storages, whether linked clones are possible, and so on.',
+      description: 'The resolved template, with details such as storages and linked clone support.',
       resolve: ({ instance }) => instance,
     }),
     reasonCode: t.expose('reasonCode', {
       type: ResolutionReason,
       nullable: true,
-      description: 'Why there is none, as a word for programs.',
+      description: 'Reason code, if no template is available.',
     }),
-    reason: t.exposeString('reason', { nullable: true, description: 'Why there is none, in words.' }),
+    reason: t.exposeString('reason', { nullable: true, description: 'Explanation, if no template is available.' }),
   }),
 });
 
@@ -109,12 +110,12 @@ builder.queryField('resolveTemplate', (t) =>
       channel: t.arg.string({
         defaultValue: 'latest',
         required: true,
-        description: 'Name of a channel, or else of a version.',
+        description: 'Channel name or version.',
       }),
-      node: t.arg.string({ description: 'Name of the node where the clone is to be.' }),
+      node: t.arg.string({ description: 'Node on which the clone will be created.' }),
       clusterId: t.arg.string({
         description:
-          'Id of its cluster; needed without a node, and where several clusters have one of that name.',
+          'Cluster ID. Required if the node is omitted or its name exists in several clusters.',
       }),
     },
     extensions: {
@@ -125,7 +126,7 @@ builder.queryField('resolveTemplate', (t) =>
       ...describeRoot(templateResolution),
     },
     description:
-      'The template to clone from on a node, by family and channel. Never one of another node: where there is none, it says why.',
+      'Returns the template to clone on a node for a family and channel. If the node has none, returns a reason instead of falling back to another node.',
     resolve: async (_parent, args, context) => {
       const facts = await readResolutionFacts(context.store, templateResolution.read(args));
       return resolveTemplate(

@@ -13,17 +13,20 @@ import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
 
 const FamilyVersionState = builder.enumType('FamilyVersionState', {
-  description: 'How far a version is.',
+  description: 'Lifecycle state of a version.',
   values: {
-    REPLICATING: { description: 'It is not yet on every node where it is wanted.' },
-    READY: { description: 'It is on every node where it is wanted.' },
-    RETIRED: { description: 'Retention gave it up: no more replicas of it are made.' },
-    REVOKED: { description: 'It may not be used: nobody is given it.' },
-    GONE: { description: 'No original of it is there any more.' },
+    REPLICATING: { description: 'The version is not yet on all required nodes.' },
+    READY: { description: 'The version is on all required nodes.' },
+    RETIRED: { description: 'A retention rule retired the version. It is no longer replicated.' },
+    REVOKED: { description: 'The version was revoked and no longer resolves.' },
+    GONE: { description: 'No original of the version exists anymore.' },
   } as const,
 });
 
-/** The time, for what revocations that lie ahead will change: only then the answer is for this request alone. */
+/**
+ * Returns the current time in epoch milliseconds. Marks the response as uncacheable only if a revocation is
+ * scheduled for the future.
+ */
 export function readTimeForRevocations(
   context: GraphqlContext,
   revokedFrom: readonly (Date | null)[],
@@ -35,54 +38,54 @@ export function readTimeForRevocations(
 const VersionCloneRef = builder.objectRef<VersionClone>('VersionClone').implement({
   description: 'A guest that was cloned from a revoked version.',
   fields: (t) => ({
-    clusterId: t.exposeString('clusterId', { description: 'Id of the cluster in the clusters file.' }),
-    vmid: t.exposeInt('vmid', { description: 'Its VMID.' }),
-    node: t.exposeString('node', { description: 'The node it was on.' }),
+    clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),
+    vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
+    node: t.exposeString('node', { description: 'Node on which the guest was found.' }),
     name: t.exposeString('name', { description: 'Name in Proxmox.' }),
     linked: t.exposeBoolean('linked', {
-      description: 'Whether its disks stand on those of the template. LVM-thin and btrfs do not tell.',
+      description: 'Whether the guest is a linked clone. Not detectable on LVM-thin or btrfs.',
     }),
   }),
 });
 
 const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').implement({
-  description: 'A version of a family: the originals that have it, in any cluster.',
+  description: 'A version of a family, with its originals across all clusters.',
   fields: (t) => ({
-    name: t.exposeString('name', { description: 'The version, as it was read from its originals.' }),
+    name: t.exposeString('name', { description: 'Version name, derived from its originals.' }),
     state: t.field({
       type: FamilyVersionState,
-      description: 'How far it is.',
+      description: 'Lifecycle state of the version.',
       resolve: (version, _args, context) =>
         computeVersionState(version, readTimeForRevocations(context, [version.revokedFrom])),
     }),
-    appearedAt: t.expose('appearedAt', { type: 'DateTime', description: 'When it was first seen.' }),
+    firstSeenAt: t.expose('firstSeenAt', { type: 'DateTime', description: 'When the version was discovered.' }),
     readySince: t.expose('readySince', {
       type: 'DateTime',
       nullable: true,
-      description: 'Since when it is on every node where it is wanted; null while it is not.',
+      description: 'When the version became available on all required nodes. Null if it is not ready.',
     }),
     retiredAt: t.expose('retiredAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When retention gave it up; null when it did not.',
+      description: 'When a retention rule retired the version. Null if not retired.',
     }),
     revokedFrom: t.expose('revokedFrom', {
       type: 'DateTime',
       nullable: true,
-      description: 'From when on it may not be used; null when it was not revoked.',
+      description: 'When the revocation takes effect. Null if not revoked.',
     }),
-    revokedReason: t.exposeString('revokedReason', { nullable: true, description: 'Why it was revoked.' }),
-    revokedBy: t.exposeString('revokedBy', { nullable: true, description: 'Who revoked it.' }),
+    revokedReason: t.exposeString('revokedReason', { nullable: true, description: 'Reason for the revocation.' }),
+    revokedBy: t.exposeString('revokedBy', { nullable: true, description: 'Who revoked the version.' }),
     clones: t.field({
       type: [VersionCloneRef],
       description:
-        'Once it was revoked: guests that were cloned from it, as far as their configurations tell. They are looked for after the next scan, then once an hour.',
+        'For a revoked version, the guests whose configuration shows that they were cloned from it. Updated after the next scan, then hourly.',
       resolve: ({ clones }) => [...clones],
     }),
     originals: t.prismaField({
       type: ['Template'],
       complexity: { field: 1, multiplier: 4 },
-      description: 'Its originals that are there.',
+      description: "The version's originals, excluding missing templates.",
       resolve: (query, { id }, _args, { prisma }) =>
         prisma.template.findMany({
           ...query,
@@ -96,42 +99,42 @@ const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').impleme
 const FamilyChannelRef = builder.objectRef<ChannelView>('FamilyChannel').implement({
   description: 'A name that points to a version.',
   fields: (t) => ({
-    name: t.exposeString('name', { description: 'The name; `latest` follows the newest version by itself.' }),
+    name: t.exposeString('name', { description: 'Channel name. `latest` follows the newest version automatically.' }),
     version: t.exposeString('version', {
       nullable: true,
-      description: 'The version that it points to; null when there is none.',
+      description: 'The version that the channel points to, if any.',
     }),
-    movedAt: t.expose('movedAt', { type: 'DateTime', description: 'When it was last moved.' }),
+    movedAt: t.expose('movedAt', { type: 'DateTime', description: 'When the channel last moved.' }),
   }),
 });
 
 const ChannelMoveRef = builder.objectRef<ChannelMove>('ChannelMove').implement({
-  description: 'One move of a channel.',
+  description: "An entry in a channel's history.",
   fields: (t) => ({
-    channel: t.exposeString('channel', { description: 'Which one.' }),
-    at: t.expose('at', { type: 'DateTime', description: 'When.' }),
-    who: t.exposeString('who', {
+    channel: t.exposeString('channel', { description: 'Name of the channel.' }),
+    at: t.expose('at', { type: 'DateTime', description: 'When the channel moved.' }),
+    actor: t.exposeString('actor', {
       nullable: true,
-      description: 'Who moved it; null when it moved by itself.',
+      description: 'Who moved the channel. Null for an automatic move.',
     }),
     fromVersion: t.exposeString('fromVersion', {
       nullable: true,
-      description: 'The version before; null for none.',
+      description: 'The previous version, if any.',
     }),
     toVersion: t.exposeString('toVersion', {
       nullable: true,
-      description: 'The version after; null for none.',
+      description: 'The new version, if any.',
     }),
-    reason: t.exposeString('reason', { nullable: true, description: 'Why, as far as somebody said.' }),
+    reason: t.exposeString('reason', { nullable: true, description: 'Reason for the move, if provided.' }),
   }),
 });
 
 export const FamilyRef = builder.objectRef<FamilyView>('Family').implement({
-  description: 'A line of originals: versions of one thing, with channels that point to them.',
+  description: 'A series of versions of one template, with channels that point to them.',
   fields: (t) => ({
-    name: t.exposeString('name', { description: 'Its name.' }),
-    isInFile: t.exposeBoolean('fromFile', {
-      description: 'Whether the clusters file names it: then it is changed there.',
+    name: t.exposeString('name', { description: 'Name of the family.' }),
+    managedByConfig: t.exposeBoolean('fromFile', {
+      description: 'Whether the family is defined in the clusters file and can be edited only there.',
     }),
     rules: t.string({
       description:
@@ -139,48 +142,48 @@ export const FamilyRef = builder.objectRef<FamilyView>('Family').implement({
       resolve: ({ spec }, _args, { store }) =>
         JSON.stringify(store.scope?.clusters ? { ...spec, originals: undefined } : spec),
     }),
-    remarks: t.stringList({
+    warnings: t.stringList({
       description:
-        'What is wrong with its originals, or with tags of its channels, a sentence each. For who sees every cluster.',
-      resolve: ({ remarks }) => [...remarks],
+        "Problems with the family's originals or channel tags. Requires access to all clusters.",
+      resolve: ({ warnings }) => [...warnings],
     }),
     channels: t.field({
       type: [FamilyChannelRef],
-      description: 'Its channels by name.',
+      description: "The family's channels, sorted by name.",
       resolve: ({ channels }) => [...channels],
     }),
     versions: t.field({
       type: [FamilyVersionRef],
       complexity: { field: 2, multiplier: 20 },
       extensions: alsoReads('FamilyVersion', 'Template', 'VersionClone'),
-      description: 'Its versions, the newest first.',
+      description: "The family's versions, newest first.",
       resolve: (family, _args, { store }) => listVisibleVersions(store, family),
     }),
     moves: t.field({
       type: [ChannelMoveRef],
       complexity: { field: 2, multiplier: 20 },
       extensions: alsoReads('ChannelMove'),
-      description: 'The last 100 moves of its channels, the newest first. For who sees every cluster.',
+      description: 'The last 100 channel moves, newest first. Requires access to all clusters.',
       resolve: ({ id }, _args, { store }) => listVisibleChannelMoves(store, id),
     }),
   }),
 });
 
-const readsFamilies = alsoReads('Family', 'FamilyChannel', 'FamilyVersion', 'Template', 'GivenTags');
+const readsFamilies = alsoReads('Family', 'FamilyChannel', 'FamilyVersion', 'Template', 'AppliedTags');
 
 builder.queryFields((t) => ({
   families: t.field({
     type: [FamilyRef],
     extensions: readsFamilies,
-    description: 'The families by name.',
+    description: 'Lists families, sorted by name.',
     resolve: (_parent, _args, { store }) => listVisibleFamilies(store),
   }),
   family: t.field({
     type: FamilyRef,
     nullable: true,
-    args: { name: t.arg.string({ required: true, description: 'Its exact name.' }) },
+    args: { name: t.arg.string({ required: true, description: 'Exact name of the family.' }) },
     extensions: readsFamilies,
-    description: 'One family; null when there is none of that name.',
+    description: 'Returns a family by name, or null if not found.',
     resolve: async (_parent, { name }, { store }) => (await listVisibleFamilies(store, { name }))[0],
   }),
 }));

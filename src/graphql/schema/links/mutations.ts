@@ -15,35 +15,35 @@ import { OutdatedRule, policyFields, QuietHours, TemplateSelection } from '../re
 import { LinkPlanRef } from './plan.ts';
 import { LinkRef } from './types.ts';
 
-const NameMappingInput = builder.inputType('LinkNameChoiceInput', {
-  description: 'What a storage or bridge of the source is at the target.',
+const NameMappingInput = builder.inputType('NameMappingInput', {
+  description: 'Maps a storage or bridge in the source cluster to one in the target cluster.',
   fields: (t) => ({
-    source: t.string({ required: true, description: 'Name at the source; `*` for all others.' }),
-    target: t.string({ required: true, description: 'Name at the target.' }),
+    source: t.string({ required: true, description: 'Name in the source cluster, or `*` as a fallback.' }),
+    target: t.string({ required: true, description: 'Name in the target cluster.' }),
   }),
 });
 
 const LinkRulesInput = builder.inputType('LinkRulesInput', {
-  description: 'All rules of a link: what is absent has its default, whatever held before.',
+  description: 'The complete rules of a link. Omitted fields are reset to their defaults.',
   fields: (t) => ({
-    paused: t.boolean({ description: 'Nothing is sent while true. Default false.' }),
+    paused: t.boolean({ description: 'Whether transfers are paused. Default false.' }),
     templates: t.field({
       type: TemplateSelection.input,
-      description: 'Which originals go over it; all when absent.',
+      description: 'Originals to transfer. Defaults to all.',
     }),
     storage: t.field({
       type: [NameMappingInput],
-      description: 'Where disks lie at the target; on a storage of the same name when absent.',
+      description: 'Storage mappings. Defaults to the target storage with the same name.',
     }),
     bridge: t.field({
       type: [NameMappingInput],
-      description: 'Which bridges cards are on; one of the same name when absent.',
+      description: 'Network bridge mappings. Defaults to the target bridge with the same name.',
     }),
-    bandwidthLimit: t.int({ description: "KiB/s of one copy; Proxmox's own limits when absent." }),
-    atOnce: t.int({ description: 'So many copies are under way at a time, 1 to 64. Default 2.' }),
+    bandwidthLimit: t.int({ description: 'Bandwidth limit per copy, in KiB/s. Defaults to the Proxmox limits.' }),
+    concurrency: t.int({ description: 'Maximum concurrent transfers, 1 to 64. Default 2.' }),
     schedule: t.string({
       description:
-        'Cron expression: the first run of the source after such a moment begins what there is to send; each run when absent.',
+        "Cron expression. Transfers start in the source cluster's first run after each scheduled time. Defaults to every run.",
     }),
     quietHours: t.field({ type: [QuietHours.input], description: policyFields.quietHours.description }),
     timezone: t.string({ description: `${policyFields.timezone.description} Default UTC.` }),
@@ -59,86 +59,89 @@ type NameMappings = RulesInput['storage'];
 
 const rulesPath = ['input', 'rules'];
 
-/** The rules in the form of the clusters file, unchecked. @throws {MutationError} INVALID_INPUT: a name twice */
+/**
+ * Converts the input to the format of the clusters file, for the service to validate.
+ * @throws {MutationError} `INVALID_INPUT` if a name is mapped twice.
+ */
 function toRulesConfig({ storage, bridge, ...rest }: RulesInput): unknown {
   const names = { storage: toMap(storage, 'storage'), bridge: toMap(bridge, 'bridge') };
   return dropAllNulls({ ...rest, ...names });
 }
 
-function toMap(choices: NameMappings, key: string): Record<string, string> | undefined {
-  if (!choices) return undefined;
+function toMap(mappings: NameMappings, key: string): Record<string, string> | undefined {
+  if (!mappings) return undefined;
   const map = new Map<string, string>();
-  for (const [index, { source, target }] of choices.entries()) {
+  for (const [index, { source, target }] of mappings.entries()) {
     const field = [...rulesPath, key, String(index), 'source'];
     if (map.has(source))
-      throw new MutationError('INVALID_INPUT', `${source} is there twice: name it once`, field);
+      throw new MutationError('INVALID_INPUT', `${source} is mapped twice. Remove the duplicate.`, field);
     map.set(source, target);
   }
   return Object.fromEntries(map);
 }
 
-/** What is wrong with rules as errors of the input that they came from. */
-function toRuleErrors(faults: readonly PolicyIssue[]): UserErrorShape[] {
-  return faults.map(({ path, message }) => {
+/** Converts validation issues to user errors with GraphQL input paths. */
+function toRuleErrors(issues: readonly PolicyIssue[]): UserErrorShape[] {
+  return issues.map(({ path, message }) => {
     const [key] = path;
-    const inside = key === 'storage' || key === 'bridge' ? [key] : path;
-    return { code: 'INVALID_INPUT', field: [...rulesPath, ...inside], message };
+    const subpath = key === 'storage' || key === 'bridge' ? [key] : path;
+    return { code: 'INVALID_INPUT', field: [...rulesPath, ...subpath], message };
   });
 }
 
 const SetLinkRulesInput = builder.inputType('SetLinkRulesInput', {
-  description: 'Which rules are to hold for which link.',
+  description: 'Input for `setLinkRules`.',
   fields: (t) => ({
-    fromClusterId: t.string({ required: true, description: 'Id of the cluster that the originals are in.' }),
-    toClusterId: t.string({ required: true, description: 'Id of the cluster that gets copies.' }),
-    rules: t.field({ type: LinkRulesInput, required: true, description: 'All rules.' }),
+    fromClusterId: t.string({ required: true, description: 'ID of the source cluster.' }),
+    toClusterId: t.string({ required: true, description: 'ID of the target cluster.' }),
+    rules: t.field({ type: LinkRulesInput, required: true, description: 'The complete set of rules.' }),
     dryRun: t.boolean({
       defaultValue: false,
-      description: 'Set nothing, and answer the plan that the rules would lead to.',
+      description: 'Return the resulting plan without saving the rules.',
     }),
   }),
 });
 
 const ResetLinkRulesInput = builder.inputType('ResetLinkRulesInput', {
-  description: 'Which link is to follow the clusters file again.',
+  description: 'Input for `resetLinkRules`.',
   fields: (t) => ({
-    fromClusterId: t.string({ required: true, description: 'Id of the cluster that the originals are in.' }),
-    toClusterId: t.string({ required: true, description: 'Id of the cluster that gets copies.' }),
+    fromClusterId: t.string({ required: true, description: 'ID of the source cluster.' }),
+    toClusterId: t.string({ required: true, description: 'ID of the target cluster.' }),
   }),
 });
 
-/** A link, and of a dry run what its rules would lead to. */
+/** The updated link and, in a dry run, the resulting plan. */
 interface SetRulesResult {
   readonly link: Link;
   readonly plan?: LinkPlanResult;
 }
 
 const SetLinkRulesPayload = definePayload<SetRulesResult>('SetLinkRulesPayload', {
-  description: 'The link whose rules were set, or of a dry run what they would lead to.',
+  description: 'Result of `setLinkRules`.',
   fields: (t) => ({
     link: t.field({
       type: LinkRef,
       nullable: true,
-      description: 'The link as it is or would be; null when there are errors.',
+      description: 'The link with the new rules. Null on error.',
       resolve: ({ result }) => result?.link,
     }),
     plan: t.field({
       type: LinkPlanRef,
       nullable: true,
-      description: 'Of a dry run: what the next run would send. Null otherwise.',
+      description: 'The transfers that the next run would start. Set only in a dry run.',
       resolve: ({ result }) => result?.plan,
     }),
   }),
-  errorsDescription: 'What the caller can mend, every fault of the rules; empty when it was done.',
+  errorsDescription: 'Errors the client can correct, including every invalid rule. Empty on success.',
 });
 
 const ResetLinkRulesPayload = definePayload<Link>('ResetLinkRulesPayload', {
-  description: 'The link whose rules are those of the clusters file again.',
+  description: 'Result of `resetLinkRules`.',
   fields: (t) => ({
     link: t.field({
       type: LinkRef,
       nullable: true,
-      description: 'The link; null when there are errors.',
+      description: 'The link. Null on error.',
       resolve: ({ result }) => result,
     }),
   }),
@@ -148,16 +151,16 @@ builder.mutationFields((t) => ({
   setLinkRules: t.field({
     authScopes: { admin: true },
     type: SetLinkRulesPayload,
-    args: { input: t.arg({ type: SetLinkRulesInput, required: true, description: 'The rules.' }) },
+    args: { input: t.arg({ type: SetLinkRulesInput, required: true, description: 'The link and its rules.' }) },
     description:
-      'Sets which templates go over a link, when and how, in place of what the clusters file says of it. Its token and its ways in stay there. It holds from the next run on and survives restarts.',
+      'Overrides the transfer rules of a link. Its token and endpoints still come from the clusters file. The rules apply from the next run and persist across restarts.',
     resolve: (_parent, { input }, context) => setRules(input, context),
   }),
   resetLinkRules: t.field({
     authScopes: { admin: true },
     type: ResetLinkRulesPayload,
-    args: { input: t.arg({ type: ResetLinkRulesInput, required: true, description: 'Which link.' }) },
-    description: 'Takes rules that were set away: those of the clusters file hold again.',
+    args: { input: t.arg({ type: ResetLinkRulesInput, required: true, description: 'The link to reset.' }) },
+    description: 'Removes the stored rules of a link and restores those from the clusters file.',
     resolve: (_parent, { input: { fromClusterId: from, toClusterId: to } }, context) =>
       runMutation(async () => requireService(context, 'links').reset({ from, to })),
   }),
@@ -170,11 +173,11 @@ async function setRules(
   try {
     return await runMutation(async () => {
       const links = requireService(context, 'links');
-      const written = toRulesConfig(rules);
-      return dryRun ? links.preview({ from, to }, written) : { link: await links.set({ from, to }, written) };
+      const config = toRulesConfig(rules);
+      return dryRun ? links.preview({ from, to }, config) : { link: await links.set({ from, to }, config) };
     });
   } catch (error) {
     if (!(error instanceof InvalidPolicyError)) throw error;
-    return { result: null, userErrors: toRuleErrors(error.faults) };
+    return { result: null, userErrors: toRuleErrors(error.issues) };
   }
 }

@@ -9,111 +9,111 @@ import { runMutation, requireService, definePayload } from '../payloads.ts';
 import { PlanState, ReplicationPlanWarning } from '../replication/plan.ts';
 
 const LinkPlanLine = builder.objectRef<LinkPlacement>('LinkPlanLine').implement({
-  description: 'One original of the source, and what would be done about it at the target.',
+  description: 'The transfer plan for one original.',
   fields: (t) => ({
     sourceVmid: t.exposeInt('sourceVmid', { description: 'VMID of the original.' }),
     sourceName: t.exposeString('sourceName', { description: 'Name of the original.' }),
-    state: t.expose('status', { type: PlanState, description: 'What is the case at the target.' }),
+    state: t.expose('status', { type: PlanState, description: 'State of the original in the target cluster.' }),
     vmid: t.exposeInt('vmid', {
       nullable: true,
-      description: 'VMID of the copy that is there, or would be.',
+      description: 'VMID of the existing or planned copy.',
     }),
-    node: t.exposeString('node', { nullable: true, description: 'Its node.' }),
+    node: t.exposeString('node', { nullable: true, description: 'Node of the existing or planned copy.' }),
     bytes: t.field({
       type: 'BigInt',
       nullable: true,
-      description: 'Bytes to be sent; null where nothing is.',
+      description: 'Bytes to transfer. Null if no transfer is planned.',
       resolve: ({ bytes }) => (bytes === undefined ? null : BigInt(bytes)),
     }),
     reasonCode: t.string({
       nullable: true,
-      description: 'Why, as a word for programs.',
+      description: 'Machine-readable reason code.',
       resolve: ({ reason }) => reason?.code,
     }),
     reason: t.string({
       nullable: true,
-      description: 'Why, in words.',
+      description: 'Human-readable reason.',
       resolve: ({ reason }) => reason?.message,
     }),
     warnings: t.field({
       type: [ReplicationPlanWarning],
-      description: 'What deserves a look although it is sent.',
+      description: 'Warnings that do not block the transfer.',
       resolve: ({ warnings }) => warnings,
     }),
   }),
 });
 
-const LinkEndpointRef = builder.objectRef<LinkEndpointStatus>('LinkEntry').implement({
-  description: "A way into the target, tried with the link's own token.",
+const LinkEndpointRef = builder.objectRef<LinkEndpointStatus>('LinkEndpoint').implement({
+  description: "An endpoint of the target cluster, tested with the link's token.",
   fields: (t) => ({
-    address: t.exposeString('address', { description: 'Where it is.' }),
-    node: t.exposeString('node', { nullable: true, description: 'The node that answers there.' }),
-    fault: t.exposeString('fault', {
+    address: t.exposeString('address', { description: 'Address of the endpoint.' }),
+    node: t.exposeString('node', { nullable: true, description: 'Node that serves the endpoint.' }),
+    error: t.exposeString('error', {
       nullable: true,
-      description: 'What keeps templates from going in there, and what to do; null when nothing does.',
+      description: 'Why the endpoint cannot receive transfers and how to fix it. Null if it is usable.',
     }),
   }),
 });
 
 export const LinkPlanRef = builder.objectRef<LinkPlanResult>('LinkPlan').implement({
-  description: 'What the next pass would send over a link.',
+  description: 'The transfers that the next run would start over a link.',
   fields: (t) => ({
     fromClusterId: t.string({
-      description: 'Id of the cluster that the originals are in.',
+      description: 'ID of the source cluster.',
       resolve: ({ plan }) => plan.from,
     }),
     toClusterId: t.string({
-      description: 'Id of the cluster that gets copies.',
+      description: 'ID of the target cluster.',
       resolve: ({ plan }) => plan.to,
     }),
     errorCode: t.string({
       nullable: true,
-      description: 'Why nothing at all is sent, as a word for programs.',
+      description: 'Error code, if the entire link is blocked.',
       resolve: ({ plan }) => plan.blocker?.code,
     }),
     errorMessage: t.string({
       nullable: true,
-      description: 'Why nothing at all is sent, in words.',
+      description: 'Error message, if the entire link is blocked.',
       resolve: ({ plan }) => plan.blocker?.message,
     }),
-    entries: t.field({
+    endpoints: t.field({
       type: [LinkEndpointRef],
-      description: 'The ways into the target.',
+      description: 'Endpoints of the target cluster.',
       resolve: ({ input }) => checkLinkEndpoints(input),
     }),
     lines: t.field({
       type: [LinkPlanLine],
-      description: 'Every original of the source, by VMID.',
+      description: 'One entry per original in the source cluster, sorted by VMID.',
       resolve: ({ plan }) => plan.lines,
     }),
   }),
 });
 
 const PlanLinksPayload = definePayload<readonly LinkPlanResult[]>('PlanLinksPayload', {
-  description: 'What would be sent over links.',
+  description: 'Result of `planLinks`.',
   fields: (t) => ({
     plans: t.field({
       type: [LinkPlanRef],
-      description: 'One plan a link; empty when there are errors.',
+      description: 'One plan per link. Empty on error.',
       resolve: ({ result }) => [...(result ?? [])],
     }),
   }),
 });
 
 const PlanLinksInput = builder.inputType('PlanLinksInput', {
-  description: 'Which links are meant. With nothing given: all.',
+  description: 'Input for `planLinks`. An empty input selects all links.',
   fields: (t) => ({
-    fromClusterId: t.string({ description: 'Only links from this cluster.' }),
-    toClusterId: t.string({ description: 'Only links to this cluster.' }),
+    fromClusterId: t.string({ description: 'Filter by source cluster ID.' }),
+    toClusterId: t.string({ description: 'Filter by target cluster ID.' }),
   }),
 });
 
 builder.mutationField('planLinks', (t) =>
   t.field({
     type: PlanLinksPayload,
-    args: { input: t.arg({ type: PlanLinksInput, required: true, description: 'Which links.' }) },
+    args: { input: t.arg({ type: PlanLinksInput, required: true, description: 'The links to plan.' }) },
     description:
-      'Looks at both ends of links and answers what the next pass would send, and why not more: rights, storages, bridges and room are looked at before anything is copied. It sends nothing.',
+      "Previews the next run's transfers and their blockers. Checks privileges, storages, bridges and free space in both clusters without copying anything.",
     resolve: (_parent, { input }, context) =>
       runMutation(() =>
         requireService(context, 'links').plan({

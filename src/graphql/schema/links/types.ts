@@ -5,56 +5,56 @@ import { builder } from '../builder.ts';
 import { OutdatedRule, policyFields, QuietHours, TemplateSelection } from '../replication/policy.ts';
 
 const NameMapping = builder
-  .objectRef<{ readonly source: string; readonly target: string }>('LinkNameChoice')
+  .objectRef<{ readonly source: string; readonly target: string }>('NameMapping')
   .implement({
-    description: 'What a storage or bridge of the source is at the target.',
+    description: 'Maps a storage or bridge in the source cluster to one in the target cluster.',
     fields: (t) => ({
-      source: t.exposeString('source', { description: 'Name at the source; `*` for all others.' }),
-      target: t.exposeString('target', { description: 'Name at the target.' }),
+      source: t.exposeString('source', { description: 'Name in the source cluster, or `*` as a fallback.' }),
+      target: t.exposeString('target', { description: 'Name in the target cluster.' }),
     }),
   });
 
 export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
-  description: 'Brings templates of one cluster to another.',
+  description: 'A link that replicates templates from one cluster to another.',
   fields: (t) => ({
-    fromClusterId: t.exposeString('from', { description: 'Id of the cluster that the originals are in.' }),
-    toClusterId: t.exposeString('to', { description: 'Id of the cluster that gets copies.' }),
+    fromClusterId: t.exposeString('from', { description: 'ID of the source cluster.' }),
+    toClusterId: t.exposeString('to', { description: 'ID of the target cluster.' }),
     storedAt: t.field({
       type: 'DateTime',
       nullable: true,
-      description: 'When `setLinkRules` set its rules; null while those of the clusters file hold.',
+      description: 'When `setLinkRules` saved the rules. Null if they come from the clusters file.',
       resolve: ({ storedAt }) => storedAt,
     }),
-    paused: t.exposeBoolean('paused', { description: 'Nothing is sent while true.' }),
+    paused: t.exposeBoolean('paused', { description: 'Whether transfers are paused.' }),
     templates: t.field({
       type: TemplateSelection.output,
-      description: 'Which originals go over it.',
+      description: 'Originals to transfer.',
       resolve: ({ templates }) => templates,
     }),
     storage: t.field({
       type: [NameMapping],
-      description: 'Where disks lie at the target; without a word about it a storage of the same name.',
+      description: 'Storage mappings. Unmapped storages use the same name in the target cluster.',
       resolve: ({ storage }) => listMappings(storage),
     }),
     bridge: t.field({
       type: [NameMapping],
-      description: 'Which bridges cards are on; without a word about it one of the same name.',
+      description: 'Network bridge mappings. Unmapped bridges use the same name in the target cluster.',
       resolve: ({ bridge }) => listMappings(bridge),
     }),
-    entries: t.stringList({
-      description: 'Where nodes of the source reach nodes of the target.',
-      resolve: ({ entries }) => entries.map(({ host, port }) => `${host}:${port}`),
+    endpoints: t.stringList({
+      description: 'Addresses (host:port) that source nodes use to reach the target cluster.',
+      resolve: ({ endpoints }) => endpoints.map(({ host, port }) => `${host}:${port}`),
     }),
     bandwidthLimit: t.int({
       nullable: true,
-      description: "KiB/s of one copy; null for Proxmox's own limits.",
+      description: 'Bandwidth limit per copy, in KiB/s. Null uses the Proxmox limits.',
       resolve: ({ bandwidthLimit }) => bandwidthLimit,
     }),
-    atOnce: t.exposeInt('atOnce', { description: 'So many copies are under way at a time.' }),
+    concurrency: t.exposeInt('concurrency', { description: 'Maximum concurrent transfers.' }),
     schedule: t.string({
       nullable: true,
       description:
-        'Cron expression: the first run of the source after such a moment begins what there is to send. Null: each run.',
+        "Cron expression. Transfers start in the source cluster's first run after each scheduled time. Null means every run.",
       resolve: ({ schedule }) => schedule,
     }),
     quietHours: t.field({
@@ -65,18 +65,17 @@ export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
     timezone: t.exposeString('timezone', { description: policyFields.timezone.description }),
     outdated: t.field({
       type: OutdatedRule.output,
-      description: 'What becomes of copies of an older generation.',
+      description: 'How to handle outdated copies.',
       resolve: ({ outdated }) => outdated,
     }),
   }),
 });
 
-/** What there is of it: copies, transfers, and what is left over. */
 builder.objectFields(LinkRef, (t) => ({
   copies: t.prismaField({
     type: ['Template'],
     extensions: alsoReads('Template'),
-    description: 'What has come over it and is there, by VMID.',
+    description: 'Existing copies transferred over the link, sorted by VMID.',
     resolve: (query, { from, to }, _args, { prisma }) =>
       prisma.template.findMany({
         ...query,
@@ -87,7 +86,7 @@ builder.objectFields(LinkRef, (t) => ({
   transfers: t.prismaField({
     type: ['ReplicationStep'],
     extensions: alsoReads('ReplicationStep/still'),
-    description: 'What is to come, or is on its way.',
+    description: 'Planned and running transfers.',
     resolve: (query, { from, to }, _args, { prisma }) =>
       prisma.replicationStep.findMany({
         ...query,
@@ -96,11 +95,11 @@ builder.objectFields(LinkRef, (t) => ({
       }),
   }),
   leftovers: t.prismaField({
-    type: ['LooseGuest'],
-    extensions: alsoReads('LooseGuest'),
-    description: 'What broken transfers left at the target, with what an administrator has to run.',
+    type: ['LeftoverGuest'],
+    extensions: alsoReads('LeftoverGuest'),
+    description: 'Guests left in the target cluster by failed transfers, with cleanup instructions.',
     resolve: (query, { to }, _args, { prisma }) =>
-      prisma.looseGuest.findMany({
+      prisma.leftoverGuest.findMany({
         ...query,
         where: { clusterId: to, role: 'TRANSFER' },
         orderBy: { vmid: 'asc' },
@@ -116,7 +115,7 @@ builder.queryField('links', (t) =>
   t.field({
     type: [LinkRef],
     description:
-      'The links between clusters, in the order of the clusters file; none on a server that runs offline.',
+      'Lists links in the order of the clusters file. Empty if the server is offline.',
     extensions: alsoReads('LinkState'),
     resolve: async (_parent, _args, { services }) => [...((await services.links?.list()) ?? [])],
   }),

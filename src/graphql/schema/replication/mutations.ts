@@ -7,37 +7,36 @@ import { definePayload, MutationError, requireService, runMutation } from '../pa
 import { ReplicationRunRef } from '../runs/types.ts';
 import { DeferredRemovalRef, ReplicaRemovalRef, ReplicationPlan } from './plan.ts';
 
-/** What `replicate` did, or would do. */
 interface ReplicateResult {
   readonly runs: readonly ReplicationRun[];
   readonly plans: readonly PlanPreview[] | null;
 }
 
 const ReplicatePayload = definePayload<ReplicateResult>('ReplicatePayload', {
-  description: 'The runs that were asked for, or the plans of a dry run.',
+  description: 'The requested runs, or the plans in a dry run.',
   fields: (t) => ({
     runs: t.field({
       type: [ReplicationRunRef],
-      description: 'One run a cluster; a queued run of the cluster may be joined. Empty in a dry run.',
+      description: 'One run per cluster. The request may be merged into an already queued run. Empty in a dry run.',
       resolve: ({ result }) => [...(result?.runs ?? [])],
     }),
     run: t.field({
       type: ReplicationRunRef,
       nullable: true,
-      description: 'The first of `runs`; null when there is none.',
+      description: 'The first item of `runs`, if any.',
       resolve: ({ result }) => result?.runs[0] ?? null,
     }),
     plans: t.field({
       type: [ReplicationPlan],
       nullable: true,
-      description: 'Of a dry run: what would be done, one plan a cluster. Null otherwise.',
+      description: 'One plan per cluster. Set only in a dry run.',
       resolve: ({ result }) => (result?.plans ? [...result.plans] : null),
     }),
   }),
 });
 
-const PlacementInput = builder.inputType('PlaceInput', {
-  description: 'An original, and a node that it is to be on.',
+const PlacementInput = builder.inputType('PlacementInput', {
+  description: 'An original and its target node.',
   fields: (t) => ({
     vmid: t.int({ required: true, description: 'VMID of the original.' }),
     node: t.string({ required: true, description: 'Name of the node.' }),
@@ -45,21 +44,21 @@ const PlacementInput = builder.inputType('PlaceInput', {
 });
 
 const ReplicateInput = builder.inputType('ReplicateInput', {
-  description: 'Which templates are to be copied where. With nothing given: all that is missing.',
+  description: 'Input for `replicate`. An empty input creates all missing replicas.',
   fields: (t) => ({
-    clusterId: t.string({ description: 'Id of the clusters file; every configured cluster when absent.' }),
-    vmids: t.intList({ description: 'Only these originals; all when absent.' }),
-    nodes: t.stringList({ description: 'Only to these nodes; to all when absent.' }),
-    places: t.field({
+    clusterId: t.string({ description: 'Cluster ID. Defaults to all configured clusters.' }),
+    vmids: t.intList({ description: 'VMIDs of the originals to replicate. Defaults to all.' }),
+    nodes: t.stringList({ description: 'Target nodes. Defaults to all.' }),
+    placements: t.field({
       type: [PlacementInput],
       description:
-        'Only these originals on these nodes, of the cluster that `clusterId` names; in place of `vmids` and `nodes`.',
+        'Specific pairs of original and node. Requires `clusterId` and cannot be combined with `vmids` or `nodes`.',
     }),
     retry: t.boolean({
       defaultValue: false,
-      description: 'Also what Proxmox refused before, and nothing that matters has changed about.',
+      description: 'Retry copies that Proxmox rejected earlier, even if nothing relevant has changed.',
     }),
-    dryRun: t.boolean({ defaultValue: false, description: 'Only answer what would be done.' }),
+    dryRun: t.boolean({ defaultValue: false, description: 'Return the plan without applying it.' }),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   }),
 });
@@ -68,10 +67,10 @@ builder.mutationField('replicate', (t) =>
   t.field({
     type: ReplicatePayload,
     args: {
-      input: t.arg({ type: ReplicateInput, required: true, description: 'What is to be copied where.' }),
+      input: t.arg({ type: ReplicateInput, required: true, description: 'The originals and target nodes.' }),
     },
     description:
-      'Makes the replicas that are missing, in the background. The answer comes at once; watch `replicationRun`.',
+      'Creates missing replicas in the background and returns immediately. Subscribe to `replicationRun` for progress.',
     resolve: (_parent, { input }, context) => runMutation(() => replicate(input, context)),
   }),
 );
@@ -86,7 +85,7 @@ async function replicate(
     clusterId: input.clusterId ?? undefined,
     vmids: input.vmids ?? undefined,
     nodes: input.nodes ?? undefined,
-    places: input.places ?? undefined,
+    places: input.placements ?? undefined,
     retry: input.retry ?? undefined,
   };
   if (input.dryRun) return { runs: [], plans: await replicator.plan(request) };
@@ -95,46 +94,48 @@ async function replicate(
   return { runs: await replicator.request({ ...request, trigger, idempotencyKey }), plans: null };
 }
 
-/** Places are of one cluster, and say all there is to say. @throws {MutationError} INVALID_INPUT */
-function validatePlacements({ places, clusterId, vmids, nodes }: typeof ReplicateInput.$inferInput): void {
-  if (!places) return;
+/**
+ * @throws {MutationError} `INVALID_INPUT` if `placements` lacks a cluster or is combined with other filters.
+ */
+function validatePlacements({ placements, clusterId, vmids, nodes }: typeof ReplicateInput.$inferInput): void {
+  if (!placements) return;
   if (!clusterId)
-    throw new MutationError('INVALID_INPUT', 'Say which cluster the places are of.', ['input', 'clusterId']);
+    throw new MutationError('INVALID_INPUT', '"clusterId" is required with "placements".', ['input', 'clusterId']);
   if (vmids || nodes)
-    throw new MutationError('INVALID_INPUT', 'Name places, or vmids and nodes, not both.', [
+    throw new MutationError('INVALID_INPUT', '"placements" cannot be combined with "vmids" or "nodes".', [
       'input',
-      'places',
+      'placements',
     ]);
 }
 
 const RemoveReplicasInput = builder.inputType('RemoveReplicasInput', {
-  description: 'Which replicas are to be removed.',
+  description: 'Input for `removeReplicas`.',
   fields: (t) => ({
-    clusterId: t.string({ required: true, description: 'Id of the clusters file.' }),
+    clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
     vmids: t.intList({ required: true, description: 'VMIDs of the replicas.' }),
     confirm: t.string({ description: confirmDescription('the cluster') }),
-    dryRun: t.boolean({ defaultValue: false, description: 'Only answer what would go and what would stay.' }),
+    dryRun: t.boolean({ defaultValue: false, description: 'Preview the removal without applying it.' }),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   }),
 });
 
 const RemoveReplicasPayload = definePayload<RemovalResult>('RemoveReplicasPayload', {
-  description: 'The run that removes the replicas, and what it will leave.',
+  description: 'Result of `removeReplicas`.',
   fields: (t) => ({
     run: t.field({
       type: ReplicationRunRef,
       nullable: true,
-      description: 'The run; null in a dry run and when there are errors.',
+      description: 'The removal run. Null in a dry run or on error.',
       resolve: ({ result }) => result?.run ?? null,
     }),
     remove: t.field({
       type: [ReplicaRemovalRef],
-      description: 'Replicas that nothing keeps from being removed.',
+      description: 'Replicas that can be removed.',
       resolve: ({ result }) => result?.remove ?? [],
     }),
     keep: t.field({
       type: [DeferredRemovalRef],
-      description: 'Replicas that stay, unless what stands in the way is gone when the run comes to them.',
+      description: 'Replicas that are kept unless their blocker is resolved before the run reaches them.',
       resolve: ({ result }) => result?.keep ?? [],
     }),
   }),
@@ -144,9 +145,9 @@ builder.mutationField('removeReplicas', (t) =>
   t.field({
     authScopes: { admin: true },
     type: RemoveReplicasPayload,
-    args: { input: t.arg({ type: RemoveReplicasInput, required: true, description: 'Which replicas.' }) },
+    args: { input: t.arg({ type: RemoveReplicasInput, required: true, description: 'The replicas to remove.' }) },
     description:
-      'Removes replicas that Template Hub made. What a person has protected, and what linked clones hang on, stays.',
+      'Removes replicas created by Template Hub. Replicas that are protected or have linked clones are kept.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
         requireService(context, 'replicator').removeReplicas({

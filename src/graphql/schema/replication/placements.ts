@@ -8,51 +8,51 @@ import { requireCluster } from '../clusters/arguments.ts';
 
 const PlacementStatus = builder.enumType('PlacementStatus', {
   description:
-    'What is the case for an original on a node, as far as the store knows: by the last scan, the last plan, and the runs since.',
+    'Status of an original on a node, based on the last scan, the last plan and subsequent runs.',
   values: {
-    PRESENT: { description: 'The original or a current replica is there.' },
+    PRESENT: { description: 'Synced: the node has the original or an up-to-date replica.' },
     SHARED: {
       description:
-        'Nothing has to be there: its disks lie on storage that the node shares, and the policy keeps one copy there.',
+        'No replica is needed: the node can access the disks on shared storage, and the policy keeps a single copy.',
     },
     WAITING: {
       description:
-        'A replica is planned in a run and not begun: it waits for its turn, for its next try, or for the run to go on.',
+        'A run has planned the replica, but its step is queued, paused or waiting for a retry.',
     },
-    BEING_MADE: { description: 'A replica is being made.' },
+    IN_PROGRESS: { description: 'Copying: the replica is being created.' },
     MISSING: {
-      description: 'A replica is wanted, nothing is there, and nothing is known to stand in the way.',
+      description: 'A required replica is missing and has no known blocker.',
     },
-    OUTDATED: { description: 'A replica of an older generation is there.' },
-    FAILED: { description: 'Nothing is there; the last try failed.' },
-    NOT_POSSIBLE: {
-      description: 'A replica is wanted and can not be made now, as when the node is offline or has no room.',
+    OUTDATED: { description: 'The node has a replica of an older generation.' },
+    FAILED: { description: 'The last attempt to create the replica failed.' },
+    BLOCKED: {
+      description: 'A required replica cannot be created, for example because the node is offline or out of space.',
     },
-    NOT_WANTED: { description: 'The replication policy wants none there.' },
+    EXCLUDED: { description: 'The replication policy excludes this placement.' },
     UNKNOWN: {
       description:
-        'Nobody knows: the cluster or the node did not answer the last scan. What was last seen there is still named.',
+        'The last scan did not reach the cluster or node. The last known template is still reported.',
     },
     ORPHANED: {
       description:
-        'A replica is there whose original is gone. Only such a replica has a placement like this.',
+        'The node has a replica whose original no longer exists. Reported on the replica itself.',
     },
   } as const,
 });
 
 const PlacementRef = builder.objectRef<Placement>('Placement').implement({
-  description: 'What is the case for an original on one node. A dry run of `replicate` asks Proxmox itself.',
+  description: 'The recorded status of an original on one node. Use a dry run of `replicate` for a live check.',
   extensions: plainType,
   fields: (t) => ({
     node: t.exposeString('node', { description: 'Name of the node.' }),
-    status: t.expose('status', { type: PlacementStatus, description: 'What is the case there.' }),
-    original: t.exposeBoolean('original', { description: 'True where the original itself is.' }),
+    status: t.expose('status', { type: PlacementStatus, description: 'Placement status.' }),
+    original: t.exposeBoolean('original', { description: 'Whether the node holds the original itself.' }),
     vmid: t.exposeInt('vmid', {
       nullable: true,
-      description: 'VMID of the guest that is there, else of the one that is being made.',
+      description: 'VMID of the existing template, or else of the replica being created.',
     }),
-    reasonCode: t.exposeString('reasonCode', { nullable: true, description: 'Why, as a word for programs.' }),
-    reason: t.exposeString('reason', { nullable: true, description: 'Why, in words.' }),
+    reasonCode: t.exposeString('reasonCode', { nullable: true, description: 'Machine-readable reason code.' }),
+    reason: t.exposeString('reason', { nullable: true, description: 'Human-readable reason.' }),
   }),
 });
 
@@ -61,7 +61,7 @@ builder.objectFields(PlacementRef, (t) => ({
     type: 'Template',
     nullable: true,
     complexity: { field: 1, multiplier: 4 },
-    description: 'The original or replica that is there, or was when that was last seen; null when none is.',
+    description: 'The original or replica last seen on the node, if any.',
     resolve: (query, { templateId: id }, _args, { loaders }) =>
       id === null ? null : loaders.templates.load({ id, query }),
   }),
@@ -69,7 +69,7 @@ builder.objectFields(PlacementRef, (t) => ({
     type: 'ReplicationStep',
     nullable: true,
     description:
-      'The last step that copies it there, while that waits or is under way, and when it failed; else null.',
+      'The latest copy step for this placement, if it is pending, running or failed.',
     resolve: (query, { stepId: id }, _args, { loaders }) =>
       id === null ? null : loaders.steps.load({ id, query }),
   }),
@@ -79,38 +79,38 @@ builder.prismaObjectField('Template', 'placements', (t) =>
   t.field({
     type: [PlacementRef],
     select: { id: true },
-    // All of a page are read together by one statement. What their templates lead to is counted there.
+    // One statement reads all placements of a page. `Placement.template` carries the cost of nested fields.
     complexity: { field: 1, multiplier: 1 },
     extensions: {
-      ...alsoReads('Template', 'Node', 'ReplicationStep/still', 'PlanVerdict'),
+      ...alsoReads('Template', 'Node', 'ReplicationStep/still', 'PlacementDecision'),
       ...describeField(placements),
     },
     description:
-      'Of an original: every node of its cluster, by name, and whether it is there. Of a replica whose original is gone: where it is. Else empty.',
+      'For an original, its status on each node of the cluster, sorted by node name. For an orphaned replica, its own location. Otherwise empty.',
     resolve: ({ id }, _args, { loaders }) => loaders.placements.load(id),
   }),
 );
 
 const PlacementCountRef = builder.objectRef<PlacementCount>('PlacementCount').implement({
-  description: 'How often something is the case in a cluster, for an original on a node.',
+  description: 'The number of placements with one status in a cluster.',
   extensions: plainType,
   fields: (t) => ({
-    clusterId: t.exposeString('clusterId', { description: 'Id of the cluster in the clusters file.' }),
-    status: t.expose('status', { type: PlacementStatus, description: 'What is the case.' }),
-    count: t.exposeInt('count', { description: 'How often; never 0.' }),
+    clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),
+    status: t.expose('status', { type: PlacementStatus, description: 'Placement status.' }),
+    count: t.exposeInt('count', { description: 'Number of placements, at least 1.' }),
   }),
 });
 
 builder.queryField('placementCounts', (t) =>
   t.field({
     type: [PlacementCountRef],
-    args: { clusterId: t.arg.string({ description: 'Only of the cluster with this id.' }) },
+    args: { clusterId: t.arg.string({ description: 'Filter by cluster ID.' }) },
     extensions: {
-      ...alsoReads('Template', 'Node', 'ReplicationStep/still', 'PlanVerdict', 'Cluster'),
+      ...alsoReads('Template', 'Node', 'ReplicationStep/still', 'PlacementDecision', 'Cluster'),
       ...describeRoot(placementCounts),
     },
     description:
-      'The placements of all originals, and of replicas whose original is gone, counted by cluster and status. Class templates are left out.',
+      'Counts the placements of originals and orphaned replicas by cluster and status. Excludes class templates.',
     resolve: async (_parent, args, { prisma, store }) => {
       await requireCluster(prisma, args);
       return [...((await resolveAggregate(placementCounts, args, store)) ?? [])];

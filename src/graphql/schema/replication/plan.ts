@@ -8,144 +8,144 @@ import { builder } from '../builder.ts';
 import { GuestKind } from '../enums.ts';
 
 const RemovalCause = builder.enumType('RemovalCause', {
-  description: 'Why a template is to go.',
+  description: 'Reason for removing a template.',
   values: {
-    REPLACED: { description: 'A newer one is on its node, or will be when the plan is carried out.' },
-    ORPHANED: { description: 'Its original is gone, and the policy removes such replicas.' },
-    RETIRED: { description: 'Its version was retired by the retention of its family.' },
+    REPLACED: { description: 'A newer replica exists or is planned on the same node.' },
+    ORPHANED: { description: 'The original no longer exists, and the policy removes orphaned replicas.' },
+    RETIRED: { description: "The family's retention rule retired the replica's version." },
     RETIRED_ORIGINAL: {
-      description: 'It is an original. Its version was retired, and its family removes such originals.',
+      description: "The original's version was retired, and its family removes retired originals.",
     },
-    REQUESTED: { description: 'Somebody asks for it.' },
+    REQUESTED: { description: 'A user requested the removal.' },
   } as const,
 });
 
 const removalDescriptions = {
-  vmid: 'Its VMID.',
+  vmid: 'Proxmox VMID.',
   name: 'Name in Proxmox.',
-  node: 'The node it is on.',
-  sourceVmid: 'VMID of its original; of an original its own.',
-  why: 'Why it is to go.',
-  goesAt: 'Of an original: from when on it goes. Null of replicas.',
+  node: 'Node that hosts the guest.',
+  sourceVmid: 'VMID of the original. Equals `vmid` if the template is itself an original.',
+  cause: 'Reason for the removal.',
+  removeAfter: 'Earliest removal time of an original. Null for replicas.',
 } as const;
 
 export const ReplicaRemovalRef = builder.objectRef<ReplicaRemoval>('ReplicaRemoval').implement({
-  description: 'A replica, or an original that its family gives up, that is removed.',
+  description: 'A planned removal of a replica or retired original.',
   fields: (t) => ({
     vmid: t.exposeInt('vmid', { description: removalDescriptions.vmid }),
     name: t.exposeString('name', { description: removalDescriptions.name }),
     node: t.exposeString('node', { description: removalDescriptions.node }),
     sourceVmid: t.exposeInt('sourceVmid', { description: removalDescriptions.sourceVmid }),
-    why: t.expose('why', { type: RemovalCause, description: removalDescriptions.why }),
-    goesAt: t.expose('goesAt', { type: 'DateTime', nullable: true, description: removalDescriptions.goesAt }),
+    cause: t.expose('cause', { type: RemovalCause, description: removalDescriptions.cause }),
+    removeAfter: t.expose('removeAfter', { type: 'DateTime', nullable: true, description: removalDescriptions.removeAfter }),
   }),
 });
 
-export const DeferredRemovalRef = builder.objectRef<DeferredRemoval>('KeptReplica').implement({
-  description: 'A replica or an original that is to be removed and stays for now.',
+export const DeferredRemovalRef = builder.objectRef<DeferredRemoval>('DeferredRemoval').implement({
+  description: 'A replica or original whose removal is deferred.',
   fields: (t) => ({
     vmid: t.exposeInt('vmid', { description: removalDescriptions.vmid }),
     name: t.exposeString('name', { description: removalDescriptions.name }),
     node: t.exposeString('node', { description: removalDescriptions.node }),
     sourceVmid: t.exposeInt('sourceVmid', { description: removalDescriptions.sourceVmid }),
-    why: t.expose('why', { type: RemovalCause, description: removalDescriptions.why }),
-    goesAt: t.expose('goesAt', { type: 'DateTime', nullable: true, description: removalDescriptions.goesAt }),
+    cause: t.expose('cause', { type: RemovalCause, description: removalDescriptions.cause }),
+    removeAfter: t.expose('removeAfter', { type: 'DateTime', nullable: true, description: removalDescriptions.removeAfter }),
     reasonCode: t.exposeString('reasonCode', {
-      description: 'What stands in the way, as a word for programs, for example PROTECTED.',
+      description: 'Code for the condition that blocks removal, such as PROTECTED.',
     }),
-    reason: t.exposeString('reason', { description: 'What stands in the way and what to do, in words.' }),
+    reason: t.exposeString('reason', { description: 'Why the removal is blocked and how to resolve this.' }),
   }),
 });
 
 export const PlanState = builder.enumType('PlanState', {
-  description: 'What is the case for an original on a node.',
+  description: 'State of an original on a node, according to a plan.',
   values: {
-    PRESENT: { description: 'It, or a replica of it, is there.' },
-    WANTED: { description: 'A replica is to be made.' },
-    BEING_MADE: { description: 'A replica is being made.' },
-    OUTDATED: { description: 'The replica there is of an older generation.' },
+    PRESENT: { description: 'Synced: the node has the original or a replica.' },
+    PLANNED: { description: 'A replica will be created.' },
+    IN_PROGRESS: { description: 'Copying: the replica is being created.' },
+    OUTDATED: { description: 'The node has a replica of an older generation.' },
     FAILED: {
-      description: 'A replica is wanted; the last try failed, and the next one would in the same way.',
+      description: 'The last attempt failed, and a retry would fail for the same reason.',
     },
-    NOT_POSSIBLE: { description: 'A replica is wanted and can not be made now; it was not tried.' },
-    NOT_WANTED: { description: 'The replication policy wants none there.' },
+    BLOCKED: { description: 'A required replica cannot currently be created. No attempt was made.' },
+    EXCLUDED: { description: 'The replication policy excludes this placement.' },
   } as const,
 });
 
 export const ReplicationPlanWarning = builder
   .objectRef<PlanLine['warnings'][number]>('ReplicationPlanWarning')
   .implement({
-    description: 'What deserves a look although the replica is made.',
+    description: 'A warning that does not block replication.',
     fields: (t) => ({
-      code: t.exposeString('code', { description: 'A word for programs, for example BRIDGE_MISSING.' }),
-      message: t.exposeString('message', { description: 'What follows, in words.' }),
+      code: t.exposeString('code', { description: 'Machine-readable warning code, such as BRIDGE_MISSING.' }),
+      message: t.exposeString('message', { description: 'Description of the warning and its consequences.' }),
     }),
   });
 
 const ReplicationPlanLine = builder.objectRef<PlanLine>('ReplicationPlanLine').implement({
-  description: 'One original on one node, and what would be done about it.',
+  description: 'The plan for one original on one node.',
   fields: (t) => ({
-    clusterId: t.exposeString('clusterId', { description: 'Id of the cluster in the clusters file.' }),
+    clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),
     sourceVmid: t.exposeInt('sourceVmid', { description: 'VMID of the original.' }),
     sourceName: t.exposeString('sourceName', { description: 'Name of the original.' }),
     sourceNode: t.exposeString('sourceNode', { nullable: true, description: 'Node of the original.' }),
     guestKind: t.expose('guestKind', { type: GuestKind, description: 'Virtual machine or container.' }),
-    targetNode: t.exposeString('targetNode', { description: 'The node in question.' }),
-    state: t.expose('state', { type: PlanState, description: 'What is the case there.' }),
-    vmid: t.exposeInt('vmid', { nullable: true, description: 'VMID of the guest that is there.' }),
-    way: t.exposeString('way', {
+    targetNode: t.exposeString('targetNode', { description: 'Target node.' }),
+    state: t.expose('state', { type: PlanState, description: 'Placement status.' }),
+    vmid: t.exposeInt('vmid', { nullable: true, description: 'VMID of the existing template on the target node.' }),
+    method: t.exposeString('method', {
       nullable: true,
-      description: 'How it would be made, for example SHARED_TARGET.',
+      description: 'Planned copy method, such as SHARED_TARGET.',
     }),
     targetStorage: t.exposeString('targetStorage', {
       nullable: true,
       description: 'Storage of the new disks.',
     }),
-    copyVmid: t.exposeInt('copyVmid', {
+    cloneSourceVmid: t.exposeInt('cloneSourceVmid', {
       nullable: true,
-      description: 'VMID of the guest whose bytes are copied.',
+      description: 'VMID of the guest used as the clone source.',
     }),
     bytes: t.expose('bytes', { type: 'BigInt', nullable: true, description: 'Bytes to be copied.' }),
-    reasonCode: t.exposeString('reasonCode', { nullable: true, description: 'Why, as a word for programs.' }),
-    reason: t.exposeString('reason', { nullable: true, description: 'Why, in words.' }),
+    reasonCode: t.exposeString('reasonCode', { nullable: true, description: 'Machine-readable reason code.' }),
+    reason: t.exposeString('reason', { nullable: true, description: 'Human-readable reason.' }),
     warnings: t.field({
       type: [ReplicationPlanWarning],
-      description: 'What deserves a look although it is made.',
+      description: 'Warnings that do not block the copy.',
       resolve: ({ warnings }) => [...warnings],
     }),
   }),
 });
 
 export const ReplicationPlan = builder.objectRef<PlanPreview>('ReplicationPlan').implement({
-  description: 'What a replication of one cluster would do.',
+  description: 'The changes that a replication run would make in one cluster.',
   fields: (t) => ({
-    clusterId: t.exposeString('clusterId', { description: 'Id of the cluster in the clusters file.' }),
+    clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),
     lines: t.field({
       type: [ReplicationPlanLine],
-      description: 'Every original and node in question.',
+      description: 'One entry per selected original and node.',
       resolve: ({ lines }) => lines,
     }),
     remove: t.field({
       type: [ReplicaRemovalRef],
       description:
-        'What would go: replicas, some of them once their successors are there, and originals of retired versions.',
+        'Replicas and retired originals to remove. Replaced replicas are removed after their replacements exist.',
       resolve: ({ remove }) => remove,
     }),
     keep: t.field({
       type: [DeferredRemovalRef],
-      description: 'What is to go and would stay, and why.',
+      description: 'Deferred removals, with reasons.',
       resolve: ({ keep }) => keep,
     }),
-    remarks: t.exposeStringList('remarks', {
-      description: 'What deserves a look of the policy as a whole: names that the cluster does not have.',
+    warnings: t.exposeStringList('warnings', {
+      description: 'Policy warnings, such as names that do not exist in the cluster.',
     }),
     errorCode: t.exposeString('errorCode', {
       nullable: true,
-      description: 'Why there is none, as a word for programs.',
+      description: 'Error code, if planning failed.',
     }),
     errorMessage: t.exposeString('errorMessage', {
       nullable: true,
-      description: 'Why there is none, in words.',
+      description: 'Error message, if planning failed.',
     }),
   }),
 });

@@ -23,86 +23,89 @@ type PolicyInput = typeof ReplicationPolicyInput.$inferInput;
 
 const policyPath = ['input', 'policy'];
 
-/** The policy in the form of the clusters file, unchecked. @throws {MutationError} INVALID_INPUT: a node twice */
+/**
+ * Converts the input to the format of the clusters file, for the service to validate.
+ * @throws {MutationError} `INVALID_INPUT` if a node is listed twice.
+ */
 function toPolicyConfig({ storage, ...rest }: PolicyInput): unknown {
   const nodes = new Set<unknown>();
   for (const [index, { node }] of (storage ?? []).entries()) {
     if (nodes.has(node)) {
       const field = [...policyPath, 'storage', String(index), 'node'];
-      throw new MutationError('INVALID_INPUT', `node ${String(node)} is there twice: name it once`, field);
+      throw new MutationError('INVALID_INPUT', `Node ${String(node)} is listed twice. Remove the duplicate.`, field);
     }
     nodes.add(node);
   }
-  const choices = storage?.map(({ node, storage: name }) => [String(node), name] as const);
-  return dropAllNulls({ ...rest, storage: choices && Object.fromEntries(choices) });
+  const mappings = storage?.map(({ node, storage: name }) => [String(node), name] as const);
+  return dropAllNulls({ ...rest, storage: mappings && Object.fromEntries(mappings) });
 }
 
-/** What is wrong with a policy as errors of the input that it came from. */
-function toUserErrors(faults: readonly PolicyIssue[], { storage }: PolicyInput): UserErrorShape[] {
-  return faults.map(({ path: [key, ...rest], message }) => {
+/** Converts validation issues to user errors with GraphQL input paths. */
+function toUserErrors(issues: readonly PolicyIssue[], { storage }: PolicyInput): UserErrorShape[] {
+  return issues.map(({ path: [key, ...rest], message }) => {
     const [node] = rest;
     const index = storage?.findIndex(({ node: name }) => name === node) ?? -1;
-    const inside = key === 'storage' && index >= 0 ? [String(index)] : rest;
-    const path = key === undefined ? [] : [key, ...inside];
+    const subpath = key === 'storage' && index >= 0 ? [String(index)] : rest;
+    const path = key === undefined ? [] : [key, ...subpath];
     return { code: 'INVALID_INPUT', field: [...policyPath, ...path], message };
   });
 }
 
 const SetReplicationPolicyInput = builder.inputType('SetReplicationPolicyInput', {
-  description: 'Which policy is to hold for which cluster.',
+  description: 'Input for `setReplicationPolicy`.',
   fields: (t) => ({
-    clusterId: t.string({ required: true, description: 'Id of the clusters file.' }),
-    policy: t.field({ type: ReplicationPolicyInput, required: true, description: 'The whole policy.' }),
+    clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
+    policy: t.field({ type: ReplicationPolicyInput, required: true, description: 'The complete policy.' }),
     dryRun: t.boolean({
       defaultValue: false,
-      description: 'Set nothing, and answer the plan that the policy would lead to.',
+      description: 'Return the resulting plan without saving the policy.',
     }),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   }),
 });
 
 const SetReplicationPolicyPayload = definePayload<PolicyChangeResult>('SetReplicationPolicyPayload', {
-  description: 'The policy that was set, or of a dry run what it would lead to.',
+  description: 'Result of `setReplicationPolicy`.',
   fields: (t) => ({
     cluster: t.field({
       type: ClusterRef,
       nullable: true,
-      description: 'The cluster as it is now; null when there are errors.',
+      description: 'The current state of the cluster. Null on error.',
       resolve: ({ result }, _args, context) => result && readCluster(result.clusterId, context),
     }),
     policy: t.field({
       type: ReplicationPolicyRef,
       nullable: true,
-      description: 'The policy with its defaults, as it holds or would hold; null when there are errors.',
+      description: 'The new policy with defaults applied. Null on error.',
       resolve: ({ result }) => result,
     }),
     plan: t.field({
       type: ReplicationPlan,
       nullable: true,
-      description: 'Of a dry run: what a replication would do under this policy. Null otherwise.',
+      description: 'The replication plan under the new policy. Set only in a dry run.',
       resolve: ({ result }) => result?.plan,
     }),
-    remarks: t.stringList({
-      description: 'What deserves a look although it was set: names that the cluster does not have.',
-      resolve: ({ result }) => result?.remarks ?? [],
+    warnings: t.stringList({
+      description: 'Policy warnings, such as names that do not exist in the cluster.',
+      resolve: ({ result }) => result?.warnings ?? [],
     }),
   }),
-  errorsDescription: 'What the caller can mend, every fault of the policy; empty when it was done.',
+  errorsDescription: 'Errors the client can correct, including every invalid policy field. Empty on success.',
 });
 
 const ResetReplicationPolicyPayload = definePayload<PolicyChangeResult>('ResetReplicationPolicyPayload', {
-  description: 'The policy that holds again.',
+  description: 'Result of `resetReplicationPolicy`.',
   fields: (t) => ({
     cluster: t.field({
       type: ClusterRef,
       nullable: true,
-      description: 'The cluster; null when there are errors.',
+      description: 'The cluster. Null on error.',
       resolve: ({ result }, _args, context) => result && readCluster(result.clusterId, context),
     }),
     policy: t.field({
       type: ReplicationPolicyRef,
       nullable: true,
-      description: 'The policy that holds now; null when there are errors.',
+      description: 'The policy now in effect. Null on error.',
       resolve: ({ result }) => result,
     }),
   }),
@@ -110,24 +113,24 @@ const ResetReplicationPolicyPayload = definePayload<PolicyChangeResult>('ResetRe
 
 const ResetInput = defineClusterInput(
   'ResetReplicationPolicyInput',
-  'Which cluster is to follow the file again.',
+  'Input for `resetReplicationPolicy`.',
 );
 
 builder.mutationFields((t) => ({
   setReplicationPolicy: t.field({
     authScopes: { admin: true },
     type: SetReplicationPolicyPayload,
-    args: { input: t.arg({ type: SetReplicationPolicyInput, required: true, description: 'The policy.' }) },
+    args: { input: t.arg({ type: SetReplicationPolicyInput, required: true, description: 'The cluster and its policy.' }) },
     description:
-      'Sets how the templates of a cluster are replicated, in place of the whole `replication` of the clusters file. It holds from the next plan on and survives restarts.',
+      'Sets the replication policy of a cluster, overriding its entire `replication` section in the clusters file. The policy applies from the next plan and persists across restarts.',
     resolve: (_parent, { input }, context) => setPolicy(input, context),
   }),
   resetReplicationPolicy: t.field({
     authScopes: { admin: true },
     type: ResetReplicationPolicyPayload,
-    args: { input: t.arg({ type: ResetInput, required: true, description: 'Which cluster.' }) },
+    args: { input: t.arg({ type: ResetInput, required: true, description: 'The target cluster.' }) },
     description:
-      'Takes a policy that was set away: the one of the clusters file, or the default, holds again.',
+      'Removes the stored policy and restores the policy from the clusters file, or the default.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireService(context, 'replicator').resetPolicy(input.clusterId)),
   }),
@@ -148,6 +151,6 @@ async function setPolicy(
     );
   } catch (error) {
     if (!(error instanceof InvalidPolicyError)) throw error;
-    return { result: null, userErrors: toUserErrors(error.faults, policy) };
+    return { result: null, userErrors: toUserErrors(error.issues, policy) };
   }
 }

@@ -16,51 +16,51 @@ import {
 const { shape } = replicationPolicySchema;
 
 const ReplicationMode = defineOptionEnum<ReplicationPolicy['mode']>('ReplicationMode', {
-  description: 'What is replicated by itself.',
+  description: 'Controls which templates are replicated automatically.',
   values: {
-    ALL_NODES: 'Every template, or what `templates.include` names, to every node.',
-    SELECTED: 'Only what `templates.include` names; nothing without it.',
-    ON_DEMAND: 'Only what a request names.',
+    ALL_NODES: 'Replicate all templates, or those matching `templates.include`, to every node.',
+    SELECTED: 'Replicate only templates matching `templates.include`, or none if it is not set.',
+    ON_DEMAND: 'Replicate only on explicit request.',
   },
 });
 
 const SharedStorageRule = defineOptionEnum<ReplicationPolicy['sharedStorage']>('SharedStorageRule', {
-  description: 'What becomes of templates wholly on storage that a node shares.',
+  description: 'How to handle templates whose disks are all on storage shared with the target node.',
   values: {
-    replicate: 'They are copied to it too.',
-    skip: 'They are not copied to it.',
+    replicate: 'Create a replica on the node anyway.',
+    skip: 'Do not create a replica on the node.',
   },
 });
 
 const FullCloneOnlyRule = defineOptionEnum<ReplicationPolicy['fullCloneOnly']>('FullCloneOnlyRule', {
-  description: 'What becomes of nodes whose storage can not hold the bases of linked clones.',
+  description: 'How to handle nodes whose storage does not support linked clones.',
   values: {
-    skip: 'They get no replicas.',
-    replicate: 'They get replicas all the same.',
+    skip: 'Do not replicate to these nodes.',
+    replicate: 'Replicate to these nodes anyway.',
   },
 });
 
 const SameNameRule = defineOptionEnum<ReplicationPolicy['sameName']>('SameNameRule', {
-  description: 'What originals of one name on different nodes are.',
+  description: 'How to handle originals with the same name on different nodes.',
   values: {
-    separate: 'Templates of their own, each copied to every node.',
-    one: 'One template that was made by hand on each node; it is copied to nodes that have none of them.',
+    separate: 'Treat them as distinct templates and replicate each to every node.',
+    merge: 'Treat them as manual copies of one template and replicate only to nodes that have none.',
   },
 });
 
 export const OutdatedRule = defineOptionEnum<ReplicationPolicy['outdated']>('OutdatedRule', {
-  description: 'What becomes of replicas of an older generation.',
+  description: 'How to handle outdated replicas.',
   values: {
-    replace: 'They are replaced, new before old.',
-    keep: 'They are kept as they are.',
+    replace: 'Create a new replica, then remove the outdated one.',
+    keep: 'Keep outdated replicas unchanged.',
   },
 });
 
 const OrphanRule = defineOptionEnum<ReplicationPolicy['orphans']>('OrphanRule', {
-  description: 'What becomes of replicas whose original is gone.',
+  description: 'How to handle replicas whose original no longer exists.',
   values: {
-    keep: 'They are kept, marked ORPHANED.',
-    remove: 'They are removed unless something hangs on them.',
+    keep: 'Keep the replicas and mark them ORPHANED.',
+    remove: 'Remove the replicas unless they have dependents.',
   },
 });
 
@@ -68,79 +68,79 @@ const TemplateSelector = defineOptionTypes(
   'TemplateSelector',
   shape.templates.unwrap().shape.exclude.unwrap(),
   {
-    description: 'Templates that fit any of these lists; without any it fits nothing.',
+    description: 'Selects templates that match any of the lists. An empty selector matches nothing.',
     fields: {
-      names: { description: 'Patterns of names: `*` stands for any characters, `?` for one.' },
-      tags: { description: 'Patterns of tags.' },
-      pools: { description: 'Patterns of resource pools.' },
+      names: { description: 'Name patterns. `*` matches any sequence of characters and `?` matches one.' },
+      tags: { description: 'Tag patterns.' },
+      pools: { description: 'Resource pool patterns.' },
       vmids: { description: 'VMIDs.' },
     },
   },
 );
 
 export const TemplateSelection = defineOptionTypes('TemplateSelection', shape.templates.unwrap(), {
-  description: 'Which templates are replicated.',
+  description: 'The templates to replicate.',
   fields: {
     include: {
       type: TemplateSelector,
-      description: 'Templates that are; null for all (for none where the mode is SELECTED).',
-      inputDescription: 'Templates that are; all when absent (none where the mode is SELECTED).',
+      description: 'Templates to include. Null means all, or none in SELECTED mode.',
+      inputDescription: 'Templates to include. Defaults to all, or none in SELECTED mode.',
     },
     exclude: {
       type: TemplateSelector,
-      description: 'Templates that are not, also when a request names them.',
+      description: 'Templates to exclude, even from explicit requests.',
     },
   },
 });
 
 const NodeSelection = defineOptionTypes('NodeSelection', shape.nodes.unwrap(), {
-  description: 'Nodes that get replicas.',
+  description: 'The nodes that receive replicas.',
   fields: {
     include: {
-      description: 'Patterns of nodes that get replicas; null for all.',
-      inputDescription: 'Patterns of nodes that get replicas; all when absent.',
+      description: 'Node name patterns to include. Null means all nodes.',
+      inputDescription: 'Node name patterns to include. Defaults to all nodes.',
     },
-    exclude: { description: 'Patterns of nodes that get nothing; they stand over `include`.' },
+    exclude: { description: 'Node name patterns to exclude. Takes precedence over `include`.' },
   },
 });
 
 const ReplicaVmidRange = defineOptionTypes('ReplicaVmidRange', shape.vmidRange.unwrap(), {
-  description: 'A range of VMIDs; the lowest free one is taken.',
+  description: 'A VMID range. The lowest free VMID is allocated first.',
   inputDescription: 'A range of VMIDs, 100 to 999999999.',
-  fields: { first: { description: 'The lowest.' }, last: { description: 'The highest.' } },
+  fields: { first: { description: 'The lowest VMID.' }, last: { description: 'The highest VMID.' } },
 });
 
 const tagsDescription =
-  'Which tags replicas have. They are kept so; what people put on a replica or took off it stays.';
+  'Tags to maintain on replicas. Manual tag changes on a replica are preserved.';
 
 const ReplicaTags = defineOptionTypes('ReplicaTags', shape.tags.unwrap(), {
   description: tagsDescription,
   fields: {
-    copy: { description: 'Whether they have those of their original.' },
-    add: { description: 'Tags that they have besides.' },
-    remove: { description: 'Tags of their original that they do not have.' },
+    copy: { description: "Whether replicas inherit the original's tags." },
+    add: { description: 'Additional tags to set on replicas.' },
+    remove: { description: 'Tags of the original to omit from replicas.' },
   },
 });
 
 const CopyLimits = defineOptionTypes('CopyLimits', shape.limits.unwrap(), {
-  description: 'How many copies are made at a time.',
-  inputDescription: 'How many copies are made at a time: 1 to 64.',
+  description: 'Limits on concurrent copies.',
+  inputDescription: 'Limits on concurrent copies, each from 1 to 64.',
   fields: {
-    perSource: { description: 'From one node.' },
-    perTarget: { description: 'To one node.' },
-    perStorage: { description: 'On one storage.' },
-    perCluster: { description: 'In the cluster.' },
+    perSource: { description: 'Maximum per source node.' },
+    perTarget: { description: 'Maximum per target node.' },
+    perStorage: { description: 'Maximum per storage.' },
+    perCluster: { description: 'Maximum per cluster.' },
   },
 });
 
 export const QuietHours = defineOptionTypes('QuietHours', shape.quietHours.unwrap().element, {
-  description: 'A time of day at which nothing is begun.',
+  description: 'A recurring time window in which no copies start.',
   fields: {
-    from: { description: 'When it begins, such as 22:30.' },
-    to: { description: 'When it ends; the next day when that is not later than `from`.' },
+    from: { description: 'Start time, such as 22:30.' },
+    to: { description: 'End time. If it is not later than `from`, the window ends on the next day.' },
     days: {
-      description: 'Days on which it begins, 0 (Sunday) to 6.',
-      inputDescription: 'Days on which it begins, 0 (Sunday) to 6; every day when absent.',
+      description: 'Weekdays on which the window starts, 0 (Sunday) to 6.',
+      inputDescription: 'Weekdays on which the window starts, 0 (Sunday) to 6. Defaults to every day.',
     },
   },
 });
@@ -148,108 +148,108 @@ export const QuietHours = defineOptionTypes('QuietHours', shape.quietHours.unwra
 /** The fields of the policy's input and output types, except `storage`: GraphQL has no map type. */
 export const policyFields = {
   paused: {
-    description: 'Nothing is begun while true; the cluster is scanned all the same.',
-    outputNote: '`pauseReplication` is apart from it: see `Cluster.paused`.',
+    description: 'If true, no new steps start. Scans continue.',
+    outputNote: 'Independent of `pauseReplication`; see `Cluster.paused`.',
   },
-  mode: { type: ReplicationMode, description: 'What is replicated.' },
-  templates: { type: TemplateSelection, description: 'Which templates are replicated.' },
-  nodes: { type: NodeSelection, description: 'To which nodes, by patterns.' },
+  mode: { type: ReplicationMode, description: 'Controls which templates are replicated automatically.' },
+  templates: { type: TemplateSelection, description: 'The templates to replicate.' },
+  nodes: { type: NodeSelection, description: 'The nodes that receive replicas.' },
   pool: {
-    description: 'Pool that replicas are made in; an account with rights in a pool only needs one.',
-    outputNote: 'Null: none.',
-    inputNote: 'None when absent.',
+    description: 'Resource pool for new replicas. Required if the Proxmox account has privileges only on a pool.',
+    outputNote: 'Null means no pool.',
+    inputNote: 'Defaults to no pool.',
   },
   namePattern: {
-    description: 'Name of a replica; `<name>`, `<node>` and `<vmid>` of the source are put in.',
+    description: 'Name pattern for replicas. Supports the placeholders `<name>`, `<node>` and `<vmid>`.',
     inputNote: 'Default `<name>-replica`.',
   },
   tags: {
     type: ReplicaTags,
     description: tagsDescription,
-    outputNote: 'Null: they stay as they were copied.',
-    inputNote: 'When absent they stay as they were copied.',
+    outputNote: 'If null, replicas keep the tags they were cloned with.',
+    inputNote: 'If omitted, replicas keep the tags they were cloned with.',
   },
   vmidRange: {
     type: ReplicaVmidRange,
-    description: "VMIDs that replicas may have; null for the cluster's own range.",
-    inputDescription: "VMIDs that replicas may have; the cluster's own range when absent.",
+    description: "VMID range for replicas. Null uses the cluster's range.",
+    inputDescription: "VMID range for replicas. Defaults to the cluster's range.",
   },
   bandwidthLimit: {
-    description: "KiB/s of one copy; null for Proxmox's own limits.",
-    inputDescription: "KiB/s of one copy; Proxmox's own limits when absent.",
+    description: 'Bandwidth limit per copy, in KiB/s. Null uses the Proxmox limits.',
+    inputDescription: 'Bandwidth limit per copy, in KiB/s. Defaults to the Proxmox limits.',
   },
-  limits: { type: CopyLimits, description: 'Copies at a time.' },
+  limits: { type: CopyLimits, description: 'Limits on concurrent copies.' },
   schedule: {
-    description: "Cron expression of the runs; null for the server's own interval.",
+    description: "Cron schedule for runs. Null uses the server's replication interval.",
     inputDescription:
-      'Cron expression of the runs, such as `0 2 * * *`; the interval of the server when absent.',
+      "Cron schedule for runs, such as `0 2 * * *`. Defaults to the server's replication interval.",
   },
-  quietHours: { type: QuietHours, description: 'Times of day at which nothing is begun.' },
-  timezone: { description: 'Of `schedule` and `quietHours`, such as Europe/Vienna.' },
+  quietHours: { type: QuietHours, description: 'Time windows in which no copies start.' },
+  timezone: { description: 'Time zone of `schedule` and `quietHours`, such as Europe/Vienna.' },
   sharedStorage: {
     type: SharedStorageRule,
-    description: 'What becomes of templates wholly on storage that a node shares.',
+    description: 'How to handle templates whose disks are all on storage shared with the target node.',
   },
   fullCloneOnly: {
     type: FullCloneOnlyRule,
-    description: 'What becomes of nodes whose storage can not hold the bases of linked clones (thick LVM).',
+    description: 'How to handle nodes whose storage does not support linked clones, such as thick LVM.',
   },
   overcommit: {
-    description: 'How many times what is free on thin storage may be promised to copies.',
-    outputNote: "Null: as long as all that is written on the source's storage fits.",
-    inputNote: "When absent: as long as all that is written on the source's storage fits.",
+    description: 'Maximum size of planned copies on thin storage, as a multiple of its free space.',
+    outputNote: 'If null, copies are allowed as long as the used space of the source storage would fit.',
+    inputNote: 'If omitted, copies are allowed as long as the used space of the source storage would fit.',
   },
-  sameName: { type: SameNameRule, description: 'What originals of one name on different nodes are.' },
-  outdated: { type: OutdatedRule, description: 'What becomes of replicas of an older generation.' },
-  orphans: { type: OrphanRule, description: 'What becomes of replicas whose original is gone.' },
+  sameName: { type: SameNameRule, description: 'How to handle originals with the same name on different nodes.' },
+  outdated: { type: OutdatedRule, description: 'How to handle outdated replicas.' },
+  orphans: { type: OrphanRule, description: 'How to handle replicas whose original no longer exists.' },
 } satisfies OptionFields<Omit<typeof shape, 'storage'>>;
 
 const storageMapping = z.object({ node: z.string(), storage: z.string() });
 
-const StorageMapping = defineOptionTypes('StorageChoice', storageMapping, {
-  description: 'Where the disks of replicas on a node lie.',
+const StorageMapping = defineOptionTypes('StorageMapping', storageMapping, {
+  description: 'The target storage for replica disks on a node.',
   fields: {
-    node: { description: 'Name of the node; `*` for all others.' },
-    storage: { description: 'Id of the storage.' },
+    node: { description: 'Node name, or `*` as a fallback.' },
+    storage: { description: 'ID of the storage.' },
   },
 });
 
 const PolicySource = builder.enumType('PolicySource', {
-  description: 'Where a replication policy comes from.',
+  description: 'Origin of a replication policy.',
   values: {
-    DEFAULT: { description: 'Nobody says anything: every template on every node.' },
-    CLUSTERS_FILE: { description: '`replication` of the clusters file.' },
+    DEFAULT: { description: 'The default policy, which replicates every template to every node.' },
+    CLUSTERS_FILE: { description: 'The `replication` section of the clusters file.' },
     STORED: {
-      description: 'Set by `setReplicationPolicy`; it stands over the clusters file as a whole.',
+      description: 'Set by `setReplicationPolicy`. Fully overrides the policy in the clusters file.',
     },
   } as const,
 });
 
 export const ReplicationPolicyRef = builder.objectRef<EffectivePolicy>('ReplicationPolicy').implement({
-  description: 'How the templates of a cluster are replicated: the policy that holds, with its defaults.',
+  description: 'The effective replication policy of a cluster, with defaults applied.',
   fields: (t) => ({
-    source: t.expose('source', { type: PolicySource, description: 'Where it comes from.' }),
+    source: t.expose('source', { type: PolicySource, description: 'Origin of the policy.' }),
     storedAt: t.expose('storedAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When it was set; null unless its source is STORED.',
+      description: 'When the policy was saved. Null unless `source` is STORED.',
     }),
     ...deriveOutputFields(t, { shape, fields: policyFields }, ({ policy }) => policy),
     storage: t.field({
       type: [StorageMapping.output],
-      description: "Where the disks of replicas lie. Empty: where the source's name leads.",
+      description: 'Target storage for replica disks. If empty, a storage with the same ID as the source storage is preferred.',
       resolve: ({ policy }) => Object.entries(policy.storage).map(([node, storage]) => ({ node, storage })),
     }),
   }),
 });
 
 export const ReplicationPolicyInput = builder.inputType('ReplicationPolicyInput', {
-  description: 'A whole replication policy: what is absent has its default, whatever held before.',
+  description: 'A complete replication policy. Omitted fields are reset to their defaults.',
   fields: (t) => ({
     ...deriveInputFields(t, { shape, fields: policyFields }),
     storage: t.field({
       type: [StorageMapping.input],
-      description: "Where the disks of replicas lie. Where the source's name leads when absent.",
+      description: 'Target storage for replica disks. By default, a storage with the same ID as the source storage is preferred.',
     }),
   }),
 });

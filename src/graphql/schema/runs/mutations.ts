@@ -5,16 +5,16 @@ import { definePayload, requireService, runMutation } from '../payloads.ts';
 import { ReplicationRunRef } from './types.ts';
 
 const CancelReplicationRunInput = builder.inputType('CancelReplicationRunInput', {
-  description: 'Which run is to be cancelled.',
+  description: 'Input for `cancelReplicationRun`.',
   fields: (t) => ({
-    runId: t.id({ required: true, description: 'Global id of the run, or its number.' }),
+    runId: t.id({ required: true, description: 'Global ID or database ID of the run.' }),
   }),
 });
 
 const RetryReplicationRunInput = builder.inputType('RetryReplicationRunInput', {
-  description: 'Which run is to be done again.',
+  description: 'Input for `retryReplicationRun`.',
   fields: (t) => ({
-    runId: t.id({ required: true, description: 'Global id of the run, or its number.' }),
+    runId: t.id({ required: true, description: 'Global ID or database ID of the run.' }),
   }),
 });
 
@@ -24,8 +24,8 @@ const RetryPayload = defineRunPayload('RetryReplicationRunPayload', 'The new run
 builder.mutationFields((t) => ({
   cancelReplicationRun: t.field({
     type: CancelPayload,
-    args: { input: t.arg({ type: CancelReplicationRunInput, required: true, description: 'Which run.' }) },
-    description: 'Cancels a run: tasks under way in Proxmox are stopped and what is half made is taken back.',
+    args: { input: t.arg({ type: CancelReplicationRunInput, required: true, description: 'The run to cancel.' }) },
+    description: 'Cancels a run, stops its Proxmox tasks and rolls back incomplete guests.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
         requireService(context, 'replicator').cancel(parseId('ReplicationRun', input.runId)),
@@ -33,8 +33,8 @@ builder.mutationFields((t) => ({
   }),
   retryReplicationRun: t.field({
     type: RetryPayload,
-    args: { input: t.arg({ type: RetryReplicationRunInput, required: true, description: 'Which run.' }) },
-    description: 'Starts a new run for the steps of a finished one that failed or were cancelled.',
+    args: { input: t.arg({ type: RetryReplicationRunInput, required: true, description: 'The run to retry.' }) },
+    description: 'Starts a new run that retries the failed and cancelled steps of a finished run.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
         requireService(context, 'replicator').retry(parseId('ReplicationRun', input.runId), context.trigger),
@@ -42,7 +42,6 @@ builder.mutationFields((t) => ({
   }),
 }));
 
-/** Makes the payload type of a mutation that answers a run. */
 function defineRunPayload(name: string, description: string) {
   return definePayload<ReplicationRun>(name, {
     description,
@@ -50,7 +49,7 @@ function defineRunPayload(name: string, description: string) {
       run: t.field({
         type: ReplicationRunRef,
         nullable: true,
-        description: 'The run; null when there are errors.',
+        description: 'The run. Null on error.',
         resolve: ({ result }) => result,
       }),
     }),

@@ -11,7 +11,7 @@ import { watch } from '../../subscriptions/watch.ts';
 import { builder } from '../builder.ts';
 import { toDate } from '../conversions.ts';
 
-/** Columns of runs and steps that their pace and their end are worked out from. */
+/** Columns needed to compute the copy rate and estimated completion time. */
 const rateColumns = {
   bytesDone: true,
   bytesTotal: true,
@@ -19,7 +19,7 @@ const rateColumns = {
   progressAt: true,
 } as const;
 
-/** Columns that a run's share is worked out from. */
+/** Columns needed to compute a run's completion percentage. */
 const completionColumns = {
   status: true,
   outcome: true,
@@ -35,20 +35,20 @@ type CompletionRow = Pick<ReplicationRun, keyof typeof completionColumns>;
 builder.prismaObjectFields('ReplicationRun', (t) => ({
   bytesTotal: t.expose('bytesTotal', {
     type: 'BigInt',
-    description: 'Bytes to be copied: the sizes of the guests of its steps.',
+    description: 'Total bytes to copy across all steps.',
   }),
   bytesDone: t.expose('bytesDone', {
     type: 'BigInt',
-    description: 'Bytes done so far, those of steps under way included.',
+    description: 'Bytes copied so far, including running steps.',
   }),
   percent: t.float({
-    description: 'How much is done, 0 to 100: by bytes where they are known, else by steps.',
+    description: 'Progress from 0 to 100, based on bytes if known and otherwise on steps.',
     ...computed<CompletionRow, number>(completionColumns, measureRun),
   }),
   bytesPerSecond: t.float({
     nullable: true,
     description:
-      'How fast the bytes of all its copies come; null when none is under way, or nothing was heard of them for 30 s.',
+      'Combined rate of all copies. Null if no copy is running or no progress was reported for 30 seconds.',
     ...computed<RateRow & Pick<ReplicationRun, 'status'>, number | null>(
       { ...rateColumns, status: true },
       (run, now) => (run.status === 'RUNNING' ? measureRate(run, now()) : undefined) ?? null,
@@ -58,7 +58,7 @@ builder.prismaObjectFields('ReplicationRun', (t) => ({
     type: 'DateTime',
     nullable: true,
     description:
-      'When it will be finished at that pace, or at that since it began; null when nobody can tell.',
+      'Estimated completion time, based on the current or average rate. Null if unknown.',
     ...computed<RateRow & CompletionRow & Pick<ReplicationRun, 'startedAt'>, Date | null>(
       { ...rateColumns, ...completionColumns, startedAt: true },
       (run, now) => (run.status === 'RUNNING' ? toDate(estimateRunEnd(run, now())) : null),
@@ -69,7 +69,7 @@ builder.prismaObjectFields('ReplicationRun', (t) => ({
 builder.prismaObjectFields('ReplicationStep', (t) => ({
   percent: t.float({
     description:
-      'Share of its bytes that is done, 0 to 100; of a step that copies nothing, 100 once it is done.',
+      'Percentage of bytes copied, from 0 to 100. A step that copies nothing reports 100 when it is done.',
     ...computed<Pick<ReplicationStep, 'phase' | 'bytesDone' | 'bytesTotal'>, number>(
       { phase: true, bytesDone: true, bytesTotal: true },
       measureStep,
@@ -77,15 +77,15 @@ builder.prismaObjectFields('ReplicationStep', (t) => ({
   }),
   bytesTotal: t.expose('bytesTotal', {
     type: 'BigInt',
-    description: 'Bytes to be copied: the size of the guest, as the plan says it.',
+    description: 'Bytes to copy, based on the guest size at planning time.',
   }),
   bytesDone: t.expose('bytesDone', {
     type: 'BigInt',
-    description: 'Bytes done so far. Of a guest that is cloned and then migrated each copy counts for half.',
+    description: 'Bytes copied so far. If the guest is cloned and then migrated, each stage counts for half.',
   }),
   bytesPerSecond: t.float({
     nullable: true,
-    description: 'How fast its bytes come; null when nothing is copied, or nothing was heard of it for 30 s.',
+    description: 'Current copy rate. Null if the step is not copying or no progress was reported for 30 seconds.',
     ...computed<RateRow, number | null>(rateColumns, (step, now) =>
       step.bytesPerSecond === null ? null : (measureRate(step, now()) ?? null),
     ),
@@ -93,44 +93,44 @@ builder.prismaObjectFields('ReplicationStep', (t) => ({
   estimatedEndAt: t.field({
     type: 'DateTime',
     nullable: true,
-    description: 'When all its bytes will be there at that pace; null when nobody can tell.',
+    description: 'Estimated time at which the copy completes at the current rate. Null if unknown.',
     ...computed<RateRow, Date | null>(rateColumns, (step, now) =>
       step.bytesPerSecond === null ? null : toDate(estimateEnd(step, now())),
     ),
   }),
 }));
 
-const RunWaitReasonRef = builder.enumType('RunHoldReason', {
-  description: 'What a run waits for.',
+const RunWaitReasonRef = builder.enumType('RunWaitReason', {
+  description: 'Reason why a run is waiting.',
   values: {
-    PAUSED: { description: 'The replication of its cluster is paused, or its policy says so.' },
-    QUIET_HOURS: { description: 'The policy of its cluster lets no copy begin at this hour.' },
-    OTHER_RUN: { description: 'Another run of its cluster: there is one at a time.' },
-    OTHER_SERVER: { description: 'Another server has the right to work on its cluster.' },
-    NO_SERVER: { description: 'It was begun, and no server works on its cluster any more.' },
-    NOT_CONFIGURED: { description: 'This server does not work on its cluster.' },
-    NEXT_TRY: { description: 'What is left of it failed, and is tried again after a pause.' },
+    PAUSED: { description: 'Replication on the cluster is paused, manually or by policy.' },
+    QUIET_HOURS: { description: "The cluster's quiet hours are in effect." },
+    OTHER_RUN: { description: 'Another run is active. A cluster executes one run at a time.' },
+    OTHER_SERVER: { description: "Another server holds the cluster's lease." },
+    NO_SERVER: { description: 'The run has started, but no server currently manages its cluster.' },
+    NOT_CONFIGURED: { description: 'The cluster is not configured on this server.' },
+    RETRY_BACKOFF: { description: 'The remaining steps failed and will be retried after a delay.' },
   } as const,
 });
 
-const RunWaitRef = builder.objectRef<RunWait>('RunHold').implement({
-  description: 'Why nothing of a run is done at the moment.',
+const RunWaitRef = builder.objectRef<RunWait>('RunWait').implement({
+  description: 'Details of why a run is waiting.',
   fields: (t) => ({
-    reason: t.expose('reason', { type: RunWaitReasonRef, description: 'What it waits for.' }),
+    reason: t.expose('reason', { type: RunWaitReasonRef, description: 'Reason for the wait.' }),
     since: t.field({
       type: 'DateTime',
       nullable: true,
-      description: 'Since when; null where nobody wrote it down.',
+      description: 'When the wait started. Null if unknown.',
       resolve: ({ since }) => toDate(since),
     }),
     until: t.field({
       type: 'DateTime',
       nullable: true,
-      description: 'When that is over by itself; null where it is not known.',
+      description: 'When the wait is expected to end. Null if unknown.',
       resolve: ({ until }) => toDate(until),
     }),
     message: t.exposeString('message', {
-      description: 'One sentence, with the command that ends it where there is one.',
+      description: 'Explanation, including the command that ends the wait, if any.',
     }),
   }),
 });
@@ -141,19 +141,22 @@ builder.prismaObjectField('ReplicationRun', 'waitingFor', (t) =>
     nullable: true,
     extensions: alsoReads('Cluster', 'Lease', 'ReplicationPolicy', 'ReplicationRun', 'ReplicationStep'),
     select: { id: true, status: true },
-    description: 'What holds it; null when it is over, under way, or about to begin.',
+    description: 'Why the run is waiting. Null if it is finished, active or about to start.',
     resolve: ({ id, status }, _args, context) => {
       if (status === 'FINISHED') return null;
       readTimeUncached(context);
-      return context.loaders.hold.load(id);
+      return context.loaders.runWait.load(id);
     },
   }),
 );
 
-/** How often the store is looked at for what other servers did, milliseconds. */
+/** Polling detects changes made by other servers. */
 const pollIntervalMs = 1000;
 
-/** Between two messages to the same subscriber: each holds the whole run, which changes with each of its steps. */
+/**
+ * Minimum interval between messages. Each message contains the whole run, which changes with every step
+ * update.
+ */
 const throttleMs = 1000;
 
 builder.subscriptionField('replicationRun', (t) =>
@@ -161,21 +164,21 @@ builder.subscriptionField('replicationRun', (t) =>
     type: 'ReplicationRun',
     nullable: true,
     args: {
-      id: t.arg.id({ required: true, description: 'Global id of the run, or its number.' }),
+      id: t.arg.id({ required: true, description: 'Global ID or database ID of the run.' }),
     },
     description:
-      'A run as it is now, and then whenever it or one of its steps changes, once a second at most, until it is finished.',
+      'Emits the current state of a run, then an update whenever the run or a step changes (at most once per second), until the run finishes.',
     subscribe: (_root, { id }, context) => watchRun(parseId('ReplicationRun', id), context),
     resolve: (query, _run, { id }, { prisma }) =>
       prisma.replicationRun.findUnique({ ...query, where: { id: parseId('ReplicationRun', id) } }),
   }),
 );
 
-/** Tells when a run has another state, at once for the present one. Ends after the final one. */
+/** Yields immediately and after each change to the run, until it finishes. */
 async function* watchRun(runId: number, context: GraphqlContext): AsyncGenerator<number> {
   const { clock, signal, prisma } = context;
   const { runStates } = context.server;
-  // The states are shared by all who watch: whether there is such a run for this caller is asked first.
+  // Run states are shared by all subscribers, so first check that this caller can access the run.
   if (!(await prisma.replicationRun.findUnique({ where: { id: runId }, select: { id: true } }))) {
     yield runId;
     return;
@@ -188,15 +191,15 @@ async function* watchRun(runId: number, context: GraphqlContext): AsyncGenerator
     listen: (notify) => listenToRun(runId, context, notify),
   });
   let revision: TableVersions | undefined;
-  let told = '';
+  let lastFingerprint = '';
   for await (const _ of wake) {
     const now = runStates.revision.current();
     if (revision && isUnchanged(runTables, revision, now)) continue;
     const { versions, value } = runStates.read(runId);
     revision = versions;
     const state = await value;
-    if (state.fingerprint !== told) yield runId;
-    told = state.fingerprint;
+    if (state.fingerprint !== lastFingerprint) yield runId;
+    lastFingerprint = state.fingerprint;
     if (state.final) return;
   }
 }

@@ -11,46 +11,46 @@ import { GuestKind, RunKind, RunOutcome, RunStatus, RunTrigger, StepKind, StepPh
 export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
   extensions: { model: 'ReplicationRun' },
   nullable: true,
-  description: 'One pass of replication, or of an operation on a class, over a cluster.',
-  id: { field: 'id', description: 'Global id, for `node` and `replicationRun`.' },
+  description: 'One execution of replication or of a class operation on a cluster.',
+  id: { field: 'id', description: 'Global ID, for use with `node` and `replicationRun`.' },
   select: {},
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Number of the run.' }),
-    kind: t.expose('kind', { type: RunKind, description: 'What it is for.' }),
-    trigger: t.expose('trigger', { type: RunTrigger, description: 'What started it.' }),
-    status: t.expose('status', { type: RunStatus, description: 'How far it is.' }),
+    databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Database ID of the run.' }),
+    kind: t.expose('kind', { type: RunKind, description: 'The operation that the run performs.' }),
+    trigger: t.expose('trigger', { type: RunTrigger, description: 'The event that started the run.' }),
+    status: t.expose('status', { type: RunStatus, description: 'Execution status of the run.' }),
     outcome: t.expose('outcome', {
       type: RunOutcome,
       nullable: true,
-      description: 'How it ended; null until then.',
+      description: 'Result of the run. Null until it finishes.',
     }),
-    clusterId: t.exposeString('clusterId', { description: 'Id of its cluster in the clusters file.' }),
-    stepsTotal: t.exposeInt('stepsTotal', { description: 'Steps that it has.' }),
-    stepsDone: t.exposeInt('stepsDone', { description: 'Steps that are done.' }),
-    stepsFailed: t.exposeInt('stepsFailed', { description: 'Steps that failed for good.' }),
+    clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),
+    stepsTotal: t.exposeInt('stepsTotal', { description: 'Total number of steps.' }),
+    stepsDone: t.exposeInt('stepsDone', { description: 'Number of completed steps.' }),
+    stepsFailed: t.exposeInt('stepsFailed', { description: 'Number of permanently failed steps.' }),
     errorCode: t.exposeString('errorCode', {
       nullable: true,
-      description: 'Why it failed, as a word for programs.',
+      description: 'Error code, if the run failed.',
     }),
-    errorMessage: t.exposeString('errorMessage', { nullable: true, description: 'Why it failed, in words.' }),
+    errorMessage: t.exposeString('errorMessage', { nullable: true, description: 'Error message, if the run failed.' }),
     cancelRequestedAt: t.expose('cancelRequestedAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When somebody asked to cancel it.',
+      description: 'When cancellation was requested.',
     }),
-    createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When it was asked for.' }),
-    startedAt: t.expose('startedAt', { type: 'DateTime', nullable: true, description: 'When it began.' }),
-    finishedAt: t.expose('finishedAt', { type: 'DateTime', nullable: true, description: 'When it ended.' }),
-    cluster: t.relation('cluster', { ...belongsTo('cluster'), description: 'Where it works.' }),
+    createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When the run was requested.' }),
+    startedAt: t.expose('startedAt', { type: 'DateTime', nullable: true, description: 'When execution started.' }),
+    finishedAt: t.expose('finishedAt', { type: 'DateTime', nullable: true, description: 'When execution finished.' }),
+    cluster: t.relation('cluster', { ...belongsTo('cluster'), description: 'The cluster that the run operates on.' }),
     class: t.relation('class', {
       ...belongsTo('class'),
       nullable: true,
-      description: 'The class it works for.',
+      description: 'The class that the run operates on, if any.',
     }),
     steps: t.relation('steps', {
       ...related('steps', { orderBy: { id: 'asc' } }),
-      description: 'What it does, one guest each.',
+      description: "The run's steps, one per guest.",
     }),
   }),
 });
@@ -63,7 +63,6 @@ interface RunArguments extends PageArguments {
 
 const runById = defineLookupById('ReplicationRun', 'run');
 
-/** The runs, the newest first. */
 const runList: PagedList<RunArguments, Pick<RunArguments, 'clusterId' | 'status' | 'kind'>> = {
   model: 'ReplicationRun',
   orders: () => [{ column: 'id', direction: 'desc' }],
@@ -76,11 +75,11 @@ builder.queryFields((t) => ({
     type: 'ReplicationRun',
     nullable: true,
     args: {
-      id: t.arg.id({ description: 'Global id of the run, or its number.' }),
-      databaseId: t.arg.int({ description: 'Number of the run, when there is no id.' }),
+      id: t.arg.id({ description: 'Global ID or database ID of the run.' }),
+      databaseId: t.arg.int({ description: 'Database ID of the run, as an alternative to `id`.' }),
     },
     extensions: describeRoot(runById),
-    description: 'One run, by its id or its number; null when there is none.',
+    description: 'Returns a run by ID, or null if not found.',
     resolve: (query, _parent, args, { prisma, store }) =>
       resolveOne(runById, { args, store, keys: numberKeys }, (rows) =>
         prisma.replicationRun.findMany({ ...query, ...rows }),
@@ -91,12 +90,12 @@ builder.queryFields((t) => ({
       type: ReplicationRunRef,
       complexity: pageComplexity,
       args: {
-        clusterId: t.arg.string({ description: 'Only those of the cluster with this id.' }),
-        status: t.arg({ type: RunStatus, description: 'Only those that are this far.' }),
-        kind: t.arg({ type: RunKind, description: 'Only those for this purpose.' }),
+        clusterId: t.arg.string({ description: 'Filter by cluster ID.' }),
+        status: t.arg({ type: RunStatus, description: 'Filter by status.' }),
+        kind: t.arg({ type: RunKind, description: 'Filter by kind.' }),
       },
       extensions: describeRoot({ kind: 'page', list: runList }),
-      description: 'The runs, the newest first.',
+      description: 'Lists runs, newest first.',
       resolve: (_parent, args, context, info) =>
         resolvePage(runList, { args, context, info }, (rows) => context.prisma.replicationRun.findMany(rows)),
     },
@@ -105,92 +104,92 @@ builder.queryFields((t) => ({
       description: 'A page of runs.',
       fields: (c) => ({ totalCount: c.int(totalCountField) }),
     },
-    { name: 'ReplicationRunEdge', description: 'One row of a page of runs.' },
+    { name: 'ReplicationRunEdge', description: 'A run and its cursor.' },
   ),
 }));
 
 builder.prismaNode('ReplicationStep', {
   extensions: { model: 'ReplicationStep' },
   nullable: true,
-  description: 'One guest to be made or removed by a run.',
-  id: { field: 'id', description: 'Global id, for `node`.' },
+  description: 'The part of a run that creates or removes one guest.',
+  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
   select: {},
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Number of the step.' }),
-    kind: t.expose('kind', { type: StepKind, description: 'What it makes or removes.' }),
+    databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Database ID of the step.' }),
+    kind: t.expose('kind', { type: StepKind, description: 'The operation that the step performs.' }),
     guestKind: t.expose('guestKind', { type: GuestKind, description: 'Virtual machine or container.' }),
-    phase: t.expose('phase', { type: StepPhase, description: 'Where it is.' }),
+    phase: t.expose('phase', { type: StepPhase, description: 'Current phase of the step.' }),
     name: t.exposeString('name', { description: 'Name of the guest.' }),
     vmid: t.exposeInt('vmid', {
       nullable: true,
-      description: 'VMID of the guest; null until it is claimed.',
+      description: 'VMID of the guest. Null until allocated.',
     }),
     sourceVmid: t.int({
       nullable: true,
       description:
-        'VMID of the original (or class base) it is made from; null until that is made, and for machines to be removed.',
+        'VMID of the source original or class base template. Null until the source exists, and for VM removals.',
       select: { sourceVmid: true },
       extensions: describeField({ kind: 'column', column: 'sourceVmid', none: 0 }),
       resolve: ({ sourceVmid }) => (sourceVmid === 0 ? null : sourceVmid),
     }),
-    sourceNode: t.exposeString('sourceNode', { nullable: true, description: 'Node of that original.' }),
-    copyVmid: t.exposeInt('copyVmid', {
+    sourceNode: t.exposeString('sourceNode', { nullable: true, description: 'Node of the original.' }),
+    cloneSourceVmid: t.exposeInt('cloneSourceVmid', {
       nullable: true,
-      description: 'VMID of the guest whose bytes are copied.',
+      description: 'VMID of the guest used as the clone source.',
     }),
-    copyNode: t.exposeString('copyNode', {
+    cloneSourceNode: t.exposeString('cloneSourceNode', {
       nullable: true,
-      description: 'Node of the guest whose bytes are copied.',
+      description: 'Node of the guest used as the clone source.',
     }),
-    targetNode: t.exposeString('targetNode', { description: 'Node where the guest will be.' }),
+    targetNode: t.exposeString('targetNode', { description: 'Target node.' }),
     remoteClusterId: t.string({
       ...crossClusterField('ReplicationStep', 'remoteClusterId'),
       description:
-        'Of a copy for another cluster: the id of that one. `targetNode` is where its clone is made.',
+        'For a transfer, the ID of the target cluster. `targetNode` is then the node of the intermediate clone.',
     }),
     remoteNode: t.string({
       ...crossClusterField('ReplicationStep', 'remoteNode'),
-      description: 'The node there.',
+      description: 'For a transfer, the node in the target cluster.',
     }),
     remoteVmid: t.int({
       ...crossClusterField('ReplicationStep', 'remoteVmid'),
-      description: 'The VMID there.',
+      description: 'For a transfer, the VMID in the target cluster.',
     }),
     remoteUpid: t.string({
       ...crossClusterField('ReplicationStep', 'remoteUpid'),
-      description: 'The Proxmox task there that receives it.',
+      description: 'For a transfer, the UPID of the receiving Proxmox task.',
     }),
     targetStorage: t.exposeString('targetStorage', {
       nullable: true,
-      description: 'Storage of its disks; null where they keep the storages of the source.',
+      description: 'Target storage for the disks. Null if they use the same storages as the source.',
     }),
-    way: t.exposeString('way', {
-      description: 'How it is made, for example SHARED_TARGET or LOCAL_MIGRATE.',
+    method: t.exposeString('method', {
+      description: 'Copy method, such as SHARED_TARGET or LOCAL_MIGRATE.',
     }),
-    upid: t.exposeString('upid', { nullable: true, description: 'The Proxmox task that is under way.' }),
-    attempts: t.exposeInt('attempts', { description: 'How often it was tried.' }),
+    upid: t.exposeString('upid', { nullable: true, description: 'UPID of the running Proxmox task.' }),
+    attempts: t.exposeInt('attempts', { description: 'Number of attempts so far.' }),
     notBefore: t.expose('notBefore', {
       type: 'DateTime',
       nullable: true,
-      description: 'Not tried again before.',
+      description: 'Earliest time of the next attempt.',
     }),
     errorCode: t.exposeString('errorCode', {
       nullable: true,
-      description: 'Why it failed last, as a word for programs.',
+      description: 'Error code of the last failure.',
     }),
     errorMessage: t.exposeString('errorMessage', {
       nullable: true,
-      description: 'Why it failed last, in one sentence.',
+      description: 'Summary of the last failure.',
     }),
     errorDetail: t.string({
       ...crossClusterField('ReplicationStep', 'errorDetail'),
       description:
-        'All that was said about that failure: the task and the end of its log, as Proxmox wrote it.',
+        'Details of the last failure, including the Proxmox task and the end of its log.',
     }),
-    createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When it was planned.' }),
-    startedAt: t.expose('startedAt', { type: 'DateTime', nullable: true, description: 'When it began.' }),
-    finishedAt: t.expose('finishedAt', { type: 'DateTime', nullable: true, description: 'When it ended.' }),
-    run: t.relation('run', { ...belongsTo('run'), description: 'The run it belongs to.' }),
+    createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When the step was planned.' }),
+    startedAt: t.expose('startedAt', { type: 'DateTime', nullable: true, description: 'When execution started.' }),
+    finishedAt: t.expose('finishedAt', { type: 'DateTime', nullable: true, description: 'When execution finished.' }),
+    run: t.relation('run', { ...belongsTo('run'), description: 'The run that contains the step.' }),
   }),
 });

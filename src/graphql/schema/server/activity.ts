@@ -6,10 +6,10 @@ import { watch } from '../../subscriptions/watch.ts';
 import { builder } from '../builder.ts';
 import { FamilyRef } from '../families/types.ts';
 
-/** Who was not notified looks all the same, milliseconds. */
+/** Fallback polling interval in case no notification arrives. */
 const pollIntervalMs = 60_000;
 
-/** Reads the rows with these ids, by id. Most lists are empty: then nothing is asked. */
+/** Loads rows sorted by ID. Skips the query in the common case of an empty list. */
 async function readByIds<Id, Row>(
   ids: readonly Id[],
   read: (rows: { where: { id: { in: Id[] } }; orderBy: { id: 'asc' } }) => Promise<Row[]>,
@@ -18,54 +18,54 @@ async function readByIds<Id, Row>(
 }
 
 const ActivityRef = builder.objectRef<Activity>('Activity').implement({
-  description: 'What is new since the last message: of each thing its newest state, once.',
+  description: 'The objects that changed since the previous message, each in its latest state.',
   fields: (t) => ({
     cursor: t.exposeString('cursor', {
-      description: 'For `after`: where to go on, also after a restart of the server.',
+      description: 'Pass as `after` to resume the stream. Remains valid across server restarts.',
     }),
     complete: t.exposeBoolean('complete', {
       description:
-        'False when it can not all be told what happened before: without `after`, after an old one, or when it is too much. Then everything is to be asked for anew.',
+        'False if `after` was omitted or expired, or there were too many changes to list. The client must then reload its data.',
     }),
-    at: t.expose('at', { type: 'DateTime', description: "When this was found, by this server's clock." }),
+    at: t.expose('at', { type: 'DateTime', description: 'Server time at which the changes were read.' }),
     clusters: t.prismaField({
       type: ['Cluster'],
-      description: 'Those whose state, nodes, pause, last scan or policy changed.',
+      description: 'Clusters whose status, nodes, pause state, last scan or policy changed.',
       resolve: (query, { clusterIds }, _args, { prisma }) =>
         readByIds(clusterIds, (rows) => prisma.cluster.findMany({ ...query, ...rows })),
     }),
     families: t.field({
       type: [FamilyRef],
-      description: 'Those whose rules, versions or channels changed.',
+      description: 'Families whose rules, versions or channels changed.',
       resolve: ({ familyIds: ids }, _args, { store }) =>
         ids.length === 0 ? [] : listVisibleFamilies(store, { ids }),
     }),
     templates: t.prismaField({
       type: ['Template'],
       description:
-        'Those whose rows changed, and originals whose placements may be others: after a change of a replica, of the phase of a step, of the state of a node or cluster, or of the policy. How far a step is stands in `steps`.',
+        'Changed templates, and originals whose placements may be affected by a change to a replica, step phase, node, cluster or policy. Copy progress is reported in `steps`.',
       resolve: (query, { templateIds }, _args, { prisma }) =>
         readByIds(templateIds, (rows) => prisma.template.findMany({ ...query, ...rows })),
     }),
     removedTemplateIds: t.idList({
-      description: 'Global ids of templates whose rows are gone.',
+      description: 'Global IDs of templates deleted from the database.',
       resolve: ({ removedTemplateIds }) => removedTemplateIds.map((id) => encodeGlobalID('Template', id)),
     }),
     runs: t.prismaField({
       type: ['ReplicationRun'],
-      description: 'Those that were asked for, changed or ended.',
+      description: 'Runs that were created, updated or finished.',
       resolve: (query, { runIds }, _args, { prisma }) =>
         readByIds(runIds, (rows) => prisma.replicationRun.findMany({ ...query, ...rows })),
     }),
     steps: t.prismaField({
       type: ['ReplicationStep'],
-      description: 'Those that were planned, went on or ended.',
+      description: 'Steps that were created, updated or finished.',
       resolve: (query, { stepIds }, _args, { prisma }) =>
         readByIds(stepIds, (rows) => prisma.replicationStep.findMany({ ...query, ...rows })),
     }),
     changes: t.prismaField({
       type: ['TemplateChange'],
-      description: 'What happened to templates, in its order.',
+      description: 'Template changes, oldest first.',
       resolve: (query, { changeIds }, _args, { prisma }) =>
         readByIds(changeIds, (rows) => prisma.templateChange.findMany({ ...query, ...rows })),
     }),
@@ -77,17 +77,17 @@ builder.subscriptionField('activity', (t) =>
     type: ActivityRef,
     args: {
       after: t.arg.string({
-        description: '`cursor` of the last message, so that who connects again misses nothing.',
+        description: 'The `cursor` of the last message received, to resume without missing changes.',
       }),
     },
     description:
-      'Everything that happens, in one stream: the first message comes at once, others when something is new, a few a second at most.',
+      'Streams all changes. Emits one message immediately, then at most a few per second as changes occur.',
     subscribe: (_root, { after }, context) => watchActivity(after ?? undefined, context),
     resolve: (activity) => activity,
   }),
 );
 
-/** Who reads slowly is told of each thing once, as it is then. */
+/** Yields activity since the cursor. A slow consumer receives only the latest state of each object. */
 async function* watchActivity(
   after: string | undefined,
   { clock, signal, caller, server: { activity } }: GraphqlContext,
@@ -97,9 +97,9 @@ async function* watchActivity(
   let cursor = after;
   let isFirst = true;
   for await (const _ of watch({ clock, interval: pollIntervalMs, signal, listen })) {
-    const news = await activity.read(cursor, caller);
-    cursor = news.cursor;
-    if (isFirst || hasActivity(news)) yield news;
+    const update = await activity.read(cursor, caller);
+    cursor = update.cursor;
+    if (isFirst || hasActivity(update)) yield update;
     isFirst = false;
   }
 }

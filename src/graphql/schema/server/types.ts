@@ -9,34 +9,34 @@ import { builder } from '../builder.ts';
 import { toDate } from '../conversions.ts';
 
 const ServerMode = builder.enumType('ServerMode', {
-  description: 'Whether a server works with the clusters.',
+  description: 'Operating mode of a server.',
   values: {
-    ONLINE: { description: 'It scans and replicates.' },
+    ONLINE: { description: 'The server scans clusters and replicates templates.' },
     OFFLINE: {
-      description: 'It serves what is stored: it contacts no cluster and changes nothing there.',
+      description: 'The server serves stored data without contacting any cluster.',
     },
   } as const,
 });
 
 const DatabaseKind = builder.enumType('DatabaseKind', {
-  description: 'What a server keeps its data in.',
+  description: 'Database engine.',
   values: {
-    SQLITE: { description: 'A file.' },
+    SQLITE: { description: 'A SQLite file.' },
     POSTGRESQL: { description: 'A PostgreSQL server, which several servers may share.' },
   } as const,
 });
 
 const ServerSetting = builder.objectRef<SettingView>('ServerSetting').implement({
-  description: 'A setting as it is in force.',
+  description: 'An effective server setting.',
   fields: (t) => ({
-    name: t.exposeString('name', { description: 'Name of its variable in the environment.' }),
+    name: t.exposeString('name', { description: 'Name of the environment variable.' }),
     value: t.exposeString('value', {
-      description: 'Its value; of a secret only `set`. `not set` where there is none.',
+      description: 'The value, or `not set`. Secrets are shown only as `set`.',
     }),
   }),
 });
 
-/** A server at a moment; without a schedule it is offline. */
+/** The server's time and schedule. The schedule is undefined in offline mode. */
 interface ServerSnapshot {
   /** Epoch milliseconds. */
   readonly now: number;
@@ -44,7 +44,7 @@ interface ServerSnapshot {
 }
 
 const ServerRef = builder.objectRef<ServerSnapshot>('Server').implement({
-  description: 'The server that answers.',
+  description: 'The server that handles the request.',
   fields: (t) => ({
     version: t.string({
       description: 'Version of Template Hub.',
@@ -52,56 +52,56 @@ const ServerRef = builder.objectRef<ServerSnapshot>('Server').implement({
     }),
     mode: t.field({
       type: ServerMode,
-      description: 'Whether it works with the clusters.',
+      description: 'Operating mode of the server.',
       resolve: ({ schedule }) => (schedule ? 'ONLINE' : 'OFFLINE'),
     }),
     database: t.field({
       type: DatabaseKind,
-      description: 'What it keeps its data in.',
+      description: 'Database engine in use.',
       resolve: (_server, _args, { store }) => (store.provider === 'sqlite' ? 'SQLITE' : 'POSTGRESQL'),
     }),
     graphiql: t.boolean({
-      description: 'Whether GraphiQL is there, at `/graphiql`.',
+      description: 'Whether GraphiQL is available at `/graphiql`.',
       resolve: (_server, _args, { server }) => server.graphiql,
     }),
     startedAt: t.field({
       type: 'DateTime',
-      description: 'Since when it runs.',
+      description: 'When the server started.',
       resolve: (_server, _args, { server }) => server.startedAt,
     }),
     now: t.field({
       type: 'DateTime',
-      description: 'What its clock says: other times of the API are told by it.',
+      description: 'Current server time, for comparison with other timestamps in the API.',
       resolve: ({ now }) => new Date(now),
     }),
     scanInterval: t.int({
       nullable: true,
-      description: 'Seconds between two scans of a cluster; null when it never scans by itself.',
+      description: 'Seconds between scans of a cluster. Null if automatic scans are disabled.',
       resolve: ({ schedule }) => toSeconds(schedule?.scanMs),
     }),
     replicationInterval: t.int({
       nullable: true,
       description:
-        'Seconds between two runs on a cluster whose policy has no schedule; null when it never replicates by itself there.',
+        'Seconds between runs on clusters without a policy schedule. Null if these runs are disabled.',
       resolve: ({ schedule }) => toSeconds(schedule?.runMs),
     }),
     nextScanAt: t.field({
       type: 'DateTime',
       nullable: true,
-      description: 'When the next cluster is scanned by itself; null when none is.',
+      description: 'Time of the next automatic scan, if any.',
       resolve: ({ schedule }) => toDate(schedule?.nextScanAt),
     }),
     nextRunAt: t.field({
       type: 'DateTime',
       nullable: true,
       description:
-        'When the next run begins by itself, by intervals, schedules, pauses and quiet hours; null when none does.',
+        'Time of the next automatic run, if any. Accounts for intervals, schedules, pauses and quiet hours.',
       resolve: ({ schedule }) => toDate(schedule?.nextRunAt),
     }),
     settings: t.field({
       type: [ServerSetting],
       authScopes: { hubAdmin: true },
-      description: 'The configuration as it is in force, without secrets.',
+      description: 'The effective configuration, without secrets.',
       resolve: (_server, _args, { server }) => requireSettings(server.settings),
     }),
   }),
@@ -111,7 +111,7 @@ builder.queryField('server', (t) =>
   t.field({
     type: ServerRef,
     extensions: alsoReads('Cluster', 'ReplicationPolicy', 'ReplicationRun/still'),
-    description: 'The server that answers.',
+    description: 'The server that handles the request.',
     resolve: async (_parent, _args, context) => ({
       now: readTimeUncached(context),
       schedule: await readSchedule(context),
@@ -119,7 +119,7 @@ builder.queryField('server', (t) =>
   }),
 );
 
-/** Of the clusters that there are for the caller; undefined offline. */
+/** Returns the schedule of the caller's clusters, or undefined in offline mode. */
 async function readSchedule({ prisma, services }: GraphqlContext): Promise<Schedule | undefined> {
   if (!services.replicator) return undefined;
   const clusters = await prisma.cluster.findMany({ where: { configured: true }, select: { id: true } });
@@ -133,29 +133,29 @@ function toSeconds(milliseconds = 0): number | null {
 /** @throws {RequestError} NOT_AVAILABLE */
 function requireSettings(settings: readonly SettingView[] | undefined): SettingView[] {
   if (settings) return [...settings];
-  throw new RequestError('NOT_AVAILABLE', 'The settings are told by a server alone.');
+  throw new RequestError('NOT_AVAILABLE', 'Settings are available only from a running server.');
 }
 
-const ServerInstanceRef = builder.objectRef<ServerInstance>('WorkingServer').implement({
-  description: 'A server that works with the clusters of this database.',
+const ServerInstanceRef = builder.objectRef<ServerInstance>('ServerInstance').implement({
+  description: 'A server instance that manages clusters in this database.',
   fields: (t) => ({
     host: t.string({
-      description: 'Name of its machine.',
+      description: 'Host name.',
       resolve: ({ owner }) => owner.split('/')[0] ?? owner,
     }),
-    process: t.int({
+    pid: t.int({
       nullable: true,
-      description: 'Number of its process there.',
+      description: 'Process ID.',
       resolve: ({ owner }) => Number(owner.split('/')[1]) || null,
     }),
     startedAt: t.expose('startedAt', {
       type: 'DateTime',
-      description: 'Since when it works with them: its start, or when its configuration last changed.',
+      description: 'When the instance started or its configuration last changed.',
     }),
     clusters: t.prismaField({
       type: ['Cluster'],
       extensions: alsoReads('Cluster'),
-      description: 'Those that it scans and replicates; the others on the database have the rest.',
+      description: 'The clusters that this instance scans and replicates.',
       resolve: (query, { holds }, _args, { prisma }) =>
         prisma.cluster.findMany({ ...query, where: { id: { in: [...holds] } }, orderBy: { id: 'asc' } }),
     }),
@@ -167,7 +167,7 @@ builder.queryField('servers', (t) =>
     type: [ServerInstanceRef],
     extensions: alsoReads('Server'),
     description:
-      'The servers that share the clusters of this database, the oldest first. One that died is gone from here after 25 s.',
+      'Lists the server instances that share this database, oldest first. A crashed instance disappears after 25 seconds.',
     resolve: (_parent, _args, context) => readServers(context.prisma, readTimeUncached(context)),
   }),
 );

@@ -16,31 +16,31 @@ import { ChangeKind } from '../enums.ts';
 export const TemplateChangeRef = builder.prismaNode('TemplateChange', {
   extensions: { model: 'TemplateChange' },
   nullable: true,
-  description: 'One thing that happened to a template.',
-  id: { field: 'id', description: 'Global id, for `node`.' },
+  description: "An entry in a template's change history.",
+  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
   select: {},
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
       extensions: exposesColumn('id'),
-      description: 'Number of the change; they happen in its order.',
+      description: 'Database ID. IDs increase in chronological order.',
     }),
-    at: t.expose('at', { type: 'DateTime', description: 'When it was seen or done.' }),
-    kind: t.expose('kind', { type: ChangeKind, description: 'What happened.' }),
+    at: t.expose('at', { type: 'DateTime', description: 'When the event occurred or was detected.' }),
+    kind: t.expose('kind', { type: ChangeKind, description: 'Type of event.' }),
     clusterId: t.exposeString('clusterId', {
       nullable: true,
-      description: 'Id of the cluster in the clusters file.',
+      description: 'Cluster ID, as defined in the clusters file.',
     }),
     vmid: t.exposeInt('vmid', { description: 'VMID of the template.' }),
-    name: t.exposeString('name', { description: 'Name of the template after it.' }),
-    node: t.exposeString('node', { nullable: true, description: 'Node of the template after it.' }),
-    fromNode: t.exposeString('fromNode', { nullable: true, description: 'Node before, of one that moved.' }),
-    detail: t.exposeString('detail', { nullable: true, description: 'More about it, in words.' }),
-    runId: t.exposeInt('runId', { nullable: true, description: 'Number of the run that did it.' }),
+    name: t.exposeString('name', { description: 'Name of the template after the change.' }),
+    node: t.exposeString('node', { nullable: true, description: 'Node of the template after the change.' }),
+    fromNode: t.exposeString('fromNode', { nullable: true, description: 'Previous node, if the template moved.' }),
+    detail: t.exposeString('detail', { nullable: true, description: 'Human-readable details.' }),
+    runId: t.exposeInt('runId', { nullable: true, description: 'Database ID of the run that caused the change.' }),
     template: t.relation('template', {
       ...belongsTo('template'),
       nullable: true,
-      description: 'The template; null once its row is gone.',
+      description: 'The template. Null if it was deleted from the database.',
     }),
   }),
 });
@@ -52,7 +52,6 @@ interface ChangeArguments extends PageArguments {
   readonly since?: Date | null;
 }
 
-/** The changes, the newest first. */
 const changeList: PagedList<ChangeArguments, Omit<ChangeArguments, keyof PageArguments>> = {
   model: 'TemplateChange',
   orders: () => [{ column: 'id', direction: 'desc' }],
@@ -74,13 +73,13 @@ builder.queryField('templateChanges', (t) =>
       type: TemplateChangeRef,
       complexity: pageComplexity,
       args: {
-        clusterId: t.arg.string({ description: 'Only those of the cluster with this id.' }),
-        vmid: t.arg.int({ description: 'Only those of this VMID.' }),
-        kinds: t.arg({ type: [ChangeKind], description: 'Only these kinds.' }),
-        since: t.arg({ type: 'DateTime', description: 'Only those at this time or later.' }),
+        clusterId: t.arg.string({ description: 'Filter by cluster ID.' }),
+        vmid: t.arg.int({ description: 'Filter by VMID.' }),
+        kinds: t.arg({ type: [ChangeKind], description: 'Filter by kind of change.' }),
+        since: t.arg({ type: 'DateTime', description: 'Return only entries at or after this time.' }),
       },
       extensions: describeRoot({ kind: 'page', list: changeList }),
-      description: 'What happened to templates, the newest first.',
+      description: 'Lists template changes, newest first.',
       resolve: (_parent, args, context, info) =>
         resolvePage(changeList, { args, context, info }, (rows) =>
           context.prisma.templateChange.findMany(rows),
@@ -91,13 +90,12 @@ builder.queryField('templateChanges', (t) =>
       description: 'A page of changes.',
       fields: (c) => ({ totalCount: c.int(totalCountField) }),
     },
-    { name: 'TemplateChangeEdge', description: 'One row of a page of changes.' },
+    { name: 'TemplateChangeEdge', description: 'A template change and its cursor.' },
   ),
 );
 
-/** How often the store is looked at for what other servers did, milliseconds. */
+/** Polling detects changes made by other servers. */
 const pollIntervalMs = 1000;
-/** Changes that are read at once. */
 const batchSize = 100;
 
 interface ChangeFilter {
@@ -110,20 +108,20 @@ builder.subscriptionField('templateChanged', (t) =>
   t.field({
     type: TemplateChangeRef,
     args: {
-      clusterId: t.arg.string({ description: 'Only those of the cluster with this id.' }),
-      vmid: t.arg.int({ description: 'Only those of this VMID.' }),
+      clusterId: t.arg.string({ description: 'Filter by cluster ID.' }),
+      vmid: t.arg.int({ description: 'Filter by VMID.' }),
       after: t.arg.int({
         description:
-          'Database id of the last change that is known: everything since then comes first, so that who connects again misses nothing. Without it the latest change comes first.',
+          'Database ID of the last change received. All later changes are replayed first. If omitted, the stream starts with the latest change.',
       }),
     },
-    description: 'What happens to templates, one change after the other, in the order of their database ids.',
+    description: 'Streams template changes in database ID order.',
     subscribe: (_root, filter, context) => watchChanges(filter, context),
     resolve: (change) => change,
   }),
 );
 
-/** Changes as they happen; what was told last is where the next look begins, so none is told twice and none is left out. */
+/** Yields each matching change exactly once. Each query resumes after the last ID that was sent. */
 async function* watchChanges(filter: ChangeFilter, context: GraphqlContext): AsyncGenerator<TemplateChange> {
   const { clock, signal, services, prisma } = context;
   const { runStates, committedChanges } = context.server;
@@ -151,7 +149,7 @@ async function* watchChanges(filter: ChangeFilter, context: GraphqlContext): Asy
   }
 }
 
-/** Just before the latest change, so that this one comes first. */
+/** Returns the ID just before the latest change, so that the stream starts with that change. */
 async function findStart(
   { prisma }: GraphqlContext,
   where: Prisma.TemplateChangeWhereInput,

@@ -25,90 +25,86 @@ import {
   TemplateStateFilter,
 } from '../filters.ts';
 
-/** What a cluster has to be. */
 const clusterFilter = {
-  clusterId: columnFilter('id', StringFilter, 'Id of the clusters file.'),
-  name: columnFilter('name', StringFilter, 'Name of the clusters file.'),
-  host: columnFilter('host', StringFilter, 'Address as configured.'),
-  configured: columnFilter('configured', BooleanFilter, 'Whether the clusters file names it.'),
-  paused: columnFilter('paused', BooleanFilter, 'Whether its replication is held.'),
+  clusterId: columnFilter('id', StringFilter, 'Cluster ID, as defined in the clusters file.'),
+  name: columnFilter('name', StringFilter, 'Display name, as defined in the clusters file.'),
+  host: columnFilter('host', StringFilter, 'Configured address.'),
+  configured: columnFilter('configured', BooleanFilter, 'Whether the cluster is defined in the clusters file.'),
+  paused: columnFilter('paused', BooleanFilter, 'Whether replication is paused.'),
 };
 
 const ClusterWhere = defineFilterInput(
   'ClusterWhere',
-  'What a cluster has to be. All given fields must hold.',
+  'Cluster filter. All specified fields must match.',
   clusterFilter,
 );
 
-/** What a class has to be. */
 const classFilter = {
-  databaseId: columnFilter('id', IntFilter, 'Number of the class.'),
+  databaseId: columnFilter('id', IntFilter, 'Database ID of the class.'),
   name: columnFilter('name', StringFilter, 'Name of the class.'),
-  teacher: columnFilter('teacher', StringFilter, 'Who teaches it.'),
-  state: columnFilter('state', ClassStateFilter, 'How far it is.'),
+  teacher: columnFilter('teacher', StringFilter, 'Name of the teacher.'),
+  state: columnFilter('state', ClassStateFilter, 'Deployment state of the class.'),
 };
 
 const ClassWhere = defineFilterInput(
   'ClassWhere',
-  'What a class has to be. All given fields must hold.',
+  'Class filter. All specified fields must match.',
   classFilter,
 );
 
-/** What a template has to be: its own columns, its relations, and what its source and its node have to be. */
 export const templateFilter: FilterFields = {
-  databaseId: columnFilter('id', IntFilter, 'Number of the row; what REST calls id.'),
+  databaseId: columnFilter('id', IntFilter, 'Database ID (`id` in the REST API).'),
   name: columnFilter('name', StringFilter, 'Name in Proxmox.'),
-  vmid: columnFilter('vmid', IntFilter, 'Its own VMID.'),
-  clusterIp: columnFilter('clusterIp', StringFilter, 'Address of its cluster as recorded.'),
-  clusterId: columnFilter('clusterId', StringFilter, 'Id of its cluster in the clusters file.'),
-  node: columnFilter('node', StringFilter, 'Name of the node it is on.'),
+  vmid: columnFilter('vmid', IntFilter, 'VMID of the template.'),
+  clusterIp: columnFilter('clusterIp', StringFilter, 'Recorded cluster address.'),
+  clusterId: columnFilter('clusterId', StringFilter, 'Cluster ID, as defined in the clusters file.'),
+  node: columnFilter('node', StringFilter, 'Node that hosts the guest.'),
   kind: columnFilter('kind', GuestKindFilter, 'Virtual machine or container.'),
-  state: columnFilter('state', TemplateStateFilter, 'What is known of it at the moment.'),
-  isReplica: columnFilter('isReplica', BooleanFilter, 'Whether it is a copy of an original.'),
-  isClassTemplate: columnFilter('isClassTemplate', BooleanFilter, 'Whether it is the base of a class.'),
-  sourceVmid: columnFilter('sourceVmid', IntFilter, 'VMID of the original it was made from.'),
-  sourceNode: columnFilter('sourceNode', StringFilter, 'Node of the original at that time.'),
-  classId: columnFilter('classId', IntFilter, 'Number of the class it belongs to.'),
-  diskBytes: columnFilter('diskBytes', BigIntFilter, 'Sum of its disks, bytes.'),
-  onSharedStorage: columnFilter('onSharedStorage', BooleanFilter, 'Whether all disks lie on shared storage.'),
-  createdAt: columnFilter('createdAt', DateTimeFilter, 'When it was first recorded.'),
-  lastVerifiedAt: columnFilter('lastVerifiedAt', DateTimeFilter, 'When a scan last saw it.'),
-  missingSince: columnFilter('missingSince', DateTimeFilter, 'Since when scans no longer find it.'),
+  state: columnFilter('state', TemplateStateFilter, 'Last known state of the template.'),
+  isReplica: columnFilter('isReplica', BooleanFilter, 'Whether the template is a replica.'),
+  isClassTemplate: columnFilter('isClassTemplate', BooleanFilter, 'Whether the template is a class base template.'),
+  sourceVmid: columnFilter('sourceVmid', IntFilter, 'VMID of the original.'),
+  sourceNode: columnFilter('sourceNode', StringFilter, 'Node of the original when the copy was created.'),
+  classId: columnFilter('classId', IntFilter, 'Database ID of the associated class.'),
+  diskBytes: columnFilter('diskBytes', BigIntFilter, 'Total disk size, in bytes.'),
+  onSharedStorage: columnFilter('onSharedStorage', BooleanFilter, 'Whether all disks are on shared storage.'),
+  createdAt: columnFilter('createdAt', DateTimeFilter, 'When the template was first recorded.'),
+  lastVerifiedAt: columnFilter('lastVerifiedAt', DateTimeFilter, 'When a scan last found the template.'),
+  missingSince: columnFilter('missingSince', DateTimeFilter, 'When the template went missing.'),
   cluster: relationFilter('cluster', ClusterWhere, {
     fields: clusterFilter,
-    description: 'What its cluster has to be.',
+    description: "Filter by the template's cluster.",
   }),
   class: relationFilter('class', ClassWhere, {
     fields: classFilter,
-    description: 'What its class has to be.',
+    description: "Filter by the template's class.",
   }),
   source: {
-    description: 'What the original of a replica has to be.',
+    description: 'Filter replicas by their original.',
     type: () => TemplateWhere,
     inner: () => templateFilter,
     write: (where, row) => {
       const source = row.sibling('Template');
-      const fits = all([isSourceOf(source, row), writeWhere(where, source, templateFilter)]);
-      return [sql`${row.column('isReplica')} = TRUE`, source.exists(fits)];
+      const condition = all([isSourceOf(source, row), writeWhere(where, source, templateFilter)]);
+      return [sql`${row.column('isReplica')} = TRUE`, source.exists(condition)];
     },
   },
   nodeState: {
-    description: 'What the state of its node has to be.',
+    description: "Filter by the state of the template's node.",
     type: () => NodeStateFilter,
-    write: (words, row) => {
+    write: (operators, row) => {
       const node = row.sibling('Node');
-      return [node.exists(all([isNodeOf(node, row), ...writeOperators(words, node, 'state')]))];
+      return [node.exists(all([isNodeOf(node, row), ...writeOperators(operators, node, 'state')]))];
     },
   },
 };
 
 export const TemplateWhere: InputRef<Where> = defineFilterInput(
   'TemplateWhere',
-  'What a template has to be. All given fields must hold.',
+  'Template filter. All specified fields must match.',
   templateFilter,
 );
 
-/** Columns that templates can be ordered by. */
 const orderColumns = {
   DATABASE_ID: 'id',
   NAME: 'name',
@@ -122,43 +118,43 @@ const orderColumns = {
 } as const satisfies Record<string, keyof Prisma.TemplateOrderByWithRelationInput>;
 
 const OrderDirection = builder.enumType('OrderDirection', {
-  description: 'Which end comes first.',
+  description: 'Sort direction.',
   values: {
     ASC: {
       value: 'asc',
-      description: 'The smallest, earliest or first in the alphabet; rows without a value before all.',
+      description: 'Ascending, with nulls first.',
     },
     DESC: {
       value: 'desc',
-      description: 'The largest, latest or last in the alphabet; rows without a value after all.',
+      description: 'Descending, with nulls last.',
     },
   } as const,
 });
 
 const TemplateOrderField = builder.enumType('TemplateOrderField', {
-  description: 'What templates can be ordered by.',
+  description: 'Fields by which templates can be sorted.',
   values: {
-    DATABASE_ID: { description: 'Number of the row.' },
+    DATABASE_ID: { description: 'Database ID.' },
     NAME: { description: 'Name, by code point.' },
-    VMID: { description: 'Their own VMID.' },
+    VMID: { description: 'VMID of the template.' },
     NODE: { description: 'Name of the node.' },
-    CLUSTER_ID: { description: 'Id of the cluster.' },
-    STATE: { description: 'What is known of them.' },
-    DISK_BYTES: { description: 'Sum of the disks.' },
-    CREATED_AT: { description: 'When they were first recorded.' },
-    LAST_VERIFIED_AT: { description: 'When a scan last saw them.' },
+    CLUSTER_ID: { description: 'ID of the cluster.' },
+    STATE: { description: 'Template state.' },
+    DISK_BYTES: { description: 'Total disk size.' },
+    CREATED_AT: { description: 'When the template was first recorded.' },
+    LAST_VERIFIED_AT: { description: 'When a scan last found the template.' },
   } as const,
 });
 
 export const TemplateOrder = builder.inputType('TemplateOrder', {
-  description: 'One thing to order templates by.',
+  description: 'A sort criterion for templates.',
   fields: (t) => ({
-    field: t.field({ type: TemplateOrderField, required: true, description: 'What to order by.' }),
-    direction: t.field({ type: OrderDirection, required: true, description: 'Which end comes first.' }),
+    field: t.field({ type: TemplateOrderField, required: true, description: 'Field to sort by.' }),
+    direction: t.field({ type: OrderDirection, required: true, description: 'Sort direction.' }),
   }),
 });
 
-/** Reads an order; the id breaks ties, so that pages neither overlap nor leave rows out. */
+/** Converts `orderBy` to sort columns. The ID is appended as a tie-breaker to keep pagination stable. */
 export function readOrder(orders: readonly (typeof TemplateOrder.$inferInput)[] | null | undefined): Orders {
   const read = (orders ?? []).map(({ field, direction }) => ({ column: orderColumns[field], direction }));
   return [...read, { column: 'id', direction: 'asc' }];

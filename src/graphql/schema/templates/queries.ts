@@ -22,7 +22,6 @@ interface ListArguments extends PageArguments {
   readonly orderBy?: readonly (typeof TemplateOrder.$inferInput)[] | null;
 }
 
-/** The templates that a filter finds, in the order that is asked for. */
 const templateList: PagedList<ListArguments, { where: Where }> = {
   model: 'Template',
   orders: ({ orderBy }) => readOrder(orderBy),
@@ -38,14 +37,14 @@ builder.queryFields((t) => ({
     type: 'Template',
     nullable: true,
     args: {
-      id: t.arg.id({ description: 'Global id of the template, or its database id.' }),
-      databaseId: t.arg.int({ description: 'Number of its row, when there is no id.' }),
+      id: t.arg.id({ description: 'Global ID or database ID of the template.' }),
+      databaseId: t.arg.int({ description: 'Database ID of the template, as an alternative to `id`.' }),
       clusterId: t.arg.string({
-        description: 'Id of its cluster in the clusters file, together with its VMID.',
+        description: 'Cluster ID. Use together with `vmid`.',
       }),
-      vmid: t.arg.int({ description: 'Its VMID in that cluster.' }),
+      vmid: t.arg.int({ description: 'VMID of the template. Use together with `clusterId`.' }),
     },
-    description: 'One template, by its id, its number, or its VMID in a cluster; null when there is none.',
+    description: 'Returns a template by ID or by cluster and VMID, or null if not found.',
     extensions: describeRoot(templateLookup),
     resolve: (query, _parent, args, { prisma, store }) =>
       resolveOne(templateLookup, { args, store, keys: numberKeys }, (rows) =>
@@ -56,19 +55,18 @@ builder.queryFields((t) => ({
     {
       type: TemplateRef,
       complexity: pageComplexity,
-      // What `where` may ask of them.
       args: {
-        where: t.arg({ type: TemplateWhere, description: 'What they have to be; all when absent.' }),
+        where: t.arg({ type: TemplateWhere, description: 'Filter conditions. Defaults to all templates.' }),
         orderBy: t.arg({
           type: [TemplateOrder],
-          description: 'Their order; rows that tie, and all by default, by id.',
+          description: 'Sort order. The database ID is the default and the tie-breaker.',
         }),
       },
       extensions: {
         ...alsoReads('Cluster', 'Class', 'Node'),
         ...describeRoot({ kind: 'page', list: templateList }),
       },
-      description: 'The templates, missing ones among them unless `where` says otherwise.',
+      description: 'Lists templates. Missing templates are included unless `where` excludes them.',
       resolve: (_parent, args, context, info) =>
         resolvePage(templateList, { args, context, info }, (rows) => context.prisma.template.findMany(rows)),
     },
@@ -77,17 +75,17 @@ builder.queryFields((t) => ({
       description: 'A page of templates.',
       fields: (c) => ({ totalCount: c.int(totalCountField) }),
     },
-    { name: 'TemplateEdge', description: 'One row of a page of templates.' },
+    { name: 'TemplateEdge', description: 'A template and its cursor.' },
   ),
   templatesByName: t.prismaField({
     type: ['Template'],
     args: {
-      name: t.arg.string({ required: true, description: 'The exact name; upper and lower case differ.' }),
+      name: t.arg.string({ required: true, description: 'Exact template name. Case-sensitive.' }),
       ...clusterArguments,
     },
     complexity: { field: 1, multiplier: 20 },
     description:
-      'Every instance of a template: the rows of that name, and the replicas of the originals of that name.',
+      'Lists the templates with a given name, and the replicas of originals with that name.',
     extensions: describeRoot(templatesByName),
     resolve: (query, _parent, args, { prisma, store }) =>
       resolveList(templatesByName, { args, store, keys: numberKeys }, (rows) =>
@@ -99,11 +97,11 @@ builder.queryFields((t) => ({
     nullable: true,
     args: {
       vmid: t.arg.int({ required: true, description: 'VMID of the original.' }),
-      node: t.arg.string({ required: true, description: 'Name of the node where the clone is to be.' }),
+      node: t.arg.string({ required: true, description: 'Node on which the clone will be created.' }),
       ...clusterArguments,
     },
     description:
-      'The original or replica that a clone on that node is best made of; null when there is none.',
+      'Returns the best original or replica to clone for a node, or null if none exists.',
     extensions: { ...alsoReads('Node', 'Cluster'), ...describeRoot(nearestTemplate) },
     resolve: async (_parent, args, { prisma, store }) => {
       await requireCluster(prisma, args);
@@ -120,7 +118,7 @@ const NodeInstance = builder.objectRef<Instance>('NodeInstance').implement({
   fields: (t) => ({
     node: t.exposeString('node', {
       nullable: true,
-      description: 'Name of the node; null in rows of the predecessor only.',
+      description: 'Node name. Null only for records imported from the legacy database.',
     }),
     vmid: t.exposeInt('vmid', { description: 'VMID of the guest on that node.' }),
     name: t.exposeString('name', { description: 'Name of the guest on that node.' }),
@@ -131,18 +129,18 @@ const NodeInstance = builder.objectRef<Instance>('NodeInstance').implement({
     lastVerifiedAt: t.expose('lastVerifiedAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When a scan last saw it; null when none did.',
+      description: 'When a scan last found the template. Null if never verified.',
     }),
     template: t.field({
       type: TemplateRef,
-      description: 'All that is known of it.',
+      description: 'The full template record.',
       resolve: (template) => template,
     }),
   }),
 });
 
 const NodeDistribution = builder.objectRef<CrossClusterDistribution>('NodeDistribution').implement({
-  description: 'On which nodes an original and its replicas are.',
+  description: 'The nodes that hold an original or its replicas.',
   extensions: plainType,
   fields: (t) => ({
     templateVmid: t.int({ description: 'VMID of the original.', resolve: ({ original }) => original.vmid }),
@@ -152,12 +150,12 @@ const NodeDistribution = builder.objectRef<CrossClusterDistribution>('NodeDistri
     }),
     clusterIp: t.string({
       nullable: true,
-      description: 'Address of the cluster; null in rows of the predecessor only.',
+      description: 'Cluster address. Null only for records imported from the legacy database.',
       resolve: ({ original }) => original.clusterIp,
     }),
     clusterId: t.string({
       nullable: true,
-      description: 'Id of the cluster in the clusters file; null while none has that address.',
+      description: 'Cluster ID. Null if no configured cluster has this address.',
       resolve: ({ original }) => original.clusterId,
     }),
     original: t.field({
@@ -167,17 +165,17 @@ const NodeDistribution = builder.objectRef<CrossClusterDistribution>('NodeDistri
     }),
     nodes: t.field({
       type: [NodeInstance],
-      description: 'The original first, then its replicas by database id; class templates are left out.',
+      description: 'The original, then its replicas sorted by database ID. Excludes class templates.',
       resolve: ({ instances }) => instances,
     }),
     remoteCopies: t.field({
       type: [TemplateRef],
-      description: 'What other clusters got of it over links, by database id; they copy it on by themselves.',
+      description: 'Copies transferred to other clusters, sorted by database ID. Each cluster replicates its copy independently.',
       resolve: ({ remoteCopies }) => remoteCopies,
     }),
     otherClusters: t.stringList({
       description:
-        'Ids (or addresses) of other clusters that have an original of that VMID too: name one to get it.',
+        'IDs or addresses of other clusters that have an original with this VMID. Specify a cluster to select its original.',
       resolve: ({ otherClusters }) => [...otherClusters],
     }),
   }),
@@ -192,7 +190,7 @@ builder.queryField('nodeDistribution', (t) =>
       ...clusterArguments,
     },
     description:
-      'On which nodes the original with that VMID and its replicas are; null when there is no such original. Where several clusters have one and none is named, the one recorded first.',
+      'Returns the nodes that hold an original or its replicas, or null if the original is not found. If several clusters match, the original recorded first is used.',
     extensions: { ...alsoReads('Template', 'Cluster'), ...describeRoot(distribution) },
     resolve: (_parent, args, { store }) => resolveAggregate(distribution, args, store),
   }),

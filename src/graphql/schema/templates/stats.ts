@@ -27,17 +27,17 @@ interface StateCountShape extends TemplateCount {
 }
 
 const descriptions = {
-  count: 'How many templates.',
-  bytes: 'Sum of their disks as far as known, bytes.',
+  count: 'Number of templates.',
+  bytes: 'Total known disk size, in bytes.',
 };
 
 const NodeCount = builder.objectRef<NodeCountShape>('NodeCount').implement({
-  description: 'How many templates are on nodes of a name.',
+  description: 'Template totals for a node name.',
   extensions: plainType,
   fields: (t) => ({
     node: t.exposeString('node', {
       nullable: true,
-      description: 'Name of the node; null where it is not known.',
+      description: 'Node name. Null if unknown.',
     }),
     count: t.exposeInt('count', { description: descriptions.count }),
     bytes: t.expose('bytes', { type: 'BigInt', description: descriptions.bytes }),
@@ -45,24 +45,24 @@ const NodeCount = builder.objectRef<NodeCountShape>('NodeCount').implement({
 });
 
 const ClusterCount = builder.objectRef<ClusterCountShape>('ClusterCount').implement({
-  description: 'How many templates are in a cluster.',
+  description: 'Template totals for a cluster.',
   extensions: plainType,
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', {
       nullable: true,
-      description: 'Id of the clusters file; null while unknown.',
+      description: 'Cluster ID. Null if unknown.',
     }),
-    clusterIp: t.exposeString('clusterIp', { nullable: true, description: 'Its address, without a port.' }),
+    clusterIp: t.exposeString('clusterIp', { nullable: true, description: 'Cluster address, without the port.' }),
     count: t.exposeInt('count', { description: descriptions.count }),
     bytes: t.expose('bytes', { type: 'BigInt', description: descriptions.bytes }),
   }),
 });
 
 const StateCount = builder.objectRef<StateCountShape>('StateCount').implement({
-  description: 'How many templates are in a state.',
+  description: 'Template totals for a state.',
   extensions: plainType,
   fields: (t) => ({
-    state: t.expose('state', { type: TemplateState, description: 'The state.' }),
+    state: t.expose('state', { type: TemplateState, description: 'Template state.' }),
     count: t.exposeInt('count', { description: descriptions.count }),
     bytes: t.expose('bytes', { type: 'BigInt', description: descriptions.bytes }),
   }),
@@ -70,29 +70,29 @@ const StateCount = builder.objectRef<StateCountShape>('StateCount').implement({
 
 const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
   description:
-    'How many templates there are. Each is counted once: as a class template, else as a replica, else as an original. Missing ones are counted apart.',
+    'Template statistics. Each template counts once: as a class template, replica or original, in that order of precedence. Missing templates are counted separately.',
   extensions: plainType,
   fields: (t) => ({
     totalTemplates: t.int({
-      description: 'All that are there.',
+      description: 'Number of templates, excluding missing templates.',
       resolve: ({ present }) => sumCounts(present).count,
     }),
     originalTemplates: t.int({
-      description: 'Neither class templates nor replicas.',
+      description: 'Number of templates that are neither class templates nor replicas.',
       resolve: ({ present }) =>
-        sumCounts(present.filter((one) => !one.isClassTemplate && !one.isReplica)).count,
+        sumCounts(present.filter((group) => !group.isClassTemplate && !group.isReplica)).count,
     }),
     replicaTemplates: t.int({
-      description: 'Replicas that are no class templates.',
+      description: 'Number of replicas, excluding class templates.',
       resolve: ({ present }) =>
-        sumCounts(present.filter((one) => !one.isClassTemplate && one.isReplica)).count,
+        sumCounts(present.filter((group) => !group.isClassTemplate && group.isReplica)).count,
     }),
     classTemplates: t.int({
-      description: 'Base templates of classes, and their replicas.',
-      resolve: ({ present }) => sumCounts(present.filter((one) => one.isClassTemplate)).count,
+      description: 'Number of class base templates, including their replicas.',
+      resolve: ({ present }) => sumCounts(present.filter((group) => group.isClassTemplate)).count,
     }),
     missingTemplates: t.int({
-      description: 'Those that complete scans no longer find.',
+      description: 'Number of templates that complete scans no longer find.',
       resolve: ({ missing }) => sumCounts(missing).count,
     }),
     totalBytes: t.field({
@@ -102,17 +102,17 @@ const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
     }),
     templatesByNode: t.field({
       type: [NodeCount],
-      description: 'By name of the node; nodes of one name in several clusters are counted together.',
+      description: 'Totals per node name. Nodes with the same name in different clusters are combined.',
       resolve: ({ present }) => countByNode(present),
     }),
     templatesByCluster: t.field({
       type: [ClusterCount],
-      description: 'By cluster.',
+      description: 'Totals per cluster.',
       resolve: ({ present }) => countByCluster(present),
     }),
     templatesByState: t.field({
       type: [StateCount],
-      description: 'By state, missing ones among them.',
+      description: 'Totals per state, including missing templates.',
       resolve: ({ present, missing }) => countByState([...present, ...missing]),
     }),
   }),
@@ -146,7 +146,7 @@ builder.queryField('stats', (t) =>
   t.field({
     type: Stats,
     args: clusterArguments,
-    description: 'How many templates there are, in a cluster or in all.',
+    description: 'Returns template statistics for one or all clusters.',
     extensions: { ...alsoReads('Template'), ...describeRoot(templateCounts) },
     resolve: async (_parent, args, { prisma, store }) => {
       await requireCluster(prisma, args);

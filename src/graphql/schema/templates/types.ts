@@ -10,77 +10,77 @@ import { GuestKind, TemplateState } from '../enums.ts';
 export const TemplateRef = builder.prismaNode('Template', {
   extensions: { model: 'Template' },
   nullable: true,
-  description: 'A template on a node: an original, a replica of one, or the base template of a class.',
-  id: { field: 'id', description: 'Global id, for `node`.' },
+  description: 'A Proxmox template: an original, a replica or a class base template.',
+  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
   select: {},
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
       extensions: exposesColumn('id'),
-      description: 'Number of the row; what REST calls `id`.',
+      description: 'Database ID (`id` in the REST API).',
     }),
     name: t.exposeString('name', { description: 'Name in Proxmox.' }),
-    vmid: t.exposeInt('vmid', { description: 'Its own VMID.' }),
+    vmid: t.exposeInt('vmid', { description: 'VMID of the template.' }),
     clusterIp: t.exposeString('clusterIp', {
       nullable: true,
-      description: 'Address of its cluster, without a port; null in rows of the predecessor only.',
+      description: 'Cluster address, without the port. Null only for records imported from the legacy database.',
     }),
     clusterId: t.exposeString('clusterId', {
       nullable: true,
-      description: 'Id of its cluster in the clusters file; null while no cluster has that address.',
+      description: 'Cluster ID. Null if no configured cluster has this address.',
     }),
     node: t.exposeString('node', {
       nullable: true,
-      description: 'Name of the node it is on; null in rows of the predecessor only.',
+      description: 'Node that hosts the template. Null only for records imported from the legacy database.',
     }),
     kind: t.expose('kind', { type: GuestKind, description: 'Virtual machine or container.' }),
-    state: t.expose('state', { type: TemplateState, description: 'What is known of it at the moment.' }),
+    state: t.expose('state', { type: TemplateState, description: 'Last known state of the template.' }),
     isReplica: t.exposeBoolean('isReplica', {
-      description: 'True for a copy of an original of its cluster; see `sourceCluster` for those of others.',
+      description: 'True for a copy of an original in the same cluster. See `sourceCluster` for copies from other clusters.',
     }),
     isClassTemplate: t.exposeBoolean('isClassTemplate', {
-      description: 'True for the base of a class, and its copies.',
+      description: 'True for a class base template and its replicas.',
     }),
     sourceVmid: t.int({
       ...crossClusterField('Template', 'sourceVmid'),
-      description: 'VMID of the original it was made from.',
+      description: 'VMID of the original.',
     }),
     sourceNode: t.string({
       ...crossClusterField('Template', 'sourceNode'),
-      description: 'Node of the original at that time.',
+      description: 'Node of the original when the copy was created.',
     }),
     sourceClusterId: t.string({
       ...crossClusterField('Template', 'sourceClusterId'),
       description:
-        'Of a copy that came from another cluster: the id of that one. Its source is there; here, replicas are made from it.',
+        'For a copy from another cluster, the ID of that cluster. The copy serves as the source of local replicas.',
     }),
-    classId: t.exposeInt('classId', { nullable: true, description: 'Number of the class it belongs to.' }),
+    classId: t.exposeInt('classId', { nullable: true, description: 'Database ID of the associated class.' }),
     createdBy: t.exposeString('createdBy', {
       nullable: true,
-      description: 'Who made it in the predecessor.',
+      description: 'Creator, as recorded by the legacy application.',
     }),
     generation: t.exposeString('generation', {
       nullable: true,
-      description: 'Fingerprint of its content; changes when it is rebuilt.',
+      description: 'Content fingerprint, which changes when the template is rebuilt.',
     }),
     sourceGeneration: t.string({
       ...crossClusterField('Template', 'sourceGeneration'),
-      description: 'Generation of the source when this replica was made.',
+      description: 'Generation of the source when this replica was created.',
     }),
     imported: t.exposeBoolean('imported', {
-      description: 'True while it is only known from the database of the predecessor.',
+      description: 'True if the template was imported from the legacy database and has not been verified by a scan.',
     }),
-    createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When it was first recorded.' }),
-    updatedAt: t.expose('updatedAt', { type: 'DateTime', description: 'When its row last changed.' }),
+    createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When the template was first recorded.' }),
+    updatedAt: t.expose('updatedAt', { type: 'DateTime', description: 'When the record last changed.' }),
     lastVerifiedAt: t.expose('lastVerifiedAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When a scan last saw it; null when none did.',
+      description: 'When a scan last found the storage. Null if never found.',
     }),
     missingSince: t.expose('missingSince', {
       type: 'DateTime',
       nullable: true,
-      description: 'Since when complete scans no longer find it; null while it is there.',
+      description: 'When a complete scan first failed to find the template. Null if it is not missing.',
     }),
   }),
 });
@@ -89,17 +89,17 @@ builder.prismaObjectFields('Template', (t) => ({
   cluster: t.relation('cluster', {
     ...belongsTo('cluster'),
     nullable: true,
-    description: 'Its cluster; null while none is configured for it.',
+    description: "The template's cluster. Null if no configured cluster matches.",
   }),
   sourceCluster: t.relation('sourceCluster', {
     ...belongsTo('sourceCluster'),
     nullable: true,
-    description: 'The cluster that it came from; null for what was made in its own.',
+    description: 'The cluster that the template was transferred from, if any.',
   }),
   class: t.relation('class', {
     ...belongsTo('class'),
     nullable: true,
-    description: 'The class it belongs to.',
+    description: 'The associated class, if any.',
   }),
   source: t.prismaField({
     type: 'Template',
@@ -107,7 +107,7 @@ builder.prismaObjectFields('Template', (t) => ({
     select: { id: true },
     extensions: describeField(sourceLink),
     description:
-      'The original that this replica was made from; null for originals and where it is not known.',
+      'The original of this replica. Null for originals or if unknown.',
     resolve: async (query, { id }, _args, { loaders }) =>
       (await loaders.sources.load({ id, query }))[0] ?? null,
   }),
@@ -115,7 +115,7 @@ builder.prismaObjectFields('Template', (t) => ({
     type: ['Template'],
     select: { id: true },
     extensions: describeField(replicaLink),
-    description: 'The copies of this template, class templates among them, by database id.',
+    description: 'Copies of this template, including class templates, sorted by database ID.',
     resolve: (query, { id }, _args, { loaders }) => loaders.replicas.load({ id, query }),
   }),
 }));
@@ -123,36 +123,36 @@ builder.prismaObjectFields('Template', (t) => ({
 builder.prismaObjectFields('Template', (t) => ({
   originalTemplateId: t.exposeInt('originalTemplateId', {
     nullable: true,
-    description: 'Number of the row it was made from, as the predecessor recorded it.',
+    description: 'Database ID of the source template, as recorded by the legacy application.',
   }),
   diskBytes: t.expose('diskBytes', {
     type: 'BigInt',
     nullable: true,
-    description: 'Sum of its disks, bytes.',
+    description: 'Total disk size, in bytes.',
   }),
   storages: t.stringList({
-    description: 'Names of the storages of its disks, sorted.',
+    description: "Sorted names of the storages that hold the template's disks.",
     ...computed<Pick<Template, 'storageNames'>, string[]>({ storageNames: true }, (row) =>
       splitList(row.storageNames),
     ),
   }),
   onSharedStorage: t.exposeBoolean('onSharedStorage', {
     nullable: true,
-    description: 'True when every disk lies on shared storage; null when not known.',
+    description: 'Whether all disks are on shared storage. Null if unknown.',
   }),
   linkedClones: t.exposeBoolean('linkedClones', {
     nullable: true,
-    description: 'False when only full clones can be made of it; null when not known.',
+    description: 'Whether the template supports linked clones. Null if unknown.',
   }),
-  cores: t.exposeInt('cores', { nullable: true, description: 'Processor cores of the guest.' }),
+  cores: t.exposeInt('cores', { nullable: true, description: 'Number of CPU cores.' }),
   memoryBytes: t.expose('memoryBytes', {
     type: 'BigInt',
     nullable: true,
-    description: 'Memory of the guest, bytes.',
+    description: 'Configured memory, in bytes.',
   }),
   osType: t.exposeString('osType', {
     nullable: true,
-    description: "Proxmox's word for its operating system.",
+    description: 'Operating system type (`ostype` in Proxmox).',
   }),
   tags: t.stringList({
     description: 'Tags in Proxmox.',

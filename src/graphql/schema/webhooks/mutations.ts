@@ -10,27 +10,26 @@ import { dropNulls, idempotencyKeyDescription } from '../inputs.ts';
 import { definePayload, runMutation } from '../payloads.ts';
 import { WebhookRef } from './types.ts';
 
-/** Descriptions of the fields that the inputs about webhooks have in common. */
 const webhookFields = {
-  id: 'Global id of the webhook, or its number.',
-  url: 'Where it is told: http or https, at most 2000 characters, no user and password in it.',
+  id: 'Global ID or database ID of the webhook.',
+  url: 'HTTP or HTTPS delivery URL of at most 2000 characters, without credentials.',
   secret:
     'Signing secret of 16 to 200 characters, preferably in the Standard Webhooks format `whsec_<base64>`. It is never shown again.',
   kinds:
-    'Kinds of changes to templates that it is told of; everything when there are neither `kinds` nor `events`.',
+    'Template changes to deliver. If both `kinds` and `events` are empty, everything is delivered.',
   events:
-    'Kinds of events of clusters and runs that it is told of; everything when there are neither `kinds` nor `events`.',
-  clusterId: 'Id of the only cluster that it is told of; all when absent.',
+    'Cluster, run and family events to deliver. If both `kinds` and `events` are empty, everything is delivered.',
+  clusterId: 'Restricts deliveries to this cluster. New webhooks default to all clusters.',
 } as const;
 
-/** The service of webhooks. @throws {RequestError} NOT_AVAILABLE on a server that was put together without. */
+/** @throws {RequestError} `NOT_AVAILABLE` if the server has no webhook service. */
 function requireWebhooks({ services }: GraphqlContext): WebhookService {
   if (services.webhooks) return services.webhooks;
-  throw new RequestError('NOT_AVAILABLE', 'this server has no webhooks');
+  throw new RequestError('NOT_AVAILABLE', 'Webhooks are not available on this server.');
 }
 
 const CreateWebhookInput = builder.inputType('CreateWebhookInput', {
-  description: 'Who is to be told of what.',
+  description: 'Input for `createWebhook`.',
   fields: (t) => ({
     url: t.string({ required: true, description: webhookFields.url }),
     secret: t.string({ required: true, description: webhookFields.secret }),
@@ -42,22 +41,21 @@ const CreateWebhookInput = builder.inputType('CreateWebhookInput', {
 });
 
 const UpdateWebhookInput = builder.inputType('UpdateWebhookInput', {
-  description: 'What of a webhook is to change; what is absent stays as it is.',
+  description: 'Input for `updateWebhook`. Omitted fields are unchanged.',
   fields: (t) => ({
     id: t.id({ required: true, description: webhookFields.id }),
     url: t.string({ description: webhookFields.url }),
     secret: t.string({ description: webhookFields.secret }),
     kinds: t.field({ type: [ChangeKind], description: webhookFields.kinds }),
     events: t.field({ type: [HubEventKind], description: webhookFields.events }),
-    clusterId: t.string({ description: `${webhookFields.clusterId} Null for all.` }),
+    clusterId: t.string({ description: `${webhookFields.clusterId} Null removes the restriction.` }),
     active: t.boolean({
       description:
-        'False gives up what is waiting and tells it nothing more; true begins with what happens then.',
+        'False disables the webhook and cancels pending deliveries. True enables it for future events.',
     }),
   }),
 });
 
-/** Makes the payload type of a mutation that answers a webhook. */
 function addWebhookPayload(name: string, description: string) {
   return definePayload<Webhook>(name, {
     description,
@@ -65,7 +63,7 @@ function addWebhookPayload(name: string, description: string) {
       webhook: t.field({
         type: WebhookRef,
         nullable: true,
-        description: 'The webhook; null when there are errors.',
+        description: 'The webhook. Null on error.',
         resolve: ({ result }) => result,
       }),
     }),
@@ -73,23 +71,23 @@ function addWebhookPayload(name: string, description: string) {
 }
 
 const CreatePayload = addWebhookPayload('CreateWebhookPayload', 'The new webhook.');
-const UpdatePayload = addWebhookPayload('UpdateWebhookPayload', 'The webhook as it is now.');
+const UpdatePayload = addWebhookPayload('UpdateWebhookPayload', 'The updated webhook.');
 
 builder.mutationFields((t) => ({
   createWebhook: t.field({
     authScopes: { hubAdmin: true },
     type: CreatePayload,
-    args: { input: t.arg({ type: CreateWebhookInput, required: true, description: 'The webhook.' }) },
-    description: 'Makes a webhook that is told of what happens from now on.',
+    args: { input: t.arg({ type: CreateWebhookInput, required: true, description: 'The webhook to create.' }) },
+    description: 'Creates a webhook that receives future events.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireWebhooks(context).create(dropNulls(input))),
   }),
   updateWebhook: t.field({
     authScopes: { hubAdmin: true },
     type: UpdatePayload,
-    args: { input: t.arg({ type: UpdateWebhookInput, required: true, description: 'What changes.' }) },
+    args: { input: t.arg({ type: UpdateWebhookInput, required: true, description: 'The changes to apply.' }) },
     description:
-      'Changes a webhook. What is waiting already goes to the new URL, signed with the new secret.',
+      'Updates a webhook. Pending deliveries use the new URL and secret.',
     resolve: (_parent, { input: { id, clusterId, ...changes } }, context) =>
       runMutation(async () =>
         requireWebhooks(context).update(parseId('Webhook', id), { ...dropNulls(changes), clusterId }),
@@ -98,18 +96,18 @@ builder.mutationFields((t) => ({
 }));
 
 const DeleteWebhookInput = builder.inputType('DeleteWebhookInput', {
-  description: 'Which webhook is to be deleted.',
+  description: 'Input for `deleteWebhook`.',
   fields: (t) => ({
     id: t.id({ required: true, description: webhookFields.id }),
   }),
 });
 
 const DeleteWebhookPayload = definePayload<number>('DeleteWebhookPayload', {
-  description: 'The webhook that is gone.',
+  description: 'Result of `deleteWebhook`.',
   fields: (t) => ({
     deletedId: t.globalID({
       nullable: true,
-      description: 'Global id of the webhook that was deleted; null when there are errors.',
+      description: 'Global ID of the webhook that was deleted. Null on error.',
       resolve: ({ result }) => (result === null ? null : { type: WebhookRef, id: result }),
     }),
   }),
@@ -119,8 +117,8 @@ builder.mutationField('deleteWebhook', (t) =>
   t.field({
     authScopes: { hubAdmin: true },
     type: DeleteWebhookPayload,
-    args: { input: t.arg({ type: DeleteWebhookInput, required: true, description: 'Which webhook.' }) },
-    description: 'Deletes a webhook with its deliveries; what is waiting is not sent.',
+    args: { input: t.arg({ type: DeleteWebhookInput, required: true, description: 'The webhook to delete.' }) },
+    description: 'Deletes a webhook and its delivery history. Pending deliveries are discarded.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => {
         const id = parseId('Webhook', input.id);
@@ -131,47 +129,47 @@ builder.mutationField('deleteWebhook', (t) =>
 );
 
 const TestWebhookInput = builder.inputType('TestWebhookInput', {
-  description: 'Which webhook is to be tested.',
+  description: 'Input for `testWebhook`.',
   fields: (t) => ({
     id: t.id({ required: true, description: webhookFields.id }),
   }),
 });
 
 const WebhookTest = builder.objectRef<DeliveryOutcome>('WebhookTest').implement({
-  description: 'What came of a test message.',
+  description: 'Outcome of a test delivery.',
   fields: (t) => ({
-    delivered: t.exposeBoolean('delivered', { description: 'Whether the receiver took it (status 2xx).' }),
+    delivered: t.exposeBoolean('delivered', { description: 'Whether the receiver responded with a 2xx status.' }),
     status: t.exposeInt('status', {
       nullable: true,
-      description: 'HTTP status of the answer; null when there was none.',
+      description: 'HTTP response status. Null if no response was received.',
     }),
     error: t.exposeString('error', {
       nullable: true,
-      description: 'Why it was not delivered, in words; null when it was.',
+      description: 'Error message. Null on success.',
     }),
   }),
 });
 
 const TestWebhookPayload = definePayload<DeliveryOutcome>('TestWebhookPayload', {
-  description: 'What came of the test.',
+  description: 'Result of `testWebhook`.',
   fields: (t) => ({
     test: t.field({
       type: WebhookTest,
       nullable: true,
-      description: 'What the receiver did; null when nothing was sent.',
+      description: 'Outcome of the delivery. Null if nothing was sent.',
       resolve: ({ result }) => result,
     }),
   }),
-  errorsDescription: 'What the caller can mend; empty when the message was sent.',
+  errorsDescription: 'Errors the client can correct. Empty if the test event was sent.',
 });
 
 builder.mutationField('testWebhook', (t) =>
   t.field({
     authScopes: { hubAdmin: true },
     type: TestWebhookPayload,
-    args: { input: t.arg({ type: TestWebhookInput, required: true, description: 'Which webhook.' }) },
+    args: { input: t.arg({ type: TestWebhookInput, required: true, description: 'The webhook to test.' }) },
     description:
-      'Sends a signed message of the event TEST at once, active or not, and answers what the receiver did within 5 s.',
+      'Sends a signed TEST event, even if the webhook is disabled, and waits up to 5 seconds for the response.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireWebhooks(context).test(parseId('Webhook', input.id), context.signal)),
   }),

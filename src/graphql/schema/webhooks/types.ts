@@ -10,11 +10,11 @@ import { ChangeKind, HubEventKind, RunOutcome } from '../enums.ts';
 import { TemplateChangeRef } from '../templates/changes.ts';
 
 const WebhookDeliveryState = builder.enumType('WebhookDeliveryState', {
-  description: 'How far a delivery is.',
+  description: 'State of a webhook delivery.',
   values: {
-    PENDING: { description: 'It is sent as soon as it may be.' },
-    DELIVERED: { description: 'The receiver took it.' },
-    FAILED: { description: 'It was given up.' },
+    PENDING: { description: 'The delivery is queued or waiting for a retry.' },
+    DELIVERED: { description: 'The receiver accepted the delivery.' },
+    FAILED: { description: 'The delivery failed and will not be retried.' },
   } as const,
 });
 
@@ -23,26 +23,26 @@ type State = typeof WebhookDeliveryState.$inferType;
 const HubEventRef = builder.prismaObject('HubEvent', {
   extensions: { model: 'HubEvent' },
   authScopes: { hubAdmin: true },
-  description: 'Something that happened to a cluster, a run or a family. Kept for 30 days.',
+  description: 'A cluster, run or family event. Retained for 30 days.',
   select: {},
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { description: 'Number of the event; they happen in its order.' }),
-    at: t.expose('at', { type: 'DateTime', description: 'When it was seen or done.' }),
-    kind: t.expose('kind', { type: HubEventKind, description: 'What happened.' }),
+    databaseId: t.exposeInt('id', { description: 'Database ID. IDs increase in chronological order.' }),
+    at: t.expose('at', { type: 'DateTime', description: 'When the event occurred or was detected.' }),
+    kind: t.expose('kind', { type: HubEventKind, description: 'Type of event.' }),
     clusterId: t.exposeString('clusterId', {
       nullable: true,
-      description: 'Id of the cluster in the clusters file.',
+      description: 'Cluster ID, as defined in the clusters file.',
     }),
-    runId: t.exposeInt('runId', { nullable: true, description: 'Number of the run that is over.' }),
+    runId: t.exposeInt('runId', { nullable: true, description: 'Database ID of the finished run.' }),
     outcome: t.expose('outcome', {
       type: RunOutcome,
       nullable: true,
       description: 'How the run ended.',
     }),
-    code: t.exposeString('code', { nullable: true, description: 'Why, as a word for programs.' }),
-    message: t.exposeString('message', { nullable: true, description: 'Why, in words.' }),
-    family: t.exposeString('family', { nullable: true, description: 'Name of the family that it is about.' }),
-    version: t.exposeString('version', { nullable: true, description: 'The version that it is about.' }),
+    code: t.exposeString('code', { nullable: true, description: 'Machine-readable reason code.' }),
+    message: t.exposeString('message', { nullable: true, description: 'Human-readable reason.' }),
+    family: t.exposeString('family', { nullable: true, description: 'Name of the affected family.' }),
+    version: t.exposeString('version', { nullable: true, description: 'Name of the affected version.' }),
     channel: t.exposeString('channel', { nullable: true, description: 'The channel that was moved.' }),
   }),
 });
@@ -51,21 +51,21 @@ const WebhookDeliveryRef = builder.prismaNode('WebhookDelivery', {
   extensions: { model: 'WebhookDelivery' },
   authScopes: { hubAdmin: true },
   nullable: true,
-  description: 'One change, or one event, on its way to one webhook. Kept for 30 days after its end.',
-  id: { field: 'id', description: 'Global id, for `node`.' },
+  description: 'The delivery of one change or event to a webhook. Retained for 30 days after completion.',
+  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
   select: {},
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { description: 'What the header `webhook-id` says.' }),
+    databaseId: t.exposeInt('id', { description: 'Database ID, sent in the `webhook-id` header.' }),
     changeId: t.exposeInt('changeId', {
-      description: '`databaseId` of the `TemplateChange` it tells of; 0 when it tells of an event.',
+      description: 'Database ID of the delivered `TemplateChange`, or 0 for an event delivery.',
     }),
     change: t.field({
       type: TemplateChangeRef,
       nullable: true,
       select: { changeId: true },
       description:
-        'The change itself; null when it tells of an event, and once it is no longer in the store.',
+        'The template change. Null for an event delivery or if the change was deleted.',
       resolve: ({ changeId }, _args, { loaders }) => loaders.change.load(changeId),
     }),
     event: t.field({
@@ -73,40 +73,40 @@ const WebhookDeliveryRef = builder.prismaNode('WebhookDelivery', {
       nullable: true,
       select: { eventId: true },
       description:
-        'The event that it tells of; null when that is a change, and once it is no longer in the store.',
+        'The event. Null for a template change delivery or if the event was deleted.',
       resolve: ({ eventId }, _args, { loaders }) => (eventId === 0 ? null : loaders.event.load(eventId)),
     }),
     state: t.field({
       type: WebhookDeliveryState,
       select: { deliveredAt: true, failedAt: true },
-      description: 'How far it is.',
+      description: 'State of the delivery.',
       resolve: (delivery) => readState(delivery),
     }),
-    attempts: t.exposeInt('attempts', { description: 'How often it was tried.' }),
+    attempts: t.exposeInt('attempts', { description: 'Number of attempts so far.' }),
     notBefore: t.expose('notBefore', {
       type: 'DateTime',
       nullable: true,
-      description: 'It is not tried again before; null when it may be at once, or is over.',
+      description: 'Earliest time of the next attempt. Null if the delivery is due immediately or has finished.',
     }),
     deliveredAt: t.expose('deliveredAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When the receiver took it.',
+      description: 'When the receiver accepted the delivery.',
     }),
     failedAt: t.expose('failedAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When it was given up.',
+      description: 'When the delivery failed permanently.',
     }),
     lastStatus: t.exposeInt('lastStatus', {
       nullable: true,
-      description: 'HTTP status of the last answer; null when the last try got none.',
+      description: 'HTTP status of the last attempt. Null if no response was received.',
     }),
     lastError: t.exposeString('lastError', {
       nullable: true,
-      description: 'Why the last try was no success, in words.',
+      description: 'Error message of the last attempt.',
     }),
-    createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When it was queued.' }),
+    createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When the delivery was queued.' }),
   }),
 });
 
@@ -120,7 +120,6 @@ interface DeliveryArguments extends PageArguments {
   readonly state?: State | null;
 }
 
-/** What a webhook was told and is to be told, the newest first. */
 const deliveryList: PagedList<DeliveryArguments, { webhookId: number; state: State | null }> = {
   model: 'WebhookDelivery',
   orders: () => [{ column: 'id', direction: 'desc' }],
@@ -141,43 +140,43 @@ export const WebhookRef = builder.prismaNode('Webhook', {
   authScopes: { hubAdmin: true },
   nullable: true,
   description:
-    'An address that is told of changes to templates, and of events, by signed POST requests. Its secret is never shown.',
-  id: { field: 'id', description: 'Global id, for `node`.' },
+    'An endpoint that receives template changes and events as signed POST requests. Its secret is never returned.',
+  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
   select: {},
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { description: 'Number of the webhook.' }),
-    url: t.exposeString('url', { description: 'Where it is told.' }),
+    databaseId: t.exposeInt('id', { description: 'Database ID of the webhook.' }),
+    url: t.exposeString('url', { description: 'Delivery URL.' }),
     kinds: t.field({
       type: [ChangeKind],
       select: { kinds: true },
-      description: 'Kinds of changes that it is told of; with `events` empty as well, everything.',
+      description: 'Template changes to deliver. If both `kinds` and `events` are empty, everything is delivered.',
       resolve: ({ kinds }) => splitList(kinds).filter(isKind),
     }),
     events: t.field({
       type: [HubEventKind],
       select: { events: true },
-      description: 'Kinds of events that it is told of; with `kinds` empty as well, everything.',
+      description: 'Events to deliver. If both `kinds` and `events` are empty, everything is delivered.',
       resolve: ({ events }) => splitList(events).filter(isEventKind),
     }),
     clusterId: t.exposeString('clusterId', {
       nullable: true,
-      description: 'Id of the only cluster that it is told of; null for all.',
+      description: 'Cluster that deliveries are restricted to. Null means all clusters.',
     }),
     active: t.exposeBoolean('active', {
-      description: 'False when it was switched off, or the receiver answered 410.',
+      description: 'False if the webhook was disabled or the receiver responded with HTTP 410.',
     }),
-    createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When it was made.' }),
-    updatedAt: t.expose('updatedAt', { type: 'DateTime', description: 'When it was last changed.' }),
+    createdAt: t.expose('createdAt', { type: 'DateTime', description: 'Creation time.' }),
+    updatedAt: t.expose('updatedAt', { type: 'DateTime', description: 'Last modification time.' }),
     deliveries: t.connection(
       {
         type: WebhookDeliveryRef,
         select: { id: true },
         complexity: pageComplexity,
-        args: { state: t.arg({ type: WebhookDeliveryState, description: 'Only those that are this far.' }) },
-        description: 'What it was told and is to be told, the newest first.',
-        resolve: ({ id }, given, context, info) => {
-          const args = { ...given, webhookId: id };
+        args: { state: t.arg({ type: WebhookDeliveryState, description: 'Filter by delivery state.' }) },
+        description: 'Past and pending deliveries, newest first.',
+        resolve: ({ id }, pageArgs, context, info) => {
+          const args = { ...pageArgs, webhookId: id };
           return resolvePage(deliveryList, { args, context, info }, (rows) =>
             context.prisma.webhookDelivery.findMany(rows),
           );
@@ -188,24 +187,24 @@ export const WebhookRef = builder.prismaNode('Webhook', {
         description: 'A page of deliveries.',
         fields: (c) => ({ totalCount: c.int(totalCountField) }),
       },
-      { name: 'WebhookDeliveryEdge', description: 'One row of a page of deliveries.' },
+      { name: 'WebhookDeliveryEdge', description: 'A delivery and its cursor.' },
     ),
   }),
 });
 
-function isKind(word: string): word is stored.ChangeKind {
-  return Object.hasOwn(stored.ChangeKind, word);
+function isKind(value: string): value is stored.ChangeKind {
+  return Object.hasOwn(stored.ChangeKind, value);
 }
 
-function isEventKind(word: string): word is stored.HubEventKind {
-  return Object.hasOwn(stored.HubEventKind, word);
+function isEventKind(value: string): value is stored.HubEventKind {
+  return Object.hasOwn(stored.HubEventKind, value);
 }
 
 builder.queryField('webhooks', (t) =>
   t.prismaField({
     type: ['Webhook'],
     authScopes: { hubAdmin: true },
-    description: 'The webhooks in the order they were made.',
+    description: 'Lists webhooks, oldest first.',
     resolve: (query, _parent, _args, { prisma }) =>
       prisma.webhook.findMany({ ...query, orderBy: { id: 'asc' } }),
   }),

@@ -10,8 +10,8 @@ import { partSeparator, type PlanScope, type ResultRow, type RootField, type Roo
 import { createValueWriter, type WriteValue } from './value-json.ts';
 
 /**
- * Plans a field that is arranged from facts of many rows: the statement gives the facts, and writes of each row what is
- * selected of it where the answer leads to it. The arrangement is the resolver's own.
+ * Plans an aggregate field. One statement returns both the aggregation input and the serialized selection of
+ * each row. The planner then calls the same `aggregate` function as the resolver.
  */
 export function planAggregate(
   read: AggregateRead,
@@ -20,7 +20,7 @@ export function planAggregate(
   const rows = new EmbeddedRows(scope);
   const write = createValueWriter(type, selected, {
     selectionContext: scope.selectionContext,
-    embed: (shown, field) => rows.show(shown, field),
+    embed: (rowType, field) => rows.register(rowType, field),
   });
   if (!write) return undefined;
   const select = read.select(request.values, scope.target, {
@@ -30,40 +30,43 @@ export function planAggregate(
   if (rows.needsResolver) return undefined;
   const parse = memoizeByIdentity((found: readonly ResultRow[]) => {
     const [{ facts, written }] = aggregateResultSchema.parse(found);
-    const arranged = parseAggregateRows(read, facts, scope.target);
-    rows.remember(arranged, written ?? '');
-    return arranged;
+    const parsedRows = parseAggregateRows(read, facts, scope.target);
+    rows.remember(parsedRows, written ?? '');
+    return parsedRows;
   });
   return {
     statement: collectRows(select),
     cacheModels: read.cacheModels && [...read.cacheModels, ...rows.findModels()],
     write: (found, values) => {
-      const arranged = parse(found);
-      if (read.needsResolver?.(arranged, values)) throw new ResolverFallback();
-      return write(read.aggregate(arranged, values));
+      const parsedRows = parse(found);
+      if (read.needsResolver?.(parsedRows, values)) throw new ResolverFallback();
+      return write(read.aggregate(parsedRows, values));
     },
   };
 }
 
-/** What was kept is given again as the same object: it is worked out once. */
+/**
+ * Memoizes by object identity. The result cache returns the same object on each hit, so it is parsed only
+ * once.
+ */
 function memoizeByIdentity<Key extends object, Value extends object>(
-  work: (key: Key) => Value,
+  compute: (key: Key) => Value,
 ): (key: Key) => Value {
-  const known = new WeakMap<Key, Value>();
+  const cache = new WeakMap<Key, Value>();
   return (key) => {
-    let value = known.get(key);
-    if (!value) known.set(key, (value = work(key)));
+    let value = cache.get(key);
+    if (!value) cache.set(key, (value = compute(key)));
     return value;
   };
 }
 
-/** A field that leads to a row of a type. */
+/** A field inside an aggregate that returns a database row. */
 interface EmbeddedField {
   readonly type: GraphQLObjectType;
   readonly field: SelectedField;
 }
 
-/** Rows that an arrangement shows: what is selected of them, and what was written of those that were found. */
+/** Tracks the selections on database rows inside an aggregate, and each row's JSON for those selections. */
 class EmbeddedRows {
   readonly #scope: PlanScope;
   readonly #selections: EmbeddedField[] = [];
@@ -74,16 +77,16 @@ class EmbeddedRows {
     this.#scope = scope;
   }
 
-  show(type: GraphQLObjectType, field: SelectedField): WriteValue {
-    const place = this.#selections.push({ type, field }) - 1;
+  register(type: GraphQLObjectType, field: SelectedField): WriteValue {
+    const index = this.#selections.push({ type, field }) - 1;
     return (row) => {
-      const text = typeof row === 'object' && row !== null ? this.#texts.get(row)?.[place] : undefined;
+      const text = typeof row === 'object' && row !== null ? this.#texts.get(row)?.[index] : undefined;
       if (text === undefined) throw new ResolverFallback();
       return text;
     };
   }
 
-  /** Writes of a row all that is selected of it. */
+  /** Builds SQL that serializes every registered selection of a row. */
   write(row: RowRef) {
     const parts = this.#selections.map(({ type, field }) =>
       writeRow(
@@ -92,10 +95,10 @@ class EmbeddedRows {
       ),
     );
     this.needsResolver = parts.includes(undefined);
-    return joinParts(parts.flatMap((part, place) => [place === 0 ? '' : partSeparator, ...(part ?? [])]));
+    return joinParts(parts.flatMap((part, index) => [index === 0 ? '' : partSeparator, ...(part ?? [])]));
   }
 
-  /** The tables (by Prisma's names) that what is selected of them is read from. */
+  /** Returns the Prisma models that the selections read. */
   findModels(): readonly string[] {
     if (this.#selections.length === 0) return [];
     const { schema, fragments } = this.#scope.selectionContext;
@@ -106,14 +109,14 @@ class EmbeddedRows {
   remember(rows: readonly unknown[], written: string): void {
     if (this.#selections.length === 0) return;
     const texts = written.split(rowSeparator);
-    for (const [place, row] of rows.entries()) {
+    for (const [index, row] of rows.entries()) {
       if (typeof row === 'object' && row !== null)
-        this.#texts.set(row, (texts[place] ?? '').split(partSeparator));
+        this.#texts.set(row, (texts[index] ?? '').split(partSeparator));
     }
   }
 }
 
-/** What a field selects of its row, as a document says it. */
+/** Wraps a field's selection sets in fragments, so that `findModels` can visit them. */
 function toFragments({ type, field }: EmbeddedField): FragmentDefinitionNode[] {
   const name = { kind: Kind.NAME, value: type.name } as const;
   const typeCondition = { kind: Kind.NAMED_TYPE, name } as const;

@@ -10,7 +10,7 @@ import type { RowRef } from '../../../store/sql/row-ref.ts';
 import { raw, sql, type Sql } from '../../../store/sql/sql.ts';
 import { ResolverFallback, type JsonParts, type Placeholders } from './json-parts.ts';
 
-/** Columns of these types are shown by fields of types that write them the same way. */
+/** Maps each Prisma column type to the GraphQL scalars that serialize it identically. */
 const compatibleScalars: Readonly<Record<string, readonly string[]>> = {
   Int: ['Int', 'Float'],
   Float: ['Float'],
@@ -20,14 +20,14 @@ const compatibleScalars: Readonly<Record<string, readonly string[]>> = {
   DateTime: ['DateTime'],
 };
 
-/** Whether a column can be written as a field of a type shows it. */
+/** Returns whether the column's JSON encoding is valid for the GraphQL type. */
 export function isColumnCompatible(row: RowRef, name: string, type: GraphQLNamedType): boolean {
   const column = row.describe(name);
-  if (column.isEnum) return isEnumType(type) && type.getValues().every((one) => one.name === one.value);
+  if (column.isEnum) return isEnumType(type) && type.getValues().every((member) => member.name === member.value);
   return isScalarType(type) && (compatibleScalars[column.type]?.includes(type.name) ?? false);
 }
 
-/** Writes a column as the answer has it, as JSON. */
+/** Builds SQL that serializes a column as it appears in a GraphQL response. */
 export function writeColumn(row: RowRef, name: string, placeholders: Placeholders): JsonParts {
   const column = row.visibleColumn(name);
   const { type, isEnum, nullable } = row.describe(name);
@@ -48,13 +48,13 @@ export function writeColumn(row: RowRef, name: string, placeholders: Placeholder
   }
 }
 
-/** Writes a whole number, or null where it is the one that stands for no value. */
+/** Serializes an integer column, mapping the sentinel `none` to null. */
 export function writeNumberOr(column: Sql, none: number): JsonParts {
   return [orNull(asText(sql`nullif(${column}, ${raw(String(none))})`))];
 }
 
-function finishFloat(written: string): string {
-  const [value] = asList(JSON.parse(written));
+function finishFloat(json: string): string {
+  const [value] = asList(JSON.parse(json));
   return JSON.stringify(decodeColumn({ type: 'Float' }, value));
 }
 
@@ -77,13 +77,19 @@ function writeText(row: RowRef, column: Sql, nullable: boolean): Sql {
   return nullable ? orNull(asText(sql`to_json(${column})`)) : sql`to_json(${column})`;
 }
 
-/** As the scalar does: a number as long as JavaScript's are exact, else a text. */
+/**
+ * Serializes like the BigInt scalar: as a number within JavaScript's safe integer range, otherwise as a
+ * string.
+ */
 function writeBigInt(column: Sql): Sql {
   return sql`CASE WHEN ${column} IS NULL THEN 'null'
     WHEN ${column} BETWEEN -9007199254740991 AND 9007199254740991 THEN ${asText(column)} ELSE '"' || ${column} || '"' END`;
 }
 
-/** Prisma stores times in SQLite as `2024-01-15T10:30:00.000+00:00`; what others wrote in another form is finished later. */
+/**
+ * Serializes a timestamp as ISO 8601. In SQLite, Prisma's format (`2024-01-15T10:30:00.000+00:00`) is
+ * converted in SQL; other formats use a placeholder.
+ */
 function writeTime(row: RowRef, name: string, placeholders: Placeholders): Sql {
   const column = row.column(name);
   if (row.target.provider !== 'sqlite')
@@ -93,8 +99,8 @@ function writeTime(row: RowRef, name: string, placeholders: Placeholders): Sql {
     WHEN ${column} IS NULL THEN 'null' ELSE ${other} END`;
 }
 
-function finishTime(written: string): string {
-  const time = decodeTimestamp(JSON.parse(written));
+function finishTime(json: string): string {
+  const time = decodeTimestamp(JSON.parse(json));
   if (Number.isNaN(time.getTime())) throw new ResolverFallback();
   return JSON.stringify(time);
 }

@@ -1,12 +1,12 @@
 import { join, raw, sql, type Sql } from '../../../store/sql/sql.ts';
 
-/** A text in pieces: those that are known, and SQL expressions for the others, none of which is NULL. */
+/** JSON text as a sequence of literal strings and non-NULL SQL expressions. */
 export type JsonParts = readonly (string | Sql)[];
 
-/** Most arguments that one call of `concat` is given: PostgreSQL takes 100. */
+/** Maximum arguments per `concat` call. PostgreSQL allows 100. */
 const maxArguments = 90;
 
-/** Writes pieces as one SQL expression. */
+/** Concatenates parts into one SQL expression. */
 export function joinParts(parts: JsonParts): Sql {
   const pieces = mergeLiterals(parts).map((part) => (typeof part === 'string' ? quote(part) : part));
   const [only] = pieces;
@@ -32,56 +32,58 @@ function mergeLiterals(parts: JsonParts): JsonParts {
   return merged.length > 1 ? merged.filter((part) => part !== '') : merged;
 }
 
-/** Only for texts of this program and names of a document, which are letters and digits. */
+/** Quotes a SQL literal. Use only for constants and GraphQL names, never for arbitrary input. */
 function quote(text: string): Sql {
   return raw(`'${text.replaceAll("'", "''")}'`);
 }
 
 /**
- * Values that the database does not write as they are answered, such as global ids and what is worked out by a function.
- * It writes what they are made of, as JSON between marks; what stands between marks is finished afterwards. JSON has no
- * such characters.
+ * Delimits a placeholder: a value that SQL cannot format, such as a global ID or a computed field. The
+ * statement emits the raw input between delimiters, and JavaScript formats it afterwards. These control
+ * characters cannot occur unescaped in JSON.
  */
 const placeholderDelimiter = '\u0001';
 const placeholderSeparator = '\u0002';
 
-/** Makes the final text of a value of what the database wrote. `now` gives epoch milliseconds. */
-export type PlaceholderFormatter = (written: string, now: () => number) => string;
+/** Converts the raw content of a placeholder into its final text. `now` returns epoch milliseconds. */
+export type PlaceholderFormatter = (content: string, now: () => number) => string;
 
-/** The ways to finish values of one plan. */
+/** Registry of the placeholder formatters of one plan. */
 export class Placeholders {
   readonly #formatters: PlaceholderFormatter[] = [];
   readonly #indexes = new Map<unknown, number>();
 
-  /** Pieces of a value that is finished by `finish`; the same `key` means the same way. */
-  add(key: unknown, written: JsonParts, finish: PlaceholderFormatter): JsonParts {
-    let place = this.#indexes.get(key);
-    if (place === undefined) {
-      place = this.#formatters.push(finish) - 1;
-      this.#indexes.set(key, place);
+  /** Wraps parts in a placeholder that `finish` will format. Calls with the same `key` share a formatter. */
+  add(key: unknown, content: JsonParts, finish: PlaceholderFormatter): JsonParts {
+    let index = this.#indexes.get(key);
+    if (index === undefined) {
+      index = this.#formatters.push(finish) - 1;
+      this.#indexes.set(key, index);
     }
-    return [`${placeholderDelimiter}${place}${placeholderSeparator}`, ...written, placeholderDelimiter];
+    return [`${placeholderDelimiter}${index}${placeholderSeparator}`, ...content, placeholderDelimiter];
   }
 
-  /** The same as an expression. */
-  addSql(key: unknown, written: Sql, finish: PlaceholderFormatter): Sql {
-    return joinParts(this.add(key, [written], finish));
+  /** Like `add`, but returns a single SQL expression. */
+  addSql(key: unknown, content: Sql, finish: PlaceholderFormatter): Sql {
+    return joinParts(this.add(key, [content], finish));
   }
 
-  /** Finishes what stands between marks. */
+  /** Replaces every placeholder in the text with its formatted value. */
   finish(text: string, now: () => number): string {
     if (!text.includes(placeholderDelimiter)) return text;
     const pieces = text.split(placeholderDelimiter);
-    for (let place = 1; place < pieces.length; place += 2) {
-      const piece = pieces[place] ?? '';
+    for (let index = 1; index < pieces.length; index += 2) {
+      const piece = pieces[index] ?? '';
       const end = piece.indexOf(placeholderSeparator);
-      const way = this.#formatters[Number(piece.slice(0, end))];
-      if (!way) throw new TypeError('a mark without a way to finish it');
-      pieces[place] = way(piece.slice(end + 1), now);
+      const format = this.#formatters[Number(piece.slice(0, end))];
+      if (!format) throw new TypeError('No formatter is registered for a placeholder in the SQL result');
+      pieces[index] = format(piece.slice(end + 1), now);
     }
     return pieces.join('');
   }
 }
 
-/** What is found in the store is to be told by the resolvers: they make an error of it. */
+/**
+ * Aborts planned execution so that the resolvers run the query, usually to produce the proper GraphQL error.
+ */
 export class ResolverFallback extends Error {}

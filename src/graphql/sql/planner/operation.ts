@@ -20,45 +20,44 @@ import { planRoot } from './root-fields.ts';
 import { collectFields, type SelectedField, type SelectionContext } from './selections.ts';
 import type { RootRequest, ResultRow } from './types.ts';
 
-/** How an operation is answered, with values of a shape. */
+/** A compiled operation, reusable for all variables of the same shape. */
 export interface Plan {
   readonly fields: readonly PlannedField[];
   readonly placeholders: Placeholders;
 }
 
-/** A field of Query under the key of its answer. */
+/** A compiled root field. `key` is its response key (alias or name). */
 export interface PlannedField {
   readonly key: string;
-  /** Absent where nothing has to be read. */
+  /** Absent for `__typename`, which needs no query. */
   readonly statement?: PreparedStatement;
-  /** Absent where what was found is not kept. */
+  /** Absent if the result is not cached. */
   readonly cacheKey?: ResultCacheKey | undefined;
   write(found: readonly ResultRow[], values: unknown): string;
 }
 
-/** How what a statement found is kept for others. */
 export interface ResultCacheKey {
-  /** Stands for its text, which is long. */
+  /** Hash of the SQL text. */
   readonly statement: string;
-  /** The tables (by Prisma's names) that it is true of until they are written. */
+  /** Prisma models whose writes invalidate the cached result. */
   readonly models: readonly string[];
 }
 
-/** Plans an operation. undefined when one of its fields is left alone, and so the whole. */
+/** Compiles an operation. Returns undefined if any field needs a resolver. */
 export function planOperation(
   roots: readonly (SelectedRoot & { request: RootRequest })[],
   { selectionContext, target }: { selectionContext: SelectionContext; target: SqlTarget },
 ): Plan | undefined {
   const placeholders = new Placeholders();
   const fields: PlannedField[] = [];
-  for (const { selected, described, request } of roots) {
+  for (const { selected, descriptor, request } of roots) {
     const { key } = selected;
-    if (!described) {
+    if (!descriptor) {
       fields.push({ key, write: () => JSON.stringify(selectionContext.schema.getQueryType()?.name) });
       continue;
     }
-    const plan = planRoot(described.read, {
-      type: described.field.type,
+    const plan = planRoot(descriptor.read, {
+      type: descriptor.field.type,
       selected,
       request: { form: request.form, values: parameterize(request.values) },
       scope: { selectionContext, placeholders, target },
@@ -74,18 +73,17 @@ export function planOperation(
   return { fields, placeholders };
 }
 
-/** An operation with its fragments. */
 export interface Operation {
   readonly definition: OperationDefinitionNode;
   readonly fragments: ReadonlyMap<string, FragmentDefinitionNode>;
-  /** The variables that `@skip` and `@include` go by. */
+  /** Names of the variables used by `@skip` and `@include`. */
   readonly directiveVariables: readonly string[];
 }
 
-/** Reads a document of one operation. */
+/** Extracts the operation and fragments from a single-operation document. */
 export function readOperation(document: DocumentNode): Operation | undefined {
-  const definition = document.definitions.find((one) => one.kind === Kind.OPERATION_DEFINITION);
-  const fragments = document.definitions.filter((one) => one.kind === Kind.FRAGMENT_DEFINITION);
+  const definition = document.definitions.find((item) => item.kind === Kind.OPERATION_DEFINITION);
+  const fragments = document.definitions.filter((item) => item.kind === Kind.FRAGMENT_DEFINITION);
   if (!definition) return undefined;
   return {
     definition,
@@ -97,21 +95,21 @@ export function readOperation(document: DocumentNode): Operation | undefined {
 function listDirectiveVariables(document: DocumentNode): string[] {
   const names = new Set<string>();
   visit(document, {
-    [Kind.DIRECTIVE]: ({ arguments: given = [] }) => {
-      for (const { value } of given) if (value.kind === Kind.VARIABLE) names.add(value.name.value);
+    [Kind.DIRECTIVE]: ({ arguments: args = [] }) => {
+      for (const { value } of args) if (value.kind === Kind.VARIABLE) names.add(value.name.value);
     },
   });
   return [...names];
 }
 
-/** A field of Query that is selected, and how it is read. */
+/** A selected root field and its read descriptor. */
 export interface SelectedRoot {
   readonly selected: SelectedField;
   /** Absent for `__typename`. */
-  readonly described?: { readonly field: GraphQLField<unknown, unknown>; readonly read: RootRead };
+  readonly descriptor?: { readonly field: GraphQLField<unknown, unknown>; readonly read: RootRead };
 }
 
-/** The fields that an operation selects. undefined when one is not described: the whole is left alone. */
+/** Collects the root fields of an operation. Returns undefined if any of them has no read descriptor. */
 export function selectRoots(
   operation: Operation,
   selectionContext: SelectionContext,
@@ -122,19 +120,19 @@ export function selectRoots(
   for (const selected of collectFields(query, [operation.definition.selectionSet], selectionContext)) {
     const field = query.getFields()[selected.name];
     const read = field?.extensions.rootRead;
-    if (field && read) roots.push({ selected, described: { field, read } });
+    if (field && read) roots.push({ selected, descriptor: { field, read } });
     else if (selected.name === '__typename') roots.push({ selected });
     else return undefined;
   }
   return roots;
 }
 
-/** Values in one place after another. */
+/** A value that is passed to a statement as a bind parameter. */
 export type BindValue = Exclude<SqlValue, Parameter | boolean>;
 
 /**
- * Takes values apart: a text for their shape, which is the same for all that a statement of the same form answers, and
- * the values that are given to it. Truth values and null are part of the shape.
+ * Returns the structure of a value as a plan cache key, and appends its scalars to `bindValues`. Booleans and
+ * null are part of the key because they can change the SQL text.
  */
 export function extractShape(value: unknown, bindValues: BindValue[]): string {
   if (isBindValue(value)) {
@@ -142,17 +140,17 @@ export function extractShape(value: unknown, bindValues: BindValue[]): string {
     return '?';
   }
   if (typeof value !== 'object' || value === null) return String(value);
-  if (Array.isArray(value)) return `[${value.map((one) => extractShape(one, bindValues)).join()}]`;
+  if (Array.isArray(value)) return `[${value.map((item) => extractShape(item, bindValues)).join()}]`;
   let shape = '{';
   for (const [name, inner] of Object.entries(value)) shape += `${name}:${extractShape(inner, bindValues)},`;
   return `${shape}}`;
 }
 
-/** The same values with parameters in place of those that are given to the statement, numbered in the same order. */
-function parameterize(value: unknown, count = { places: 0 }): unknown {
-  if (isBindValue(value)) return new Parameter(count.places++);
+/** Replaces bind values with parameters, numbered in the order that `extractShape` collects them. */
+function parameterize(value: unknown, count = { next: 0 }): unknown {
+  if (isBindValue(value)) return new Parameter(count.next++);
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map((one) => parameterize(one, count));
+  if (Array.isArray(value)) return value.map((item) => parameterize(item, count));
   return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, parameterize(inner, count)]));
 }
 

@@ -13,14 +13,14 @@ import { collectSubfields, type SelectedField } from './selections.ts';
 import { partSeparator, type PlanScope, type RootField, type RootPlan } from './types.ts';
 import { writeObject } from './value-json.ts';
 
-/** A page that was found: of each row what was written of it, its position last. */
+/** A page in which each row holds one JSON string per selection, followed by its cursor position. */
 interface SerializedPage extends Page<readonly string[]> {
   readonly total: number;
 }
 
 type WritePage = (page: SerializedPage) => string;
 
-/** Collects what a statement has to write of each row of a page, and whether it has to count. */
+/** Collects the outputs that a page query needs: row selections, cursor positions and the total count. */
 class PageColumns {
   readonly row: RowRef;
   readonly scope: PlanScope;
@@ -34,7 +34,7 @@ class PageColumns {
     this.scope = scope;
   }
 
-  /** Has rows written as objects of a type; returns the place of their texts. */
+  /** Registers a row selection and returns its index, or undefined if it needs a resolver. */
   add(type: GraphQLObjectType, selected: SelectedField): number | undefined {
     const fields = collectSubfields(type, selected, this.scope.selectionContext);
     const parts = writeRow({ type, fields, row: this.row }, this.scope);
@@ -43,7 +43,9 @@ class PageColumns {
   }
 }
 
-/** Plans a connection: the statement writes its rows and their positions, and counts, as far as that is selected. */
+/**
+ * Plans a connection as one statement that reads rows, cursors and the total count only if they are selected.
+ */
 export function planPage(
   { list }: PageRead,
   { type, selected, request, scope }: RootField<PageRequest<unknown>['form'], PageRequest<unknown>['values']>,
@@ -93,7 +95,7 @@ function readPage(
   { found, total }: z.output<typeof pageResultSchema>[0],
   request: PageRequest<unknown>,
 ): SerializedPage {
-  const rows = found === null ? [] : found.split(rowSeparator).map((one) => one.split(partSeparator));
+  const rows = found === null ? [] : found.split(rowSeparator).map((json) => json.split(partSeparator));
   return { ...toPage(rows, request), total };
 }
 
@@ -109,8 +111,8 @@ function writeConnectionField(
   }
   if (!isObjectType(type)) return undefined;
   if (field.name === 'nodes') {
-    const place = columns.add(type, field);
-    return place === undefined ? undefined : ({ rows }) => `[${rows.map((row) => row[place]).join(',')}]`;
+    const index = columns.add(type, field);
+    return index === undefined ? undefined : ({ rows }) => `[${rows.map((row) => row[index]).join(',')}]`;
   }
   if (field.name === 'edges') return writeEdges(type, field, columns);
   return field.name === 'pageInfo' ? writePageInfo(type, field, columns) : undefined;
@@ -129,10 +131,10 @@ function writeEdges(
         columns.hasPositions = true;
         return (row) => `"${writeCursor(row.at(-1) ?? '')}"`;
       }
-      const shown = getNamedType(type.getFields()[field.name]?.type);
-      if (field.name !== 'node' || !isObjectType(shown)) return undefined;
-      const place = columns.add(shown, field);
-      return place === undefined ? undefined : (row) => row[place] ?? '';
+      const nodeType = getNamedType(type.getFields()[field.name]?.type);
+      if (field.name !== 'node' || !isObjectType(nodeType)) return undefined;
+      const index = columns.add(nodeType, field);
+      return index === undefined ? undefined : (row) => row[index] ?? '';
     },
   });
   return write && (({ rows }) => `[${rows.map(write).join(',')}]`);

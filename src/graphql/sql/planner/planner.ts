@@ -26,42 +26,43 @@ import { ResultCache } from './result-cache.ts';
 import { parseRootRequest } from './root-fields.ts';
 import type { ResultRow, RootRequest } from './types.ts';
 
-/** Answers queries by SQL that writes the answer, where every field that they select says how it is read. */
+/**
+ * Compiles GraphQL queries into SQL that builds the JSON response. Every selected field must have a read
+ * descriptor.
+ */
 export interface Planner {
   /**
-   * Answers a query: the whole result as JSON. undefined when it is left alone, as a whole: its resolvers answer it, and
-   * tell what is wrong with it.
+   * Executes a query and returns the response as JSON. Returns undefined if the query is unsupported or
+   * invalid; the caller must then execute it with the resolvers.
    */
   execute(request: PlannedRequest): Promise<string | undefined>;
 }
 
-/** A query as it was prepared. */
 export interface PlannedRequest {
-  /** One operation, which is a query, and its fragments. */
+  /** A single query operation and its fragments. */
   readonly document: DocumentNode;
   readonly variables: Record<string, unknown>;
-  /** Where it is read, and for whom. */
+  /** The database, restricted to the caller's access scope. */
   readonly store: Store;
-  /** Whether any number of rows may be asked for. */
+  /** Removes the page size limit. */
   readonly unlimited: boolean;
-  /** Gives epoch milliseconds; asked only where the answer depends on it. */
+  /** Returns epoch milliseconds. Called only if the response depends on the time. */
   readonly now: () => number;
 }
 
-/** Makes the planner of a server. */
-export function createPlanner(schema: GraphQLSchema, kept: Pick<Store, 'revision' | 'tables'>): Planner {
-  const known = new WeakMap<DocumentNode, CachedOperation>();
+export function createPlanner(schema: GraphQLSchema, cacheStore: Pick<Store, 'revision' | 'tables'>): Planner {
+  const cache = new WeakMap<DocumentNode, CachedOperation>();
   const plans = createPlanCache();
-  const resultCache = new ResultCache(kept);
+  const resultCache = new ResultCache(cacheStore);
   return {
     execute: async ({ document, variables, store, unlimited, now }) => {
-      let operation = known.get(document);
-      if (!operation) known.set(document, (operation = new CachedOperation(document, { schema, plans })));
+      let operation = cache.get(document);
+      if (!operation) cache.set(document, (operation = new CachedOperation(document, { schema, plans })));
       try {
-        const ready = operation.prepare(variables, { target: store, unlimited });
-        return ready && (await execute(ready, { store, resultCache, now }));
+        const boundPlan = operation.prepare(variables, { target: store, unlimited });
+        return boundPlan && (await execute(boundPlan, { store, resultCache, now }));
       } catch (error) {
-        // What is wrong is found again, and told, by the resolvers.
+        // The resolvers will hit the same error and report it properly.
         if (error instanceof ResolverFallback || error instanceof GraphQLError) return undefined;
         throw error;
       }
@@ -69,7 +70,6 @@ export function createPlanner(schema: GraphQLSchema, kept: Pick<Store, 'revision
   };
 }
 
-/** What a plan is executed with. */
 interface Execution {
   readonly store: Store;
   readonly resultCache: ResultCache;
@@ -77,13 +77,13 @@ interface Execution {
 }
 
 async function execute({ plan, request }: BoundPlan, execution: Execution): Promise<string> {
-  const answers = await Promise.all(
-    plan.fields.map(async (field, place) => {
-      const { values, bindValues = [] } = request[place] ?? {};
+  const members = await Promise.all(
+    plan.fields.map(async (field, index) => {
+      const { values, bindValues = [] } = request[index] ?? {};
       return `"${field.key}":${field.write(await queryField(field, bindValues, execution), values)}`;
     }),
   );
-  return plan.placeholders.finish(`{"data":{${answers.join(',')}}}`, execution.now);
+  return plan.placeholders.finish(`{"data":{${members.join(',')}}}`, execution.now);
 }
 
 async function queryField(
@@ -93,37 +93,36 @@ async function queryField(
 ): Promise<readonly ResultRow[]> {
   if (!statement) return [];
   const values = statement.bind(bindValues);
-  // Taken out of what Prisma found: V8 keeps that until its next full collection, for the sake of a getter of
-  // Prisma's promise, and an answer is large.
-  const ask = async () =>
+  // Move the large rows out of Prisma's result array. A getter on Prisma's promise keeps that array alive
+  // until V8's next full garbage collection.
+  const query = async () =>
     (await store.prisma.$queryRawUnsafe<ResultRow[]>(statement.text, ...values)).splice(0);
   return cacheKey
-    ? resultCache.read(`${cacheKey.statement}${JSON.stringify(values)}`, cacheKey.models, ask)
-    : ask();
+    ? resultCache.read(`${cacheKey.statement}${JSON.stringify(values)}`, cacheKey.models, query)
+    : query();
 }
 
-/** Choices of `@skip` and `@include` that are remembered of one operation. */
+/** Maximum cached combinations of `@skip` and `@include` values per operation. */
 const maxDirectiveVariants = 20;
 
-/** A plan, and what this request gives it. */
+/** A plan together with the values of one request. */
 export interface BoundPlan {
   readonly plan: Plan;
-  /** Of each field of the plan: what it was asked, and the values of its parameters. */
+  /** The parsed arguments and bind values of each root field, in plan order. */
   readonly request: readonly { readonly values: unknown; readonly bindValues: readonly BindValue[] }[];
 }
 
 /**
- * Characters of all kept plans together, and of the longest: a filter by thousands of values makes a statement as long, and
- * another one for each number of them.
+ * Size limits of the plan cache and of one entry, in characters. A large `in` filter produces a long
+ * statement, and a different one for every list length.
  */
 const [maxPlanCacheSize, maxCachedPlanSize] = [5_000_000, 50_000];
-/** What a plan takes besides its statements, in characters. */
+/** Fixed size overhead per cached plan, in characters. */
 const planOverhead = 2000;
 
-/** The plans of all operations: one for each shape of an operation's variables, and each choice of what there is. */
+/** Plans keyed by operation, directive values, access scope and argument shape. */
 export type PlanCache = LRUCache<string, { plan: Plan | undefined }>;
 
-/** Makes room for plans. */
 export function createPlanCache(): PlanCache {
   return new LRUCache({
     maxSize: maxPlanCacheSize,
@@ -134,10 +133,10 @@ export function createPlanCache(): PlanCache {
   });
 }
 
-/** An operation that was asked before, with what is known of it. */
+/** Caches the root fields and plans of one operation across requests. */
 export class CachedOperation {
   readonly #schema: GraphQLSchema;
-  /** Begins the keys of its plans. */
+  /** Prefix of this operation's plan cache keys. */
   readonly #name: string;
   readonly #operation: Operation | undefined;
   readonly #variants = new LRUCache<string, { roots: readonly SelectedRoot[] | undefined }>({
@@ -153,58 +152,57 @@ export class CachedOperation {
   }
 
   /**
-   * Finds the plan for a request, or makes it. undefined when the operation is left alone with these variables.
-   *
-   * @throws {GraphQLError | LeaveAlone} when something that is given does not fit.
+   * Returns the plan for a request, compiling it if necessary, or undefined if the operation needs resolvers.
+   * @throws {GraphQLError | ResolverFallback} If a variable or argument is invalid.
    */
-  prepare(given: Record<string, unknown>, reader: PageReader): BoundPlan | undefined {
+  prepare(rawVariables: Record<string, unknown>, reader: PageReader): BoundPlan | undefined {
     if (!this.#operation) return undefined;
     const { definition, fragments, directiveVariables } = this.#operation;
     const { variableValues: variables } = getVariableValues(
       this.#schema,
       definition.variableDefinitions ?? [],
-      given,
+      rawVariables,
     );
     if (!variables) throw new ResolverFallback();
     const selectionContext = { schema: this.#schema, fragments, variables };
-    const choice = directiveVariables.map((name) => String(variables.coerced[name])).join();
-    const { roots } = getOrCreate(this.#variants, choice, () => ({
+    const variantKey = directiveVariables.map((name) => String(variables.coerced[name])).join();
+    const { roots } = getOrCreate(this.#variants, variantKey, () => ({
       roots: this.#operation && selectRoots(this.#operation, selectionContext),
     }));
     if (!roots) return undefined;
-    const askedRoots = roots.map((root) => ({
+    const parsedRoots = roots.map((root) => ({
       ...root,
       request: this.#parseRequest(root, variables, reader),
     }));
-    let shape = `${this.#name}\n${choice}\n${JSON.stringify(reader.target.scope)}`;
-    const request = askedRoots.map(({ request: { form, values } }) => {
+    let shape = `${this.#name}\n${variantKey}\n${JSON.stringify(reader.target.scope)}`;
+    const request = parsedRoots.map(({ request: { form, values } }) => {
       const bindValues: BindValue[] = [];
       shape += `\n${JSON.stringify(form)}${extractShape(values, bindValues)}`;
       return { values, bindValues };
     });
     const { plan } = getOrCreate(this.#plans, shape, () => ({
-      plan: planOperation(askedRoots, { selectionContext, target: reader.target }),
+      plan: planOperation(parsedRoots, { selectionContext, target: reader.target }),
     }));
     return plan && { plan, request };
   }
 
   #parseRequest(
-    { described, selected }: SelectedRoot,
+    { descriptor, selected }: SelectedRoot,
     variables: VariableValues,
     reader: PageReader,
   ): RootRequest {
-    if (!described) return { form: null, values: null };
-    const args = getArgumentValues(described.field, selected.nodes[0], variables);
-    return parseRootRequest(described.read, args, { ...reader, schema: this.#schema });
+    if (!descriptor) return { form: null, values: null };
+    const args = getArgumentValues(descriptor.field, selected.nodes[0], variables);
+    return parseRootRequest(descriptor.read, args, { ...reader, schema: this.#schema });
   }
 }
 
 function getOrCreate<Value extends object>(
-  known: LRUCache<string, Value>,
+  cache: LRUCache<string, Value>,
   key: string,
-  make: () => Value,
+  create: () => Value,
 ): Value {
-  let value = known.get(key);
-  if (!value) known.set(key, (value = make()));
+  let value = cache.get(key);
+  if (!value) cache.set(key, (value = create()));
   return value;
 }

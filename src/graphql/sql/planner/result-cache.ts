@@ -4,9 +4,9 @@ import { resolveTableNames } from '../../../store/sql/tables.ts';
 import type { Store } from '../../../store/store.ts';
 import type { ResultRow } from './types.ts';
 
-/** What all kept answers of statements take together at most, characters. */
+/** Maximum total size of cached results, in characters. */
 const maxResultCacheSize = 2_000_000;
-/** What one takes besides its texts. */
+/** Fixed size overhead per cache entry. */
 const resultOverhead = 500;
 
 interface CachedResult {
@@ -15,8 +15,8 @@ interface CachedResult {
 }
 
 /**
- * What statements gave that look at many rows to tell little, such as counts: it is true for every document until one of
- * their tables is written.
+ * Caches small results of expensive statements, such as counts. Entries are shared across operations and stay
+ * valid until one of their tables changes.
  */
 export class ResultCache {
   readonly #store: Pick<Store, 'revision' | 'tables'>;
@@ -29,17 +29,17 @@ export class ResultCache {
     this.#store = store;
   }
 
-  /** Gives what is known under a key, or has it read. The key says which rows of `models` (Prisma's names) it is of. */
+  /** Returns the cached rows, or calls `read` if there are none or one of the Prisma `models` has changed. */
   async read(
     key: string,
     models: readonly string[],
     read: () => Promise<readonly ResultRow[]>,
   ): Promise<readonly ResultRow[]> {
-    // Before the statement: what is written meanwhile makes it old at once.
+    // Capture the versions before querying, so that a concurrent write invalidates the entry.
     const versions = this.#store.revision.current();
-    const kept = this.#entries.get(key);
-    if (kept && isUnchanged(resolveTableNames(this.#store.tables, models), kept.versions, versions))
-      return kept.found;
+    const cached = this.#entries.get(key);
+    if (cached && isUnchanged(resolveTableNames(this.#store.tables, models), cached.versions, versions))
+      return cached.found;
     const found = await read();
     this.#entries.set(key, { found, versions });
     return found;

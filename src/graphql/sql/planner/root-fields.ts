@@ -12,13 +12,12 @@ import { writeFirst, writeList, writeRow } from './row-json.ts';
 import { collectSubfields } from './selections.ts';
 import type { RootField, RootPlan, RootRequest } from './types.ts';
 
-/** The arguments of a field, as GraphQL has checked them against its definition. */
+/** Field arguments that GraphQL has already validated. */
 export type Arguments = Readonly<Record<string, unknown>>;
 
 /**
- * Reads what a field of Query is asked.
- *
- * @throws {RequestError | LeaveAlone} where the resolver would tell of an error.
+ * Parses the arguments of a root field.
+ * @throws {RequestError | ResolverFallback} If the arguments are invalid.
  */
 export function parseRootRequest(
   read: RootRead,
@@ -36,7 +35,7 @@ export function parseRootRequest(
   }
 }
 
-/** Plans a field of Query. undefined when it is left alone. */
+/** Plans a root field. Returns undefined if it needs a resolver. */
 export function planRoot(read: RootRead, field: RootField): RootPlan | undefined {
   switch (read.kind) {
     case 'page':
@@ -52,16 +51,15 @@ export function planRoot(read: RootRead, field: RootField): RootPlan | undefined
   }
 }
 
-/** What `node` is asked: an object of a type that rows of a table are shown as, and which of them. */
+/** The GraphQL type, Prisma model and row ID requested through `Query.node`. */
 export type NodeRequest = RootRequest<
   { readonly type: string; readonly model: string },
   { readonly id: SqlValue }
 >;
 
 /**
- * Reads which object a global id means.
- *
- * @throws {LeaveAlone} for what is no id of a row.
+ * Decodes the global ID passed to `Query.node`.
+ * @throws {ResolverFallback} If its type is not backed by a table.
  */
 function parseNodeRequest(id: unknown, schema: GraphQLSchema, { tables }: SqlTarget): NodeRequest {
   const decoded = parseGlobalId(String(id));
@@ -78,7 +76,6 @@ function readModel(type: unknown): string | undefined {
   return type.extensions.model;
 }
 
-/** Plans `node`. */
 function planNode(field: RootField<NodeRequest['form'], NodeRequest['values']>): RootPlan | undefined {
   const { type, model } = field.request.form;
   const list: RowsRead['list'] = {
@@ -87,26 +84,26 @@ function planNode(field: RootField<NodeRequest['form'], NodeRequest['values']>):
     where: (_values, row) => sql`${row.column('id')} = ${field.request.values.id}`,
     limit: 1,
   };
-  const shown = field.scope.selectionContext.schema.getType(type);
-  return isObjectType(shown) ? planRows({ kind: 'one', list }, { ...field, type: shown }) : undefined;
+  const objectType = field.scope.selectionContext.schema.getType(type);
+  return isObjectType(objectType) ? planRows({ kind: 'one', list }, { ...field, type: objectType }) : undefined;
 }
 
 const jsonResultSchema = z.tuple([z.object({ json: z.string() })]);
 
-/** Plans a field that shows one row, or all rows, of a list: the statement writes the whole answer. */
+/** Plans a single-row or list field as one statement that returns the complete JSON value. */
 function planRows(
   { kind, list }: Pick<RowsRead, 'kind' | 'list'>,
   { type, selected, request, scope }: RootField,
 ): RootPlan | undefined {
-  const shown = getNamedType(type);
-  if (!isObjectType(shown)) return undefined;
+  const objectType = getNamedType(type);
+  if (!isObjectType(objectType)) return undefined;
   const row = new RowRef(scope.target, list.model, 't');
-  const one = writeRow(
-    { type: shown, fields: collectSubfields(shown, selected, scope.selectionContext), row },
+  const rowJson = writeRow(
+    { type: objectType, fields: collectSubfields(objectType, selected, scope.selectionContext), row },
     scope,
   );
-  if (!one) return undefined;
+  if (!rowJson) return undefined;
   const rows = { row, where: list.where(request.values, row), orders: list.orders, limit: list.limit };
-  const json = joinParts(kind === 'list' ? writeList(rows, one) : writeFirst(rows, one, ['null']));
+  const json = joinParts(kind === 'list' ? writeList(rows, rowJson) : writeFirst(rows, rowJson, ['null']));
   return { statement: sql`SELECT ${json} AS json`, write: (found) => jsonResultSchema.parse(found)[0].json };
 }

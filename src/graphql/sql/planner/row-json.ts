@@ -27,20 +27,22 @@ import { collectSubfields, type SelectedField } from './selections.ts';
 import type { PlanScope } from './types.ts';
 import { createValueWriter } from './value-json.ts';
 
-/** What is selected of a row. */
 export interface SelectedRow {
   readonly type: GraphQLObjectType;
   readonly fields: readonly SelectedField[];
   readonly row: RowRef;
 }
 
-/** Writes what is selected of a row as JSON. undefined when a field is not described: the whole is left alone. */
+/**
+ * Builds SQL that serializes the selected fields of a row as JSON. Returns undefined if any field needs a
+ * resolver.
+ */
 export function writeRow({ type, fields, row }: SelectedRow, scope: PlanScope): JsonParts | undefined {
   const parts: JsonParts[number][] = ['{'];
-  for (const [place, field] of fields.entries()) {
+  for (const [index, field] of fields.entries()) {
     const value = writeField({ type, row }, field, scope);
     if (!value) return undefined;
-    parts.push(`${place === 0 ? '' : ','}"${field.key}":`, ...value);
+    parts.push(`${index === 0 ? '' : ','}"${field.key}":`, ...value);
   }
   return [...parts, '}'];
 }
@@ -64,16 +66,16 @@ function isNode(type: GraphQLObjectType): boolean {
 }
 
 function writeGlobalId({ name }: GraphQLObjectType, row: RowRef, { placeholders }: PlanScope): JsonParts {
-  // Of a number it is made a few times faster: there are two hundred ids on some screens.
+  // `btoa` is several times faster and safe for integer IDs. Some dashboard pages request 200 IDs.
   const encode =
     row.describe('id').type === 'Int'
-      ? (written: string) => btoa(`${name}:${written}`)
-      : (written: string) => encodeGlobalID(name, String(JSON.parse(written)));
+      ? (content: string) => btoa(`${name}:${content}`)
+      : (content: string) => encodeGlobalID(name, String(JSON.parse(content)));
   return ['"', ...placeholders.add(`id of ${name}`, writeColumn(row, 'id', placeholders), encode), '"'];
 }
 
-function writeDescribed(read: FieldRead, shown: RowField, scope: PlanScope): JsonParts | undefined {
-  const { field, row } = shown;
+function writeDescribed(read: FieldRead, rowField: RowField, scope: PlanScope): JsonParts | undefined {
+  const { field, row } = rowField;
   switch (read.kind) {
     case 'column':
       if (!isColumnCompatible(row, read.column, getNamedType(field.type))) return undefined;
@@ -81,15 +83,15 @@ function writeDescribed(read: FieldRead, shown: RowField, scope: PlanScope): Jso
         ? writeColumn(row, read.column, scope.placeholders)
         : writeNumberOr(row.column(read.column), read.none);
     case 'relation':
-      return writeRelated(read, shown, scope);
+      return writeRelated(read, rowField, scope);
     case 'link':
-      return writeLinked(read, shown, scope);
+      return writeLinked(read, rowField, scope);
     case 'count':
       return writeCount(read, row);
     case 'computed':
-      return finishComputed(read, shown, [encodeColumns(row, read.columns)], scope);
+      return finishComputed(read, rowField, [encodeColumns(row, read.columns)], scope);
     default:
-      return finishSubquery(read, shown, [read.write(row)], scope);
+      return finishSubquery(read, rowField, [read.write(row)], scope);
   }
 }
 
@@ -101,21 +103,21 @@ function writeCount({ relation, where }: CountRead, row: RowRef): JsonParts {
 
 function writeRelated(
   { relation, query }: RelationRead,
-  shown: RowField,
+  rowField: RowField,
   scope: PlanScope,
 ): JsonParts | undefined {
-  const { other, condition } = shown.row.follow(relation);
+  const { other, condition } = rowField.row.follow(relation);
   const { where, orders, limit } = readRelationQuery(query);
-  return writeNestedRows({ row: other, where: all([condition, where(other)]), orders, limit }, shown, scope);
+  return writeNestedRows({ row: other, where: all([condition, where(other)]), orders, limit }, rowField, scope);
 }
 
 function writeLinked(
   { model, where, orders }: LinkRead,
-  shown: RowField,
+  rowField: RowField,
   scope: PlanScope,
 ): JsonParts | undefined {
-  const row = shown.row.sibling(model);
-  return writeNestedRows({ row, where: where(row, shown.row), orders }, shown, scope);
+  const row = rowField.row.sibling(model);
+  return writeNestedRows({ row, where: where(row, rowField.row), orders }, rowField, scope);
 }
 
 function writeNestedRows(
@@ -126,57 +128,56 @@ function writeNestedRows(
   const type = getNamedType(field.type);
   if (!isObjectType(type)) return undefined;
   const fields = collectSubfields(type, selected, scope.selectionContext);
-  const one = writeRow({ type, fields, row: rows.row }, scope);
-  if (!one) return undefined;
-  if (isListType(getNullableType(field.type))) return writeList(rows, one);
-  return writeFirst(rows, one, isNonNullType(field.type) ? fallBackOnNull(scope) : ['null']);
+  const item = writeRow({ type, fields, row: rows.row }, scope);
+  if (!item) return undefined;
+  if (isListType(getNullableType(field.type))) return writeList(rows, item);
+  return writeFirst(rows, item, isNonNullType(field.type) ? fallBackOnNull(scope) : ['null']);
 }
 
-/** What must be there and is not is an error, which the resolvers tell. */
+/** Falls back to the resolvers if a non-null relation is missing, so that they report the error. */
 function fallBackOnNull({ placeholders }: PlanScope): JsonParts {
   return placeholders.add('missing', [], () => {
     throw new ResolverFallback();
   });
 }
 
-/** A field as it is selected of a row. */
 export interface RowField {
   readonly field: GraphQLField<unknown, unknown>;
   readonly selected: SelectedField;
   readonly row: RowRef;
 }
 
-/** Works a value out of the columns of a row, which are written as a JSON list. */
+/** Adds a placeholder that computes a field from a JSON array of column values. */
 function finishComputed(
   { columns, compute }: ComputedRead,
   { field, selected, row }: RowField,
-  written: JsonParts,
+  content: JsonParts,
   { selectionContext, placeholders }: PlanScope,
 ): JsonParts | undefined {
   const write = createValueWriter(field.type, selected, { selectionContext });
   if (!write) return undefined;
   const described = columns.map((name) => [name, row.describe(name)] as const);
-  return placeholders.add(selected, written, (text, now) => {
+  return placeholders.add(selected, content, (text, now) => {
     const values = asList(JSON.parse(text));
-    const facts: Record<string, ColumnValue> = {};
-    for (const [place, [name, column]] of described.entries())
-      facts[name] = decodeColumn(column, values[place]);
-    return write(compute(facts, now));
+    const columnValues: Record<string, ColumnValue> = {};
+    for (const [index, [name, column]] of described.entries())
+      columnValues[name] = decodeColumn(column, values[index]);
+    return write(compute(columnValues, now));
   });
 }
 
-/** Works a value out of what was gathered of other rows, which is written as JSON. */
+/** Adds a placeholder that computes a field from the JSON result of a subquery. */
 function finishSubquery(
   { finish }: SubqueryRead,
   { field, selected }: RowField,
-  written: JsonParts,
+  content: JsonParts,
   { selectionContext, placeholders }: PlanScope,
 ): JsonParts | undefined {
   const write = createValueWriter(field.type, selected, { selectionContext });
-  return write && placeholders.add(selected, written, (text) => write(finish(JSON.parse(text))));
+  return write && placeholders.add(selected, content, (text) => write(finish(JSON.parse(text))));
 }
 
-/** Which rows are shown in a row. */
+/** The FROM, WHERE, ORDER BY and LIMIT clauses of a subquery. */
 export interface RowSource {
   readonly row: RowRef;
   readonly where: Sql;
@@ -184,60 +185,62 @@ export interface RowSource {
   readonly limit?: number | undefined;
 }
 
-/** Writes rows as a JSON list, each by its pieces. */
-export function writeList(rows: RowSource, one: JsonParts): JsonParts {
-  // Without rows there is NULL, which counts for nothing between the brackets.
+/** Builds SQL that serializes rows as a JSON array. */
+export function writeList(rows: RowSource, item: JsonParts): JsonParts {
+  // With no rows, `string_agg` returns NULL. `concat` ignores it, which yields `[]`.
   return [
     '[',
-    sql`(SELECT string_agg(one, ',') FROM (${select(rows, sql`${joinParts(one)} AS one`)}) AS list)`,
+    sql`(SELECT string_agg(one, ',') FROM (${select(rows, sql`${joinParts(item)} AS one`)}) AS list)`,
     ']',
   ];
 }
 
-/** Writes the first of rows; `none` where there is none. */
-export function writeFirst(rows: RowSource, one: JsonParts, none: JsonParts): JsonParts {
-  return [sql`coalesce((${select({ ...rows, limit: 1 }, joinParts(one))}), ${joinParts(none)})`];
+/** Builds SQL that serializes the first row, or yields `none` if no row matches. */
+export function writeFirst(rows: RowSource, item: JsonParts, none: JsonParts): JsonParts {
+  return [sql`coalesce((${select({ ...rows, limit: 1 }, joinParts(item))}), ${joinParts(none)})`];
 }
 
-function select({ row, where, orders, limit }: RowSource, what: Sql): Sql {
+function select({ row, where, orders, limit }: RowSource, expression: Sql): Sql {
   const order = orders.length === 0 ? empty : sql` ORDER BY ${writeOrder(orders, row)}`;
-  const most = limit === undefined ? empty : raw(` LIMIT ${limit}`);
-  return sql`SELECT ${what} FROM ${row.from} WHERE ${where}${order}${most}`;
+  const limitClause = limit === undefined ? empty : raw(` LIMIT ${limit}`);
+  return sql`SELECT ${expression} FROM ${row.from} WHERE ${where}${order}${limitClause}`;
 }
 
 const scalarSchema = z.union([z.string(), z.number(), z.boolean()]);
 const directionSchema = z.enum(['asc', 'desc']);
 const orderSchema = z.record(z.string(), directionSchema);
 
-/** The words of Prisma's queries that relations are narrowed and ordered by: others have to be added here first. */
+/**
+ * The subset of Prisma's query syntax that the planner supports. Extend it before using other syntax in a
+ * relation field.
+ */
 const relationQuerySchema = z.strictObject({
   where: z.record(z.string(), z.union([scalarSchema, z.strictObject({ not: scalarSchema })])).default({}),
   orderBy: z.union([orderSchema, z.array(orderSchema)]).default([]),
   take: z.int().optional(),
 });
 
-/** A query about the rows of a relation, in the planner's words. */
+/** A Prisma relation query translated for the planner. */
 export interface RelationQuery {
   readonly orders: readonly Order[];
   readonly limit: number | undefined;
   where(row: RowRef): Sql;
 }
 
-/** Reads a query in Prisma's words. */
 function readRelationQuery(query: object): RelationQuery {
   const { where, orderBy, take } = relationQuerySchema.parse(query);
   return {
     orders: [orderBy]
       .flat()
-      .flatMap((one) => Object.entries(one).map(([column, by]) => ({ column, direction: by }))),
+      .flatMap((item) => Object.entries(item).map(([column, by]) => ({ column, direction: by }))),
     limit: take,
-    where: (row) => all(Object.entries(where).map(([name, wanted]) => compare(row.column(name), wanted))),
+    where: (row) => all(Object.entries(where).map(([name, expected]) => compare(row.column(name), expected))),
   };
 }
 
 function compare(
   column: Sql,
-  wanted: z.output<typeof scalarSchema> | { not: z.output<typeof scalarSchema> },
+  expected: z.output<typeof scalarSchema> | { not: z.output<typeof scalarSchema> },
 ): Sql {
-  return typeof wanted === 'object' ? sql`${column} <> ${wanted.not}` : sql`${column} = ${wanted}`;
+  return typeof expected === 'object' ? sql`${column} <> ${expected.not}` : sql`${column} = ${expected}`;
 }

@@ -13,22 +13,21 @@ import {
   type VariableValues,
 } from 'graphql';
 
-/** What decides which selections hold. */
 export interface SelectionContext {
   readonly schema: GraphQLSchema;
   readonly fragments: ReadonlyMap<string, FragmentDefinitionNode>;
-  /** Of which only those count that stand in `@skip` and `@include`. */
+  /** Used only to evaluate `@skip` and `@include`. */
   readonly variables: VariableValues;
 }
 
-/** A field under the key of its answer: one node, or several of the same field whose selections are one. */
+/** All field nodes that share a response key. Their selection sets are merged. */
 export interface SelectedField {
   readonly key: string;
   readonly name: string;
   readonly nodes: readonly [FieldNode, ...FieldNode[]];
 }
 
-/** The fields that are selected of an object of a type, in the order of the answer. */
+/** Collects the selected fields in response order, like `CollectFields` in the GraphQL specification. */
 export function collectFields(
   type: GraphQLObjectType,
   sets: readonly (SelectionSetNode | undefined)[],
@@ -59,7 +58,7 @@ export function collectFields(
   return Array.from(fields, ([key, nodes]) => ({ key, name: nodes[0].name.value, nodes }));
 }
 
-/** The same for what is selected of a field's own object. */
+/** Collects the fields selected directly below a field. */
 export function collectSubfields(
   type: GraphQLObjectType,
   { nodes }: SelectedField,
@@ -84,7 +83,7 @@ function appliesTo(condition: string | undefined, type: GraphQLObjectType, schem
   return isAbstractType(named) && schema.isSubType(named, type);
 }
 
-/** Whether a field of a name may be selected anywhere below nodes. */
+/** Returns whether a field name occurs at any depth, ignoring directives and type conditions. */
 export function isSelected(
   name: string,
   nodes: readonly SelectionNode[],

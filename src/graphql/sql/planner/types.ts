@@ -4,39 +4,39 @@ import type { Sql } from '../../../store/sql/sql.ts';
 import type { Placeholders } from './json-parts.ts';
 import type { SelectedField, SelectionContext } from './selections.ts';
 
-/** What a field of Query is asked. */
+/** The parsed arguments of a root field. */
 export interface RootRequest<Form = unknown, Values = unknown> {
-  /** What the form of the statement depends on; as JSON it tells one form from another. */
+  /** Options that determine the SQL text. Their JSON is part of the plan cache key. */
   readonly form: Form;
-  /** Strings, numbers, times and the like in it are given to the statement; all else is part of its form, too. */
+  /**
+   * Strings, numbers and dates become bind parameters. The remaining structure is part of the plan cache key.
+   */
   readonly values: Values;
 }
 
-/** A field of Query as it is planned. */
 export interface RootField<Form = unknown, Values = unknown> {
   readonly type: GraphQLOutputType;
   readonly selected: SelectedField;
-  /** With parameters in place of the values. */
+  /** The request with its bind values replaced by parameters. */
   readonly request: RootRequest<Form, Values>;
   readonly scope: PlanScope;
 }
 
-/** A row that a statement gave, by the names of its columns. */
 export type ResultRow = Readonly<Record<string, unknown>>;
 
-/** How a field of Query is answered. */
+/** The SQL statement and result serializer of a root field. */
 export interface RootPlan {
   readonly statement: Sql;
-  /** Whether what was found is kept, see `PlannedField`. */
+  /** Prisma models whose writes invalidate the cached result. Absent if the result is not cached. */
   readonly cacheModels?: readonly string[] | undefined;
-  /** Makes the answer, as JSON, of what the statement gave; what stands between marks is finished later. */
+  /** Converts result rows into JSON, which may still contain placeholders. */
   write(found: readonly ResultRow[], values: unknown): string;
 }
 
-/** Stands between what is written of one row in several places; JSON has no such character. */
+/** Separates multiple selections of one row. This control character cannot occur unescaped in JSON. */
 export const partSeparator = '\u0004';
 
-/** What everything in one plan goes by. */
+/** State shared by all fields while a plan is compiled. */
 export interface PlanScope {
   readonly selectionContext: SelectionContext;
   readonly placeholders: Placeholders;

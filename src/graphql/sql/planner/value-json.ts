@@ -13,19 +13,18 @@ import { isPlainType } from '../descriptors.ts';
 import { ResolverFallback } from './json-parts.ts';
 import { collectSubfields, type SelectedField, type SelectionContext } from './selections.ts';
 
-/** Writes a value as JSON. @throws {LeaveAlone} where the resolvers would tell of an error. */
+/** Serializes a value as JSON. @throws {ResolverFallback} If a required value is missing. */
 export type WriteValue = (value: unknown) => string;
 
-/** What is known of a selection besides the selection itself. */
 export interface ValueScope {
   readonly selectionContext: SelectionContext;
-  /** Finds how rows of the store are written that values lead to; absent where none do. */
+  /** Returns a serializer for database rows nested in the value. Omit it if the value contains no rows. */
   readonly embed?: (type: GraphQLObjectType, selected: SelectedField) => WriteValue | undefined;
 }
 
 /**
- * Makes what writes values of a type, with what is selected of them, as the resolvers of plain types would have it.
- * undefined when more is selected than plain types: the whole is left alone.
+ * Creates a JSON serializer for scalars, lists and plain types that matches the output of their resolvers.
+ * Returns undefined if the selection contains an unsupported field.
  */
 export function createValueWriter(
   type: GraphQLOutputType,
@@ -47,7 +46,7 @@ function orNull(write: WriteValue | undefined): WriteValue | undefined {
   return write && ((value) => (value === null || value === undefined ? 'null' : write(value)));
 }
 
-/** Values that are neither null nor undefined. */
+/** Creates the serializer for non-null values. */
 function writePresent(
   type: GraphQLOutputType,
   selected: SelectedField,
@@ -87,10 +86,10 @@ function findResolver({ name, resolve }: GraphQLField<unknown, unknown>): (objec
 }
 
 /**
- * Makes what writes an object of a type as JSON, field by field, each by what `write` makes for it. undefined when one is
- * not planned, and so the whole.
+ * Combines the field serializers returned by `write` into an object serializer. Returns undefined if any
+ * field is unsupported.
  */
-export function writeObject<Shown>(
+export function writeObject<Source>(
   type: GraphQLObjectType,
   selected: SelectedField,
   {
@@ -98,14 +97,14 @@ export function writeObject<Shown>(
     write,
   }: {
     selectionContext: SelectionContext;
-    write: (field: SelectedField) => ((shown: Shown) => string) | undefined;
+    write: (field: SelectedField) => ((source: Source) => string) | undefined;
   },
-): ((shown: Shown) => string) | undefined {
-  const writers: ((shown: Shown) => string)[] = [];
+): ((source: Source) => string) | undefined {
+  const writers: ((source: Source) => string)[] = [];
   for (const field of collectSubfields(type, selected, selectionContext)) {
     const value = field.name === '__typename' ? () => `"${type.name}"` : write(field);
     if (!value) return undefined;
-    writers.push((shown) => `"${field.key}":${value(shown)}`);
+    writers.push((source) => `"${field.key}":${value(source)}`);
   }
-  return (shown) => `{${writers.map((one) => one(shown)).join(',')}}`;
+  return (source) => `{${writers.map((writer) => writer(source)).join(',')}}`;
 }

@@ -7,7 +7,7 @@ import type { AggregateRead } from '../descriptors.ts';
 import type { RowList } from '../rows.ts';
 import { isPresentInCluster, type ClusterScope } from './templates.ts';
 
-/** The columns that are read of an instance; fields of its `template` that need more read it themselves. */
+/** Columns loaded for each instance. Fields of `NodeInstance.template` load additional columns on demand. */
 const columns = [
   'id',
   'name',
@@ -19,34 +19,32 @@ const columns = [
   'lastVerifiedAt',
 ] as const;
 
-/** An original or a replica of it. */
+/** An original or one of its replicas. */
 export interface Instance extends Pick<Template, (typeof columns)[number]>, LineageRow {}
 
-/** What has to be known of a row to put it in its place. */
+/** The properties needed to match replicas to their original. */
 export interface LineageRow extends Pick<Template, 'clusterId' | 'clusterIp' | 'isReplica'> {
-  /** Its cluster is configured no longer. */
+  /** True if the cluster is no longer configured. */
   readonly isClusterRemoved: boolean;
 }
 
-/** Whether a template's cluster is configured no longer. */
 function isInRemovedCluster(row: RowRef): Sql {
   const { other: cluster, condition } = row.follow('cluster');
   return cluster.exists(sql`${condition} AND ${cluster.column('configured')} = FALSE`);
 }
 
-/** Where an original and its replicas are. */
+/** The locations of an original and its replicas. */
 export interface Distribution<Row extends LineageRow = Instance> {
   readonly original: Row;
-  /** The original first, then its replicas by id; class templates are left out. */
+  /** The original, then its replicas sorted by ID. Excludes class templates. */
   readonly instances: readonly Row[];
-  /** Other clusters which have an original of that vmid: by id, or by address where they have none. */
+  /** Other clusters that have an original with the same VMID, by cluster ID or, failing that, by address. */
   readonly otherClusters: readonly string[];
 }
 
-/** Of which original a distribution is wanted, and in which cluster it is looked for. */
 export type DistributionArguments = ClusterScope & { readonly vmid: SqlValue };
 
-/** The originals with a vmid and the replicas that name it as their source, as far as they are there. */
+/** Selects the originals with a VMID and their replicas, excluding missing templates. */
 const distributionRows: RowList<DistributionArguments> = {
   model: 'Template',
   orders: [{ column: 'id', direction: 'asc' }],
@@ -63,21 +61,21 @@ const distributionRows: RowList<DistributionArguments> = {
     ]),
 };
 
-/** Where an original and its replicas are, and what other clusters got of it. */
+/** A distribution that includes the copies transferred to other clusters. */
 export interface CrossClusterDistribution extends Distribution {
-  /** By id. */
+  /** Sorted by ID. */
   readonly remoteCopies: readonly Instance[];
 }
 
-/** A row that was found: one of the original's own cluster (or of one with the same id), or what was sent to another. */
+/** A result row. `isLocal` is true if it matches `distributionRows`, and false for a remote copy. */
 interface InstanceRow extends Instance, Pick<Template, 'sourceClusterId' | 'sourceVmid'> {
   readonly isLocal: boolean;
 }
 
-/** The same rows, and what came from such an original over a link. */
+/** Extends `distributionRows` with the copies transferred over links. */
 const crossClusterRows: RowList<DistributionArguments> = {
   ...distributionRows,
-  where: (asked, row) => any([distributionRows.where(asked, row), isRemoteCopy(asked, row)]),
+  where: (args, row) => any([distributionRows.where(args, row), isRemoteCopy(args, row)]),
 };
 
 function isRemoteCopy({ vmid, clusterId }: DistributionArguments, row: RowRef): Sql {
@@ -91,7 +89,7 @@ function isRemoteCopy({ vmid, clusterId }: DistributionArguments, row: RowRef): 
   ]);
 }
 
-/** Where the original with a vmid and its replicas are; null when no cluster has such an original. */
+/** Locates an original and its replicas by VMID. Yields null if no such original exists. */
 export const distribution: AggregateRead<
   DistributionArguments,
   DistributionArguments,
@@ -101,7 +99,7 @@ export const distribution: AggregateRead<
   columns: [...columns, 'sourceClusterId', 'sourceVmid'],
   conditions: {
     isClusterRemoved: isInRemovedCluster,
-    isLocal: (row, asked) => distributionRows.where(asked, row),
+    isLocal: (row, args) => distributionRows.where(args, row),
   },
   read: ({ vmid, clusterId, clusterIp }) => ({ vmid, clusterId, clusterIp }),
   aggregate: (rows) => {
@@ -115,8 +113,8 @@ function isSentFrom({ clusterId, vmid }: Instance, row: InstanceRow): boolean {
 }
 
 /**
- * Puts those rows, sorted by id, in their places; null when there is no original among them. One of a cluster that is
- * configured no longer is only taken where there is no other: it may be the same under its old id.
+ * Builds a distribution from rows sorted by ID, or returns null if they contain no original. Configured
+ * clusters take precedence, because a removed cluster may be the same cluster under a previous ID.
  */
 function buildDistribution<Row extends LineageRow>(rows: readonly Row[]): Distribution<Row> | null {
   const originals = rows.filter(({ isReplica }) => !isReplica);
@@ -133,20 +131,19 @@ function buildDistribution<Row extends LineageRow>(rows: readonly Row[]): Distri
   };
 }
 
-/** What is known of a template that a clone could be made of. */
+/** A template that could serve as a clone source. */
 export interface Candidate extends LineageRow, Pick<Template, 'id' | 'node' | 'state' | 'onSharedStorage'> {
-  /** Whether its node answers. */
   readonly isOnline: boolean;
-  /** Whether its cluster has the wanted node, as far as is known. */
+  /** Whether the template's cluster contains the requested node. */
   readonly hasNode: boolean;
 }
 
 type NearestArguments = DistributionArguments & { readonly node: SqlValue };
 
 /**
- * The template that a clone on a node is best made of: one on that node, else one on shared storage, else one on a
- * node that answers. Outdated replicas come last; the original goes before its replicas. null when there is
- * no original with the vmid, or nothing of it that is there.
+ * Selects the best clone source for a node: a template on that node, then one on shared storage, then one on
+ * any online node. Outdated replicas rank last, and the original wins ties. Yields null if the original does
+ * not exist.
  */
 export const nearestTemplate = defineAggregate<NearestArguments, NearestArguments, Candidate, Candidate>(
   distributionRows,
@@ -160,18 +157,18 @@ export const nearestTemplate = defineAggregate<NearestArguments, NearestArgument
   },
 );
 
-/** Several clusters may have an original of that VMID: the one is meant that has the node. */
+/** Prefers clusters that contain the requested node, because VMIDs are not unique across clusters. */
 function preferClusterWithNode(rows: readonly Candidate[]): readonly Candidate[] {
-  const beside = rows.filter(({ hasNode }) => hasNode);
-  return beside.length > 0 ? beside : rows;
+  const matching = rows.filter(({ hasNode }) => hasNode);
+  return matching.length > 0 ? matching : rows;
 }
 
-/** Of equally good ones the first. */
+/** Returns the best-ranked candidate. The first one wins ties. */
 function pickNearest(candidates: readonly Candidate[], node: SqlValue): Candidate | null {
   const [first, ...others] = candidates;
   if (!first) return null;
   return others.reduce(
-    (best, one) => (rankCandidate(one, node) < rankCandidate(best, node) ? one : best),
+    (best, candidate) => (rankCandidate(candidate, node) < rankCandidate(best, node) ? candidate : best),
     first,
   );
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import {
   NodeState,
-  PlanVerdictStatus,
+  PlacementDecisionStatus,
   StepPhase,
   TemplateState,
 } from '../../../../prisma/generated/sqlite/enums.ts';
@@ -20,7 +20,7 @@ import { all, sql, type Sql, type SqlValue } from '../../../store/sql/sql.ts';
 import type { AggregateRead } from '../descriptors.ts';
 import { equalColumns } from '../rows.ts';
 
-/** How often something is the case in a cluster, for an original on a node. */
+/** The number of placements with one status in a cluster. */
 export interface PlacementCount {
   readonly clusterId: string;
   readonly status: PlacementStatus;
@@ -32,7 +32,7 @@ interface CountScope {
 }
 
 const text = z.string().nullable();
-/** Places of which the same is known, and how many they are. */
+/** The status inputs shared by a group of placements, followed by the group size. */
 const groupSchema = z.tuple([
   z.tuple([
     z.string(),
@@ -40,15 +40,15 @@ const groupSchema = z.tuple([
     text,
     z.enum(TemplateState).nullable(),
     z.enum(StepPhase).nullable(),
-    z.enum(PlanVerdictStatus).nullable(),
+    z.enum(PlacementDecisionStatus).nullable(),
     text,
   ]),
   z.int(),
 ]);
 
 /**
- * Counts the originals on the nodes of their clusters, and the replicas whose original is gone, by cluster and status;
- * class templates are left out. The database groups them by what is known, the rule judges each group.
+ * Counts placements by cluster and status, including orphaned replicas and excluding class templates. SQL
+ * groups placements by their status inputs, and `computePlacementStatus` runs once per group.
  */
 export const placementCounts: AggregateRead<
   CountScope,
@@ -57,58 +57,58 @@ export const placementCounts: AggregateRead<
   readonly PlacementCount[]
 > = {
   kind: 'aggregate',
-  cacheModels: ['Template', 'Node', 'ReplicationStep/still', 'PlanVerdict'],
+  cacheModels: ['Template', 'Node', 'ReplicationStep/still', 'PlacementDecision'],
   read: ({ clusterId }) => ({ clusterId }),
   select: (scope, target) => {
     const row = new RowRef(target, 'Template', 't');
-    const chosen = [sql`${row.column('isClassTemplate')} = FALSE`, ...equalColumns({ ...scope }, row)];
+    const conditions = [sql`${row.column('isClassTemplate')} = FALSE`, ...equalColumns({ ...scope }, row)];
     return sql`SELECT concat('[', facts, ',', CAST(count(*) AS TEXT), ']') AS facts, '' AS written
-      FROM (${selectPlacements(row, chosen)} UNION ALL ${selectOrphans(row, chosen)}) AS places GROUP BY facts`;
+      FROM (${selectPlacements(row, conditions)} UNION ALL ${selectOrphans(row, conditions)}) AS places GROUP BY facts`;
   },
   parse: (facts) => {
     const [[clusterId, nodeState, nodeErrorCode, guest, phase, verdict, verdictCode], count] =
       groupSchema.parse(facts);
     if (nodeState === null) return { clusterId, status: 'ORPHANED', count };
-    const known = { nodeState, nodeErrorCode, guest, phase, verdict, verdictCode };
-    return { clusterId, status: computePlacementStatus(known), count };
+    const inputs = { nodeState, nodeErrorCode, guest, phase, verdict, verdictCode };
+    return { clusterId, status: computePlacementStatus(inputs), count };
   },
   needsResolver: (groups, { clusterId }) => groups.length === 0 && typeof clusterId === 'string',
   aggregate: sumByStatus,
 };
 
-function selectPlacements(original: RowRef, chosen: readonly Sql[]): Sql {
+function selectPlacements(original: RowRef, conditions: readonly Sql[]): Sql {
   const node = original.sibling('Node');
-  const place = { original, node };
-  const isHome = sql`${node.column('name')} = ${original.column('node')}`;
-  const replica = selectReplica(place, (one) => one.column('state'));
-  const known = encodeColumns(
+  const placement = { original, node };
+  const isOriginalNode = sql`${node.column('name')} = ${original.column('node')}`;
+  const replica = selectReplica(placement, (row) => row.column('state'));
+  const inputs = encodeColumns(
     original,
     ['clusterId'],
     [
       node.column('state'),
       node.column('lastErrorCode'),
-      sql`CASE WHEN ${isHome} THEN ${original.column('state')} ELSE ${replica} END`,
-      selectLatestStep(place, (step) => step.column('phase')),
-      selectDecision(place, (verdict) => verdict.column('status')),
-      selectDecision(place, (verdict) => verdict.column('reasonCode')),
+      sql`CASE WHEN ${isOriginalNode} THEN ${original.column('state')} ELSE ${replica} END`,
+      selectLatestStep(placement, (step) => step.column('phase')),
+      selectDecision(placement, (verdict) => verdict.column('status')),
+      selectDecision(placement, (verdict) => verdict.column('reasonCode')),
     ],
   );
-  return sql`SELECT ${known} AS facts FROM ${original.from} CROSS JOIN ${node.from}
-    WHERE ${all([...chosen, hasPlacements(original), isPlacementNode(node, original)])}`;
+  return sql`SELECT ${inputs} AS facts FROM ${original.from} CROSS JOIN ${node.from}
+    WHERE ${all([...conditions, hasPlacements(original), isPlacementNode(node, original)])}`;
 }
 
-function selectOrphans(replica: RowRef, chosen: readonly Sql[]): Sql {
-  const nothing = Array.from({ length: 6 }, () => sql`NULL`);
+function selectOrphans(replica: RowRef, conditions: readonly Sql[]): Sql {
+  const nulls = Array.from({ length: 6 }, () => sql`NULL`);
   const isOrphan = [
     sql`${replica.column('state')} = 'ORPHANED'`,
     sql`${replica.column('clusterId')} IS NOT NULL`,
     sql`${replica.column('node')} IS NOT NULL`,
   ];
-  return sql`SELECT ${encodeColumns(replica, ['clusterId'], nothing)} AS facts FROM ${replica.from}
-    WHERE ${all([...chosen, ...isOrphan])}`;
+  return sql`SELECT ${encodeColumns(replica, ['clusterId'], nulls)} AS facts FROM ${replica.from}
+    WHERE ${all([...conditions, ...isOrphan])}`;
 }
 
-/** By cluster and status; what there is none of is left out. */
+/** Sums the groups by cluster and status, sorted in that order. */
 function sumByStatus(groups: readonly PlacementCount[]): PlacementCount[] {
   const counts = new Map<string, PlacementCount>();
   for (const { clusterId, status, count } of groups) {

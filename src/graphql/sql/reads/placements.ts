@@ -1,13 +1,13 @@
 import { z } from 'zod';
 import type {
   Node,
-  PlanVerdict,
+  PlacementDecision,
   ReplicationStep,
   Template,
 } from '../../../../prisma/generated/sqlite/client.ts';
 import {
   NodeState,
-  PlanVerdictStatus,
+  PlacementDecisionStatus,
   StepPhase,
   TemplateState,
 } from '../../../../prisma/generated/sqlite/enums.ts';
@@ -27,17 +27,17 @@ import type { RowRef } from '../../../store/sql/row-ref.ts';
 import { all, join, sql, type Sql } from '../../../store/sql/sql.ts';
 import type { SubqueryRead } from '../descriptors.ts';
 
-/** What is the case for an original on one node. */
+/** The replication status of an original on one node. */
 export interface Placement {
   readonly node: string;
   readonly status: PlacementStatus;
-  /** The original itself is there. */
+  /** True if this node holds the original itself. */
   readonly original: boolean;
-  /** Of the guest that is there, else of the one that is being made. */
+  /** VMID of the existing template, or else of the replica being created. */
   readonly vmid: number | null;
-  /** Row of the original or replica that is there; null when none is. */
+  /** Database ID of the original or replica on the node, if any. */
   readonly templateId: number | null;
-  /** Row of the last step that waits, is under way or failed; null when there is none. */
+  /** Database ID of the latest step, if it is pending, running or failed. */
   readonly stepId: number | null;
   readonly reasonCode: string | null;
   readonly reason: string | null;
@@ -45,17 +45,17 @@ export interface Placement {
 
 export type PlacementNode = Pick<Node, 'name' | 'state' | 'lastErrorCode' | 'lastErrorMessage'>;
 
-/** What the store knows of an original on a node. */
+/** The database records that determine a placement. */
 export interface PlacementRecords {
-  /** The original or replica that is there; null when none is. */
+  /** The original or replica on the node, if any. */
   readonly guest: Pick<Template, 'id' | 'vmid' | 'state' | 'isReplica'> | null;
-  /** The last step that copies the original there; null when there was none. */
+  /** The latest step that copies the original to the node, if any. */
   readonly step: Pick<ReplicationStep, 'id' | 'phase' | 'vmid' | 'errorCode' | 'errorMessage'> | null;
-  /** What the last plan says where no current replica is; null where it knows of no reason. */
-  readonly verdict: Pick<PlanVerdict, 'status' | 'reasonCode' | 'reason'> | null;
+  /** The latest plan's reason for not having a current replica on the node, if any. */
+  readonly verdict: Pick<PlacementDecision, 'status' | 'reasonCode' | 'reason'> | null;
 }
 
-/** Works out what is the case for an original on one node of its cluster. */
+/** Computes the status and reason for an original on one node. */
 export function computePlacement(
   node: PlacementNode,
   { guest, step: last, verdict }: PlacementRecords,
@@ -80,8 +80,8 @@ export function computePlacement(
   };
 }
 
-/** Where it is as it should be, nobody asks what failed before. */
-const settledStatuses: ReadonlySet<PlacementStatus> = new Set(['PRESENT', 'SHARED', 'NOT_WANTED']);
+/** Statuses that match the desired state, which makes earlier failures irrelevant. */
+const settledStatuses: ReadonlySet<PlacementStatus> = new Set(['PRESENT', 'SHARED', 'EXCLUDED']);
 
 type Reason = Pick<Placement, 'reasonCode' | 'reason'>;
 
@@ -91,20 +91,20 @@ function findReason(
   { step, verdict }: Pick<PlacementRecords, 'step' | 'verdict'>,
 ): Reason {
   const planned = { reasonCode: verdict?.reasonCode ?? null, reason: verdict?.reason ?? null };
-  const tried = { reasonCode: step?.errorCode ?? null, reason: step?.errorMessage ?? null };
+  const stepError = { reasonCode: step?.errorCode ?? null, reason: step?.errorMessage ?? null };
   switch (status) {
     case 'UNKNOWN':
       return explainNode(node);
-    case 'NOT_POSSIBLE':
+    case 'BLOCKED':
       return node.state === 'ONLINE' ? planned : explainNode(node);
     case 'WAITING':
-    case 'BEING_MADE':
-      return tried;
+    case 'IN_PROGRESS':
+      return stepError;
     case 'FAILED':
-      return step ? { ...tried, reasonCode: tried.reasonCode ?? 'STEP_FAILED' } : planned;
+      return step ? { ...stepError, reasonCode: stepError.reasonCode ?? 'STEP_FAILED' } : planned;
     case 'OUTDATED':
-      return verdict ? planned : tried;
-    case 'NOT_WANTED':
+      return verdict ? planned : stepError;
+    case 'EXCLUDED':
     case 'SHARED':
       return planned;
     default:
@@ -112,7 +112,10 @@ function findReason(
   }
 }
 
-/** Other errors of a node are of a time when more was known of it: of a cluster that is not reached they stay. */
+/**
+ * Error codes that explain an unknown node state. Other codes may be stale, because node errors are not
+ * cleared while a cluster is unreachable.
+ */
 const currentNodeErrorCodes: ReadonlySet<string> = new Set([
   'NODE_UNKNOWN',
   formerMemberCode,
@@ -120,10 +123,10 @@ const currentNodeErrorCodes: ReadonlySet<string> = new Set([
 ]);
 
 function explainNode({ name, state, lastErrorCode, lastErrorMessage }: PlacementNode): Reason {
-  if (state === 'OFFLINE') return { reasonCode: 'NODE_OFFLINE', reason: `the node ${name} is offline` };
+  if (state === 'OFFLINE') return { reasonCode: 'NODE_OFFLINE', reason: `Node ${name} is offline` };
   if (lastErrorCode !== null && currentNodeErrorCodes.has(lastErrorCode))
     return { reasonCode: lastErrorCode, reason: lastErrorMessage };
-  const reason = `nobody knows how the node ${name} is: the last scan did not see it`;
+  const reason = `The state of node ${name} is unknown because the last scan did not reach it`;
   return { reasonCode: 'NODE_UNKNOWN', reason };
 }
 
@@ -135,7 +138,7 @@ const stepSchema = z
   .tuple([z.int(), z.enum(StepPhase), z.int().nullable(), text, text])
   .transform(([id, phase, vmid, errorCode, errorMessage]) => ({ id, phase, vmid, errorCode, errorMessage }));
 const decisionSchema = z
-  .tuple([z.enum(PlanVerdictStatus), z.string(), z.string()])
+  .tuple([z.enum(PlacementDecisionStatus), z.string(), z.string()])
   .transform(([status, reasonCode, reason]) => ({ status, reasonCode, reason }));
 const nodeSchema = z
   .tuple([z.string(), z.enum(NodeState), text, text])
@@ -154,27 +157,27 @@ const placementSchema = z.tuple([
 const resultSchema = z.tuple([guestSchema, z.tuple([text]), z.array(placementSchema)]);
 
 /**
- * What is the case for an original on every node of its cluster, by name. A replica whose original is gone has one
- * placement, where it is; others have none of their own.
+ * Reads the placements of an original on every node of its cluster, sorted by node name. An orphaned replica
+ * has one placement, on its own node. Other replicas have none.
  */
 export const placements: SubqueryRead<Placement[]> = {
   kind: 'subquery',
   write: (template) =>
     writeList([writeGuest(template), encodeColumns(template, ['node']), writePlacements(template)]),
-  finish: (gathered) => {
-    const [template, [home], places] = resultSchema.parse(gathered);
-    if (template.state === 'ORPHANED') return home === null ? [] : [toOrphanPlacement(template, home)];
-    return places.map(([node, replica, step, verdict]) => {
-      const there = node.name === home ? { ...template, isReplica: false } : null;
-      const guest = there ?? (replica && { ...replica, isReplica: true });
+  finish: (json) => {
+    const [template, [ownNode], rows] = resultSchema.parse(json);
+    if (template.state === 'ORPHANED') return ownNode === null ? [] : [toOrphanPlacement(template, ownNode)];
+    return rows.map(([node, replica, step, verdict]) => {
+      const original = node.name === ownNode ? { ...template, isReplica: false } : null;
+      const guest = original ?? (replica && { ...replica, isReplica: true });
       return computePlacement(node, { guest, step, verdict });
     });
   },
 };
 
 function toOrphanPlacement({ id, vmid }: { id: number; vmid: number }, node: string): Placement {
-  const nothing = { original: false, stepId: null, reasonCode: null, reason: null };
-  return { node, status: 'ORPHANED', vmid, templateId: id, ...nothing };
+  const defaults = { original: false, stepId: null, reasonCode: null, reason: null };
+  return { node, status: 'ORPHANED', vmid, templateId: id, ...defaults };
 }
 
 function writeGuest(row: RowRef): Sql {
@@ -183,16 +186,16 @@ function writeGuest(row: RowRef): Sql {
 
 function writePlacements(original: RowRef): Sql {
   const node = original.sibling('Node');
-  const place = { original, node };
+  const placement = { original, node };
   const facts = writeList([
     encodeColumns(node, ['name', 'state', 'lastErrorCode', 'lastErrorMessage']),
-    orNull(selectReplica(place, writeGuest)),
+    orNull(selectReplica(placement, writeGuest)),
     orNull(
-      selectLatestStep(place, (step) =>
+      selectLatestStep(placement, (step) =>
         encodeColumns(step, ['id', 'phase', 'vmid', 'errorCode', 'errorMessage']),
       ),
     ),
-    orNull(selectDecision(place, (verdict) => encodeColumns(verdict, ['status', 'reasonCode', 'reason']))),
+    orNull(selectDecision(placement, (verdict) => encodeColumns(verdict, ['status', 'reasonCode', 'reason']))),
   ]);
   return sql`(SELECT concat('[', string_agg(facts, ','), ']') FROM (
     SELECT ${facts} AS facts FROM ${node.from}

@@ -8,14 +8,13 @@ import type { AggregateRead } from '../descriptors.ts';
 import { equalColumns } from '../rows.ts';
 import { readScope, type ClusterScope } from './templates.ts';
 
-/** How many templates there are under one heading, and how much disk they take. */
 export interface TemplateCount {
   readonly count: number;
-  /** Bytes, as far as known. */
+  /** Total disk size. Unknown sizes count as 0. */
   readonly bytes: bigint;
 }
 
-/** A group of templates that agree in everything that is counted. */
+/** One row of the GROUP BY result. */
 export interface TemplateGroup extends TemplateCount {
   readonly clusterIp: string | null;
   readonly clusterId: string | null;
@@ -25,13 +24,12 @@ export interface TemplateGroup extends TemplateCount {
   readonly isClassTemplate: boolean;
 }
 
-/** Groups of the templates that are there, and of those that are missing. */
 export interface TemplateCounts {
   readonly present: readonly TemplateGroup[];
   readonly missing: readonly TemplateGroup[];
 }
 
-/** What templates are counted by, in the order of the index that has it all. */
+/** The GROUP BY columns, in the order of the covering index. */
 const groupColumns = ['clusterId', 'node', 'isReplica', 'isClassTemplate', 'state'] as const;
 
 /** SQLite returns booleans as 0 and 1. */
@@ -48,8 +46,8 @@ const groupSchema = z.tuple([
 ]);
 
 /**
- * Counts all templates of a cluster, or of all. Those that are missing are groups of their own. Addresses of clusters and
- * bytes, which cost most, are only read where they are shown.
+ * Counts the templates of one or all clusters, with missing templates listed separately. Cluster addresses
+ * and disk sizes are expensive, so they are read only if selected.
  */
 export const templateCounts: AggregateRead<ClusterScope, ClusterScope, TemplateGroup, TemplateCounts> = {
   kind: 'aggregate',
@@ -71,8 +69,8 @@ export const templateCounts: AggregateRead<ClusterScope, ClusterScope, TemplateG
   parse: (facts) => {
     const [clusterId, node, isReplica, isClassTemplate, state, clusterIp, count, bytes] =
       groupSchema.parse(facts);
-    const headed = { clusterId, node, clusterIp, state, count, bytes: BigInt(bytes) };
-    return { ...headed, isReplica: Boolean(isReplica), isClassTemplate: Boolean(isClassTemplate) };
+    const group = { clusterId, node, clusterIp, state, count, bytes: BigInt(bytes) };
+    return { ...group, isReplica: Boolean(isReplica), isClassTemplate: Boolean(isClassTemplate) };
   },
   needsResolver: (groups, { clusterId }) => groups.length === 0 && typeof clusterId === 'string',
   aggregate: (groups) => ({
@@ -81,7 +79,6 @@ export const templateCounts: AggregateRead<ClusterScope, ClusterScope, TemplateG
   }),
 };
 
-/** Adds up groups. */
 export function sumCounts(groups: Iterable<TemplateCount>): TemplateCount {
   let count = 0;
   let bytes = 0n;
@@ -92,7 +89,7 @@ export function sumCounts(groups: Iterable<TemplateCount>): TemplateCount {
   return { count, bytes };
 }
 
-/** Adds up groups under headings, sorted by heading. */
+/** Sums the groups that share a heading, sorted by heading. */
 export function sumCountsBy<Group extends TemplateCount>(
   groups: readonly Group[],
   heading: (group: Group) => string,

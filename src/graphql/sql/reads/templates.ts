@@ -6,23 +6,22 @@ import { parseIdArguments } from '../../ids.ts';
 import type { RowsRead } from '../descriptors.ts';
 import { equalColumns } from '../rows.ts';
 
-/** The two ways to name a cluster; the id wins, as in REST. */
+/** Identifies a cluster. As in the REST API, `clusterId` takes precedence over `clusterIp`. */
 export interface ClusterScope {
   readonly clusterIp?: SqlValue | null;
   readonly clusterId?: SqlValue | null;
 }
 
-/** What templates of the named cluster have in their columns; nothing when none is named. */
+/** Reduces a cluster scope to the one column to filter by. */
 export function readScope({ clusterIp, clusterId }: ClusterScope): ClusterScope {
   return clusterId === null || clusterId === undefined ? { clusterIp } : { clusterId };
 }
 
-/** What templates of the named cluster fulfil that are there, as far as is known. */
+/** Builds the conditions that match templates in the scope that are not missing. */
 export function isPresentInCluster(cluster: ClusterScope, row: RowRef): Sql[] {
   return [sql`${row.column('state')} <> 'MISSING'`, ...equalColumns({ ...readScope(cluster) }, row)];
 }
 
-/** The ways to name a template. */
 interface TemplateArguments {
   readonly id?: string | null;
   readonly databaseId?: number | null;
@@ -30,10 +29,13 @@ interface TemplateArguments {
   readonly vmid?: number | null;
 }
 
-/** What a template is found by: its own number, or its place. */
+/** Either `{ id }` or `{ clusterId, vmid }`. */
 type TemplateKey = Readonly<Record<string, SqlValue>>;
 
-/** One template. Of several rows with a VMID of a cluster, one that is there goes before one that is missing. */
+/**
+ * Looks up one template. If several rows share a cluster and VMID, a present template takes precedence over a
+ * missing one.
+ */
 export const templateLookup: RowsRead<TemplateArguments, TemplateKey> = {
   kind: 'one',
   list: {
@@ -49,38 +51,36 @@ export const templateLookup: RowsRead<TemplateArguments, TemplateKey> = {
 };
 
 /**
- * Reads which template is meant.
- *
- * @throws {RequestError} BAD_USER_INPUT when that is not said, or said twice.
+ * Parses the arguments that identify a template.
+ * @throws {RequestError} `BAD_USER_INPUT` unless exactly one form of identifier is given.
  */
 function readTemplateKey({ clusterId, vmid, ...named }: TemplateArguments): TemplateKey {
   const id = parseIdArguments('Template', named);
-  const place = [clusterId, vmid].filter((one) => one !== null && one !== undefined);
-  if (id !== undefined && place.length === 0) return { id };
+  const location = [clusterId, vmid].filter((value) => value !== null && value !== undefined);
+  if (id !== undefined && location.length === 0) return { id };
   if (id === undefined && typeof clusterId === 'string' && typeof vmid === 'number')
     return { clusterId, vmid };
   throw new RequestError(
     'BAD_USER_INPUT',
-    'say which template by "id", by "databaseId", or by "clusterId" and "vmid"',
+    'Specify the template by "id", by "databaseId", or by "clusterId" and "vmid".',
   );
 }
 
-/** A name, and the cluster where it is looked for. */
 export type NameArguments = ClusterScope & { readonly name: SqlValue };
 
 /**
- * What belongs to a name: the rows of exactly that name, and the replicas of the originals of that name in the same
- * cluster, class templates left out.
+ * Selects the templates with an exact name, plus the replicas of originals with that name. Class templates do
+ * not count as replicas.
  */
 export const templatesByName: RowsRead<NameArguments, NameArguments> = {
   kind: 'list',
   list: {
     model: 'Template',
     orders: [{ column: 'id', direction: 'asc' }],
-    where: (wanted, row) =>
+    where: (args, row) =>
       all([
-        ...isPresentInCluster(wanted, row),
-        sql`${row.column('id')} IN (${selectNamed(wanted, row)} UNION ALL ${selectReplicas(wanted, row)})`,
+        ...isPresentInCluster(args, row),
+        sql`${row.column('id')} IN (${selectNamed(args, row)} UNION ALL ${selectReplicas(args, row)})`,
       ]),
   },
   read: ({ name, clusterId, clusterIp }) => ({ name, clusterId, clusterIp }),
@@ -91,14 +91,14 @@ function selectNamed({ name }: NameArguments, row: RowRef): Sql {
   return sql`SELECT ${named.column('id')} FROM ${named.from} WHERE ${named.column('name')} = ${name}`;
 }
 
-function selectReplicas(wanted: NameArguments, row: RowRef): Sql {
+function selectReplicas(args: NameArguments, row: RowRef): Sql {
   const original = row.sibling('Template');
   const replica = original.sibling('Template');
   const isOriginal = [
-    sql`${original.column('name')} = ${wanted.name}`,
+    sql`${original.column('name')} = ${args.name}`,
     sql`${original.column('isReplica')} = FALSE`,
     sql`${original.column('isClassTemplate')} = FALSE`,
-    ...isPresentInCluster(wanted, original),
+    ...isPresentInCluster(args, original),
   ];
   const isCopy = [isReplicaOf(replica, original), sql`${replica.column('isClassTemplate')} = FALSE`];
   return sql`SELECT ${replica.column('id')} FROM ${original.from} CROSS JOIN ${replica.from} WHERE ${all([...isOriginal, ...isCopy])}`;

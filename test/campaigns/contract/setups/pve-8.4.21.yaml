@@ -1,6 +1,6 @@
 description: >-
-  Two nodes, Proxmox VE 8.4.21, recorded on 2026-11-22. One installation that was never reset: each series starts from
-  what the one before left, so each start is the layer below plus what the series before did.
+  Two nodes, Proxmox VE 8.4.21, recorded on 2026-11-22. The installation was never reset, so each series starts from
+  the final state of the previous one.
 pve: 8.4.21
 addresses: { 127.0.0.1: pve1, 127.0.0.2: pve2 }
 base: [machine, people]
@@ -13,7 +13,7 @@ series:
   rec2:
     start: [machine, people]
     before:
-      # The statistics daemons broadcast once, just after the first guest was made, and not again before the end.
+      # Statistics were broadcast only once, just after the first guest was created.
       0: [{ do: fault-on, fault: { kind: stale-resources } }]
       4:
         - { do: fault-off, kind: stale-resources }
@@ -52,7 +52,7 @@ series:
         - { do: broadcast }
         - { do: fault-on, fault: { kind: stale-resources } }
     after:
-      # Outside the scope: the requests are refused here, and done by these steps.
+      # The simulator does not support these requests, so the steps apply their effects.
       'shutdown with timeout (no guest OS)': [{ pause: 3 }]
       'resize disk': [{ do: resize-disk, vmid: 102, size: 2G }]
       'snapshot': [{ do: snapshot-guest, vmid: 102, name: s1 }]
@@ -71,7 +71,7 @@ series:
       - exchanges: [17, 28]
         winners: [17, 21, 22, 24, 26]
 
-# Configs and disks that many guests have.
+# Shared guest configurations and disks.
 parts:
   - &bare
     memory: '64'
@@ -126,7 +126,7 @@ layers:
         }
     users:
       - { id: root@pam, password: realpve-root }
-    # Guests that were made and deleted before rec1.
+    # Guests that were created and deleted before rec1.
     tasks:
       - { node: pve1, type: qmcreate, id: '9000', startTime: 1795381445, endTime: 1795381445, exitStatus: OK }
       - {
@@ -150,7 +150,7 @@ layers:
           exitStatus: OK,
         }
 
-  # What rec1 made.
+  # Created by rec1.
   people:
     users:
       - { id: low@pve, password: low-password1 }
@@ -160,7 +160,7 @@ layers:
       - { user: root@pam, id: sep, secret: 489c1856-7db6-431e-bf20-86f883136f04, privsep: true }
       - { user: root@pam, id: exp, secret: e0a0453f-08b2-4884-aad8-200c086a1b06, privsep: false, expire: 1 }
 
-  # What rec2 made.
+  # Created by rec2.
   after-rec2:
     roles:
       - { id: Cloner, privileges: [VM.Clone, VM.Audit] }
@@ -276,7 +276,7 @@ layers:
         }
       - { upid: 'UPID:pve1:00000255:00038338:6B035949:qmclone:9000:low@pve:', seconds: 0, exitStatus: 'OK' }
 
-  # What rec3 made.
+  # Created by rec3.
   after-rec3:
     guests:
       - {
@@ -336,7 +336,7 @@ layers:
           config: *small,
           disks: [{ key: scsi0, storage: local, size: 1G, format: qcow2, data: 100M }],
         }
-      # Left over from a killed clone: its volume is in no config.
+      # Left over from a killed clone: no configuration references its volume.
       - vmid: 187
         node: pve1
         config: { lock: clone, description: ' qmclone temporary file' }
@@ -432,7 +432,7 @@ layers:
         }
       - { node: pve1, type: qmstart, id: '101', startTime: 1795381964, endTime: 1795381965, exitStatus: 'OK' }
 
-  # What rec4 changed.
+  # Changed by rec4.
   after-rec4:
     guests:
       - { vmid: 103, gone: true }
@@ -543,7 +543,7 @@ layers:
           exitStatus: 'migration aborted',
         }
 
-  # What was done between rec4 and rec6.
+  # Changes between rec4 and rec6.
   before-rec6:
     acl:
       - { path: /vms/160, id: low@pve, role: PVEVMAdmin, gone: true }

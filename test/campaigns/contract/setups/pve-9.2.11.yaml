@@ -1,5 +1,5 @@
 description: >-
-  One stand-alone node, Proxmox VE 9.2.11, recorded on 2026-11-22. Each series starts from what the one before left.
+  One stand-alone node, Proxmox VE 9.2.11, recorded on 2026-11-22. Each series continues from the previous one.
 pve: 9.2.11
 addresses: { 127.0.0.3: pve3 }
 base: [machine, people]
@@ -12,7 +12,7 @@ series:
   rec2-pve9:
     start: [machine, people]
     before:
-      # Statistics were broadcast once, when only the first guest had been made, and not again before the end.
+      # Statistics were broadcast only once, just after the first guest was created.
       0: [{ do: fault-on, fault: { kind: stale-resources } }]
       5:
         - { do: fault-off, kind: stale-resources }
@@ -21,7 +21,7 @@ series:
     after:
       30: [{ pause: 0.1 }, { wait: 30 }]
 
-# Configs and disks that many guests have.
+# Shared guest configurations and disks.
 parts:
   - &bare
     memory: '64'
@@ -74,7 +74,7 @@ layers:
     users:
       - { id: root@pam, password: realpve-root }
 
-  # What rec1-pve9 made.
+  # Created by rec1-pve9.
   people:
     users:
       - { id: low@pve, password: low-password1 }
@@ -84,7 +84,7 @@ layers:
       - { user: root@pam, id: sep, secret: a572d2e3-bb30-4292-9334-defc7692c725, privsep: true }
       - { user: root@pam, id: exp, secret: 2e77f115-3b15-4e3a-aed7-47b9dc8ce906, privsep: false, expire: 1 }
 
-  # What rec2-pve9 made.
+  # Created by rec2-pve9.
   after-rec2:
     roles:
       - { id: Cloner, privileges: [VM.Clone, VM.Audit] }
@@ -190,7 +190,7 @@ layers:
         }
       - { upid: 'UPID:pve3:000001D8:0004F868:6B035D04:qmclone:9000:low@pve:', seconds: 1, exitStatus: 'OK' }
 
-  # What the requests of rec3 make, as on 8.4: for series that go on from there.
+  # Created by rec3, as on 8.4. Used by series that continue from that state.
   after-rec3:
     guests:
       - {
@@ -250,7 +250,7 @@ layers:
           config: *small,
           disks: [{ key: scsi0, storage: local, size: 1G, format: qcow2, data: 100M }],
         }
-      # Left over from a killed clone: its volume is in no config.
+      # Left over from a killed clone: no configuration references its volume.
       - vmid: 187
         node: pve3
         config: { lock: clone, description: ' qmclone temporary file' }

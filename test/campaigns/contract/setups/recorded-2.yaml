@@ -31,7 +31,7 @@ parts:
   - &disk { key: scsi0, storage: local, size: 16358K, format: qcow2 }
 
 layers:
-  # The machines with a hub's account that has the role of the README.
+  # The nodes, with a Template Hub account that has the documented role.
   hub-machine:
     name: realpve
     version: 8.4.21
@@ -88,7 +88,7 @@ layers:
     acl:
       - { path: /, id: template-hub@pve, role: TemplateHub }
 
-  # Templates with what only root may set.
+  # Templates with root-only options.
   host-bound:
     guests:
       - {

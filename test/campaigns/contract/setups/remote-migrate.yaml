@@ -1,6 +1,6 @@
 description: >-
-  Guests from a two-node 8.4.21 to a stand-alone 9.2.11, recorded on 2026-11-27. Both installations are there at once;
-  each is called like its first node.
+  Migrations from a two-node 8.4.21 cluster to a stand-alone 9.2.11 node, recorded on 2026-11-27. Both are simulated
+  together, and each is named after its first node.
 pve: 8.4.21
 addresses: { pve1: pve1, pve2: pve2 }
 base: [recorded-2/hub-machine, travellers]
@@ -9,7 +9,7 @@ series:
   remote-migrate:
     start: [recorded-2/hub-machine, travellers]
     before:
-      # What was kept, and locked, after the migration before.
+      # The previous migration left this source guest locked.
       "source with the README role's token (VM.Migrate), delete=1":
         - { do: set-guest, cluster: pve1, vmid: 801, config: { lock: null } }
         - { do: remove-guest, cluster: pve3, vmid: 505 }
@@ -70,7 +70,7 @@ layers:
         disks:
           - { <<: *large, options: 'discard=on,iothread=1' }
           - { key: ide2, storage: local, size: 4M, format: qcow2, cloudinit: true, options: size=4M }
-      # Full clones of it; a series that makes them itself starts without them.
+      # Full clones of the template. Omitted for a series that creates them.
       - &deb12
         vmid: 800
         node: pve1
@@ -112,7 +112,7 @@ layers:
       - { storage: local, node: pve1, name: iso/x.iso, format: iso, content: iso, size: 1M }
 
 ---
-description: The stand-alone node, Proxmox VE 9.2.11, that the guests go to.
+description: The migration target, a stand-alone Proxmox VE 9.2.11 node.
 pve: 9.2.11
 addresses: { pve3: pve3 }
 base: [pve-9.2.11/machine, recorded-2/hub, incoming]
@@ -122,13 +122,13 @@ series:
     start: [pve-9.2.11/machine, recorded-2/hub, incoming]
 
 layers:
-  # The user whose token guests are sent with: what it may is in the notes of the recording.
+  # Owner of the migration token. The notes in the recording list its privileges.
   incoming:
     users:
       - { id: mig@pve }
     tokens:
       - { user: mig@pve, id: t1, privsep: false }
-    # All that it needs; where notes name rights, they take the place of these.
+    # All required privileges. Notes that list privileges override these.
     roles:
       - id: Noted
         privileges:
@@ -148,7 +148,7 @@ layers:
     acl:
       - { path: /, id: mig@pve, role: Noted }
     guests:
-      # What was sent there first; a series that sends it itself starts without it.
+      # The first migrated guest. Omitted for a series that migrates it.
       - vmid: 500
         node: pve3
         name: x-deb12

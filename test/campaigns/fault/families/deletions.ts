@@ -7,13 +7,13 @@ import { family } from './world.ts';
 
 const day = 24 * 60 * 60 * 1000;
 
-/** A guest that the product has asked Proxmox to delete. */
+/** A guest deletion that Template Hub requested from Proxmox. */
 export interface Deletion {
   readonly clusterId: string;
   readonly vmid: number;
 }
 
-/** Reads what a request deletes; undefined when it deletes no guest. */
+/** Returns the guest that a request deletes, if any. */
 export function readDeletion({ method, path, cluster }: SimulatorRequest): Deletion | undefined {
   const [, vmid] = /\/qemu\/(\d+)(?:\?|$)/.exec(path) ?? [];
   return method === 'DELETE' && vmid !== undefined && cluster !== undefined
@@ -22,26 +22,26 @@ export function readDeletion({ method, path, cluster }: SimulatorRequest): Delet
 }
 
 /**
- * Whether an original may go, by what people know and not by the product's rules: no channel points to its version, newer
- * ones have been there for the days of grace, and nothing was made of it that is still there.
+ * Checks, independently of the retention code, whether an original may be deleted: no channel points to its
+ * version, enough newer versions are older than the grace period, and no guest depends on it.
  */
 export async function isRemovable(
   { clusterId, vmid }: Deletion,
   { store, simulator, clock }: Laboratory,
   ledger: Ledger,
 ): Promise<boolean> {
-  const version = ledger.builds.find((one) => one.clusterId === clusterId && one.vmid === vmid)?.version;
+  const version = ledger.builds.find((build) => build.clusterId === clusterId && build.vmid === vmid)?.version;
   const cluster = simulator.state().clusters.find(({ id }) => id === clusterId);
   if (version === undefined || !cluster) return false;
   const channels = await store.prisma.familyChannel.count({ where: { version: { name: version } } });
   const latest = clock.now() - family.graceDays * day;
-  // A revoked version is given up at once.
-  if (ledger.unwanted.has(version) && Date.parse(version) <= latest)
+  // A revoked version is retired without waiting for newer versions.
+  if (ledger.revocationRequested.has(version) && Date.parse(version) <= latest)
     return channels === 0 && !isUsed(cluster, vmid);
-  const newer = [...new Set(ledger.builds.map((one) => one.version))].filter((one) => one > version);
-  const usable = newer.filter((one) => !ledger.unwanted.has(one));
-  // What was revoked since may have been what it gave way to.
-  const old = newer.filter((one) => Date.parse(one) <= latest);
+  const newer = [...new Set(ledger.builds.map((build) => build.version))].filter((build) => build > version);
+  const usable = newer.filter((build) => !ledger.revocationRequested.has(build));
+  // A version that is now revoked may have started the grace period.
+  const old = newer.filter((build) => Date.parse(build) <= latest);
   const isRetired = [usable, old].every(({ length }) => length >= family.keep.versions);
   return channels === 0 && isRetired && !isUsed(cluster, vmid);
 }

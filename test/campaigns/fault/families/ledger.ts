@@ -1,59 +1,66 @@
 import type { ClusterState, SimulatorState } from '../../../../src/simulator/state.ts';
 import type { Build } from './world.ts';
 
-/** What people have made and wished, against which everything is held that Template Hub does and says. */
+/** Records the actions of the simulated users, as the reference for checking Template Hub. */
 export class Ledger {
-  /** The originals that are there. */
+  /** Existing originals. */
   builds: Build[] = [];
-  /** Other guests of people, as `cluster/vmid`. */
+  /** Other user-owned guests, as `cluster/vmid`. */
   readonly machines = new Set<string>();
-  /** Versions that `stable` may point to: the one that was answered as done, and those that were asked for since. */
+  /** Versions that `stable` may point to: the last acknowledged promotion and any requested since. */
   stable = new Set<string>();
-  /** Versions whose revocation was asked for; where the server died it may have been done without an answer. */
-  readonly unwanted = new Set<string>();
-  /** Versions whose revocation was answered as done. */
+  /** Versions whose revocation was requested. A killed server may have applied it without responding. */
+  readonly revocationRequested = new Set<string>();
+  /** Versions whose revocation was acknowledged. */
   readonly revoked = new Set<string>();
-  /** Originals that went because their family has given them up. */
+  /** Number of originals that retention removed. */
   removedOriginals = 0;
   readonly #released = new Set<string>();
-  /** Originals that people have taken away or made anew, by `cluster/vmid`, until somebody can have seen it. */
+  /** Originals that users changed and no scan has observed yet, by `cluster/vmid`. */
   readonly #unseen = new Map<string, { readonly node: string; isListed: boolean }>();
 
-  /** An original was taken away, or put in the place of another one. Nobody can know before the next scan. */
+  /**
+   * Records that an original was created, removed or replaced. The server cannot know until the next scan.
+   */
   change({ clusterId, vmid, node }: Build): void {
     this.#unseen.set(`${clusterId}/${vmid}`, { node, isListed: false });
   }
 
-  /** A cluster was scanned. Of what is on a node that is off only the place is known. */
+  /** Records a cluster scan. For guests on offline nodes, a scan reveals only the location. */
   see({ id, nodes }: ClusterState): void {
-    for (const [place, change] of this.#unseen) {
-      if (!place.startsWith(`${id}/`)) continue;
+    for (const [key, change] of this.#unseen) {
+      if (!key.startsWith(`${id}/`)) continue;
       change.isListed = true;
-      if (nodes.some(({ name, online }) => online && name === change.node)) this.#unseen.delete(place);
+      if (nodes.some(({ name, online }) => online && name === change.node)) this.#unseen.delete(key);
     }
   }
 
-  /** Whether nobody can know how an original is; with a node: whether it is there. */
+  /**
+   * Returns whether a change to an original is still unobserved. With `node`, considers only its presence on
+   * that node.
+   */
   isUnseen({ clusterId, vmid }: Pick<Build, 'clusterId' | 'vmid'>, node?: string): boolean {
     const change = this.#unseen.get(`${clusterId}/${vmid}`);
     return change !== undefined && (!change.isListed || node === undefined || node === change.node);
   }
 
-  /** The removal of an original was begun, and its family allows that. */
+  /** Records that a permitted removal of an original has started. */
   release({ clusterId, vmid }: Pick<Build, 'clusterId' | 'vmid'>): void {
     this.#released.add(`${clusterId}/${vmid}`);
   }
 
-  /** Guests of people that are gone although they have not taken them away, nor a family has given them up. */
+  /**
+   * Lists user-owned guests that were deleted neither by their owner nor by a permitted retention removal.
+   */
   findDeleted({ clusters }: SimulatorState): string[] {
-    const there = new Set(clusters.flatMap(({ id, guests }) => guests.map(({ vmid }) => `${id}/${vmid}`)));
+    const existing = new Set(clusters.flatMap(({ id, guests }) => guests.map(({ vmid }) => `${id}/${vmid}`)));
     this.builds = this.builds.filter(({ clusterId, vmid }) => {
-      const place = `${clusterId}/${vmid}`;
-      const isGone = !there.has(place) && this.#released.delete(place);
+      const key = `${clusterId}/${vmid}`;
+      const isGone = !existing.has(key) && this.#released.delete(key);
       if (isGone) this.removedOriginals += 1;
       return !isGone;
     });
     const originals = this.builds.map(({ clusterId, vmid }) => `${clusterId}/${vmid}`);
-    return [...originals, ...this.machines].filter((place) => !there.has(place));
+    return [...originals, ...this.machines].filter((key) => !existing.has(key));
   }
 }

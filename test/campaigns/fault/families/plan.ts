@@ -4,15 +4,15 @@ import type { RunPlan } from '../support/plan-runs.ts';
 import { runFamilies } from './run.ts';
 import { weeks } from './world.ts';
 
-/** What the first server of a week came by in a quarter without crashes. */
+/** Await sites and number of kill points that a week's first server reaches in a run without crashes. */
 interface Week {
   readonly sites: ReadonlySet<string>;
   readonly points: number;
 }
 
 /**
- * Plans quarters in which a server is killed each week: at each place at which the product waits once, as far as there are
- * weeks for it, and anywhere in those that are left.
+ * Plans 13-week runs that kill one server per week. Each await site is targeted once if there are enough
+ * weeks. The remaining weeks use random kill points.
  */
 export async function planFamilyRuns({ runs, seed }: { runs: number; seed: number }): Promise<RunPlan> {
   const random = createRandom(seed);
@@ -23,9 +23,9 @@ export async function planFamilyRuns({ runs, seed }: { runs: number; seed: numbe
   const slots = Array.from({ length: runs }, () =>
     Array.from({ length: weeks }, (): KillPoint | undefined => undefined),
   );
-  // Those that few weeks have come first.
-  for (const [site, itsWeeks] of [...places].sort(([, a], [, b]) => a.length - b.length)) {
-    const free = slots.flatMap((slot) => itsWeeks.flatMap((week) => (slot[week] ? [] : [{ slot, week }])));
+  // Assign the rarest sites first.
+  for (const [site, siteWeeks] of [...places].sort(([, a], [, b]) => a.length - b.length)) {
+    const free = slots.flatMap((slot) => siteWeeks.flatMap((week) => (slot[week] ? [] : [{ slot, week }])));
     const chosen = free[Math.floor(random() * free.length)];
     if (chosen) chosen.slot[chosen.week] = { site };
   }

@@ -14,17 +14,17 @@ interface ResolutionSample {
   readonly channel: string;
   readonly clusterId: string;
   readonly node: string;
-  readonly answer: Resolution;
+  readonly resolution: Resolution;
 }
 
-/** Asks for every channel and version on every node, and holds the answers against the simulator's books. */
+/** Resolves every channel and version on every node, and checks the results against the simulator's state. */
 export class ResolutionAuditor {
   readonly #laboratory: Laboratory;
   readonly #ledger: Ledger;
   #guests = '';
   #until: string | undefined;
   #checking: Promise<void> | undefined;
-  /** Answers that were looked at. */
+  /** Number of resolutions checked. */
   queried = 0;
   readonly wrong = new Set<string>();
   readonly deleted = new Set<string>();
@@ -34,7 +34,7 @@ export class ResolutionAuditor {
     this.#ledger = ledger;
   }
 
-  /** Asks if anything has changed since the last time, in the clusters or in the database. */
+  /** Checks all resolutions if the clusters or the database have changed since the last check. */
   check(): Promise<void> {
     this.#checking ??= this.#checkOnce().finally(() => {
       this.#checking = undefined;
@@ -42,15 +42,15 @@ export class ResolutionAuditor {
     return this.#checking;
   }
 
-  /** What nobody gets an answer for although it is on the node. */
+  /** Lists resolutions that fail although the version exists in the cluster. */
   async findMissing(channels: readonly string[]): Promise<string[]> {
-    const asked = await this.#resolve(channels);
-    return asked
-      .filter(({ answer }) => answer.instance === null && answer.reasonCode !== 'REVOKED')
-      .filter(({ answer, clusterId }) =>
-        this.#ledger.builds.some((one) => one.clusterId === clusterId && one.version === answer.version),
+    const samples = await this.#resolve(channels);
+    return samples
+      .filter(({ resolution }) => resolution.instance === null && resolution.reasonCode !== 'REVOKED')
+      .filter(({ resolution, clusterId }) =>
+        this.#ledger.builds.some((item) => item.clusterId === clusterId && item.version === resolution.version),
       )
-      .map((one) => `${describe(one)}: ${one.answer.reason}`);
+      .map((item) => `${describe(item)}: ${item.resolution.reason}`);
   }
 
   async #checkOnce(): Promise<void> {
@@ -62,18 +62,18 @@ export class ResolutionAuditor {
     const isSame = guests.join() === this.#guests;
     this.#guests = guests.join();
     if (!(await this.#hasChanged(store)) && isSame) return;
-    for (const place of this.#ledger.findDeleted(before)) this.deleted.add(place);
+    for (const location of this.#ledger.findDeleted(before)) this.deleted.add(location);
     const versions = new Set(this.#ledger.builds.map(({ version }) => version));
-    const asked = await this.#resolve(['latest', 'stable', ...versions]);
+    const samples = await this.#resolve(['latest', 'stable', ...versions]);
     const states = [before, simulator.state()];
-    for (const one of asked) {
+    for (const item of samples) {
       this.queried += 1;
-      const fault = this.#evaluate(one, states);
-      if (fault !== undefined) this.wrong.add(`${describe(one)}: ${fault}`);
+      const violation = this.#evaluate(item, states);
+      if (violation !== undefined) this.wrong.add(`${describe(item)}: ${violation}`);
     }
   }
 
-  /** Whether anything was written since the last time that answers follow from. */
+  /** Returns whether templates may have changed in the database since the last call. */
   async #hasChanged({ changes }: Laboratory['store']): Promise<boolean> {
     const after = this.#until;
     const until = await changes.findEnd(after);
@@ -83,36 +83,39 @@ export class ResolutionAuditor {
     return changed?.some(({ kind }) => kind === 'Template') !== false;
   }
 
-  /** What is known of a channel is read once for all places. */
+  /** Resolves the channels on every node, with one database read per channel. */
   async #resolve(channels: readonly string[]): Promise<ResolutionSample[]> {
     const { store, clock } = this.#laboratory;
-    const asked: ResolutionSample[] = [];
+    const samples: ResolutionSample[] = [];
     for (const channel of channels) {
       const request = { family: family.name, channel };
-      const known = await readResolutionFacts(store, { ...request, clusterId: clusters[0].id });
+      const sharedFacts = await readResolutionFacts(store, { ...request, clusterId: clusters[0].id });
       for (const { id: clusterId, nodes } of clusters)
         for (const node of nodes) {
-          const place = { clusterId, node };
-          const facts = { ...known, clusterIds: [clusterId] };
-          const answer = resolveTemplate({ ...request, ...place }, facts, clock.now());
-          asked.push({ channel, ...place, answer });
+          const location = { clusterId, node };
+          const facts = { ...sharedFacts, clusterIds: [clusterId] };
+          const resolution = resolveTemplate({ ...request, ...location }, facts, clock.now());
+          samples.push({ channel, ...location, resolution });
         }
     }
-    return asked;
+    return samples;
   }
 
-  /** What was read from the database while the clusters went on is right if it was so before or after. */
+  /**
+   * Returns the violation, if any. The clusters can change during the read, so a result may match the state
+   * before or after it.
+   */
   #evaluate(
-    { channel, clusterId, node, answer }: ResolutionSample,
+    { channel, clusterId, node, resolution }: ResolutionSample,
     states: readonly SimulatorState[],
   ): string | undefined {
-    const { instance, version } = answer;
+    const { instance, version } = resolution;
     if (instance === null || version === null) return undefined;
-    if (channel === 'stable' && !this.#ledger.stable.has(version)) return `nobody promoted ${version}`;
+    if (channel === 'stable' && !this.#ledger.stable.has(version)) return `${version} was never promoted`;
     if (this.#ledger.revoked.has(version)) return `${version} was revoked`;
-    if (instance.clusterId !== clusterId || instance.node !== node) return 'it is of another place';
-    const faults = states.map((state) => this.#findViolation(instance, version, state));
-    return faults.includes(undefined) ? undefined : faults[0];
+    if (instance.clusterId !== clusterId || instance.node !== node) return 'the template is on a different cluster or node';
+    const violations = states.map((state) => this.#findViolation(instance, version, state));
+    return violations.includes(undefined) ? undefined : violations[0];
   }
 
   #findViolation(
@@ -123,17 +126,17 @@ export class ResolutionAuditor {
     if (this.#ledger.isUnseen({ clusterId, vmid }, node)) return undefined;
     const guest = state.clusters
       .find(({ id }) => id === clusterId)
-      ?.guests.find((one) => one.vmid === vmid && one.node === node && one.template);
-    if (!guest) return `there is no template ${vmid}`;
+      ?.guests.find((item) => item.vmid === vmid && item.node === node && item.template);
+    if (!guest) return `template ${vmid} does not exist`;
     const source = parseMarker(guest.config['description'], vmid)?.source ?? vmid;
     if (this.#ledger.isUnseen({ clusterId, vmid: source })) return undefined;
-    const build = this.#ledger.builds.find((one) => one.clusterId === clusterId && one.vmid === source);
+    const build = this.#ledger.builds.find((item) => item.clusterId === clusterId && item.vmid === source);
     const stamp = guest.config['ciuser'];
     if (build?.version === version && build.stamp === stamp) return undefined;
-    return `${vmid} is ${stamp}, and ${source} is ${build?.stamp} of ${build?.version}`;
+    return `template ${vmid} contains ${stamp}, but its source ${source} is ${build?.stamp} of version ${build?.version}`;
   }
 }
 
-function describe({ channel, clusterId, node, answer }: ResolutionSample): string {
-  return `${channel} on ${clusterId}/${node} = ${answer.version} (${answer.instance?.vmid})`;
+function describe({ channel, clusterId, node, resolution }: ResolutionSample): string {
+  return `${channel} on ${clusterId}/${node} = ${resolution.version} (${resolution.instance?.vmid})`;
 }

@@ -21,19 +21,25 @@ import { buildFamilyWorld, weeks as allWeeks } from './world.ts';
 
 export interface FamilyRun {
   readonly seed: number;
-  /** Where the first server of each week dies; nowhere in weeks that have none. */
+  /** Kill point for the first server of each week. Weeks without an entry have no crash. */
   readonly killAt: readonly KillPoint[];
-  /** How many weeks it has; 13 unless told. */
+  /** Defaults to 13. */
   readonly weeks?: number;
-  /** Told of the first server of each week, and of each that succeeds it. */
+  /** Called for every server that starts. */
   readonly observe?: (server: LabServer, week: number) => void;
 }
 
-/** The weeks at whose end somebody makes a linked clone of a replica, and takes it away again. */
+/**
+ * A user creates a linked clone of a replica at the end of week `from` and deletes it at the end of week
+ * `until`.
+ */
 const linked = { from: 4, until: 10 } as const;
 const weekMs = 7 * 24 * 60 * 60 * 1000;
 
-/** A quarter of weekly builds: each week a server is killed and another one succeeds it, and every answer is looked at. */
+/**
+ * Simulates a quarter of weekly builds. Each week one server is killed and replaced. Every resolution is
+ * checked.
+ */
 export async function runFamilies({
   seed,
   killAt,
@@ -42,18 +48,18 @@ export async function runFamilies({
 }: FamilyRun): Promise<FaultRunResult> {
   const random = createRandom(seed);
   const ledger = new Ledger();
-  const keepers = new Map<LabServer, FamilyReconciler>();
-  const troubles: string[] = [];
+  const reconcilers = new Map<LabServer, FamilyReconciler>();
+  const errors: string[] = [];
   let week = 0;
   let current: LabServer | undefined;
   const deletions: Deletion[] = [];
-  const look = async (): Promise<void> => {
+  const inspect = async (): Promise<void> => {
     const life = current?.life;
-    // Time stands still meanwhile.
+    // Pause the simulated clock during the check.
     if (life) life.pending += 1;
     for (const deletion of deletions.splice(0))
       if (await isRemovable(deletion, laboratory, ledger)) ledger.release(deletion);
-    await answers.check();
+    await auditor.check();
     if (life) life.pending -= 1;
   };
   const laboratory = await createLaboratory({
@@ -65,12 +71,12 @@ export async function runFamilies({
     },
     spoil: (transport) => async (request) => {
       const response = await transport(request);
-      await look();
+      await inspect();
       return response;
     },
     observe: (server) => {
       current = server;
-      keepers.set(server, startFamilyReconciler(server, troubles));
+      reconcilers.set(server, startFamilyReconciler(server, errors));
       server.replicator.events.on('scan', ({ clusterId, reached }) => {
         const cluster = laboratory.simulator.state().clusters.find(({ id }) => id === clusterId);
         if (reached && cluster) ledger.see(cluster);
@@ -78,55 +84,55 @@ export async function runFamilies({
       observe?.(server, week);
     },
   });
-  const answers = new ResolutionAuditor(laboratory, ledger);
+  const auditor = new ResolutionAuditor(laboratory, ledger);
   const { simulator, clock } = laboratory;
   for (const { id, guests } of simulator.state().clusters)
     for (const { vmid } of guests) ledger.machines.add(`${id}/${vmid}`);
-  const people = new SimulatedUsers({ simulator, ledger, random, now: () => clock.now() });
-  const live = async (killPoint?: KillPoint): Promise<LabServer> => {
+  const users = new SimulatedUsers({ simulator, ledger, random, now: () => clock.now() });
+  const runServer = async (killPoint?: KillPoint): Promise<LabServer> => {
     const server = laboratory.boot({ killAt: killPoint });
     const work = async (): Promise<void> => {
       await server.replicator.start();
       await server.replicator.settled();
-      await keepers.get(server)?.settled();
+      await reconcilers.get(server)?.settled();
       await submitWeeklyRequests(server, { week, ledger, random });
       await server.replicator.settled();
       await server.replicator.stop();
-      await keepers.get(server)?.settled();
+      await reconcilers.get(server)?.settled();
     };
     await laboratory.drive(work(), () => server.life.killed);
-    await look();
+    await inspect();
     return server;
   };
-  const lives: LabServer[] = [];
-  const books = emptyViolations();
+  const servers: LabServer[] = [];
+  const violations = emptyViolations();
   try {
     for (week = 1; week <= weeks; week += 1) {
-      // A removal that a killed server had begun may be over since.
-      await look();
-      await people.act(week);
-      const first = await live(killAt[week - 1]);
-      lives.push(first);
-      if (first.life.killed) await live();
+      // A removal that a killed server started may have finished by now.
+      await inspect();
+      await users.act(week);
+      const first = await runServer(killAt[week - 1]);
+      servers.push(first);
+      if (first.life.killed) await runServer();
       if (week === linked.from) await linkReplica(laboratory, ledger);
-      if (week === linked.until) await people.removeMachine('lab', linkedVmid);
+      if (week === linked.until) await users.removeMachine('lab', linkedVmid);
       await clock.advance(weekMs);
     }
-    await people.switchOn();
-    // Two more without faults: what was retired at the end of the one goes in the other.
-    for (let rest = 0; rest < 2; rest += 1) await live();
-    people.history.push(`${ledger.removedOriginals} originals were given up`);
-    books.wrongAnswers.push(...answers.wrong, ...(await answers.findMissing(['latest', 'stable'])));
-    books.foreignDeleted.push(...answers.deleted);
-    books.lost.push(...(await findLost(laboratory)), ...troubles);
+    await users.switchOn();
+    // Run twice more without faults. The second run removes what the first one retired.
+    for (let rest = 0; rest < 2; rest += 1) await runServer();
+    users.history.push(`retention removed ${ledger.removedOriginals} originals`);
+    violations.wrongResolutions.push(...auditor.wrong, ...(await auditor.findMissing(['latest', 'stable'])));
+    violations.foreignDeleted.push(...auditor.deleted);
+    violations.lost.push(...(await findLost(laboratory)), ...errors);
     return {
-      books,
-      clean: isClean(books),
+      violations,
+      clean: isClean(violations),
       repeated: 0,
-      troubles: people.history,
+      notes: users.history,
       passes: 1,
-      died: lives.map(({ life }) => (life.killed ? (life.points.at(-1) ?? '') : 'not killed')),
-      points: lives.flatMap(({ life }) => life.points),
+      killedAt: servers.map(({ life }) => (life.killed ? (life.points.at(-1) ?? '') : 'not killed')),
+      points: servers.flatMap(({ life }) => life.points),
       faults: new Map(),
     };
   } finally {
@@ -134,30 +140,30 @@ export async function runFamilies({
   }
 }
 
-/** As the product's own workshop does it. */
+/** Connects a family reconciler to the replicator, as the application does. */
 function startFamilyReconciler(
   { store, clock, replicator, life }: LabServer,
-  troubles: string[],
+  errors: string[],
 ): FamilyReconciler {
   const error = ({ err }: { err?: unknown }) => {
-    if (!life.killed) troubles.push(`families could not be written down: ${String(err)}`);
+    if (!life.killed) errors.push(`family reconciliation failed: ${String(err)}`);
   };
-  const keeper = createFamilyReconciler({ store, clock, logger: { error } });
-  replicator.events.on('scan', keeper.trigger);
+  const reconciler = createFamilyReconciler({ store, clock, logger: { error } });
+  replicator.events.on('scan', reconciler.trigger);
   replicator.events.on('run', ({ status }) => {
-    if (status === 'FINISHED') keeper.trigger();
+    if (status === 'FINISHED') reconciler.trigger();
   });
-  return keeper;
+  return reconciler;
 }
 
-/** Retention is not to touch what it hangs on. */
+/** Creates a linked clone of a replica, which retention must then keep. */
 async function linkReplica(laboratory: Laboratory, { machines }: Ledger): Promise<void> {
   const { nodes = [] } = laboratory.simulator.state().clusters.find(({ id }) => id === 'lab') ?? {};
-  const there = nodes.filter(({ online }) => online).map(({ name }) => name);
+  const onlineNodes = nodes.filter(({ online }) => online).map(({ name }) => name);
   const replica = await laboratory.store.prisma.template.findFirst({
     where: {
       clusterId: 'lab',
-      node: { in: there },
+      node: { in: onlineNodes },
       isReplica: true,
       isClassTemplate: false,
       state: 'PRESENT',

@@ -10,11 +10,11 @@ interface SimulatedUsersOptions {
   now(): number;
 }
 
-/** What people do to the clusters at the beginning of each week, while no server runs. */
+/** Simulates the changes that users make at the start of each week, while no server is running. */
 export class SimulatedUsers {
   readonly #options: SimulatedUsersOptions;
   #stamps = 0;
-  /** What they did, in words. */
+  /** Log of actions, for failure reports. */
   readonly history: string[] = [];
 
   constructor(options: SimulatedUsersOptions) {
@@ -27,12 +27,12 @@ export class SimulatedUsers {
     for (const { id: cluster, nodes } of clusters) {
       if (week > 4 && random() < 0.5) await this.#removeOldest(cluster);
       if (week > 1 && random() < 0.25) await this.#rebuild(cluster);
-      // A build fails now and then: the version is in the other cluster only.
+      // Some builds fail, so that the version exists in only one cluster.
       if (cluster === 'lab' || random() < 0.8) await this.#build(cluster, week);
       if (nodes.length > 2 && random() < 0.4) {
         const node = this.#pick(nodes);
         await simulator.control({ do: 'fault-on', cluster, fault: { kind: 'node-off', node } });
-        this.history.push(`week ${week}: ${node} of ${cluster} is off`);
+        this.history.push(`week ${week}: ${node} of ${cluster} is offline`);
       }
     }
   }
@@ -43,13 +43,13 @@ export class SimulatedUsers {
       await simulator.control({ do: 'remove-guest', cluster, vmid });
   }
 
-  /** Every node is there. */
+  /** Brings every node online. */
   async switchOn(): Promise<void> {
     for (const { id: cluster } of clusters)
       await this.#options.simulator.control({ do: 'fault-off', cluster, kind: 'node-off' });
   }
 
-  /** Every third week the new original gets the id of the oldest one, which goes. */
+  /** Builds a new original. Every third week it replaces the oldest original and reuses its VMID. */
   async #build(clusterId: string, week: number): Promise<void> {
     const { ledger, now } = this.#options;
     const version = new Date(now()).toISOString().slice(0, 10);
@@ -59,7 +59,7 @@ export class SimulatedUsers {
     await this.#put({ clusterId, version, vmid: isReused ? oldest.vmid : 9000 + week });
   }
 
-  /** The newest original is built again under its own name and id. */
+  /** Rebuilds the newest original with the same name and VMID. */
   async #rebuild(clusterId: string): Promise<void> {
     const newest = this.#options.ledger.builds.findLast((build) => build.clusterId === clusterId);
     if (!newest) return;
@@ -76,21 +76,21 @@ export class SimulatedUsers {
     const { simulator, ledger, now } = this.#options;
     const { nodes } = clusters.find(({ id }) => id === build.clusterId) ?? clusters[0];
     this.#stamps += 1;
-    const made = { ...build, node: this.#pick(nodes), stamp: `build-${this.#stamps}` };
-    await simulator.control(writeBuild(made, now()));
-    ledger.builds.push(made);
-    ledger.change(made);
-    this.history.push(`${made.stamp}: ${build.version} as ${build.clusterId}/${build.vmid}`);
+    const created = { ...build, node: this.#pick(nodes), stamp: `build-${this.#stamps}` };
+    await simulator.control(writeBuild(created, now()));
+    ledger.builds.push(created);
+    ledger.change(created);
+    this.history.push(`${created.stamp}: ${build.version} as ${build.clusterId}/${build.vmid}`);
   }
 
   async #remove(build: Build): Promise<void> {
     const { simulator, ledger } = this.#options;
     const { clusterId: cluster, vmid } = build;
     const { guests = [] } = simulator.state().clusters.find(({ id }) => id === cluster) ?? {};
-    // Whether it was to be gone, the books tell.
+    // The guest may already be deleted. The audit checks whether that was permitted.
     if (guests.some((guest) => guest.vmid === vmid))
       await simulator.control({ do: 'remove-guest', cluster, vmid });
-    ledger.builds = ledger.builds.filter((one) => one !== build);
+    ledger.builds = ledger.builds.filter((item) => item !== build);
     ledger.change(build);
     this.history.push(`${build.stamp} is removed`);
   }

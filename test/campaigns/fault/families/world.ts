@@ -2,7 +2,7 @@ import type { ControlStepInput } from '../../../../src/simulator/control/schema.
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import { buildTemplate, buildWorld, machine } from '../../../features/replication/support/small-world.ts';
 
-/** The clusters of the quarter and their nodes. With one node off the first still has its quorum. */
+/** The first cluster keeps its quorum with one node offline. */
 export const clusters = [
   { id: 'lab', nodes: ['pve1', 'pve2', 'pve3'] },
   { id: 'office', nodes: ['pve1', 'pve2'] },
@@ -22,7 +22,7 @@ export const family = {
 
 const mebibyte = 1024 ** 2;
 
-/** A machine of somebody else's on each node, and no template yet. */
+/** Builds a world with one unmanaged VM per node and no templates. */
 export function buildFamilyWorld(): WorldInput {
   return {
     clusters: clusters.flatMap(({ id, nodes }) => {
@@ -39,11 +39,14 @@ export interface Build {
   readonly vmid: number;
   readonly node: string;
   readonly version: string;
-  /** Stands in its configuration, and so in that of each copy. */
+  /** Unique build ID. It is stored in the guest configuration, so copies inherit it. */
   readonly stamp: string;
 }
 
-/** What puts an original into its cluster, on local storage. `at`: epoch milliseconds. */
+/**
+ * Returns the control step that adds an original on local storage. `at` is its creation time in epoch
+ * milliseconds.
+ */
 export function writeBuild({ clusterId, vmid, node, version, stamp }: Build, at: number): ControlStepInput {
   const template = buildTemplate(vmid, node, { storage: 'data', bytes: 40 * mebibyte });
   const uuid = `00000000-0000-4000-8000-${stamp.replace(/\D/g, '').padStart(12, '0')}`;

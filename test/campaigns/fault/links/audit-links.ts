@@ -12,13 +12,15 @@ import {
 import { readAdvice } from './advice.ts';
 
 export interface LinkAudit {
-  /** Before anything was done. */
   before: SimulatorState;
   after: SimulatorState;
   store: Store;
 }
 
-/** Holds both clusters against what they were: one copy of each original is to be in the south, and nothing else anywhere. */
+/**
+ * Checks that the target cluster has exactly one copy of each original, and that neither cluster has
+ * leftovers.
+ */
 export async function auditLinks({ before, after, store }: LinkAudit): Promise<Violations> {
   const [north, south] = before.clusters;
   const target = after.clusters[1];
@@ -30,7 +32,7 @@ export async function auditLinks({ before, after, store }: LinkAudit): Promise<V
     count: copies.filter((copy) => getSourceVmid(copy) === vmid).length,
   }));
   const sent = target.counts.arrivals;
-  const books: Violations = {
+  const violations: Violations = {
     ...emptyViolations(),
     missing: counted.filter(({ count }) => count === 0).map(({ vmid }) => `${vmid} → south`),
     duplicates: [
@@ -42,18 +44,18 @@ export async function auditLinks({ before, after, store }: LinkAudit): Promise<V
   for (const first of [north, south]) {
     const last = after.clusters.find(({ id }) => id === first.id);
     if (!last) continue;
-    const say = (text: string) => `${first.id}: ${text}`;
-    books.orphans.push(...findLeftovers(first, last).map(describe).map(say));
-    books.orphans.push(...findOrphanedVolumes(last, first).map(say));
-    books.lost.push(...findLostOriginals(first, last).map(say));
-    books.forgotten.push(...(await findUntrackedGuests(last, store)).map(say));
+    const format = (text: string) => `${first.id}: ${text}`;
+    violations.orphans.push(...findLeftovers(first, last).map(describe).map(format));
+    violations.orphans.push(...findOrphanedVolumes(last, first).map(format));
+    violations.lost.push(...findLostOriginals(first, last).map(format));
+    violations.forgotten.push(...(await findUntrackedGuests(last, store)).map(format));
     const gone = first.guests.filter(({ vmid }) => !last.guests.some((guest) => guest.vmid === vmid));
-    books.foreignDeleted.push(...gone.map(describe).map(say));
+    violations.foreignDeleted.push(...gone.map(describe).map(format));
   }
-  return books;
+  return violations;
 }
 
-/** What is locked for good, or volumes without a guest, that nothing names with a command: nobody would ever remove them. */
+/** Lists locked guests and orphaned volumes for which no cleanup command is recommended. */
 export async function findUnreported({ before, after, store }: LinkAudit): Promise<string[]> {
   const advice = await readAdvice(store, after);
   return before.clusters.flatMap((first) => {
@@ -71,7 +73,10 @@ export async function findUnreported({ before, after, store }: LinkAudit): Promi
   });
 }
 
-/** New guests that are no copies: what the simulator's own "somebody" makes is neither locked nor marked. */
+/**
+ * Lists new guests that are not finished copies. Guests created by simulated users have no lock or marker and
+ * are ignored.
+ */
 function findLeftovers(first: ClusterState, last: ClusterState): GuestState[] {
   return last.guests
     .filter(({ vmid }) => !first.guests.some((guest) => guest.vmid === vmid))
@@ -90,7 +95,7 @@ function describe({ vmid, node, name, lock }: GuestState): string {
   return `guest ${vmid} (${name}) on ${node} (${lock ?? 'unlocked'})`;
 }
 
-/** The database has to know every copy, where it is and whose it is. */
+/** Lists copies that have no database row with the correct node and source. */
 async function findUnregistered(copies: readonly GuestState[], { prisma }: Store): Promise<string[]> {
   const rows = await prisma.template.findMany({ where: { sourceClusterId: 'north', state: 'PRESENT' } });
   return copies

@@ -2,23 +2,23 @@ import type { FaultInput } from '../../../../src/simulator/faults.ts';
 import type { LabServer } from '../../../features/replication/support/laboratory.ts';
 import type { KillPoint } from '../../../features/replication/support/life.ts';
 
-/** Where and by what a transfer breaks, once. */
+/** The phase and cause of a single transfer failure. */
 export type Break = Pick<Extract<FaultInput, { kind: 'transfer-breaks' }>, 'at' | 'by'>;
 
-/** Two clusters and a link: what goes wrong between them, and where servers die. */
+/** The faults and kill points of a run with two linked clusters. */
 export interface LinkRun {
   readonly seed: number;
-  /** Share of the simulator's answers that are faulty. */
+  /** Fraction of simulator responses that fail. */
   readonly share: number;
-  /** Where one server after the other dies; then one lives on. */
+  /** Kill points of successive servers. One more server then runs to completion. */
   readonly killAt: readonly KillPoint[];
-  /** Whether the first server's successor finds an empty database. */
-  readonly forgets: boolean;
+  /** Whether the database is erased after the first server is killed. */
+  readonly losesDatabase: boolean;
   readonly breaks: readonly Break[];
-  /** After so many requests nothing passes between the clusters for a while. */
-  readonly apartAfter?: number;
-  /** Told of each server that boots. */
+  /** Number of requests after which the clusters are temporarily partitioned. */
+  readonly partitionAfter?: number;
+  /** Called for every server that starts. */
   readonly observe?: (server: LabServer) => void;
-  /** To follow one run. */
+  /** Logs each injected fault, for debugging. */
   readonly trace?: (message: string) => void;
 }

@@ -24,9 +24,9 @@ const causes: readonly Break['by'][] = [
 const allBreaks = breakPoints.flatMap((at) => causes.map((by): Break => ({ at, by })));
 
 /**
- * Plans runs of a link: one for each place at which the product waits, the rest at any point. Two of three have a transfer
- * that breaks, each way in turn; of every four one loses its database; of every five one has clusters that do not reach
- * each other for a while.
+ * Plans one run per await site and uses random kill points for the rest. Two thirds of the runs break a
+ * transfer, rotating through all failure modes. A quarter lose the database, and a fifth have a temporary
+ * network partition.
  */
 export async function planLinks(options: { runs: number; seed: number; share: number }): Promise<RunPlan> {
   const { runs, seed, share } = options;
@@ -42,31 +42,31 @@ export async function planLinks(options: { runs: number; seed: number; share: nu
       seed: seed * 100_000 + index,
       share,
       killAt: site === undefined ? [anywhere(), anywhere()] : [{ site: site.name, latest: site.latest }],
-      forgets: random() < 1 / 4,
+      losesDatabase: random() < 1 / 4,
       breaks: index % 3 === 2 || broken === undefined ? [] : [broken],
-      apartAfter: random() < 1 / 5 ? Math.floor(random() * 400) : undefined,
+      partitionAfter: random() < 1 / 5 ? Math.floor(random() * 400) : undefined,
     };
   });
   return { runs: planned, sites: sites.map(({ name }) => name) };
 }
 
-/** A place at which the product waits, and the point by which a server has come there, or does not come any more. */
+/** An await site, and the fallback kill point for a server that never reaches it. */
 interface Site {
   name: string;
   latest: number;
 }
 
-/** Points that faults put before a place at the most. */
+/** Maximum number of kill points by which faults can delay a site. */
 const detour = 400;
 
-/** One run without faults, to see where the product waits. */
+/** Discovers the await sites in a run without faults. */
 async function findAwaitSites(seed: number): Promise<{ sites: Site[]; points: number }> {
   const seen: string[][] = [];
   const { points } = await runLinks({
     seed,
     share: 0,
     killAt: [{ point: Number.MAX_SAFE_INTEGER }],
-    forgets: false,
+    losesDatabase: false,
     breaks: [],
     observe: ({ life }) => {
       life.locate = true;

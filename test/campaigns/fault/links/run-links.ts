@@ -14,24 +14,27 @@ import { auditLinks, findUnreported } from './audit-links.ts';
 import type { LinkRun } from './link-run.ts';
 import { buildSites } from './world.ts';
 
-/** After so many passes it is called a failure. */
+/** A run fails if it has not converged after this many rounds. */
 const maxRounds = 25;
-/** Between two passes, as the hub's own timer has it. */
+/** Pause between rounds, matching the default replication interval. */
 const pauseMs = 30 * 60_000;
 const longestCutMs = 20 * 60_000;
-/** Refusals in these words were made up, and somebody asks again: so a transfer ends that was stopped or cut. */
+/**
+ * Errors caused by injected faults, which need an explicit retry. An interrupted transfer ends with
+ * "migration aborted".
+ */
 const injectedMessages = [...injectedErrors, 'migration aborted'];
 
 /**
- * One run: servers die while templates go from cluster to cluster, and transfers break. Then nothing fails any more: what
- * is left has to be named, an administrator does what he is told, and the last server brings the rest to its end.
+ * Kills servers and breaks transfers during cross-cluster replication. Then stops the faults, checks that all
+ * leftovers are reported, runs the recommended cleanup commands, and lets the last server converge.
  */
 export async function runLinks(run: LinkRun): Promise<FaultRunResult> {
-  const { seed, killAt, breaks, forgets, observe } = run;
+  const { seed, killAt, breaks, losesDatabase, observe } = run;
   const random = createRandom(seed);
-  const spoilers: FaultInjector[] = [];
-  let isPeace = false;
-  const cutOff = countDown(run.apartAfter, async () => {
+  const injectors: FaultInjector[] = [];
+  let faultsStopped = false;
+  const cutOff = countDown(run.partitionAfter, async () => {
     const { control } = laboratory.simulator;
     await control({ do: 'fault-on', cluster: 'north', fault: { kind: 'clusters-apart' }, id: 'apart' });
     await laboratory.clock.sleep(random() * longestCutMs);
@@ -40,17 +43,17 @@ export async function runLinks(run: LinkRun): Promise<FaultRunResult> {
   const laboratory = await createLaboratory({
     world: await buildSites(),
     seed,
-    // Whoever has nothing to do looks less often than in life: simulated hours pass between two passes.
+    // Poll less often than in production, because a run covers many simulated hours.
     intervals: { pollMs: 30_000 },
-    // Nothing is copied within a cluster.
+    // Disable replication within each cluster.
     policy: { mode: 'SELECTED' },
     links: [northToSouth()],
     observe,
     onRequest: cutOff,
     spoil: (transport) => {
-      // Links connect anew for each look.
-      if (isPeace) return transport;
-      const made = ['north', 'south'].map((cluster) =>
+      // Links create a new client for each check, so this also runs after the faults have stopped.
+      if (faultsStopped) return transport;
+      const created = ['north', 'south'].map((cluster) =>
         createFaultInjector({
           ...run,
           random,
@@ -58,48 +61,48 @@ export async function runLinks(run: LinkRun): Promise<FaultRunResult> {
           control: (step) => laboratory.simulator.control(step),
         }),
       );
-      spoilers.push(...made);
-      return injectIntoBoth(made, transport);
+      injectors.push(...created);
+      return injectIntoBoth(created, transport);
     },
   });
   const { simulator } = laboratory;
   const before = simulator.state();
   try {
-    for (const one of breaks)
+    for (const item of breaks)
       await simulator.control({
         do: 'fault-on',
         cluster: 'north',
-        fault: { kind: 'transfer-breaks', ...one, times: 1 },
+        fault: { kind: 'transfer-breaks', ...item, times: 1 },
       });
-    const lives: LabServer[] = [];
+    const servers: LabServer[] = [];
     for (const point of killAt) {
-      lives.push(await runUntilKilled(laboratory, point));
-      if (forgets && lives.length === 1) await laboratory.forgetDatabase();
+      servers.push(await runUntilKilled(laboratory, point));
+      if (losesDatabase && servers.length === 1) await laboratory.forgetDatabase();
     }
     const last = laboratory.boot();
     await laboratory.settle(last);
-    isPeace = true;
-    for (const spoiler of spoilers) spoiler.stop();
+    faultsStopped = true;
+    for (const injector of injectors) injector.stop();
     for (const cluster of ['north', 'south']) await simulator.control({ do: 'fault-off', cluster });
     await laboratory.drive(laboratory.clock.sleep(noticeMs));
     await runRound(laboratory, last);
     const { store } = laboratory;
     const findNow = () => findUnreported({ before, after: simulator.state(), store });
-    let unnamed = await findNow();
-    if (unnamed.length > 0) {
-      // What that pass itself has left is named by the next one.
+    let unreported = await findNow();
+    if (unreported.length > 0) {
+      // Leftovers of the last round are only reported in the next one.
       await runRound(laboratory, last);
       const still = await findNow();
-      unnamed = unnamed.filter((leftover) => still.includes(leftover));
+      unreported = unreported.filter((leftover) => still.includes(leftover));
     }
-    const look = async () => ({
+    const inspect = async () => ({
       ...(await auditLinks({ before, after: simulator.state(), store })),
-      unnamed,
+      unreported,
     });
-    let books = await look();
+    let violations = await inspect();
     let passes = 1;
     let advised = 0;
-    const isDone = () => isClean({ ...books, unnamed: [] });
+    const isDone = () => isClean({ ...violations, unreported: [] });
     for (; !isDone() && passes < maxRounds; passes += 1) {
       advised += await followLinkAdvice({
         store,
@@ -108,18 +111,18 @@ export async function runLinks(run: LinkRun): Promise<FaultRunResult> {
       });
       await laboratory.drive(laboratory.clock.sleep(pauseMs));
       await runRound(laboratory, last);
-      books = await look();
+      violations = await inspect();
     }
-    const reasons = books.missing.length > 0 ? await readReasons(laboratory, last) : [];
+    const reasons = violations.missing.length > 0 ? await readReasons(laboratory, last) : [];
     await laboratory.drive(last.replicator.stop());
     return {
-      books,
-      clean: isClean(books),
+      violations,
+      clean: isClean(violations),
       repeated: 0,
-      troubles: [...breaks.map(({ at, by }) => `${by} at ${at}`), `${advised} commands of root`, ...reasons],
+      notes: [...breaks.map(({ at, by }) => `${by} at ${at}`), `${advised} cleanup commands`, ...reasons],
       passes,
-      died: lives.map(({ life }) => (life.killed ? (life.points.at(-1) ?? '') : 'not killed')),
-      points: lives[0]?.life.points ?? [],
+      killedAt: servers.map(({ life }) => (life.killed ? (life.points.at(-1) ?? '') : 'not killed')),
+      points: servers[0]?.life.points ?? [],
       faults: new Map(),
     };
   } finally {
@@ -127,7 +130,7 @@ export async function runLinks(run: LinkRun): Promise<FaultRunResult> {
   }
 }
 
-/** A server that dies at a point, if it comes there. */
+/** Runs a server until it reaches the kill point or finishes. */
 async function runUntilKilled(laboratory: Laboratory, killAt: LinkRun['killAt'][number]): Promise<LabServer> {
   const server = laboratory.boot({ killAt });
   await laboratory.settle(server);
@@ -135,16 +138,19 @@ async function runUntilKilled(laboratory: Laboratory, killAt: LinkRun['killAt'][
   return server;
 }
 
-/** One pass over both clusters. What was refused in made-up words is asked for again: nothing would change by itself. */
+/**
+ * Runs one replication round on both clusters, and explicitly retries transfers that injected errors have
+ * blocked.
+ */
 async function runRound(laboratory: Laboratory, { replicator, links }: LabServer): Promise<void> {
   const work = async (): Promise<void> => {
     const plans = (await links?.plan({})) ?? [];
-    const refused = plans
+    const rejected = plans
       .flatMap(({ plan }) => plan.lines)
-      .filter(({ reason }) => reason?.code === 'REFUSED_BEFORE')
-      .filter(({ reason }) => injectedMessages.some((lie) => reason?.message.includes(lie)));
+      .filter(({ reason }) => reason?.code === 'PREVIOUSLY_REJECTED')
+      .filter(({ reason }) => injectedMessages.some((message) => reason?.message.includes(message)));
     const runs = await replicator.request({ trigger: 'TIMER' });
-    const vmids = refused.map(({ sourceVmid }) => sourceVmid);
+    const vmids = rejected.map(({ sourceVmid }) => sourceVmid);
     if (vmids.length > 0)
       runs.push(
         ...(await replicator.request({ clusterId: 'north', vmids, retry: true, trigger: 'COMMAND' })),
@@ -155,7 +161,7 @@ async function runRound(laboratory: Laboratory, { replicator, links }: LabServer
   await waitForTasks(laboratory);
 }
 
-/** Why templates are not sent, by the product's own words. */
+/** Returns the plan's reasons for templates that are not transferred. */
 async function readReasons(laboratory: Laboratory, { links }: LabServer): Promise<string[]> {
   const plans = (links && (await laboratory.drive(links.plan({})))) ?? [];
   return plans
@@ -165,14 +171,14 @@ async function readReasons(laboratory: Laboratory, { links }: LabServer): Promis
     );
 }
 
-/** Faults of tasks are arranged with the cluster that a request is for. */
+/** Routes each request to the fault injector of its cluster. */
 function injectIntoBoth([north, south]: readonly FaultInjector[], transport: Transport): Transport {
   const here = north?.wrap(transport) ?? transport;
-  const there = south?.wrap(transport) ?? transport;
-  return (request) => (request.path.includes('/nodes/south') ? there : here)(request);
+  const existing = south?.wrap(transport) ?? transport;
+  return (request) => (request.path.includes('/nodes/south') ? existing : here)(request);
 }
 
-/** Called `count` times, it does its work once. */
+/** Returns a function that runs `work` once, on call number `count`. */
 function countDown(count: number | undefined, work: () => Promise<void>): () => void {
   let left = count;
   return () => {

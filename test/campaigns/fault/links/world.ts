@@ -5,8 +5,8 @@ import { machine } from '../../../features/replication/support/small-world.ts';
 const mebibyte = 1024 ** 2;
 
 /**
- * Two clusters whose templates are small, so that a run takes little time. Somebody has a machine of an original's name in
- * each of them.
+ * Builds two clusters with small templates, to keep runs short. Each has an unmanaged VM with the same name
+ * as an original.
  */
 export async function buildSites(): Promise<WorldInput> {
   const { clusters } = await readSites();

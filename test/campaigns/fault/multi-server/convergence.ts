@@ -8,14 +8,18 @@ export interface ConvergenceContext {
   store: Store;
   before: SimulatorState;
   readState(): SimulatorState;
-  /** Asks a server that lives for all that is missing. */
+  /** Requests replication from a surviving server. */
   submit(): void;
 }
 
-/** Real milliseconds without any step forward, after which nothing more is expected. A busy machine is slow, not stuck. */
+/**
+ * Real time without progress after which the run is considered stuck. Generous, to tolerate a loaded host.
+ */
 const stuckMs = 60_000;
 
-/** Waits until nothing is left to be done and all is as it should be. @returns what is not, in words. */
+/**
+ * Waits until all work is finished without violations, or progress stops. Returns the remaining violations.
+ */
 export async function waitForConvergence({
   store,
   before,
@@ -23,21 +27,21 @@ export async function waitForConvergence({
   submit,
 }: ConvergenceContext): Promise<string[]> {
   let [seen, movedAt] = ['', Date.now()];
-  for (let turn = 1; ; turn += 1) {
+  for (let iteration = 1; ; iteration += 1) {
     const now = await describeWork(store);
     if (now !== seen) [seen, movedAt] = [now, Date.now()];
     const after = readState();
     const isBusy =
       !now.endsWith('[]') ||
       after.clusters.some(({ tasks }) => tasks.some(({ status }) => status === 'running'));
-    const faults = isBusy ? [`not finished: ${now}`] : await findViolations({ store, before, after });
-    if (faults.length === 0 || Date.now() - movedAt > stuckMs) return faults;
-    if (!isBusy && turn % 10 === 0) submit();
+    const violations = isBusy ? [`not finished: ${now}`] : await findViolations({ store, before, after });
+    if (violations.length === 0 || Date.now() - movedAt > stuckMs) return violations;
+    if (!isBusy && iteration % 10 === 0) submit();
     await delay(200);
   }
 }
 
-/** How many steps were finished, and the runs that are not. */
+/** Summarizes the step counts by phase and the unfinished runs. */
 async function describeWork({ prisma }: Store): Promise<string> {
   const phases = await prisma.replicationStep.groupBy({
     by: ['phase'],
@@ -54,21 +58,21 @@ async function describeWork({ prisma }: Store): Promise<string> {
 }
 
 async function findViolations(state: { store: Store; before: SimulatorState; after: SimulatorState }) {
-  const faults = await Promise.all(
+  const violations = await Promise.all(
     state.before.clusters.map(async (first) => {
       const last = state.after.clusters.find(({ id }) => id === first.id);
-      const books = await audit({
+      const violations = await audit({
         store: state.store,
         before: { clusters: [first] },
         after: { clusters: last ? [last] : [] },
       });
-      return isClean(books) ? [] : [`${first.id}: ${JSON.stringify(books)}`];
+      return isClean(violations) ? [] : [`${first.id}: ${JSON.stringify(violations)}`];
     }),
   );
-  return faults.flat();
+  return violations.flat();
 }
 
-/** Clones that were made and thrown away, and replicas beyond the first of a template on a node. */
+/** Counts discarded clones and extra replicas of a template on the same node. */
 export function countDuplicates(before: SimulatorState, after: SimulatorState): number {
   return after.clusters.reduce((sum, cluster) => {
     const first = before.clusters.find(({ id }) => id === cluster.id);
@@ -76,10 +80,10 @@ export function countDuplicates(before: SimulatorState, after: SimulatorState): 
   }, 0);
 }
 
-function countClusterDuplicates({ guests, counts }: ClusterState, known: ReadonlySet<number>): number {
-  const made = guests.filter(({ vmid, config }) => !known.has(vmid) && config['lock'] !== 'clone');
-  const finished = made.filter(({ template }) => template);
-  return counts.clones - made.length + finished.length - new Set(finished.map(nameCopy)).size;
+function countClusterDuplicates({ guests, counts }: ClusterState, existing: ReadonlySet<number>): number {
+  const created = guests.filter(({ vmid, config }) => !existing.has(vmid) && config['lock'] !== 'clone');
+  const finished = created.filter(({ template }) => template);
+  return counts.clones - created.length + finished.length - new Set(finished.map(nameCopy)).size;
 }
 
 function nameCopy({ vmid, node, config }: GuestState): string {

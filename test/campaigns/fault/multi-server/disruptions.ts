@@ -6,9 +6,9 @@ import type { TcpProxy } from './tcp-proxy.ts';
 import type { WriteMonitor } from './write-monitor.ts';
 
 /**
- * What happens: a server is killed, suspended until others have its work, or ended in order; its connections to PostgreSQL are
- * cut; PostgreSQL is restarted; all listening connections are cut again and again, so that hardly a NOTIFY arrives; the first
- * address of every cluster dies.
+ * The signals kill, suspend or gracefully stop one server. `CUT` terminates its database connections.
+ * `RESTART` restarts PostgreSQL. `DEAF` repeatedly terminates all LISTEN connections, so that notifications
+ * are lost. `ADDRESS` takes down the first endpoint of every cluster.
  */
 export const disruptions = ['SIGKILL', 'SIGSTOP', 'SIGTERM', 'CUT', 'RESTART', 'DEAF', 'ADDRESS'] as const;
 export type Disruption = (typeof disruptions)[number];
@@ -23,33 +23,33 @@ export interface DisruptionContext {
   readonly monitor: WriteMonitor;
   readonly clock: Clock;
   readonly proxies: readonly TcpProxy[];
-  /** Ends PostgreSQL; the answer starts it again. */
+  /** Stops PostgreSQL and returns a function that restarts it. */
   pausePostgres(): Promise<() => Promise<void>>;
 }
 
-/** Real milliseconds in which another server has to take over. */
+/** Maximum real time to wait for a takeover. */
 const longestMs = 60_000;
 
-/** @returns of each cluster that the server worked on: seconds until another one went on with it. */
+/** Applies a disruption. Returns the takeover time in seconds for each lease that the server held. */
 export async function disrupt(
   { name, child }: Victim,
-  fate: Disruption,
-  surroundings: DisruptionContext,
+  disruption: Disruption,
+  context: DisruptionContext,
 ): Promise<number[]> {
-  const { store, monitor, clock, proxies } = surroundings;
-  if (fate === 'CUT') await monitor.cutConnections(name);
-  if (fate === 'RESTART') await restart(surroundings);
-  if (fate === 'DEAF')
+  const { store, monitor, clock, proxies } = context;
+  if (disruption === 'CUT') await monitor.cutConnections(name);
+  if (disruption === 'RESTART') await restart(context);
+  if (disruption === 'DEAF')
     for (let count = 0; count < 40; count += 1) {
       await monitor.cutListening();
       await delay(100);
     }
-  if (fate === 'ADDRESS') await Promise.all(proxies.map((road) => road.die()));
-  if (fate !== 'SIGKILL' && fate !== 'SIGSTOP' && fate !== 'SIGTERM') return [];
-  child.kill(fate);
-  const takeovers = await watchTakeovers({ name, struckAt: clock.now() }, { store, clock });
-  // What stood still wakes up when others have its work.
-  if (fate === 'SIGSTOP') {
+  if (disruption === 'ADDRESS') await Promise.all(proxies.map((proxy) => proxy.die()));
+  if (disruption !== 'SIGKILL' && disruption !== 'SIGSTOP' && disruption !== 'SIGTERM') return [];
+  child.kill(disruption);
+  const takeovers = await watchTakeovers({ name, disruptedAt: clock.now() }, { store, clock });
+  // Resume the suspended server after the others have taken over its work.
+  if (disruption === 'SIGSTOP') {
     if (takeovers.length === 0) await clock.sleep(40_000);
     child.kill('SIGCONT');
   }
@@ -63,19 +63,19 @@ async function restart({ clock, pausePostgres }: DisruptionContext): Promise<voi
 }
 
 async function watchTakeovers(
-  { name, struckAt }: { name: string; struckAt: number },
+  { name, disruptedAt }: { name: string; disruptedAt: number },
   { store, clock }: Pick<DisruptionContext, 'store' | 'clock'>,
 ): Promise<number[]> {
   const left = await store.prisma.lease.findMany({
-    where: { owner: name, expiresAt: { gt: new Date(struckAt) } },
+    where: { owner: name, expiresAt: { gt: new Date(disruptedAt) } },
   });
   return Promise.all(
     left.map(async (lease) => {
       const isLeft = { name: lease.name, fence: lease.fence, expiresAt: { gt: new Date(0) } };
-      const patience = Date.now() + longestMs;
-      while (Date.now() < patience && (await store.prisma.lease.count({ where: isLeft })) > 0)
+      const deadline = Date.now() + longestMs;
+      while (Date.now() < deadline && (await store.prisma.lease.count({ where: isLeft })) > 0)
         await delay(50);
-      return (clock.now() - struckAt) / 1000;
+      return (clock.now() - disruptedAt) / 1000;
     }),
   );
 }

@@ -19,11 +19,14 @@ export interface MultiServerOptions {
   readonly runs: number;
   readonly servers: number;
   readonly seed: number;
-  /** Told of what went wrong. */
+  /** Receives progress and failure messages. */
   readonly log: (line: string) => void;
 }
 
-/** Lets several servers work on one PostgreSQL, again and again. Answers one line, and whether all went well. */
+/**
+ * Repeatedly disrupts servers that share one PostgreSQL database. Returns the result line and whether the
+ * campaign passed.
+ */
 export async function runMultiServerCampaign({
   runs,
   servers,
@@ -42,24 +45,24 @@ export async function runMultiServerCampaign({
         pausePostgres: postgres.pause,
       });
       reports.push(report);
-      const { story, converged, doubles, stale, takeovers, faults } = report;
+      const { description, converged, duplicates, stale, takeovers, violations } = report;
       const longest = Math.max(0, ...takeovers).toFixed(1);
-      log(`run ${run}: ${story}, ${takeovers.length} runs taken over, the last after ${longest} s`);
-      if (!converged || doubles > 0 || stale.length > 0)
-        log(`FAILED run ${run}: ${doubles} doubles; ${[...stale, ...faults].join('; ')}`);
+      log(`run ${run}: ${description}, ${takeovers.length} runs taken over, the last after ${longest} s`);
+      if (!converged || duplicates > 0 || stale.length > 0)
+        log(`FAILED run ${run}: ${duplicates} duplicates; ${[...stale, ...violations].join('; ')}`);
     }
   } finally {
     await postgres.stop();
   }
   const converged = reports.filter((report) => report.converged).length;
-  const doubles = reports.reduce((sum, report) => sum + report.doubles, 0);
+  const duplicates = reports.reduce((sum, report) => sum + report.duplicates, 0);
   const stale = reports.reduce((sum, report) => sum + report.stale.length, 0);
   const takeover = findPercentile(
     reports.flatMap(({ takeovers }) => takeovers),
     0.99,
   );
-  const line = `SCALE runs=${runs} converged=${converged} double_clones=${doubles} stale_writes=${stale} takeover_p99_s=${takeover.toFixed(1)}`;
-  return [line, converged === runs && doubles === 0 && stale === 0 && takeover <= 35];
+  const line = `SCALE runs=${runs} converged=${converged} double_clones=${duplicates} stale_writes=${stale} takeover_p99_s=${takeover.toFixed(1)}`;
+  return [line, converged === runs && duplicates === 0 && stale === 0 && takeover <= 35];
 }
 
 function findPercentile(values: readonly number[], share: number): number {
@@ -68,49 +71,49 @@ function findPercentile(values: readonly number[], share: number): number {
 }
 
 export interface MultiServerRun extends Pick<DisruptionContext, 'pausePostgres'> {
-  /** An empty database of a PostgreSQL. */
+  /** URL of an empty PostgreSQL database. */
   databaseUrl: string;
   servers: number;
   seed: number;
 }
 
 export interface MultiServerReport {
-  /** What happened to which server. */
-  story: string;
+  /** The disruption and the affected server. */
+  description: string;
   converged: boolean;
-  /** Clones that were made beyond those that were wanted. */
-  doubles: number;
+  /** Number of unnecessary clones. */
+  duplicates: number;
   stale: readonly string[];
-  /** Of each run that was left behind: seconds until another server had it. */
+  /** Seconds until each abandoned run was taken over. */
   takeovers: readonly number[];
-  /** What is not as it should be, in words. */
-  faults: readonly string[];
+  /** Descriptions of the violations. */
+  violations: readonly string[];
 }
 
-/** How much faster than real time the clocks go. */
+/** Clock speed as a multiple of real time. */
 const speed = 8;
 const clusterCount = 20;
-/** Of a template: its copy takes about as long as others wait for a server that has died. */
+/** Template size, chosen so that a copy takes about as long as a takeover. */
 const diskBytes = 3 * 1024 ** 3;
-/** Real milliseconds within which a server is struck that has begun to work. */
-const struckWithinMs = 3_000;
+/** Maximum real time between a server acquiring a lease and its disruption. */
+const disruptWithinMs = 3_000;
 const program = join(import.meta.dirname, 'server.ts');
 
-/** Several servers on one database replicate what is missing on all clusters; one of them, or what they need, is struck meanwhile. */
+/** Replicates all clusters with several servers while disrupting one server or a dependency. */
 async function runMultiServer(run: MultiServerRun): Promise<MultiServerReport> {
   const { databaseUrl, servers: count, seed, pausePostgres } = run;
   const random = createRandom(seed);
-  const fate = disruptions[seed % disruptions.length] ?? 'SIGKILL';
+  const disruption = disruptions[seed % disruptions.length] ?? 'SIGKILL';
   const clock = createScaledClock(speed);
   const { simulator, addresses, close } = await startSimulator({ world: buildClusters(), clock, random });
   const ports = addresses.map(({ port }) => port);
-  const proxies = fate === 'ADDRESS' ? await Promise.all(ports.map(startTcpProxy)) : [];
+  const proxies = disruption === 'ADDRESS' ? await Promise.all(ports.map(startTcpProxy)) : [];
   const clusters = ports.map((port, index) => {
-    const place = { clusterId: `lab${index}`, host: '127.0.0.1' };
-    const road = proxies[index];
-    return road
-      ? { ...place, port: road.port, alternatives: [{ host: place.host, port }] }
-      : { ...place, port };
+    const location = { clusterId: `lab${index}`, host: '127.0.0.1' };
+    const proxy = proxies[index];
+    return proxy
+      ? { ...location, port: proxy.port, alternatives: [{ host: location.host, port }] }
+      : { ...location, port };
   });
   const store = await openStore({ url: databaseUrl });
   const monitor = await watchWrites(databaseUrl);
@@ -127,25 +130,25 @@ async function runMultiServer(run: MultiServerRun): Promise<MultiServerReport> {
     for (const { child } of servers) child.send('begin');
     const [victim, other] = choose(servers, random);
     await waitUntilWorking(store, victim.name);
-    await delay(random() * struckWithinMs);
-    const takeovers = await disrupt(victim, fate, { store, monitor, clock, proxies, pausePostgres });
+    await delay(random() * disruptWithinMs);
+    const takeovers = await disrupt(victim, disruption, { store, monitor, clock, proxies, pausePostgres });
     const readState = () => simulator.state();
     const rest = await waitForConvergence({
       store,
       before,
       readState,
-      submit: () => other.child.send('ask'),
+      submit: () => other.child.send('submit'),
     });
     const crashed = servers
       .filter(({ child }) => (child.exitCode ?? 0) > 0)
       .map(({ name }) => `${name} crashed`);
-    const faults = [...rest, ...crashed];
-    const doubles = countDuplicates(before, simulator.state());
-    const [stale, story] = [await monitor.readStale(), `${fate} (${victim.name})`];
-    return { story, converged: faults.length === 0, doubles, stale, takeovers, faults };
+    const violations = [...rest, ...crashed];
+    const duplicates = countDuplicates(before, simulator.state());
+    const [stale, description] = [await monitor.readStale(), `${disruption} (${victim.name})`];
+    return { description, converged: violations.length === 0, duplicates, stale, takeovers, violations };
   } finally {
     await Promise.all(servers.map(({ child }) => end(child)));
-    await Promise.all([monitor.close(), store.close(), ...proxies.map((road) => road.die())]);
+    await Promise.all([monitor.close(), store.close(), ...proxies.map((proxy) => proxy.die())]);
     await close();
   }
 }
@@ -159,14 +162,14 @@ function buildClusters() {
   };
 }
 
-/** Not for ever: the others may have been faster. */
+/** Waits up to 20 s for a server to hold a lease. The other servers may have taken all the work. */
 async function waitUntilWorking({ prisma }: Store, owner: string): Promise<void> {
   const isWorking = { owner, expiresAt: { gt: new Date(0) } };
-  for (let turn = 0; turn < 400 && (await prisma.lease.count({ where: isWorking })) === 0; turn += 1)
+  for (let iteration = 0; iteration < 400 && (await prisma.lease.count({ where: isWorking })) === 0; iteration += 1)
     await delay(50);
 }
 
-/** One that is struck, and one that is not. */
+/** Picks one server to disrupt and one that survives. */
 function choose(servers: readonly Victim[], random: () => number): [Victim, Victim] {
   const first = Math.floor(random() * servers.length);
   const [victim, other] = [servers[first], servers[(first + 1) % servers.length]];
@@ -176,7 +179,7 @@ function choose(servers: readonly Victim[], random: () => number): [Victim, Vict
 
 function boot(options: ServerOptions): ChildProcess {
   const execArgv = ['--disable-warning=ExperimentalWarning'];
-  // Three processes a run load the same modules.
+  // The servers of every run load the same modules.
   const env = { ...process.env, NODE_COMPILE_CACHE: join(tmpdir(), 'hub-fault-modules') };
   return fork(program, [JSON.stringify(options)], { execArgv, env });
 }

@@ -1,6 +1,7 @@
 /**
- * One of several servers on a PostgreSQL, in a process of its own. Its options are JSON. Says `ready` and
- * takes part from the first message on; each further one lets it ask for all that is missing. SIGTERM ends it in order.
+ * Server process of the multi-server campaign, with JSON options in its first argument. It sends `ready`,
+ * starts on the first IPC message, and requests replication on each later one. SIGTERM shuts it down
+ * gracefully.
  */
 import { once } from 'node:events';
 import { z } from 'zod';
@@ -13,7 +14,10 @@ import { password, user } from '../../../features/replication/support/small-worl
 import { createScaledClock } from '../../../support/scaled-clock.ts';
 
 const optionsSchema = z.object({
-  /** Its name in leases and for PostgreSQL. No process is named, so that its death is only known by its silence. */
+  /**
+   * Lease owner and PostgreSQL application name. It contains no PID, so a crash is detected only by lease
+   * expiry.
+   */
   name: z.string(),
   databaseUrl: z.string(),
   clusters: z.array(
@@ -28,13 +32,12 @@ const optionsSchema = z.object({
   speed: z.number(),
 });
 
-/** What a server of `run.ts` is told. */
 export type ServerOptions = z.input<typeof optionsSchema>;
 
 const { name, databaseUrl, clusters, seed, speed } = optionsSchema.parse(JSON.parse(process.argv[2] ?? '{}'));
 const clock = createScaledClock(speed);
 const random = createRandom(seed);
-// Real time on a busy machine is short on a clock that goes so fast.
+// Use long timeouts, because the fast clock magnifies real delays on a loaded host.
 const timeouts = { connectMs: 120_000, responseMs: 300_000 };
 const clients = new Map(
   clusters.map((cluster) => {
@@ -42,7 +45,7 @@ const clients = new Map(
     return [cluster.clusterId, createProxmoxClient({ connection, clock, random, timeouts })];
   }),
 );
-// PostgreSQL's own clock does not go faster: what it waits 10 s for is shorter here.
+// PostgreSQL runs in real time, so scale down its 10 s timeout.
 const limit = Math.round(10_000 / speed);
 const parameters = `application_name=${name}&idle_in_transaction_session_timeout=${limit}`;
 const store = await openStore({ url: `${databaseUrl}?${parameters}` });
@@ -57,12 +60,12 @@ const { replicator } = createJobServices({
 });
 
 process.once('SIGTERM', () => void end());
-// Whoever started it is gone.
+// Exit with the parent process.
 process.once('disconnect', () => process.exit());
 process.send?.('ready');
 await once(process, 'message');
 await replicator.start({ shares: true });
-// It is asked again where the database was away.
+// Ignore database outages, because the parent repeats the request.
 process.on('message', () => void replicator.request({ trigger: 'MUTATION' }).catch(() => undefined));
 
 async function end(): Promise<void> {

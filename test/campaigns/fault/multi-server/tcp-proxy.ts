@@ -1,14 +1,14 @@
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 
-/** An address of a node, to be taken away. */
+/** A node endpoint that can be taken down. */
 export interface TcpProxy {
   readonly port: number;
-  /** From now on nobody is there; what is under way breaks off. */
+  /** Stops listening and drops all open connections. */
   die(): Promise<void>;
 }
 
-/** Leads from a port of its own on 127.0.0.1 to another one. */
+/** Forwards a free loopback port to the given port. */
 export async function startTcpProxy(to: number): Promise<TcpProxy> {
   const sockets = new Set<Socket>();
   const keep = (socket: Socket, other: () => Socket) => {

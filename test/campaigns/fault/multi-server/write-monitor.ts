@@ -3,8 +3,8 @@ import { z } from 'zod';
 import { heartbeatQuery } from '../../../../src/store/postgresql/listener.ts';
 
 /**
- * Lets PostgreSQL itself note each write of a step that comes from a server without the lease of the cluster, and each scan
- * that takes back a later one. Servers are known by the names of their connections.
+ * Triggers that record steps written without the cluster's lease, and scans that overwrite a newer scan.
+ * Servers are identified by `application_name`.
  */
 const watch = `
   CREATE TABLE stale_writes (what TEXT);
@@ -24,19 +24,19 @@ const watch = `
 
 const names = z.array(z.object({ what: z.string() }));
 
-/** What PostgreSQL is asked beside the servers. */
+/** Observes and disrupts PostgreSQL over a separate connection. */
 export interface WriteMonitor {
-  /** The writes that should have been refused. */
+  /** Lists the writes that should have been rejected. */
   readStale(): Promise<string[]>;
-  /** Breaks all connections of a server. */
+  /** Terminates all connections of a server. */
   cutConnections(server: string): Promise<void>;
-  /** Breaks the connections on which servers hear what is told. */
+  /** Terminates the LISTEN connections of all servers. */
   cutListening(): Promise<void>;
   close(): Promise<void>;
 }
 
 export async function watchWrites(databaseUrl: string): Promise<WriteMonitor> {
-  // It goes on when PostgreSQL was restarted.
+  // A pool reconnects after PostgreSQL restarts.
   const client = new pg.Pool({ connectionString: databaseUrl, max: 1 });
   client.on('error', () => undefined);
   await client.query(watch);

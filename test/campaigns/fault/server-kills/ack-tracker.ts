@@ -1,33 +1,36 @@
-/** How a thing is that is not there. */
+/** State of a resource that does not exist. */
 const gone = 'GONE';
 
-/** What clients were told is done. A write that was sent and never answered may be there or not, until it is looked. */
+/**
+ * Tracks acknowledged writes. An unacknowledged write may or may not be applied, until `compare` observes the
+ * outcome.
+ */
 export class AckTracker {
-  /** States that each thing may be in, by its name. */
+  /** Valid states of each resource. */
   readonly #possible = new Map<string, Set<string>>();
-  /** Writes that were answered as done. */
+  /** Number of acknowledged writes. */
   acknowledged = 0;
 
-  /** To be called before a write is sent. */
-  send(thing: string, state: string): void {
-    const possible = this.#possible.get(thing) ?? new Set([gone]);
-    this.#possible.set(thing, possible.add(state));
+  /** Records a write. Call this before sending it. */
+  send(resource: string, state: string): void {
+    const possible = this.#possible.get(resource) ?? new Set([gone]);
+    this.#possible.set(resource, possible.add(state));
   }
 
-  /** To be called once a write was answered as done. */
-  acknowledge(thing: string, state: string): void {
-    this.#possible.set(thing, new Set([state]));
+  /** Records that the server acknowledged a write. */
+  acknowledge(resource: string, state: string): void {
+    this.#possible.set(resource, new Set([state]));
     this.acknowledged += 1;
   }
 
-  /** Compares with what there is, which counts from then on. Answers what is not as it was acknowledged, in words. */
+  /** Describes each resource in an invalid state, then adopts the observed states as the new baseline. */
   compare(found: ReadonlyMap<string, string>): string[] {
-    const lost = [...this.#possible].flatMap(([thing, possible]) => {
-      const state = found.get(thing) ?? gone;
-      return possible.has(state) ? [] : [`${thing} is ${state}, not ${[...possible].join(' or ')}`];
+    const lost = [...this.#possible].flatMap(([resource, possible]) => {
+      const state = found.get(resource) ?? gone;
+      return possible.has(state) ? [] : [`${resource} is ${state}, not ${[...possible].join(' or ')}`];
     });
-    for (const thing of this.#possible.keys()) this.#possible.set(thing, new Set([gone]));
-    for (const [thing, state] of found) this.#possible.set(thing, new Set([state]));
+    for (const resource of this.#possible.keys()) this.#possible.set(resource, new Set([gone]));
+    for (const [resource, state] of found) this.#possible.set(resource, new Set([state]));
     return lost;
   }
 }

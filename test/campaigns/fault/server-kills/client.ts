@@ -4,37 +4,37 @@ import type { AckTracker } from './ack-tracker.ts';
 const payloadSchema = z.looseObject({ userErrors: z.array(z.unknown()).max(0) });
 const responseSchema = z.object({ errors: z.never().optional(), data: z.record(z.string(), payloadSchema) });
 
-/** What a mutation answered that was done. */
+/** Payload of a successful mutation. */
 export type Payload = z.output<typeof payloadSchema>;
 
-/** A mutation, and the thing whose state it changes. */
+/** A mutation and the resource state that it should produce. */
 export interface Write {
-  readonly thing: string;
+  readonly resource: string;
   readonly state: string;
   readonly mutation: string;
   readonly input: object;
-  /** What is asked of the payload beside its errors. */
+  /** Payload fields to select in addition to `userErrors`. */
   readonly fields?: string;
 }
 
-/** A client of one life of a server. */
+/** A client of one server process. */
 export interface Client {
-  /** Sends a mutation that is called done only when its answer has come. @throws when it has not, or refuses it. */
+  /** Sends a mutation and tracks its acknowledgement. Throws if the server rejects it or does not respond. */
   write(write: Write): Promise<Payload>;
-  /** A mutation whose answer says which thing there is from now on. */
+  /** Sends a mutation without tracking it, for resources whose ID is known only from the response. */
   mutate(write: Pick<Write, 'mutation' | 'input' | 'fields'>): Promise<Payload>;
   readonly tracker: AckTracker;
 }
 
-/** Connects to a server; `token` is an administrator's. */
+/** Creates a client. `token` must have the administrator role. */
 export function connectClient({
   url,
   token,
-  book: tracker,
+  tracker,
 }: {
   url: string;
   token: string;
-  book: AckTracker;
+  tracker: AckTracker;
 }): Client {
   const mutate: Client['mutate'] = async ({ mutation, input, fields = '' }) => {
     const type = `${mutation.charAt(0).toUpperCase()}${mutation.slice(1)}Input!`;
@@ -45,17 +45,17 @@ export function connectClient({
       body: JSON.stringify({ query, variables: { input } }),
     });
     const text = await response.text();
-    const answer = responseSchema.safeParse(JSON.parse(text)).data?.data[mutation];
-    if (!answer) throw new RangeError(`${mutation} was not done: ${text.slice(0, 500)}`);
-    return answer;
+    const payload = responseSchema.safeParse(JSON.parse(text)).data?.data[mutation];
+    if (!payload) throw new RangeError(`${mutation} failed: ${text.slice(0, 500)}`);
+    return payload;
   };
   return {
     tracker,
     mutate,
-    write: async ({ thing, state, ...asked }) => {
-      tracker.send(thing, state);
-      const payload = await mutate(asked);
-      tracker.acknowledge(thing, state);
+    write: async ({ resource, state, ...request }) => {
+      tracker.send(resource, state);
+      const payload = await mutate(request);
+      tracker.acknowledge(resource, state);
       return payload;
     },
   };

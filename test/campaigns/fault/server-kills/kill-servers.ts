@@ -10,39 +10,38 @@ import { readStore } from './read-store.ts';
 import { writers, type Writer } from './writers.ts';
 
 export interface KillOptions {
-  /** How many servers get SIGKILL while clients write. */
+  /** Number of servers to kill while clients write. */
   readonly kills: number;
   readonly random: Random;
   readonly log?: (line: string) => void;
 }
 
-/** What became of the store. */
 export interface KillReport {
   kills: number;
-  /** Servers that were killed besides, while they were starting. */
+  /** Additional kills during startup. */
   killedStarts: number;
-  /** Kills after which the next server found a sound database. */
+  /** Number of kills after which the database passed its integrity checks. */
   integrity: number;
-  /** Writes that were answered as done and are not there, in words. */
+  /** Descriptions of acknowledged writes that were lost. */
   readonly lost: string[];
   acknowledged: number;
-  /** Copies that replication finished meanwhile. */
+  /** Number of completed replication steps. */
   copies: number;
 }
 
-/** Writes that a server answers at most, and milliseconds until it dies after the last of them. */
+/** Maximum number of writes before a kill, and maximum delay after the last of them. */
 const maxLifetime = { writes: 50, thenMs: 100 };
-/** Of so many starts one is cut short, within so many milliseconds. */
+/** Fraction of starts that are interrupted, and maximum delay before the kill. */
 const interruptedStarts = { share: 0.1, withinMs: 3000 };
 
 /**
- * Starts the server as users do, on a SQLite file and a simulated cluster whose templates it replicates, lets five
- * clients write and kills it at any moment, again and again. The next one has to have all that clients were told is done.
+ * Repeatedly starts the CLI server on SQLite and kills it at a random time, while it replicates and five
+ * clients write. Checks after each restart that all acknowledged writes survived.
  */
 export async function killServers({ kills, random, log }: KillOptions): Promise<KillReport> {
-  const place = createTempFolder();
-  const simulator = await startSimulated(place.folder);
-  const book = new AckTracker();
+  const temp = createTempFolder();
+  const simulator = await startSimulated(temp.folder);
+  const tracker = new AckTracker();
   const report: KillReport = {
     kills: 0,
     killedStarts: 0,
@@ -52,50 +51,53 @@ export async function killServers({ kills, random, log }: KillOptions): Promise<
     copies: 0,
   };
   try {
-    await prepare(place.folder, book);
+    await prepare(temp.folder, tracker);
     for (let life = 0; life <= kills; life += 1) {
       if (random() < interruptedStarts.share) await cutStart();
-      const { hub, url } = await startServer(place.folder);
+      const { hub, url } = await startServer(temp.folder);
       try {
-        look();
-        // The last one is there to be looked at.
+        inspect();
+        // The last server is started only for the check.
         if (life === kills) break;
-        await writeUntilKilled(connectClient({ url, token, book }), { hub, life, random });
+        await writeUntilKilled(connectClient({ url, token, tracker }), { hub, life, random });
         report.kills += 1;
       } finally {
         await end(hub, 'SIGKILL');
       }
     }
-    report.acknowledged = book.acknowledged;
+    report.acknowledged = tracker.acknowledged;
     return report;
   } finally {
     await end(simulator, 'SIGTERM');
-    place.remove();
+    temp.remove();
   }
 
   async function cutStart(): Promise<void> {
-    const hub = serve(place.folder);
+    const hub = serve(temp.folder);
     await delay(random() * interruptedStarts.withinMs);
     await end(hub, 'SIGKILL');
     report.killedStarts += 1;
   }
 
-  function look(): void {
-    const { damages, things, copies } = readStore(join(place.folder, 'hub.db'));
-    const lost = book.compare(things);
-    if (damages.length === 0 && report.kills > 0) report.integrity += 1;
+  function inspect(): void {
+    const { integrityErrors, resources, copies } = readStore(join(temp.folder, 'hub.db'));
+    const lost = tracker.compare(resources);
+    if (integrityErrors.length === 0 && report.kills > 0) report.integrity += 1;
     report.lost.push(...lost);
     report.copies = copies;
-    for (const line of [...damages, ...lost]) log?.(`after kill ${report.kills}: ${line}`);
+    for (const line of [...integrityErrors, ...lost]) log?.(`after kill ${report.kills}: ${line}`);
     if (report.kills > 0 && report.kills % 10 === 0) log?.(`${report.kills} servers killed`);
   }
 }
 
-/** Classes are made of templates that were seen. A server that ends in order leaves the compiled program for others. */
-async function prepare(folder: string, book: AckTracker): Promise<void> {
+/**
+ * Scans the cluster, because classes need known templates. The graceful shutdown also saves Node's compile
+ * cache.
+ */
+async function prepare(folder: string, tracker: AckTracker): Promise<void> {
   const { hub, url } = await startServer(folder);
   try {
-    await connectClient({ url, token, book }).mutate({ mutation: 'scanCluster', input: { clusterId } });
+    await connectClient({ url, token, tracker }).mutate({ mutation: 'scanCluster', input: { clusterId } });
   } finally {
     await end(hub, 'SIGTERM');
   }
@@ -107,18 +109,18 @@ interface Life {
   readonly random: Random;
 }
 
-/** All clients write until the server dies, which is why their last write is not answered. */
+/** Runs all writers until the server is killed, which leaves their last writes unacknowledged. */
 async function writeUntilKilled(client: Client, { hub, life, random }: Life): Promise<void> {
   const killing = new AbortController();
   const { signal: killed } = killing;
-  const writeOn = async (write: Writer): Promise<void> => {
+  const writeLoop = async (write: Writer): Promise<void> => {
     try {
-      for (let turn = 0; ; turn += 1) await write(client, `${life}-${life * 10_000 + turn}`);
+      for (let iteration = 0; ; iteration += 1) await write(client, `${life}-${life * 10_000 + iteration}`);
     } catch (error) {
       if (!killed.aborted || error instanceof RangeError) throw error;
     }
   };
-  const writing = Promise.all(writers.map(writeOn));
+  const writing = Promise.all(writers.map(writeLoop));
   const last = client.tracker.acknowledged + Math.floor(random() * maxLifetime.writes);
   const enough = async (): Promise<void> => {
     while (!killed.aborted && client.tracker.acknowledged < last) await delay(5);

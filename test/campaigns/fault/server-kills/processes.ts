@@ -3,25 +3,25 @@ import { join } from 'node:path';
 import { startHub, type RunningHub } from '../../../cli/support.ts';
 import { buildWorld } from '../../../features/replication/support/small-world.ts';
 
-/** An administrator's. */
+/** Administrator token. */
 export const token = 'an-administrator-of-these-servers-alone';
 
-/** Simulates a cluster with more to be replicated than 100 short lives get done, and writes a clusters file for it. */
+/** Starts a simulator with enough replication work to outlast 100 kills, and writes its clusters file. */
 export async function startSimulated(folder: string): Promise<RunningHub> {
   const world = buildWorld({ nodes: 12, local: 24, shared: 0 });
   writeFileSync(join(folder, 'world.json'), JSON.stringify(world));
-  const words = ['--world', './world.json', '--speed', '20', '--write-clusters', 'clusters.json'];
-  const simulator = startHub(['simulator', ...words], { folder });
+  const args = ['--world', './world.json', '--speed', '20', '--write-clusters', 'clusters.json'];
+  const simulator = startHub(['simulator', ...args], { folder });
   await simulator.waitFor(/fingerprint/);
   return simulator;
 }
 
-/** Starts the server as users do; it may not listen yet. */
+/** Starts the CLI server without waiting for it to listen. */
 export function serve(folder: string): RunningHub {
   const environment = {
     API_TOKEN: token,
     DATABASE_URL: 'file:./hub.db',
-    WEBHOOK_ALLOW: '127.0.0.1',
+    WEBHOOK_ALLOWED_HOSTS: '127.0.0.1',
     REQUESTS_PER_MINUTE: '0',
     MUTATIONS_PER_MINUTE: '0',
     NODE_COMPILE_CACHE: join(folder, 'compiled'),
@@ -36,7 +36,7 @@ export async function startServer(folder: string): Promise<{ hub: RunningHub; ur
   return { hub, url };
 }
 
-/** Sends a signal and waits until the process is gone. */
+/** Sends a signal and waits for the process to exit. */
 export async function end(hub: RunningHub, signal: NodeJS.Signals): Promise<void> {
   hub.kill(signal);
   await hub.ended;

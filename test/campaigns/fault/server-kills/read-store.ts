@@ -1,12 +1,12 @@
 import Database from 'better-sqlite3';
 
-/** A store as it is after a server was killed and another one has started on it. */
+/** Database contents after a kill and restart. */
 export interface DatabaseSnapshot {
-  /** What SQLite finds damaged; empty when it is sound. */
-  readonly damages: readonly string[];
-  /** The state of each thing that clients write, by the names that `writers.ts` gives them. */
-  readonly things: ReadonlyMap<string, string>;
-  /** Copies that replication has finished. */
+  /** Errors from SQLite's integrity and foreign key checks. */
+  readonly integrityErrors: readonly string[];
+  /** State of each resource, keyed by the names that `writers.ts` uses. */
+  readonly resources: ReadonlyMap<string, string>;
+  /** Number of completed replication steps. */
   readonly copies: number;
 }
 
@@ -18,21 +18,21 @@ const states = `
   UNION ALL SELECT 'class ' || name, 'THERE' FROM classes
   UNION ALL SELECT 'run ' || id, 'THERE' FROM replication_runs`;
 
-/** Reads a SQLite file beside the server that uses it. */
+/** Reads a SQLite database while the server is using it. */
 export function readStore(file: string): DatabaseSnapshot {
   const database = new Database(file, { readonly: true, timeout: 20_000 });
   try {
-    const faults = database.pragma('integrity_check', { simple: true });
-    const strangers = database.prepare('PRAGMA foreign_key_check').raw().all();
+    const integrity = database.pragma('integrity_check', { simple: true });
+    const foreignKeyErrors = database.prepare('PRAGMA foreign_key_check').raw().all();
     const done = "SELECT count(*) FROM replication_steps WHERE phase = 'DONE'";
     return {
-      damages: [...(faults === 'ok' ? [] : [String(faults)]), ...strangers.map((row) => JSON.stringify(row))],
-      things: new Map(
+      integrityErrors: [...(integrity === 'ok' ? [] : [String(integrity)]), ...foreignKeyErrors.map((row) => JSON.stringify(row))],
+      resources: new Map(
         database
           .prepare<[], [string, unknown]>(states)
           .raw()
           .all()
-          .map(([thing, state]) => [thing, String(state)]),
+          .map(([resource, state]) => [resource, String(state)]),
       ),
       copies: Number(database.prepare(done).pluck().get()),
     };

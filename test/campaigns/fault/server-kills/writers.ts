@@ -2,12 +2,12 @@ import { z } from 'zod';
 import { clusterId } from '../../../features/replication/support/small-world.ts';
 import type { Client, Payload } from './client.ts';
 
-/** Writes something, again and again; `name` is new each time. */
+/** Performs one sequence of writes. `name` is unique to each call. */
 export type Writer = (client: Client, name: string) => Promise<void>;
 
 const numbered = z.object({ databaseId: z.int() });
 
-/** A client for each: they write at the same time, each about things of its own. */
+/** The writers run concurrently, each on its own resources. */
 export const writers: readonly Writer[] = [
   writeToken,
   writeWebhook,
@@ -17,47 +17,47 @@ export const writers: readonly Writer[] = [
 ];
 
 async function writeToken(client: Client, name: string): Promise<void> {
-  const thing = `token ${name}`;
+  const resource = `token ${name}`;
   const input = { name, role: 'VIEWER', expiresAt: '2999-01-01T00:00:00Z' };
   const fields = 'apiToken { databaseId }';
-  const made = await client.write({ thing, state: 'GOOD', mutation: 'createToken', input, fields });
-  const id = readNumber(made, 'apiToken');
-  await client.write({ thing, state: 'REVOKED', mutation: 'revokeToken', input: { id } });
+  const created = await client.write({ resource, state: 'GOOD', mutation: 'createToken', input, fields });
+  const id = readNumber(created, 'apiToken');
+  await client.write({ resource, state: 'REVOKED', mutation: 'revokeToken', input: { id } });
 }
 
 async function writeWebhook(client: Client, name: string): Promise<void> {
-  // Nobody listens there, and templates do not move here.
+  // Nothing listens on this port, and this campaign emits no MOVED events.
   const url = `http://127.0.0.1:9/${name}`;
-  const thing = `webhook ${url}`;
-  const input = { url, secret: 'known to nobody who listens', kinds: ['MOVED'] };
+  const resource = `webhook ${url}`;
+  const input = { url, secret: 'webhook secret for this campaign', kinds: ['MOVED'] };
   const fields = 'webhook { databaseId }';
-  const made = await client.write({ thing, state: 'ACTIVE', mutation: 'createWebhook', input, fields });
-  const id = readNumber(made, 'webhook');
-  await client.write({ thing, state: 'SILENT', mutation: 'updateWebhook', input: { id, active: false } });
-  await client.write({ thing, state: 'GONE', mutation: 'deleteWebhook', input: { id } });
+  const created = await client.write({ resource, state: 'ACTIVE', mutation: 'createWebhook', input, fields });
+  const id = readNumber(created, 'webhook');
+  await client.write({ resource, state: 'SILENT', mutation: 'updateWebhook', input: { id, active: false } });
+  await client.write({ resource, state: 'GONE', mutation: 'deleteWebhook', input: { id } });
 }
 
 async function changePolicy(client: Client, name: string): Promise<void> {
-  // KiB/s: more than the simulated disks can do, and another each time.
+  // A unique limit in KiB/s that is too high to slow down the simulated disks.
   const bandwidthLimit = 100_000_000 + Number(name.split('-')[1]);
   const input = { clusterId, policy: { bandwidthLimit } };
-  const thing = `policy of ${clusterId}`;
-  await client.write({ thing, state: String(bandwidthLimit), mutation: 'setReplicationPolicy', input });
+  const resource = `policy of ${clusterId}`;
+  await client.write({ resource, state: String(bandwidthLimit), mutation: 'setReplicationPolicy', input });
 }
 
 async function writeClass(client: Client, name: string): Promise<void> {
   const input = { clusterId, name, sourceVmid: 9000 };
-  await client.write({ thing: `class ${name}`, state: 'THERE', mutation: 'createClass', input });
+  await client.write({ resource: `class ${name}`, state: 'THERE', mutation: 'createClass', input });
 }
 
-/** Held for a moment, and asked for many times then: it is to get on, too. */
+/** Pauses and resumes replication, then requests many runs so that replication is active most of the time. */
 async function controlReplication(client: Client): Promise<void> {
-  const common = { thing: `replication of ${clusterId}`, input: { clusterId } };
+  const common = { resource: `replication of ${clusterId}`, input: { clusterId } };
   await client.write({ ...common, state: 'PAUSED', mutation: 'pauseReplication' });
   await client.write({ ...common, state: 'RUNNING', mutation: 'resumeReplication' });
-  const asked = { mutation: 'replicate', input: { clusterId }, fields: 'run { databaseId }' };
-  for (let turn = 0; turn < 20; turn += 1) {
-    const id = readNumber(await client.mutate(asked), 'run');
+  const request = { mutation: 'replicate', input: { clusterId }, fields: 'run { databaseId }' };
+  for (let iteration = 0; iteration < 20; iteration += 1) {
+    const id = readNumber(await client.mutate(request), 'run');
     client.tracker.acknowledge(`run ${id}`, 'THERE');
   }
 }

@@ -2,6 +2,9 @@ import type { ControlStepInput } from '../../../../src/simulator/control/schema.
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
 import type { Store } from '../../../../src/store/store.ts';
 
+/** Captures the command and node of a cleanup instruction in an error message. */
+export const cleanupCommandPattern = /run "([^"]+)" (?:as root )?on ([\w-]+)/gi;
+
 export interface Administration {
   store: Store;
   cluster: string;
@@ -10,19 +13,16 @@ export interface Administration {
 }
 
 /**
- * Does what the reasons of steps ask an administrator to do, and nothing else: `qm unlock`, `qm destroy`, `pvesm free`.
- * A command about something that is gone does nothing, as in real life.
+ * Runs the cleanup commands that finished steps recommend: `qm unlock`, `qm destroy` and `pvesm free`. A
+ * command has no effect if its guest or volume no longer exists.
  */
 export async function followAdvice(administration: Administration): Promise<void> {
   const { store } = administration;
-  const told = { in: ['STALE_LOCK', 'LOOSE_VOLUMES'] };
-  const steps = await store.prisma.replicationStep.findMany({
-    where: { OR: [{ errorCode: told }, { errorMessage: { contains: 'run "' } }] },
-  });
+  const steps = await store.prisma.replicationStep.findMany();
   for (const { vmid, phase, errorMessage } of steps) {
     if (phase !== 'DONE' && phase !== 'FAILED' && phase !== 'CANCELLED') continue;
-    for (const [, command = '', node = ''] of (errorMessage ?? '').matchAll(/run "([^"]+)" on ([\w-]+)/g)) {
-      // Of another guest than the step's own it is an older step's advice; an id that was given back may be anybody's by now.
+    for (const [, command = '', node = ''] of (errorMessage ?? '').matchAll(cleanupCommandPattern)) {
+      // A command for another VMID comes from an earlier step, and that VMID may have been reused since.
       if (command.startsWith('pvesm') || isAbout(command, vmid))
         await runCommand(administration, command, node);
     }
@@ -33,18 +33,21 @@ function isAbout(command: string, vmid: number | null): boolean {
   return vmid !== null && command.split(' && ').some((part) => part.endsWith(` ${vmid}`));
 }
 
-/** Runs `qm unlock`, `qm destroy`, `pct …` or `pvesm free` as root; several are joined by `&&`. */
+/**
+ * Simulates `qm unlock`, `qm destroy`, their `pct` equivalents and `pvesm free`. Commands may be joined by
+ * `&&`.
+ */
 export async function runCommand(
   administration: Administration,
   command: string,
   node: string,
 ): Promise<void> {
   for (const part of command.split(' && ')) {
-    const [tool, verb, what = ''] = part.split(' ');
-    if (tool === 'pvesm' && verb === 'free') await freeVolume(administration, what, node);
-    else if (verb === 'unlock') await changeGuest(administration, Number(what), { unlock: true });
-    else if (verb === 'destroy') await changeGuest(administration, Number(what), { unlock: false });
-    else throw new Error(`not a command an administrator knows: ${part}`);
+    const [tool, verb, target = ''] = part.split(' ');
+    if (tool === 'pvesm' && verb === 'free') await freeVolume(administration, target, node);
+    else if (verb === 'unlock') await changeGuest(administration, Number(target), { unlock: true });
+    else if (verb === 'destroy') await changeGuest(administration, Number(target), { unlock: false });
+    else throw new Error(`Unsupported cleanup command: ${part}`);
   }
 }
 
@@ -55,7 +58,7 @@ async function changeGuest(
 ): Promise<void> {
   const guest = state()
     .clusters.find(({ id }) => id === cluster)
-    ?.guests.find((one) => one.vmid === vmid);
+    ?.guests.find((item) => item.vmid === vmid);
   if (guest === undefined) return;
   if (unlock) await control({ do: 'set-guest', cluster, vmid, config: { lock: null } });
   else await control({ do: 'remove-guest', cluster, vmid });
@@ -67,7 +70,7 @@ async function freeVolume(
   node: string,
 ): Promise<void> {
   const volumes = state().clusters.find(({ id }) => id === cluster)?.volumes ?? [];
-  const found = volumes.find((one) => one.volid === volid && (one.node === undefined || one.node === node));
+  const found = volumes.find((item) => item.volid === volid && (item.node === undefined || item.node === node));
   if (found === undefined) return;
   const [storage = '', name = ''] = volid.split(/:(.*)/s);
   await control({ do: 'remove-volume', cluster, storage, name, node: found.node });

@@ -2,40 +2,39 @@ import { findMarkers, parseMarker } from '../../../../src/inventory/lineage/mark
 import type { ClusterState, GuestState, SimulatorState } from '../../../../src/simulator/state.ts';
 import type { Store } from '../../../../src/store/store.ts';
 
-/** What the simulator's own books say against the product. Everything empty: as it should be. */
+/** Invariant violations found in the simulator's state. All lists are empty after a correct run. */
 export interface Violations {
-  /** Wanted and not there, as `source → node`. */
+  /** Required replicas that do not exist, as `source → node`. */
   missing: string[];
   /** More than one replica of a source on a node. */
   duplicates: string[];
-  /** Guests of ours that are no finished templates, and volumes of guests that are gone. */
+  /** Unfinished managed guests, and volumes of deleted guests. */
   orphans: string[];
-  /** Originals that vanished or changed, and replicas without a row that tells their source. */
+  /** Deleted or modified originals, and replicas without a matching database row. */
   lost: string[];
-  /** Guests of others that are gone. */
+  /** Unmanaged guests that were deleted. */
   foreignDeleted: string[];
-  /** Answers to `resolveTemplate` that were not so. */
-  wrongAnswers: string[];
-  /** Guests with our marker that no row of the database names. */
+  /** Incorrect results of `resolveTemplate`. */
+  wrongResolutions: string[];
+  /** Guests that have a lineage marker but no database row. */
   forgotten: string[];
-  /** What only an administrator can remove, and nothing tells him. */
-  unnamed: string[];
+  /** Leftovers that need manual cleanup but are not reported. */
+  unreported: string[];
 }
 
 export interface Audit {
-  /** Before anything was done. */
   before: SimulatorState;
   after: SimulatorState;
   store: Store;
-  /** Whether the original could not leave its node for a while: what was placed then stays there. */
+  /** Whether the original was temporarily bound to its node. Guests placed during that time stay there. */
   wasConfined: boolean;
 }
 
-/** Holds what is there now against what was there at first. */
+/** Checks the final state of a replication run against its initial state. */
 export async function audit({ before, after, store }: Omit<Audit, 'wasConfined'>): Promise<Violations> {
   const [first] = before.clusters;
   const [last] = after.clusters;
-  if (first === undefined || last === undefined) throw new Error('a world without a cluster');
+  if (first === undefined || last === undefined) throw new Error('The world has no cluster');
   const originals = first.guests.filter(({ template }) => template);
   const replicas = last.guests.filter(isReplica);
   const pairs = originals.flatMap(({ vmid, node }) =>
@@ -45,16 +44,16 @@ export async function audit({ before, after, store }: Omit<Audit, 'wasConfined'>
     ...pair,
     count: replicas.filter((guest) => isAt(guest, pair)).length,
   }));
-  const say = ({ source, node, count }: (typeof counted)[number]) => `${source} → ${node} (${count})`;
+  const format = ({ source, node, count }: (typeof counted)[number]) => `${source} → ${node} (${count})`;
   return {
-    missing: counted.filter(({ count }) => count === 0).map(say),
-    duplicates: counted.filter(({ count }) => count > 1).map(say),
+    missing: counted.filter(({ count }) => count === 0).map(format),
+    duplicates: counted.filter(({ count }) => count > 1).map(format),
     orphans: [...findUnfinished(last, first), ...findOrphanedVolumes(last, first)],
     lost: [...findLostOriginals(first, last), ...(await findUnregistered(replicas, store))],
     foreignDeleted: first.guests.filter(({ vmid }) => !has(last, vmid)).map(({ vmid }) => String(vmid)),
-    wrongAnswers: [],
+    wrongResolutions: [],
     forgotten: await findUntrackedGuests(last, store),
-    unnamed: [],
+    unreported: [],
   };
 }
 
@@ -65,14 +64,14 @@ export function emptyViolations(): Violations {
     orphans: [],
     lost: [],
     foreignDeleted: [],
-    wrongAnswers: [],
+    wrongResolutions: [],
     forgotten: [],
-    unnamed: [],
+    unreported: [],
   };
 }
 
-export function isClean(books: Violations): boolean {
-  return Object.values(books).every((list: string[]) => list.length === 0);
+export function isClean(violations: Violations): boolean {
+  return Object.values(violations).every((list: string[]) => list.length === 0);
 }
 
 function isReplica(guest: GuestState): boolean {
@@ -87,7 +86,7 @@ function has({ guests }: ClusterState, vmid: number): boolean {
   return guests.some((guest) => guest.vmid === vmid);
 }
 
-/** Guests that were not there at first and are neither replicas nor made by the simulator's own "somebody". */
+/** Lists new managed guests that are not finished replicas. */
 function findUnfinished(last: ClusterState, first: ClusterState): string[] {
   return last.guests
     .filter((guest) => !has(first, guest.vmid) && !isReplica(guest) && isManaged(guest))
@@ -99,11 +98,11 @@ export function isManaged({ config }: GuestState): boolean {
   return findMarkers(description).length > 0 || description.includes('qmclone temporary file');
 }
 
-/** Volumes that belong to no guest, or that no line of their guest's configuration names. */
+/** Lists new volumes that no guest configuration references. */
 export function findOrphanedVolumes(last: ClusterState, first: ClusterState): string[] {
-  const known = new Set(first.volumes.map(({ volid }) => volid));
+  const existing = new Set(first.volumes.map(({ volid }) => volid));
   return last.volumes
-    .filter(({ volid }) => !known.has(volid))
+    .filter(({ volid }) => !existing.has(volid))
     .filter(({ volid, vmid, node }) => {
       const owner = last.guests.find(
         (guest) => guest.vmid === vmid && (node === undefined || guest.node === node),
@@ -125,7 +124,7 @@ export function findLostOriginals(first: ClusterState, last: ClusterState): stri
     .map(({ vmid }) => `original ${vmid}`);
 }
 
-/** The database has to know every replica, where it is and what it was made of. */
+/** Lists replicas that have no database row with the correct node and source. */
 async function findUnregistered(replicas: readonly GuestState[], store: Store): Promise<string[]> {
   const rows = await store.prisma.template.findMany({ where: { isReplica: true, state: 'PRESENT' } });
   return replicas
@@ -136,7 +135,7 @@ async function findUnregistered(replicas: readonly GuestState[], store: Store): 
     .map(({ vmid, node }) => `row of replica ${vmid} on ${node}`);
 }
 
-/** Guests that carry our marker and that no row of the database names: nobody would ever take them away. */
+/** Lists guests that have a lineage marker but no database row, and would therefore never be removed. */
 export async function findUntrackedGuests(
   { id, guests }: ClusterState,
   { prisma }: Pick<Store, 'prisma'>,
@@ -146,8 +145,8 @@ export async function findUntrackedGuests(
   const rows = await Promise.all([
     prisma.template.findMany({ where: { ...within, state: { not: 'MISSING' } }, select: { vmid: true } }),
     prisma.classMachine.findMany({ where: within, select: { vmid: true } }),
-    prisma.looseGuest.findMany({ where: within, select: { vmid: true } }),
-    // A step that is over and well has handed its guest on to one of the rows above.
+    prisma.leftoverGuest.findMany({ where: within, select: { vmid: true } }),
+    // The guest of a successful step must be in one of the tables above.
     prisma.replicationStep.findMany({
       where: { ...within, phase: { not: 'DONE' }, kind: { not: 'REMOVE' } },
       select: { vmid: true },
@@ -158,8 +157,8 @@ export async function findUntrackedGuests(
 }
 
 /**
- * Copies that were begun again although they had been refused before, nothing that they were planned from had changed,
- * and nobody had asked: there should be none. Counts steps that got as far as a copy.
+ * Counts copies that were started again after a rejection, although their inputs were unchanged and no retry
+ * was requested. The count should be zero.
  */
 export async function countRepeatedCopies({ prisma }: Pick<Store, 'prisma'>): Promise<number> {
   const steps = await prisma.replicationStep.findMany({
@@ -171,14 +170,14 @@ export async function countRepeatedCopies({ prisma }: Pick<Store, 'prisma'>): Pr
   let repeated = 0;
   for (const { clusterId, sourceVmid, targetNode, basis, errorCode, startedAt, run } of steps) {
     const key = JSON.stringify([clusterId, sourceVmid, targetNode, errorCode, withoutFreeSpace(basis)]);
-    const asked = /"retry":true/.test(run.request);
-    if (seen.has(key) && !asked && startedAt !== null) repeated += 1;
+    const isRetry = /"retry":true/.test(run.request);
+    if (seen.has(key) && !isRetry && startedAt !== null) repeated += 1;
     seen.add(key);
   }
   return repeated;
 }
 
-/** Room comes and goes; more of it is a reason to try again only for a full storage. */
+/** Removes free space from the inputs. It fluctuates, and justifies a retry only if the storage was full. */
 function withoutFreeSpace(basis: string | null): string {
   return (basis ?? '').replace(/,?"room":\d+/, '');
 }

@@ -15,26 +15,26 @@ interface Marked extends GuestState {
   marker: Marker;
 }
 
-/** Holds the guests that carry a class's marker against what the classes were to have. */
+/** Checks the guests that have class markers against the expected classes. */
 export async function auditClasses({ before, after, store, wasConfined }: Audit): Promise<Violations> {
   const [first] = before.clusters;
   const [last] = after.clusters;
-  if (first === undefined || last === undefined) throw new Error('a world without a cluster');
+  if (first === undefined || last === undefined) throw new Error('The world has no cluster');
   const classes = await store.prisma.class.findMany();
   const found = classes.find(({ name }) => name === retainedClass);
   const marked = last.guests.flatMap(readMarked);
-  const ours = marked.filter(({ marker }) => marker.classId === found?.id);
+  const managed = marked.filter(({ marker }) => marker.classId === found?.id);
   const names = expectedNames();
   const named = (name: string) =>
-    ours.filter((guest) => guest.name === name && guest.marker.kind !== 'class-base');
-  const known = await readMachines(store, found);
+    managed.filter((guest) => guest.name === name && guest.marker.kind !== 'class-base');
+  const rows = await readMachines(store, found);
   return {
     missing: [
       ...names.filter((name) => named(name).length === 0),
       ...(await findUnsettled(store, classes)),
-      ...findUneven(known, { cluster: last, confinedTo: wasConfined ? findOriginals(first) : [] }),
+      ...findUneven(rows, { cluster: last, confinedTo: wasConfined ? findOriginals(first) : [] }),
     ],
-    duplicates: [...names.filter((name) => named(name).length > 1), ...findDuplicateBases(ours)],
+    duplicates: [...names.filter((name) => named(name).length > 1), ...findDuplicateBases(managed)],
     orphans: [
       ...marked
         .filter(({ marker }) => marker.classId !== found?.id)
@@ -42,13 +42,13 @@ export async function auditClasses({ before, after, store, wasConfined }: Audit)
       ...findUnfinished(last, first),
       ...findOrphanedVolumes(last, first),
     ],
-    lost: [...findLostOriginals(first, last), ...findUnrecorded(ours, known)],
+    lost: [...findLostOriginals(first, last), ...findUnrecorded(managed, rows)],
     foreignDeleted: first.guests
       .filter(({ vmid }) => !last.guests.some((guest) => guest.vmid === vmid))
       .map(({ vmid }) => String(vmid)),
-    wrongAnswers: [],
+    wrongResolutions: [],
     forgotten: await findUntrackedGuests(last, store),
-    unnamed: [],
+    unreported: [],
   };
 }
 
@@ -62,7 +62,7 @@ function readMarked(guest: GuestState): Marked[] {
   return marker === undefined ? [] : [{ ...guest, marker }];
 }
 
-/** The class that stays is ready, the other is deleted. */
+/** Checks that the retained class is ready and was reset, and that the other class is deleted. */
 async function findUnsettled(store: Store, classes: readonly ClassRow[]): Promise<string[]> {
   const open = classes
     .filter(({ name, state }) => state !== (name === retainedClass ? 'READY' : 'DELETED'))
@@ -75,11 +75,11 @@ async function findUnsettled(store: Store, classes: readonly ClassRow[]): Promis
 
 interface Spread {
   cluster: ClusterState;
-  /** The nodes of the originals that could not leave them for a while; empty where none was kept. */
+  /** Nodes to which an original was temporarily bound, if any. */
   confinedTo: readonly string[];
 }
 
-/** Students are spread evenly, or stand all beside an original that could not leave its node when they were placed. */
+/** Checks that student VMs are spread evenly, or are all on the node to which the original was bound. */
 function findUneven(machines: readonly MachineRow[], { cluster, confinedTo }: Spread): string[] {
   const placed = machines.filter(({ role }) => role === 'STUDENT');
   const counts = cluster.nodes.map(({ name }) => placed.filter(({ node }) => node === name).length);
@@ -92,15 +92,15 @@ function findOriginals({ guests }: ClusterState): string[] {
   return guests.filter((guest) => guest.template && !isManaged(guest)).map(({ node }) => node);
 }
 
-function findDuplicateBases(ours: readonly Marked[]): string[] {
-  const bases = ours.filter(({ marker }) => marker.kind === 'class-base');
+function findDuplicateBases(managed: readonly Marked[]): string[] {
+  const bases = managed.filter(({ marker }) => marker.kind === 'class-base');
   const byNode = Map.groupBy(bases, ({ node }) => node);
   return [...byNode]
     .filter(([, group]) => group.length > 1)
     .map(([node, group]) => `${group.length} bases on ${node}`);
 }
 
-/** Guests of ours that carry no marker, are locked, or bases that are no templates. */
+/** Lists new managed guests that have no marker, are locked, or have the wrong template flag. */
 function findUnfinished(last: ClusterState, first: ClusterState): string[] {
   return last.guests
     .filter(({ vmid }) => !first.guests.some((guest) => guest.vmid === vmid))
@@ -119,16 +119,15 @@ function readMachines(store: Store, found: ClassRow | undefined): Promise<Machin
   return store.prisma.classMachine.findMany({ where: { classId: found?.id ?? 0 } });
 }
 
-/** Every machine has a row that says where it is. */
-function findUnrecorded(ours: readonly Marked[], machines: readonly MachineRow[]): string[] {
-  return ours
+/** Lists class VMs that have no database row with the correct node. */
+function findUnrecorded(managed: readonly Marked[], machines: readonly MachineRow[]): string[] {
+  return managed
     .filter(({ marker }) => marker.kind !== 'class-base')
     .filter(({ vmid, node }) => !machines.some((machine) => machine.vmid === vmid && machine.node === node))
-    .map(({ vmid }) => `row of machine ${vmid}`);
+    .map(({ vmid }) => `row of VM ${vmid}`);
 }
 
-/** The class that stays, and the one that is deleted again. */
 export const retainedClass = 'Linux';
 export const deletedClass = 'Linux-1';
-/** Students of the class that stays. */
+/** Number of students in the retained class. */
 export const students = 3;

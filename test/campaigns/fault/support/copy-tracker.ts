@@ -1,25 +1,24 @@
 import type { SimulatorRequest, SimulatorResponse } from '../../../../src/simulator/simulator.ts';
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
 
-/** A full copy that was begun, and what became of it. */
+/** A full clone and its outcome. */
 interface Copy {
   readonly source: number;
   readonly vmid: number;
-  /** Bytes that the source has written. */
+  /** Data size of the source. */
   readonly bytes: number;
-  /** How often the world had changed before. */
+  /** Number of cluster changes before the copy started. */
   readonly epoch: number;
-  /** Where it was to go, as far as its requests tell. */
+  /** Target node, once a request has specified it. */
   target: string;
-  /** A passing fault has struck it, or the server that made it died: to begin again is right. */
+  /** Whether a transient fault or a server crash justifies repeating the copy. */
   isExcused: boolean;
-  state: 'under way' | 'finished' | 'given up';
+  state: 'running' | 'finished' | 'abandoned';
 }
 
 /**
- * Full copies as the simulator sees them: which were begun, finished and given up. A copy that nothing has struck and that
- * is given up all the same was refused: when the same one is begun again, and nobody has changed anything in between,
- * its bytes were copied for nothing.
+ * Tracks full clones from the requests that the simulator receives. A copy that is abandoned without an
+ * injected fault was rejected. Repeating it before the cluster changes counts as wasted bytes.
  */
 export class CopyTracker {
   readonly #state: () => SimulatorState;
@@ -30,12 +29,12 @@ export class CopyTracker {
     this.#state = state;
   }
 
-  /** Somebody has changed the cluster: what was refused may be possible now. */
+  /** Records a cluster change, after which rejected copies may be retried. */
   change(): void {
     this.#epoch += 1;
   }
 
-  /** Books what a request has done. */
+  /** Records the effect of a request. */
   note({ method, path, body = '' }: SimulatorRequest, { status }: SimulatorResponse): void {
     if (status !== 200 || method === 'GET') return;
     const match = /\/nodes\/[^/]+\/qemu\/(\d+)(?:\/(\w+))?(?:\?|$)/.exec(path);
@@ -46,10 +45,10 @@ export class CopyTracker {
     if (action === 'clone') this.#begin(Number(vmid), form);
     else if (action === 'template') this.#end(Number(vmid), 'finished');
     else if (action === 'migrate' && target !== null) this.#direct(Number(vmid), target);
-    else if (action === undefined && method === 'DELETE') this.#end(Number(vmid), 'given up');
+    else if (action === undefined && method === 'DELETE') this.#end(Number(vmid), 'abandoned');
   }
 
-  /** A passing fault has struck a request: the copy it is about may be begun again. */
+  /** Permits a repeat of the copy whose request had a transient fault. */
   excuse({ path, body = '' }: { path: string; body?: string | undefined }): void {
     const newid = Number(new URLSearchParams(body).get('newid') ?? 0);
     const named = Number(/\/qemu\/(\d+)/.exec(path)?.[1] ?? 0);
@@ -58,15 +57,15 @@ export class CopyTracker {
     }
   }
 
-  /** The server has died: everything that it was at may be begun again. */
+  /** Permits a repeat of all running copies after a server crash. */
   excuseAll(): void {
-    for (const copy of this.#copies) if (copy.state === 'under way') copy.isExcused = true;
+    for (const copy of this.#copies) if (copy.state === 'running') copy.isExcused = true;
   }
 
-  /** Bytes that were copied again for a refusal that had not changed. */
+  /** Bytes wasted on repeating rejected copies. */
   get repeated(): number {
-    const refused = this.#copies.filter(({ state, isExcused }) => state === 'given up' && !isExcused);
-    const groups = Map.groupBy(refused, ({ source, target, epoch }) => `${source} ${target} ${epoch}`);
+    const rejected = this.#copies.filter(({ state, isExcused }) => state === 'abandoned' && !isExcused);
+    const groups = Map.groupBy(rejected, ({ source, target, epoch }) => `${source} ${target} ${epoch}`);
     return [...groups.values()].flatMap((group) => group.slice(1)).reduce((sum, { bytes }) => sum + bytes, 0);
   }
 
@@ -77,12 +76,12 @@ export class CopyTracker {
     const bytes = volumes.reduce((sum, { data }) => sum + data, 0);
     const vmid = Number(form.get('newid'));
     const target = form.get('target') ?? '';
-    const begun = { source, vmid, bytes, target, epoch: this.#epoch };
-    this.#copies.push({ ...begun, isExcused: false, state: 'under way' });
+    const copy = { source, vmid, bytes, target, epoch: this.#epoch };
+    this.#copies.push({ ...copy, isExcused: false, state: 'running' });
   }
 
   #find(vmid: number): Copy | undefined {
-    return this.#copies.findLast((copy) => copy.vmid === vmid && copy.state === 'under way');
+    return this.#copies.findLast((copy) => copy.vmid === vmid && copy.state === 'running');
   }
 
   #direct(vmid: number, target: string): void {
@@ -90,7 +89,7 @@ export class CopyTracker {
     if (copy) copy.target = target;
   }
 
-  #end(vmid: number, state: 'finished' | 'given up'): void {
+  #end(vmid: number, state: 'finished' | 'abandoned'): void {
     const copy = this.#find(vmid);
     if (copy) copy.state = state;
   }

@@ -7,13 +7,13 @@ import { runInProcess, type FaultRunResult } from './run-in-process.ts';
 import { runProcess } from './run-process.ts';
 import { runTwoServers } from './run-two-servers.ts';
 
-/** A run's verdict in words that can be sent from process to process. */
+/** The result of a run, in a form that can be sent over IPC. */
 export type RunReport = Omit<FaultRunResult, 'points' | 'faults'> & { error?: string };
 
-/** Seeds that are tried until the server passes the place at which it is to die: faults may lead around it. */
+/** Number of further seeds to try if injected faults keep the server from reaching its kill point. */
 const maxSeeds = 6;
 
-/** Executes one planned run. What it throws is part of the report: it failed. */
+/** Executes a planned run. An exception is reported as a failed run. */
 export async function executePlannedRun(run: PlannedRun): Promise<RunReport> {
   try {
     if (run.kind === 'process') return toReport(await runProcess(run));
@@ -29,12 +29,12 @@ export async function executePlannedRun(run: PlannedRun): Promise<RunReport> {
   } catch (error) {
     const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
     return {
-      books: emptyViolations(),
+      violations: emptyViolations(),
       clean: false,
       repeated: 0,
-      troubles: [],
+      notes: [],
       passes: 0,
-      died: [],
+      killedAt: [],
       error: text,
     };
   }
@@ -45,9 +45,9 @@ async function retryUntilKilled(
   execute: (seed: number) => Promise<FaultRunResult>,
 ): Promise<RunReport> {
   for (let detour = 0; ; detour += 1) {
-    const verdict = await execute(run.seed + detour * 1_000_000);
-    const killed = verdict.died[0] !== 'not killed';
-    if (killed || !verdict.clean || detour >= maxSeeds) return toReport(verdict);
+    const result = await execute(run.seed + detour * 1_000_000);
+    const killed = result.killedAt[0] !== 'not killed';
+    if (killed || !result.clean || detour >= maxSeeds) return toReport(result);
   }
 }
 
@@ -57,18 +57,18 @@ function toReport({ points: _points, faults: _faults, ...report }: FaultRunResul
 
 export interface FaultSum {
   runs: number;
-  /** Runs in which everything wanted is there in the end. */
+  /** Runs that ended with nothing missing. */
   converged: number;
-  /** Runs in which nothing at all is to be said against the product. */
+  /** Runs without any violation. */
   clean: number;
   duplicates: number;
   orphans: number;
   lost: number;
   foreignDeleted: number;
-  wrongAnswers: number;
+  wrongResolutions: number;
   forgotten: number;
-  unnamed: number;
-  /** Bytes. */
+  unreported: number;
+  /** Bytes wasted on repeating rejected copies. */
   repeatedCopies: number;
   maxPasses: number;
 }
@@ -78,15 +78,15 @@ export function sumReports(reports: readonly RunReport[]): FaultSum {
     reports.reduce((sum, report) => sum + pick(report).length, 0);
   return {
     runs: reports.length,
-    converged: reports.filter(({ books, error }) => error === undefined && books.missing.length === 0).length,
+    converged: reports.filter(({ violations, error }) => error === undefined && violations.missing.length === 0).length,
     clean: reports.filter(({ clean }) => clean).length,
-    duplicates: count(({ books }) => books.duplicates),
-    orphans: count(({ books }) => books.orphans),
-    lost: count(({ books }) => books.lost),
-    foreignDeleted: count(({ books }) => books.foreignDeleted),
-    wrongAnswers: count(({ books }) => books.wrongAnswers),
-    forgotten: count(({ books }) => books.forgotten),
-    unnamed: count(({ books }) => books.unnamed),
+    duplicates: count(({ violations }) => violations.duplicates),
+    orphans: count(({ violations }) => violations.orphans),
+    lost: count(({ violations }) => violations.lost),
+    foreignDeleted: count(({ violations }) => violations.foreignDeleted),
+    wrongResolutions: count(({ violations }) => violations.wrongResolutions),
+    forgotten: count(({ violations }) => violations.forgotten),
+    unreported: count(({ violations }) => violations.unreported),
     repeatedCopies: reports.reduce((sum, { repeated }) => sum + repeated, 0),
     maxPasses: Math.max(0, ...reports.map(({ passes }) => passes)),
   };

@@ -9,26 +9,26 @@ import type { ControlStepInput } from '../../../../src/simulator/control/schema.
 
 export interface FaultInjectorOptions {
   random: Random;
-  /** Share of the answers that are faulty, 0 to 1. */
+  /** Fraction of responses that fail, from 0 to 1. */
   share: number;
   cluster: string;
-  /** Arranges that a task which is about to begin goes wrong. */
+  /** Sends a control step to the simulator, to make the next task fail. */
   control(step: ControlStepInput): Promise<unknown>;
-  /** Told of each fault. */
+  /** Logs each injected fault. */
   trace?: (message: string) => void;
-  /** Told of each request that was to change something and that a fault has struck. */
-  onStrike?: (request: Pick<TransportRequest, 'path' | 'body'>) => void;
+  /** Called when a fault is injected into a write request. */
+  onFault?: (request: Pick<TransportRequest, 'path' | 'body'>) => void;
 }
 
 export interface FaultInjector {
   wrap(transport: Transport): Transport;
-  /** Faults stop: the world becomes a good place. */
+  /** Stops injecting faults. */
   stop(): void;
-  /** Faulty answers so far, by kind. */
+  /** Number of injected faults by kind. */
   readonly counts: Map<string, number>;
 }
 
-/** What the spoiler says that is not so, and that may be taken for a refusal. */
+/** Injected error messages that the server may treat as permanent rejections. */
 export const injectedErrors = [
   'unable to write log',
   'interrupted by signal',
@@ -39,14 +39,14 @@ export const injectedErrors = [
 
 type Fault = (request: TransportRequest, next: Transport) => Promise<TransportResponse>;
 
-/** Makes a share of the answers faulty, before or after the work was done. */
+/** Creates a transport wrapper that fails a fraction of requests, before or after they take effect. */
 export function createFaultInjector({
   random,
   share,
   cluster,
   control,
   trace,
-  onStrike,
+  onFault,
 }: FaultInjectorOptions): FaultInjector {
   const counts = new Map<string, number>();
   let stopped = false;
@@ -58,16 +58,16 @@ export function createFaultInjector({
     wrap: (next) => async (request) => {
       const tasks = listTaskFaults(request, { cluster, control, random });
       const beginsTask = Object.keys(tasks).length > 0;
-      // Few requests begin tasks, and those are the ones that matter: twice as many of them go wrong.
+      // Requests that start tasks are rare and important, so they fail twice as often.
       if (stopped || random() >= (beginsTask ? 2 * share : share)) return next(request);
       const kinds = Object.entries(beginsTask && random() < 0.5 ? tasks : responseFaults);
-      const [kind, fault] = kinds[Math.floor(random() * kinds.length)] ?? ['none', (one, to) => to(one)];
+      const [kind, fault] = kinds[Math.floor(random() * kinds.length)] ?? ['none', (item, to) => to(item)];
       counts.set(kind, (counts.get(kind) ?? 0) + 1);
       trace?.(`${kind}: ${request.method} ${request.path}`);
       try {
         return await fault(request, next);
       } finally {
-        if (request.method !== 'GET') onStrike?.({ path: request.path, body: request.body });
+        if (request.method !== 'GET') onFault?.({ path: request.path, body: request.body });
       }
     },
   };
@@ -96,8 +96,8 @@ const responseFaults: Record<string, Fault> = {
   'server error': () =>
     Promise.resolve(failure(500, 'malformed JSON string at /usr/share/perl5/PVE/RPCEnvironment.pm line 9.')),
   'broken body': async (request, next) => {
-    const answer = await next(request);
-    return { ...answer, body: answer.body.slice(0, Math.floor(answer.body.length / 2)) };
+    const response = await next(request);
+    return { ...response, body: response.body.slice(0, Math.floor(response.body.length / 2)) };
   },
 };
 
@@ -109,7 +109,10 @@ const taskTypes: readonly (readonly [RegExp, string])[] = [
 
 interface TaskFaultOptions extends Pick<FaultInjectorOptions, 'cluster' | 'control' | 'random'> {}
 
-/** Faults of the task that a request begins: it fails before or after its work, is killed, or its id is taken. */
+/**
+ * Lists the possible faults of the task that a request starts, such as a failure, a killed worker or a VMID
+ * conflict.
+ */
 function listTaskFaults(
   { method, path }: TransportRequest,
   options: TaskFaultOptions,
@@ -150,7 +153,7 @@ function listTaskFaults(
 }
 
 function cut(phase: 'connect' | 'exchange', code: string): TransportError {
-  return new TransportError({ phase, code, message: `${code} (made up)` });
+  return new TransportError({ phase, code, message: `${code} (injected)` });
 }
 
 function failure(

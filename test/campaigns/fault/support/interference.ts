@@ -11,48 +11,51 @@ import { isManaged } from './audit.ts';
 
 export interface InterferenceOptions {
   random: Random;
-  /** Of so many runs one has a trouble, 0 to 1. */
+  /** Fraction of runs with interference, from 0 to 1. */
   share: number;
   cluster: string;
   simulator: Pick<Simulator, 'control' | 'state' | 'snapshot'>;
-  /** Told when one begins and when it ends: what was refused before may be possible. */
+  /** Called when the interference starts and when it ends. */
   onChange: () => void;
 }
 
-/** Requests of a server within which a trouble begins, and passes for which it lasts at most. */
-const latest = 400;
-const longest = 3;
+/** Interference starts within `maxDelayRequests` requests and lasts up to `maxDurationRounds` rounds. */
+const maxDelayRequests = 400;
+const maxDurationRounds = 3;
 
-/** Lets people make trouble once in a run, at any moment of it, and undo it some passes later. */
+/** Simulates a user who makes a disruptive change at a random time and reverts it a few rounds later. */
 export class InterferenceInjector {
   readonly #options: InterferenceOptions;
-  /** Requests until it begins; undefined when there is none in this run, or it has begun. */
+  /** Requests until the interference starts. Undefined if none is pending. */
   #due: number | undefined;
   #left: number;
   #interference: Interference | undefined;
-  /** What was done, in words. */
+  /** Names of the applied changes. */
   readonly history: string[] = [];
 
   constructor(options: InterferenceOptions) {
     const { random, share } = options;
     this.#options = options;
-    // Every third one is there before the server is.
-    const at = random() < 1 / 3 ? 0 : Math.floor(random() * latest);
+    // In a third of the cases, the change precedes the server's start.
+    const at = random() < 1 / 3 ? 0 : Math.floor(random() * maxDelayRequests);
     this.#due = random() < share ? at : undefined;
-    this.#left = 1 + Math.floor(random() * longest);
+    this.#left = 1 + Math.floor(random() * maxDurationRounds);
   }
 
-  /** Whether something is still to be undone. */
+  /** Whether a change still has to be reverted. */
   get isActive(): boolean {
     return this.#interference !== undefined;
   }
 
-  /** Whether one kept copies of the original on its node: what was placed meanwhile is not moved. */
+  /**
+   * Whether a change bound the copies of an original to its node. Guests placed during that time are not
+   * moved.
+   */
   get wasConfined(): boolean {
     return this.history.some((name) => confining.has(name));
   }
 
-  /** Called before the first request, and with each one. */
+  /** Advances the countdown. Call this once at the start and then for each request. */
   async tick(): Promise<void> {
     if (this.#due === undefined) return;
     this.#due -= 1;
@@ -68,9 +71,9 @@ export class InterferenceInjector {
     await this.#execute(this.#interference.begin);
   }
 
-  /** Called after each pass: in the end everything is as it should be. True when something has just been undone. */
+  /** Ends a round and reverts the change when it is due. Returns whether it was reverted. */
   async passed(): Promise<boolean> {
-    // Whoever has not begun by now does not begin any more.
+    // Cancel interference that has not started yet.
     this.#due = undefined;
     if (!this.#interference) return false;
     this.#left -= 1;
@@ -87,37 +90,36 @@ export class InterferenceInjector {
       try {
         await this.#options.simulator.control(step);
       } catch (error) {
-        // A guest or a volume may be gone meanwhile: then there is nothing to undo.
+        // The guest or volume may have been deleted, in which case there is nothing to revert.
         if (!(error instanceof ControlError)) throw error;
       }
     }
   }
 }
 
-/** Something that people did to the cluster and that makes Proxmox refuse, until they undo it. */
+/** A cluster change that makes Proxmox reject requests until it is reverted. */
 export interface Interference {
   readonly name: string;
   readonly begin: readonly ControlStepInput[];
   readonly end: readonly ControlStepInput[];
 }
 
-/** What a trouble is chosen from. */
 export interface Situation {
   readonly cluster: ClusterState;
   readonly definition: World['clusters'][number];
   readonly random: Random;
 }
 
-/** One of the troubles that are possible now; undefined when none is. */
+/** Picks a random change that applies to the current cluster, if any. */
 function pickInterference(situation: Situation): Interference | undefined {
-  const possible = Object.entries(kinds).flatMap(([name, make]) => {
-    const steps = make(situation);
+  const possible = Object.entries(kinds).flatMap(([name, create]) => {
+    const steps = create(situation);
     return steps === undefined ? [] : [{ name, ...steps }];
   });
   return pick(possible, situation.random);
 }
 
-/** Troubles with which a guest may be cloned, and not moved to another node. */
+/** Changes that allow a guest to be cloned but not migrated. */
 const confining: ReadonlySet<string> = new Set(['serial device', 'mapped device']);
 
 type Steps = Omit<Interference, 'name'>;
@@ -131,7 +133,7 @@ const kinds: Readonly<Record<string, (situation: Situation) => Steps | undefined
   'high availability': putUnderHa,
   'storage without images': switchContentOff,
   'volume left over': leaveVolumes,
-  'right missing': revokePrivilege,
+  'privilege missing': revokePrivilege,
 };
 
 function changeOriginal({ cluster, random }: Situation, key: string, value: string): Steps | undefined {
@@ -156,7 +158,7 @@ function changeConfig({ vmid }: GuestState, config: Record<string, string>): Ste
   };
 }
 
-/** Templates are never under high availability. */
+/** Puts a managed VM under high availability, which templates cannot use. */
 function putUnderHa({ cluster, random }: Situation): Steps | undefined {
   const chosen = pick(
     cluster.guests.filter((guest) => isManaged(guest) && !guest.template),
@@ -176,7 +178,7 @@ function switchContentOff({ definition, random }: Situation): Steps | undefined 
   };
 }
 
-/** A cloud-init drive under each of the next three ids that are free. */
+/** Leaves an orphaned cloud-init volume for each of the next three free VMIDs. */
 function leaveVolumes({ cluster, definition, random }: Situation): Steps | undefined {
   const storage = pick(definition.storages, random);
   if (!storage) return undefined;
@@ -188,8 +190,8 @@ function leaveVolumes({ cluster, definition, random }: Situation): Steps | undef
     .flatMap((vmid) =>
       nodes.map((node) => ({ storage: storage.id, node, name: `${vmid}/vm-${vmid}-cloudinit.qcow2`, vmid })),
     );
-  const isThere = new Set(cluster.volumes.map(({ volid }) => volid));
-  const fresh = volumes.filter(({ name }) => !isThere.has(`${storage.id}:${name}`));
+  const existing = new Set(cluster.volumes.map(({ volid }) => volid));
+  const fresh = volumes.filter(({ name }) => !existing.has(`${storage.id}:${name}`));
   return {
     begin: fresh.map((volume) => ({ do: 'add-volume', volume: { ...volume, format: 'qcow2', size: '4M' } })),
     end: fresh.map(({ storage: id, name, node }) => ({ do: 'remove-volume', storage: id, name, node })),
@@ -206,10 +208,10 @@ const dispensable = [
   'Datastore.AllocateSpace',
 ];
 
-/** The account's role lacks one privilege. */
+/** Removes one privilege from the account. */
 function revokePrivilege({ definition, random }: Situation): Steps {
   const lacking = pick(dispensable, random);
-  const privileges = listPrivileges(describeVersion(definition.version)).filter((one) => one !== lacking);
+  const privileges = listPrivileges(describeVersion(definition.version)).filter((item) => item !== lacking);
   const whole = { path: '/', type: 'user' as const, id: user, role: 'Administrator' };
   const less = { ...whole, role: 'Lacking' };
   return {

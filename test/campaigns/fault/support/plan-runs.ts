@@ -5,7 +5,7 @@ import { findScenario } from '../scenarios.ts';
 import { runInProcess } from './run-in-process.ts';
 import { sampleEvenly } from './sampling.ts';
 
-/** One run as it is given to a worker and printed when it fails. */
+/** A serializable description of a run, sent to a worker and printed on failure. */
 export type PlannedRun =
   | { kind: 'in-process'; scenario: string; seed: number; share: number; killAt: readonly KillPoint[] }
   | { kind: 'two-servers'; scenario: string; seed: number }
@@ -15,7 +15,7 @@ export type PlannedRun =
 
 export interface RunPlan {
   runs: PlannedRun[];
-  /** Places in the product's code at which a server waited in a run without faults. */
+  /** Source locations at which the server awaited in a run without faults. */
   sites: string[];
 }
 
@@ -26,14 +26,14 @@ export interface PlanOptions {
   share: number;
 }
 
-/** Of 500 runs 50 are of real processes; of fewer, a tenth. */
+/** A tenth of the runs use real processes, up to this limit. */
 const maxProcesses = 50;
-/** Real milliseconds in which a server of its own process does its work. */
+/** Approximate real time that a server process needs for its work. */
 const processLifeMs = 4_000;
 
 /**
- * Plans runs: processes that are killed at any moment; one run for each place at which the product waits; the rest at any
- * point, every third of them killed twice.
+ * Plans runs that kill real processes at random times, then one in-process run per await site. The remaining
+ * runs use random kill points, and every third of them kills twice.
  */
 export async function planRuns({ scenario, runs, seed, share }: PlanOptions): Promise<RunPlan> {
   const random = createRandom(seed);
@@ -57,7 +57,7 @@ export async function planRuns({ scenario, runs, seed, share }: PlanOptions): Pr
   return { runs: planned, sites };
 }
 
-/** Runs of two servers on one store and one cluster. */
+/** Plans runs in which two servers share a database and a cluster. */
 export function planTwoServers({ scenario, runs, seed }: Omit<PlanOptions, 'share'>): PlannedRun[] {
   return Array.from({ length: runs }, (_, index) => ({
     kind: 'two-servers',
@@ -66,7 +66,7 @@ export function planTwoServers({ scenario, runs, seed }: Omit<PlanOptions, 'shar
   }));
 }
 
-/** One run without faults, to see where the product waits. */
+/** Discovers the await sites in a run without faults. */
 async function findAwaitSites(scenario: string, seed: number): Promise<{ sites: string[]; points: number }> {
   const seen: string[][] = [];
   const { points } = await runInProcess({

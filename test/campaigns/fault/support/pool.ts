@@ -7,10 +7,10 @@ import type { PlannedRun } from './plan-runs.ts';
 
 const program = join(import.meta.dirname, '..', 'pool-worker.ts');
 
-/** Real time after which a run is given up. */
+/** Time limit per run, in real time. */
 const timeoutMinutes = 5;
 
-/** Executes runs in `workers` processes and tells of each as it ends. */
+/** Executes runs in `workers` processes and reports each result as it arrives. */
 export async function executeInPool(
   runs: readonly PlannedRun[],
   { workers, onReport }: { workers: number; onReport: (run: PlannedRun, report: RunReport) => void },
@@ -31,24 +31,24 @@ export async function executeInPool(
   );
 }
 
-/** A worker that ends or says nothing is a failure of its run, and is replaced. */
+/** Executes a run in a worker. The run fails if the worker exits or times out. */
 async function execute(worker: ChildProcess, run: PlannedRun): Promise<RunReport> {
-  const over = new AbortController();
-  const { signal } = over;
+  const controller = new AbortController();
+  const { signal } = controller;
   try {
     worker.send(run);
     return await Promise.race([
       once(worker, 'message', { signal }).then(([report]) => report),
-      once(worker, 'exit', { signal }).then(() => fail('the worker ended')),
+      once(worker, 'exit', { signal }).then(() => fail('The worker exited')),
       once(AbortSignal.timeout(timeoutMinutes * 60_000), 'abort', { signal }).then(() =>
-        fail(`it had no end after ${timeoutMinutes} minutes`),
+        fail(`The run timed out after ${timeoutMinutes} minutes`),
       ),
     ]);
   } finally {
-    over.abort();
+    controller.abort();
   }
 }
 
 function fail(error: string): RunReport {
-  return { books: emptyViolations(), clean: false, repeated: 0, troubles: [], passes: 0, died: [], error };
+  return { violations: emptyViolations(), clean: false, repeated: 0, notes: [], passes: 0, killedAt: [], error };
 }

@@ -17,102 +17,101 @@ import type { Scenario } from './scenario.ts';
 export interface FaultRun {
   scenario: Scenario;
   seed: number;
-  /** Where one server after the other dies; then one lives on. */
+  /** Kill points of successive servers. One more server then runs to completion. */
   killAt: readonly KillPoint[];
-  /** Share of the simulator's answers that are faulty. */
+  /** Fraction of simulator responses that fail. */
   share: number;
-  /** To follow one run: the servers' log, and each server as it boots. */
+  /** Receives the servers' logs, for debugging. */
   logger?: LaboratoryOptions['logger'];
   observe?: (server: LabServer, laboratory: Laboratory) => void;
   trace?: (message: string) => void;
 }
 
-/** How a fault run ended. */
 export interface FaultRunResult {
-  books: Violations;
+  violations: Violations;
   clean: boolean;
-  /** Bytes that were copied again for a refusal that had not changed. */
+  /** Bytes wasted on repeating rejected copies. */
   repeated: number;
-  /** What people did to the cluster that made Proxmox refuse. */
-  troubles: string[];
-  /** Passes the last server needed until all was well. */
+  /** Disruptive changes that simulated users made. */
+  notes: string[];
+  /** Rounds that the last server needed to converge. */
   passes: number;
-  /** Where the servers died, in words. */
-  died: string[];
-  /** The points the first server passed. */
+  /** Description of the point at which each server was killed. */
+  killedAt: string[];
+  /** Kill points that the first server passed. */
   points: string[];
-  /** Faulty answers by kind. */
+  /** Number of injected faults by kind. */
   faults: ReadonlyMap<string, number>;
 }
 
-/** After so many passes it is called a failure. */
+/** A run fails if it has not converged after this many rounds. */
 const maxRounds = 25;
 
-/** Until a changed configuration that no list tells of is read again. */
+/** Time until the server rereads a guest configuration whose change does not show in the resource list. */
 export const noticeMs = 11 * 60_000;
 
-/** Of so many runs with faults one has people who make trouble. */
+/** Fraction of fault runs that also have user interference. */
 export const interferenceShare = 0.4;
-/** Troubles draw their chances apart, so that they change none of the faults. */
+/** Interference uses a separate random sequence, so that it does not change the injected faults. */
 export const interferenceSeed = 0x5eed;
 
-/** One run: the server is killed, restarted and left alone, until the simulator's books are in order. */
+/** Kills a server at each kill point, then runs a final server until the audit finds no violations. */
 export async function runInProcess(options: FaultRun): Promise<FaultRunResult> {
   const { scenario, seed, share, logger, trace, observe } = options;
   const random = createRandom(seed);
-  const book = new CopyTracker(() => laboratory.simulator.state());
+  const tracker = new CopyTracker(() => laboratory.simulator.state());
   const laboratory = await createLaboratory({
     world: scenario.world,
     seed,
     logger,
     observe,
     policy: scenario.policy,
-    spoil: (transport) => spoiler.wrap(transport),
+    spoil: (transport) => injector.wrap(transport),
     onRequest: (request, response) => {
-      book.note(request, response);
-      void troubles.tick();
+      tracker.note(request, response);
+      void interference.tick();
     },
   });
   const { simulator } = laboratory;
   const { control } = simulator;
-  const onStrike = book.excuse.bind(book);
-  const spoiler = createFaultInjector({ random, share, cluster: clusterId, control, trace, onStrike });
-  const troubles = new InterferenceInjector({
+  const onFault = tracker.excuse.bind(tracker);
+  const injector = createFaultInjector({ random, share, cluster: clusterId, control, trace, onFault });
+  const interference = new InterferenceInjector({
     random: createRandom(seed ^ interferenceSeed),
     share: share > 0 ? interferenceShare : 0,
     cluster: clusterId,
     simulator,
-    onChange: () => book.change(),
+    onChange: () => tracker.change(),
   });
   const before = simulator.state();
   try {
-    await troubles.tick();
-    const lives = await runUntilKilled(laboratory, options, () => book.excuseAll());
+    await interference.tick();
+    const servers = await runUntilKilled(laboratory, options, () => tracker.excuseAll());
     const last = laboratory.boot();
     await laboratory.settle(last);
-    const check = () => inspect(laboratory, { scenario, before, wasConfined: troubles.wasConfined });
-    const passOn = async (): Promise<void> => {
-      if (await troubles.passed()) await laboratory.drive(laboratory.clock.sleep(noticeMs));
+    const check = () => inspect(laboratory, { scenario, before, wasConfined: interference.wasConfined });
+    const endRound = async (): Promise<void> => {
+      if (await interference.passed()) await laboratory.drive(laboratory.clock.sleep(noticeMs));
     };
-    let books = await check();
+    let violations = await check();
     let passes = 1;
-    await passOn();
-    for (; (troubles.isActive || !isClean(books)) && passes < maxRounds; passes += 1) {
+    await endRound();
+    for (; (interference.isActive || !isClean(violations)) && passes < maxRounds; passes += 1) {
       await laboratory.drive(scenario.submit(last, laboratory));
-      books = await check();
-      await passOn();
+      violations = await check();
+      await endRound();
     }
     await laboratory.drive(last.replicator.stop());
-    const died = lives.map(({ life }) => (life.killed ? (life.points.at(-1) ?? '') : 'not killed'));
+    const killedAt = servers.map(({ life }) => (life.killed ? (life.points.at(-1) ?? '') : 'not killed'));
     return {
-      books,
-      clean: isClean(books) && book.repeated === 0,
-      repeated: book.repeated,
-      troubles: troubles.history,
+      violations,
+      clean: isClean(violations) && tracker.repeated === 0,
+      repeated: tracker.repeated,
+      notes: interference.history,
       passes,
-      died,
-      points: lives[0]?.life.points ?? [],
-      faults: spoiler.counts,
+      killedAt,
+      points: servers[0]?.life.points ?? [],
+      faults: injector.counts,
     };
   } finally {
     await laboratory.close();
@@ -137,7 +136,7 @@ async function runUntilKilled(
   return servers;
 }
 
-/** Looks when nothing runs in Proxmox any more; what the product asks of an administrator is done first. */
+/** Waits for Proxmox tasks, runs the recommended cleanup commands, and audits the result. */
 async function inspect(
   laboratory: Laboratory,
   { scenario, before, wasConfined }: { scenario: Scenario } & Pick<Audit, 'before' | 'wasConfined'>,
@@ -149,7 +148,7 @@ async function inspect(
   return scenario.audit({ before, after: simulator.state(), store, wasConfined });
 }
 
-/** Until nothing runs in Proxmox any more. */
+/** Waits until no Proxmox task is running. */
 export async function waitForTasks(laboratory: Laboratory): Promise<void> {
   const wait = async (): Promise<void> => {
     while (isBusy(laboratory)) await laboratory.clock.sleep(1_000);

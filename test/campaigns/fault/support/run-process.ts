@@ -21,17 +21,20 @@ export interface ProcessRun {
   scenario: string;
   seed: number;
   share: number;
-  /** Milliseconds of real time after its start at which the first server is killed; undefined = not at all. */
+  /** Real time after which the first server is killed. Omit to skip the kill. */
   killAfterMs?: number;
 }
 
-/** How much faster than real time the clocks of such a run go. */
+/** Clock speed as a multiple of real time. */
 const speed = 30;
 const maxRounds = 25;
 const roundTimeoutMs = 120_000;
 const program = join(import.meta.dirname, '..', 'server-process.ts');
 
-/** One run over HTTPS: a server in a process of its own gets SIGKILL, another one is started and left alone. */
+/**
+ * Kills a server process with SIGKILL, then runs a second one until it converges. Uses the simulator over
+ * HTTPS.
+ */
 export async function runProcess({
   scenario: name,
   seed,
@@ -40,22 +43,22 @@ export async function runProcess({
 }: ProcessRun): Promise<FaultRunResult> {
   const scenario = findScenario(name);
   const clock = createScaledClock(speed);
-  const book = new CopyTracker(() => simulator.state());
+  const tracker = new CopyTracker(() => simulator.state());
   const { simulator, addresses, close } = await startSimulator({
     world: scenario.world,
     clock,
     random: createRandom(seed),
     onRequest: (request, response) => {
-      book.note(request, response);
-      void troubles.tick();
+      tracker.note(request, response);
+      void interference.tick();
     },
   });
-  const troubles = new InterferenceInjector({
+  const interference = new InterferenceInjector({
     random: createRandom(seed ^ interferenceSeed),
     share: share > 0 ? interferenceShare : 0,
     cluster: clusterId,
     simulator,
-    onChange: () => book.change(),
+    onChange: () => tracker.change(),
   });
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-fault-'));
   const databaseUrl = `file:${join(folder, 'hub.db')}`;
@@ -73,40 +76,40 @@ export async function runProcess({
       control: simulator.control,
       state: () => simulator.state(),
     });
-    return scenario.audit({ before, after: simulator.state(), store, wasConfined: troubles.wasConfined });
+    return scenario.audit({ before, after: simulator.state(), store, wasConfined: interference.wasConfined });
   };
   const start = (own: ServerProcessOptions): ChildProcess => {
     const child = boot(own);
     child.on('message', (message: ServerMessage) => {
-      if (message !== 'settled') book.excuse(message.struck);
+      if (message !== 'settled') tracker.excuse(message.injected);
     });
     return child;
   };
   try {
-    await troubles.tick();
-    const died = killAfterMs === undefined ? 'not killed' : await runUntilKilled(start(options), killAfterMs);
-    book.excuseAll();
+    await interference.tick();
+    const killedAt = killAfterMs === undefined ? 'not killed' : await runUntilKilled(start(options), killAfterMs);
+    tracker.excuseAll();
     const last = start({ ...options, seed: seed + 1 });
     await settled(last);
-    let books = await check();
+    let violations = await check();
     let passes = 1;
-    const passOn = async (): Promise<void> => {
-      if (await troubles.passed()) await clock.sleep(noticeMs);
+    const endRound = async (): Promise<void> => {
+      if (await interference.passed()) await clock.sleep(noticeMs);
     };
-    await passOn();
-    for (; (troubles.isActive || !isClean(books)) && passes < maxRounds; passes += 1) {
-      last.send('ask');
+    await endRound();
+    for (; (interference.isActive || !isClean(violations)) && passes < maxRounds; passes += 1) {
+      last.send('submit');
       await settled(last);
-      books = await check();
-      await passOn();
+      violations = await check();
+      await endRound();
     }
     const ended = once(last, 'exit');
     last.send('stop');
     await ended;
-    const { repeated } = book;
-    const clean = isClean(books) && repeated === 0;
-    const said = { died: [died], troubles: troubles.history, points: [], faults: new Map() };
-    return { books, clean, repeated, passes, ...said };
+    const { repeated } = tracker;
+    const clean = isClean(violations) && repeated === 0;
+    const details = { killedAt: [killedAt], notes: interference.history, points: [], faults: new Map() };
+    return { violations, clean, repeated, passes, ...details };
   } finally {
     await store.close();
     await close();
@@ -126,22 +129,22 @@ function boot(options: ServerProcessOptions): ChildProcess {
   return fork(program, [JSON.stringify(options)], { execArgv: ['--disable-warning=ExperimentalWarning'] });
 }
 
-/** Waits for the message that the server has come to rest; those about faults come in between. */
+/** Waits for the `settled` message and ignores fault reports. */
 async function waitForSettledMessage(child: ChildProcess, signal: AbortSignal): Promise<void> {
   for await (const [message] of on(child, 'message', { signal })) if (message === 'settled') return;
 }
 
 async function settled(child: ChildProcess): Promise<void> {
-  const over = new AbortController();
-  const signal = AbortSignal.any([over.signal, AbortSignal.timeout(roundTimeoutMs)]);
+  const controller = new AbortController();
+  const signal = AbortSignal.any([controller.signal, AbortSignal.timeout(roundTimeoutMs)]);
   try {
     await Promise.race([
       waitForSettledMessage(child, signal),
       once(child, 'exit', { signal }).then(([code]) => {
-        throw new Error(`the server ended by itself with ${String(code)}`);
+        throw new Error(`The server exited unexpectedly with code ${String(code)}`);
       }),
     ]);
   } finally {
-    over.abort();
+    controller.abort();
   }
 }

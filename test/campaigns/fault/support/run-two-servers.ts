@@ -13,8 +13,8 @@ export interface TwoServersRun {
 const second = 1_000;
 
 /**
- * Two servers on one store and one cluster, started within the same minute. Their leases are short, and each stands still
- * once for longer than a lease lasts: it is taken for dead in the middle of its work, and wakes up again.
+ * Runs two servers on one database and one cluster. Each server stalls once for longer than its lease, so it
+ * loses the lease during its work and then resumes.
  */
 export async function runTwoServers({ scenario, seed }: TwoServersRun): Promise<FaultRunResult> {
   const random = createRandom(seed);
@@ -42,12 +42,12 @@ export async function runTwoServers({ scenario, seed }: TwoServersRun): Promise<
     );
     await laboratory.drive(Promise.all(servers.map(({ replicator }) => replicator.stop())));
     const after = laboratory.simulator.state();
-    const books = await scenario.audit({ before, after, store: laboratory.store, wasConfined: false });
-    const made = after.clusters[0]?.counts.clones ?? 0;
+    const violations = await scenario.audit({ before, after, store: laboratory.store, wasConfined: false });
+    const created = after.clusters[0]?.counts.clones ?? 0;
     const wanted = countReplicas(after) - countReplicas(before);
-    if (made !== wanted) books.duplicates.push(`${made} clones were made for ${wanted} replicas`);
-    const verdict = { books, clean: isClean(books), repeated: 0, troubles: [], passes: 1, died: [] };
-    return { ...verdict, points: [], faults: new Map() };
+    if (created !== wanted) violations.duplicates.push(`${created} clones were made for ${wanted} replicas`);
+    const result = { violations, clean: isClean(violations), repeated: 0, notes: [], passes: 1, killedAt: [] };
+    return { ...result, points: [], faults: new Map() };
   } finally {
     await laboratory.close();
   }

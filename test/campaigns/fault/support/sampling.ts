@@ -1,4 +1,4 @@
-/** At most `count` of a list, from all over it. */
+/** Returns up to `count` evenly spaced items. */
 export function sampleEvenly<Item>(list: readonly Item[], count: number): Item[] {
   if (list.length <= count) return [...list];
   return Array.from({ length: count }, (_, index) => list[Math.floor((index * list.length) / count)]).filter(

@@ -3,13 +3,13 @@ import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import type { LabServer } from '../../../features/replication/support/laboratory.ts';
 import type { Audit, Violations } from './audit.ts';
 
-/** What a server is to bring about in a fault run, and in which world. */
+/** The world, workload and expected result of a fault run. */
 export interface Scenario {
   name: string;
   world: WorldInput;
   policy?: unknown;
-  /** Asks a server for what is still missing, and waits for it; called for each server and again in each pass. */
+  /** Submits the remaining work and waits for it. Called for each server and in each round. */
   submit(server: LabServer, chance: { random: Random }): Promise<void>;
-  /** Holds the simulator's books against what was to be. */
+  /** Checks the simulator's state against the expected result. */
   audit(audit: Audit): Promise<Violations>;
 }

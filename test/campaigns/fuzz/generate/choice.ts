@@ -1,20 +1,23 @@
 import type { Random } from '../../../../src/lib/clock.ts';
 
-/** Choices that follow from a seed alone: the same seed makes the same choices. */
+/** Random choices that are reproducible from a seed. */
 export interface Choice {
-  /** A whole number from 0 up to, and without, `limit`. */
+  /** Returns an integer in [0, limit). */
   below(limit: number): number;
-  /** A whole number, both ends included. */
+  /** Returns an integer between the bounds, inclusive. */
   between(least: number, most: number): number;
-  /** True with this probability. */
+  /** Returns true with the given probability. */
   chance(probability: number): boolean;
-  /** One of these. @throws {RangeError} when there are none. */
+  /**
+   * Returns a random item.
+   *
+   * @throws {RangeError} If the list is empty.
+   */
   pick<Item>(items: readonly Item[]): Item;
-  /** Each of these with this probability, in their order. */
+  /** Keeps each item with the given probability. */
   some<Item>(items: readonly Item[], probability: number): Item[];
 }
 
-/** Makes choices out of a seed. */
 export function createChoice(seed: number): Choice {
   const random = createRandom(seed);
   const below = (limit: number): number => Math.floor(random() * limit);
@@ -24,14 +27,14 @@ export function createChoice(seed: number): Choice {
     chance: (probability) => random() < probability,
     pick: (items) => {
       const picked = items[below(items.length)];
-      if (picked === undefined) throw new RangeError('there is nothing to pick from');
+      if (picked === undefined) throw new RangeError('Cannot pick from an empty list');
       return picked;
     },
     some: (items, probability) => items.filter(() => random() < probability),
   };
 }
 
-/** Mulberry32: small, fast and even enough to pick test cases. */
+/** Creates a mulberry32 generator, which is fast and uniform enough for test cases. */
 function createRandom(seed: number): Random {
   let state = seed >>> 0;
   return () => {

@@ -17,22 +17,20 @@ import {
 import type { Choice } from './choice.ts';
 import { generateInputValue, type InputValue } from './input-value.ts';
 
-/** An operation and its variables. */
 export interface GeneratedOperation {
   readonly query: string;
   readonly variables: Record<string, InputValue>;
 }
 
-/** What operations are made of. */
 export interface OperationOptions {
   readonly schema: GraphQLSchema;
   readonly kind: 'query' | 'mutation' | 'subscription';
-  /** Levels of fields at most. */
+  /** Maximum selection depth. */
   readonly depth: number;
   /** Probability that a field gets an alias. */
   readonly aliases?: number;
-  /** Probability, at each level of an argument, that the value does not fit. */
-  readonly wrongness?: number;
+  /** Probability of an invalid value at each level of an argument. */
+  readonly invalidRate?: number;
 }
 
 interface WriterContext extends OperationOptions {
@@ -40,9 +38,9 @@ interface WriterContext extends OperationOptions {
   readonly variables: Map<string, { readonly type: string; readonly value: InputValue }>;
 }
 
-/** Writes an operation along the schema: valid as long as its arguments are. */
+/** Generates an operation that is valid for the schema, except possibly for its argument values. */
 export function writeOperation(options: OperationOptions, choice: Choice): GeneratedOperation {
-  const writing: WriterContext = { ...options, choice, variables: new Map() };
+  const context: WriterContext = { ...options, choice, variables: new Map() };
   const roots = {
     query: options.schema.getQueryType(),
     mutation: options.schema.getMutationType(),
@@ -52,53 +50,53 @@ export function writeOperation(options: OperationOptions, choice: Choice): Gener
   const count = options.kind === 'query' ? choice.between(1, 3) : 1;
   const fields = Array.from({ length: count }, () => choice.pick(Object.values(roots.getFields())));
   const selection = fields
-    .map((field, index) => writeField(field, options.depth, writing, `f${index}`))
+    .map((field, index) => writeField(field, options.depth, context, `f${index}`))
     .join(' ');
-  const declared = [...writing.variables].map(([name, { type }]) => `$${name}: ${type}`);
+  const declared = [...context.variables].map(([name, { type }]) => `$${name}: ${type}`);
   const header = `${options.kind}${declared.length > 0 ? ` Fuzz(${declared.join(', ')})` : ''}`;
-  const values = [...writing.variables].map(([name, { value }]) => [name, value]);
+  const values = [...context.variables].map(([name, { value }]) => [name, value]);
   return { query: `${header} { ${selection} }`, variables: Object.fromEntries(values) };
 }
 
 function writeField(
   field: GraphQLField<unknown, unknown>,
   depth: number,
-  writing: WriterContext,
+  context: WriterContext,
   alias?: string,
 ): string {
-  const { choice, aliases = 0 } = writing;
+  const { choice, aliases = 0 } = context;
   const type = getNamedType(field.type);
-  const given = field.args.filter((argument) => isRequiredArgument(argument) || choice.chance(0.25));
-  const written = given.map((argument) => writeArgument(argument, writing));
+  const provided = field.args.filter((argument) => isRequiredArgument(argument) || choice.chance(0.25));
+  const written = provided.map((argument) => writeArgument(argument, context));
   const own = alias ?? (choice.chance(aliases) ? `a${choice.below(1e6)}` : undefined);
   const name = own === undefined ? field.name : `${own}: ${field.name}`;
   const call = written.length > 0 ? `${name}(${written.join(', ')})` : name;
-  return isCompositeType(type) ? `${call} { ${writeSelection(type, depth - 1, writing)} }` : call;
+  return isCompositeType(type) ? `${call} { ${writeSelection(type, depth - 1, context)} }` : call;
 }
 
-function writeSelection(type: GraphQLNamedType, depth: number, writing: WriterContext): string {
-  const { choice, schema } = writing;
+function writeSelection(type: GraphQLNamedType, depth: number, context: WriterContext): string {
+  const { choice, schema } = context;
   if (isAbstractType(type)) {
     const inner = choice.pick(schema.getPossibleTypes(type));
-    return `__typename ... on ${inner.name} { ${writeSelection(inner, depth - 1, writing)} }`;
+    return `__typename ... on ${inner.name} { ${writeSelection(inner, depth - 1, context)} }`;
   }
   if (!isObjectType(type)) return '__typename';
   const fields = Object.values(type.getFields());
-  const fitting = fields.filter((field) => depth > 0 || !isCompositeType(getNamedType(field.type)));
-  const chosen = choice.some(fitting, Math.min(0.5, 4 / fitting.length));
-  return ['__typename', ...chosen.map((field) => writeField(field, depth, writing))].join(' ');
+  const matching = fields.filter((field) => depth > 0 || !isCompositeType(getNamedType(field.type)));
+  const chosen = choice.some(matching, Math.min(0.5, 4 / matching.length));
+  return ['__typename', ...chosen.map((field) => writeField(field, depth, context))].join(' ');
 }
 
-function writeArgument({ name, type }: GraphQLArgument, writing: WriterContext): string {
-  const { choice, variables, wrongness } = writing;
-  const value = generateInputValue(type, choice, wrongness);
+function writeArgument({ name, type }: GraphQLArgument, context: WriterContext): string {
+  const { choice, variables, invalidRate } = context;
+  const value = generateInputValue(type, choice, invalidRate);
   if (choice.chance(0.6)) return `${name}: ${printInput(value, type)}`;
   const variable = `v${variables.size}`;
   variables.set(variable, { type: String(type), value });
   return `${name}: $${variable}`;
 }
 
-/** Writes a value as a document has it: names of enums without quotes. */
+/** Prints a value as a GraphQL literal, with enum values unquoted. */
 function printInput(value: InputValue, type: GraphQLInputType | undefined): string {
   if (type instanceof GraphQLNonNull) return printInput(value, type.ofType);
   if (Array.isArray(value)) {

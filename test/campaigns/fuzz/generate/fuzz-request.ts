@@ -1,6 +1,5 @@
-/** A request as it is sent. */
 export interface FuzzRequest {
-  /** What it was made to be, for reports. */
+  /** Category of the request, for reports. */
   readonly kind: string;
   readonly method: string;
   readonly path: string;

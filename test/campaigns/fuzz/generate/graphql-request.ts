@@ -6,11 +6,11 @@ import { writeHostileDocument } from './hostile-document.ts';
 import { generateInvalidValue } from './input-value.ts';
 import { mutateString, generateUnusualString } from './strings.ts';
 
-/** Makes GraphQL requests along a schema. */
+/** Returns a generator of valid and invalid GraphQL requests for a schema. */
 export function createGraphqlRequests(schema: GraphQLSchema): (choice: Choice) => FuzzRequest {
   const operation = (kind: 'query' | 'mutation' | 'subscription', depth: number, choice: Choice) =>
     writeOperation({ schema, kind, depth }, choice);
-  const ways: readonly (readonly [string, (choice: Choice) => FuzzRequest])[] = [
+  const generators: readonly (readonly [string, (choice: Choice) => FuzzRequest])[] = [
     ['query', (choice) => sendOperation(operation('query', choice.between(1, 4), choice), choice)],
     ['query', (choice) => sendOperation(operation('query', choice.between(1, 3), choice), choice)],
     ['deep query', (choice) => sendOperation(operation('query', choice.between(5, 14), choice), choice)],
@@ -21,7 +21,7 @@ export function createGraphqlRequests(schema: GraphQLSchema): (choice: Choice) =
       (choice) =>
         sendOperation(
           writeOperation(
-            { schema, kind: choice.pick(['query', 'mutation']), depth: 2, wrongness: 0.4 },
+            { schema, kind: choice.pick(['query', 'mutation']), depth: 2, invalidRate: 0.4 },
             choice,
           ),
           choice,
@@ -42,8 +42,8 @@ export function createGraphqlRequests(schema: GraphQLSchema): (choice: Choice) =
     ],
   ];
   return (choice) => {
-    const [kind, make] = choice.pick(ways);
-    return { ...make(choice), kind };
+    const [kind, create] = choice.pick(generators);
+    return { ...create(choice), kind };
   };
 }
 

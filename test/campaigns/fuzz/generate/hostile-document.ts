@@ -1,7 +1,7 @@
 import type { Choice } from './choice.ts';
 import { generateUnusualString } from './strings.ts';
 
-/** Writes documents that are made to cost much: huge, deep, aliased, exploding. */
+/** Generates an expensive document, such as one with deep nesting, many aliases or exponential fragments. */
 export function writeHostileDocument(choice: Choice): string {
   return choice.pick(writers)(choice);
 }
@@ -101,10 +101,10 @@ function writeOddNames(choice: Choice): string {
   return `{ ${generateUnusualString(choice)} stats { ${generateUnusualString(choice)} totalTemplates } } ${generateUnusualString(choice)}`;
 }
 
-/** Each pair of fields has to be compared: the classic quadratic case of validation. */
+/** Generates overlapping fields, which validation compares pairwise in quadratic time. */
 function writeOverlappingFields(choice: Choice): string {
-  const one = '... on Query { stats { ... on Stats { totalTemplates } } }';
-  return `{ ${repeat(choice.between(5, 300), () => one)} }`;
+  const fragment = '... on Query { stats { ... on Stats { totalTemplates } } }';
+  return `{ ${repeat(choice.between(5, 300), () => fragment)} }`;
 }
 
 function writeLargePages(choice: Choice): string {

@@ -9,35 +9,35 @@ import {
 import type { Choice } from './choice.ts';
 import { generateUnusualString } from './strings.ts';
 
-/** A value of an argument: plain JSON. */
+/** An argument value as JSON. */
 export type InputValue = null | boolean | number | string | InputValue[] | { [name: string]: InputValue };
 
 const texts = ['cluster1', 'cluster2', '10.220.15.249', 'pve1', 'pve3', 'ubuntu-22.04-template', ''] as const;
 const kinds = ['Template', 'Cluster', 'ReplicationRun', 'Class', 'Node', 'Nonsense'] as const;
 const edges = [0, -1, 1, 100, 101, 2_147_483_647, -2_147_483_648, 2_147_483_648, 1e21, 0.5, -0] as const;
 
-/** Names that objects of JavaScript give a meaning to. */
+/** Property names that have a special meaning in JavaScript. */
 const trickyNames = ['toString', 'valueOf', 'toJSON', 'then', 'length', 'constructor', '__proto__'] as const;
 
-/** Makes a value that mostly fits a type; `wrongness` is the probability, at each level, that it does not. */
-export function generateInputValue(type: GraphQLInputType, choice: Choice, wrongness = 0.02): InputValue {
-  if (choice.chance(wrongness)) return generateInvalidValue(choice);
-  if (type instanceof GraphQLNonNull) return generateInputValue(type.ofType, choice, wrongness);
+/** Generates a value of a type. `invalidRate` is the probability of an invalid value at each level. */
+export function generateInputValue(type: GraphQLInputType, choice: Choice, invalidRate = 0.02): InputValue {
+  if (choice.chance(invalidRate)) return generateInvalidValue(choice);
+  if (type instanceof GraphQLNonNull) return generateInputValue(type.ofType, choice, invalidRate);
   if (choice.chance(0.05)) return null;
   if (type instanceof GraphQLList)
     return Array.from({ length: choice.between(0, 3) }, () =>
-      generateInputValue(type.ofType, choice, wrongness),
+      generateInputValue(type.ofType, choice, invalidRate),
     );
   if (type instanceof GraphQLEnumType) return choice.pick(type.getValues()).name;
-  if (type instanceof GraphQLInputObjectType) return generateObject(type, choice, wrongness);
+  if (type instanceof GraphQLInputObjectType) return generateObject(type, choice, invalidRate);
   return generateScalar(type.name, choice);
 }
 
-function generateObject(type: GraphQLInputObjectType, choice: Choice, wrongness: number): InputValue {
+function generateObject(type: GraphQLInputObjectType, choice: Choice, invalidRate: number): InputValue {
   const fields = Object.values(type.getFields());
-  const given = fields.filter((field) => isRequiredInputField(field) || choice.chance(2 / fields.length));
+  const provided = fields.filter((field) => isRequiredInputField(field) || choice.chance(2 / fields.length));
   return Object.fromEntries(
-    given.map(({ name, type }) => [name, generateInputValue(type, choice, wrongness)]),
+    provided.map(({ name, type }) => [name, generateInputValue(type, choice, invalidRate)]),
   );
 }
 
@@ -70,7 +70,7 @@ const cursorValues = [
   null,
 ] as const;
 
-/** Something like a cursor of a list, by its id alone or by another column as well. */
+/** Generates a plausible cursor with an ID and an optional sort column. */
 function generateCursor(choice: Choice): string {
   const id = choice.between(1, 40);
   if (choice.chance(0.3)) return encode(`[${id}]`);
@@ -83,9 +83,9 @@ function encode(text: string): string {
   return Buffer.from(text).toString('base64');
 }
 
-/** A value of any type at all. */
+/** Generates a value of an arbitrary type. */
 export function generateInvalidValue(choice: Choice): InputValue {
-  const ways: (() => InputValue)[] = [
+  const generators: (() => InputValue)[] = [
     () => null,
     () => choice.chance(0.5),
     () => choice.pick(edges),
@@ -97,5 +97,5 @@ export function generateInvalidValue(choice: Choice): InputValue {
     () => ({ [choice.pick(trickyNames)]: generateInvalidValue(choice) }),
     () => ({ AND: [{ OR: [{ NOT: { AND: [] } }] }] }),
   ];
-  return choice.pick(ways)();
+  return choice.pick(generators)();
 }

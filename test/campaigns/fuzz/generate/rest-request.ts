@@ -52,7 +52,7 @@ const templates = [
   'Ünïcöde テンプレート ✓ 🐍',
 ] as const;
 
-/** Makes a request to the REST routes and the other paths. */
+/** Generates a request for a REST route or another non-GraphQL path. */
 export function generateRestRequest(choice: Choice): FuzzRequest {
   const headers = choice.chance(0.1) ? generateHeaders(choice) : {};
   const path = `${generatePath(choice)}${generateQuery(choice)}`;
@@ -60,7 +60,7 @@ export function generateRestRequest(choice: Choice): FuzzRequest {
 }
 
 function generatePath(choice: Choice): string {
-  const ways = [
+  const generators = [
     () => '/api/templates',
     () => '/api/templates',
     () => '/api/templates/nodes',
@@ -73,7 +73,7 @@ function generatePath(choice: Choice): string {
     () => `/${encode(generateUnusualString(choice), choice)}`,
     () => '/api/templates/../../etc/passwd',
   ];
-  return choice.pick(ways)();
+  return choice.pick(generators)();
 }
 
 function generateQuery(choice: Choice): string {
@@ -88,7 +88,7 @@ function generateQuery(choice: Choice): string {
   return pairs.length > 0 ? `?${pairs.join('&')}` : '';
 }
 
-/** Percent-encodes a text, mostly as UTF-8, sometimes as bytes that are none. */
+/** Percent-encodes a string, sometimes with malformed escapes or invalid UTF-8. */
 function encode(text: string, choice: Choice): string {
   if (choice.chance(0.8)) return encodeURIComponent(text.toWellFormed());
   return text.replaceAll(/[^\w.~-]/g, () =>

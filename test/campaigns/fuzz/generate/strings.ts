@@ -1,6 +1,9 @@
 import type { Choice } from './choice.ts';
 
-/** Pieces of text that trip programs up: control characters, halves of characters, directions, look-alikes, quotes. */
+/**
+ * Fragments that often expose bugs: control characters, lone surrogates, direction marks, look-alikes and
+ * quotes.
+ */
 const pieces = [
   '\u0000',
   '\u0001',
@@ -49,15 +52,15 @@ const pieces = [
   'pve1',
 ] as const;
 
-/** A text that nobody would type. */
+/** Concatenates random fragments. */
 export function generateUnusualString(choice: Choice, longest = 6): string {
   return Array.from({ length: choice.between(0, longest) }, () => choice.pick(pieces)).join('');
 }
 
-/** Damages a text here and there: a character goes, comes, or is doubled; a piece is moved or cut off. */
+/** Corrupts a string by deleting, inserting, duplicating, moving or truncating characters. */
 export function mutateString(text: string, choice: Choice): string {
   let damaged = text;
-  for (let turn = choice.between(1, 4); turn > 0; turn -= 1) damaged = mutateOnce(damaged, choice);
+  for (let iteration = choice.between(1, 4); iteration > 0; iteration -= 1) damaged = mutateOnce(damaged, choice);
   return damaged;
 }
 
@@ -66,7 +69,7 @@ const signs = Array.from('{}()[]:!$@|&="#\\.,… \n0-e');
 function mutateOnce(text: string, choice: Choice): string {
   const at = choice.below(text.length + 1);
   const to = Math.min(text.length, at + choice.between(1, 12));
-  const ways = [
+  const generators = [
     () => text.slice(0, at) + text.slice(at + 1),
     () => text.slice(0, at) + choice.pick(signs) + text.slice(at),
     () => text.slice(0, at) + generateUnusualString(choice, 2) + text.slice(at),
@@ -74,5 +77,5 @@ function mutateOnce(text: string, choice: Choice): string {
     () => text.slice(0, at),
     () => text.slice(to) + text.slice(0, to),
   ];
-  return choice.pick(ways)();
+  return choice.pick(generators)();
 }

@@ -1,11 +1,11 @@
-/** Hosts and users as people have them, on the command line: IPv6, lists of nodes, an @ in the user's name. */
+/** CLI support for IPv6 addresses, node lists and user names that contain an @. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../../support.ts';
 
-const place = createTempFolder();
+const temp = createTempFolder();
 let simulator: RunningHub;
 let port = 0;
 let fingerprint = '';
@@ -30,8 +30,8 @@ const world = {
 };
 
 beforeAll(async () => {
-  writeFileSync(join(place.folder, 'world.json'), JSON.stringify(world));
-  simulator = startHub(['simulator', '--world', 'world.json', '--json'], place);
+  writeFileSync(join(temp.folder, 'world.json'), JSON.stringify(world));
+  simulator = startHub(['simulator', '--world', 'world.json', '--json'], temp);
   const [line] = await simulator.waitFor(/^\{"addresses":.*$/);
   const schema = z.object({ addresses: z.array(z.object({ url: z.string(), fingerprint: z.string() })) });
   const [address, other] = schema.parse(JSON.parse(line)).addresses;
@@ -43,48 +43,48 @@ beforeAll(async () => {
 afterAll(async () => {
   simulator.kill();
   await simulator.ended;
-  place.remove();
+  temp.remove();
 });
 
-function hub(...words: string[]) {
-  return runHubInProcess(words, place);
+function hub(...args: string[]) {
+  return runHubInProcess(args, temp);
 }
 
 function configure(entry: Record<string, unknown>): void {
   const token = `${user}!hub=${secret}`;
   writeFileSync(
-    join(place.folder, 'clusters.json'),
+    join(temp.folder, 'clusters.json'),
     JSON.stringify([{ id: 'lab', token, fingerprint, ...entry }]),
   );
 }
 
-describe('a cluster', () => {
+describe('cluster endpoints', () => {
   it.each([
     ['[::1]:port', () => ({ host: `[::1]:${port}` })],
     ['::1 and a port', () => ({ host: '::1', port })],
     ['[::1] and a port', () => ({ host: '[::1]', port })],
-    ['a list whose first node is off', () => ({ host: ['127.0.0.9:9', `[::1]:${port}`] })],
-  ])('written as %s is scanned, by a user with an @ in the name', async (_what, entry) => {
+    ['a list whose first node is offline', () => ({ host: ['127.0.0.9:9', `[::1]:${port}`] })],
+  ])('scans a host written as %s with a user name that contains an @', async (_name, entry) => {
     configure(entry());
-    const { code, stdout, stderr } = await runHubInProcess(['scan', '--json'], place);
+    const { code, stdout, stderr } = await runHubInProcess(['scan', '--json'], temp);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(JSON.parse(stdout)).toMatchObject([{ cluster: { templateCount: 1, lastErrorCode: null } }]);
   });
 
-  it('at an IPv6 address is printed as [::1]:port', async () => {
+  it('prints an IPv6 endpoint as [::1]:port', async () => {
     configure({ host: `[::1]:${port}` });
     expect(await hub('scan')).toMatchObject({ code: 0 });
     expect((await hub('cluster', 'list')).stdout).toContain(`[::1]:${port}`);
     expect((await hub('config', 'print')).stdout).toContain(`[::1]:${port}`);
   });
 
-  it('can be probed and pinned by such a place', async () => {
+  it('probes and pins an IPv6 endpoint', async () => {
     configure({ host: `[::1]:${port}`, fingerprint: undefined });
     expect((await hub('cluster', 'probe', `[::1]:${port}`)).stdout).toContain(`fingerprint  ${fingerprint}`);
     expect((await hub('cluster', 'pin', 'lab')).stdout).toContain(fingerprint);
   });
 
-  it('whose nodes have several certificates has each pinned', async () => {
+  it('pins the certificate of every listed node', async () => {
     configure({ host: [`[::1]:${port}`, `127.0.0.21:${port}`], fingerprint: undefined });
     const { code, stdout } = await hub('cluster', 'pin', 'lab', '--json');
     expect(code).toBe(0);
@@ -93,26 +93,26 @@ describe('a cluster', () => {
   });
 });
 
-describe('a connection that fails names the next command', () => {
-  it('for a certificate that nobody trusts', async () => {
+describe('connection errors', () => {
+  it('suggests cluster pin for an untrusted certificate', async () => {
     configure({ host: `[::1]:${port}`, fingerprint: undefined });
     expect((await hub('scan')).stderr).toContain('hub cluster pin lab');
   });
 
-  it('for a certificate that is another than the pinned one, both in one notation', async () => {
+  it('suggests --replace for a fingerprint mismatch and prints both fingerprints in the same format', async () => {
     configure({ host: `[::1]:${port}`, fingerprint: 'ab'.repeat(32) });
     const { stderr } = await hub('scan');
     expect(stderr).toContain('hub cluster pin lab --replace');
-    expect(stderr).toContain(`shows a certificate with SHA-256 fingerprint ${fingerprint}`);
-    expect(stderr).toContain(`pinned is ${Array(32).fill('AB').join(':')}`);
+    expect(stderr).toContain(`certificate has SHA-256 fingerprint ${fingerprint}`);
+    expect(stderr).toContain(`pinned fingerprint is ${Array(32).fill('AB').join(':')}`);
   });
 
-  it('for a place where nobody answers', async () => {
+  it('suggests cluster probe for an unreachable host', async () => {
     configure({ host: '127.0.0.9:9' });
     expect((await hub('scan')).stderr).toContain('hub cluster probe lab');
   });
 
-  it('for a token that is refused', async () => {
+  it('suggests doctor for a rejected token', async () => {
     configure({ host: `[::1]:${port}`, token: `${user}!hub=wrong` });
     expect((await hub('scan')).stderr).toContain('hub doctor --cluster lab');
   });

@@ -4,10 +4,10 @@ import { afterAll, expect, it } from 'vitest';
 import { writeFingerprint } from '../../../../src/cli/commands/clusters/pin.ts';
 import { createTempFolder } from '../../support.ts';
 
-const place = createTempFolder();
-const file = join(place.folder, 'clusters');
+const temp = createTempFolder();
+const file = join(temp.folder, 'clusters');
 
-afterAll(() => place.remove());
+afterAll(() => temp.remove());
 
 function pinIn(text: string, id = 'lab'): string {
   writeFileSync(file, text, { mode: 0o600 });
@@ -16,7 +16,7 @@ function pinIn(text: string, id = 'lab'): string {
   return readFileSync(file, 'utf8');
 }
 
-it('writes into YAML and leaves comments', () => {
+it('adds the fingerprint to a YAML file and preserves comments', () => {
   expect(
     pinIn('# ours\nclusters:\n  - id: lab # main\n    host: pve1\n  - id: other\n    host: pve2\n'),
   ).toBe(
@@ -24,7 +24,7 @@ it('writes into YAML and leaves comments', () => {
   );
 });
 
-it('writes into JSON, which stays JSON', () => {
+it('updates the fingerprint in a JSON file and keeps it valid JSON', () => {
   const entries = [
     { id: 'lab', host: 'pve1', fingerprint: 'old' },
     { id: 'other', host: 'pve2' },
@@ -38,14 +38,14 @@ it('writes into JSON, which stays JSON', () => {
   });
 });
 
-it('writes nothing where the file or the cluster is not there', () => {
-  expect(writeFingerprint(join(place.folder, 'none'), 'lab', ['AB:CD'])).toBe(false);
+it('returns false if the file or cluster does not exist', () => {
+  expect(writeFingerprint(join(temp.folder, 'none'), 'lab', ['AB:CD'])).toBe(false);
   writeFileSync(file, '[]');
   expect(writeFingerprint(file, 'lab', ['AB:CD'])).toBe(false);
 });
 
-it('writes to where a symbolic link leads, and not through a link that lies in the way', () => {
-  const [link, other] = [join(place.folder, 'link'), join(place.folder, 'other')];
+it('follows a symlinked clusters file but not a symlink at the temporary path', () => {
+  const [link, other] = [join(temp.folder, 'link'), join(temp.folder, 'other')];
   writeFileSync(file, '- id: lab\n');
   writeFileSync(other, 'untouched');
   symlinkSync(file, link);
@@ -56,10 +56,10 @@ it('writes to where a symbolic link leads, and not through a link that lies in t
   expect(readFileSync(other, 'utf8')).toBe('untouched');
 });
 
-it('leaves the file to its owner, also where root writes', () => {
+it('preserves file ownership, even when run as root', () => {
   writeFileSync(file, '- id: lab\n');
   const { uid, gid } = statSync(file);
-  // Only root may give a file away.
+  // Only root can change a file's owner.
   const owner = uid === 0 ? { uid: 12_345, gid: 54_321 } : { uid, gid };
   chownSync(file, owner.uid, owner.gid);
   expect(writeFingerprint(file, 'lab', ['AB:CD'])).toBe(true);

@@ -1,14 +1,14 @@
-/** What the command line says of clusters that a scan did not reach, or not wholly. */
+/** CLI output for unreachable, degraded and unscanned clusters. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { NodeState } from '../../../../prisma/generated/sqlite/enums.ts';
 import { openStore } from '../../../../src/store/store.ts';
 import { createTempFolder, runHubInProcess } from '../../support.ts';
 
-const place = createTempFolder();
+const temp = createTempFolder();
 const statusSince = new Date('2026-01-01T00:00:00.000Z');
 
 beforeAll(async () => {
-  const store = await openStore({ url: 'file:./data/template-hub.db', folder: place.folder });
+  const store = await openStore({ url: 'file:./data/template-hub.db', folder: temp.folder });
   for (const [id, status] of [
     ['away', 'UNREACHABLE'],
     ['half', 'DEGRADED'],
@@ -24,15 +24,15 @@ beforeAll(async () => {
   await store.close();
 });
 
-afterAll(() => place.remove());
+afterAll(() => temp.remove());
 
-it('hub cluster list tells the status, and that nobody knows how the nodes are', async () => {
-  const { stdout } = await runHubInProcess(['cluster', 'list'], place);
+it('hub cluster list shows each status and marks the nodes of an unreachable cluster as unknown', async () => {
+  const { stdout } = await runHubInProcess(['cluster', 'list'], temp);
   expect(stdout).toMatch(/^away .* 2 unknown .* unreachable/m);
   expect(stdout).toMatch(/^half .* 2\/2 online .* degraded/m);
   expect(stdout).toMatch(/^new .* never scanned/m);
   expect(stdout).not.toMatch(/^well .*(online .*online|degraded|unreachable)/m);
-  const listed: unknown = JSON.parse((await runHubInProcess(['cluster', 'list', '--json'], place)).stdout);
+  const listed: unknown = JSON.parse((await runHubInProcess(['cluster', 'list', '--json'], temp)).stdout);
   expect(listed).toMatchObject([
     { clusterId: 'away', status: 'UNREACHABLE', statusSince: statusSince.toISOString() },
     { clusterId: 'half', status: 'DEGRADED' },
@@ -41,13 +41,13 @@ it('hub cluster list tells the status, and that nobody knows how the nodes are',
   ]);
 });
 
-it('hub stats tells whose figures may be others', async () => {
-  const { stdout } = await runHubInProcess(['stats'], place);
+it('hub stats warns about clusters whose counts may be stale', async () => {
+  const { stdout } = await runHubInProcess(['stats'], temp);
   expect(stdout.match(/^! .*$/gm)).toEqual([
-    '! away is unreachable: its figures are those of before.',
-    '! half is degraded: of what its last scan did not see, the figures are old.',
-    '! new was never scanned.',
+    '! away is unreachable; showing the last known counts.',
+    '! half is degraded; some counts may be out of date.',
+    '! new has never been scanned.',
   ]);
-  const one = await runHubInProcess(['stats', '--cluster', 'well', '--json'], place);
-  expect(JSON.parse(one.stdout)).toMatchObject({ clusters: [{ clusterId: 'well', status: 'ONLINE' }] });
+  const filtered = await runHubInProcess(['stats', '--cluster', 'well', '--json'], temp);
+  expect(JSON.parse(filtered.stdout)).toMatchObject({ clusters: [{ clusterId: 'well', status: 'ONLINE' }] });
 });

@@ -1,4 +1,3 @@
-/** Backups of a store and their way back, through the binary. */
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
@@ -13,33 +12,33 @@ import {
   type RunningHub,
 } from '../../support.ts';
 
-let place: ReturnType<typeof createTempFolder>;
+let temp: ReturnType<typeof createTempFolder>;
 let servers: RunningHub[] = [];
 beforeEach(() => {
-  place = createTempFolder();
+  temp = createTempFolder();
 });
 afterEach(async () => {
   for (const server of servers) server.kill('SIGKILL');
   await Promise.all(servers.map(({ ended }) => ended));
   servers = [];
-  place.remove();
+  temp.remove();
 });
 
 const apiToken = '0123456789abcdef0123456789abcdef';
-const at = (name: string) => join(place.folder, name);
-const hub = (...words: string[]) => runHubInProcess(words, { folder: place.folder });
+const tempPath = (name: string) => join(temp.folder, name);
+const hub = (...args: string[]) => runHubInProcess(args, { folder: temp.folder });
 
-/** A server that never contacts Proxmox, on the store of the folder. */
+/** Starts an offline server on the test database. */
 async function serve(): Promise<{ server: RunningHub; url: string }> {
-  // More than anybody is allowed to write by default.
+  // The test exceeds the default mutation rate limit.
   const environment = { API_TOKEN: apiToken, MUTATIONS_PER_MINUTE: '0' };
-  const server = startHub(['serve', '--offline', '--port', '0', '--json'], { ...place, environment });
+  const server = startHub(['serve', '--offline', '--port', '0', '--json'], { ...temp, environment });
   servers.push(server);
   const [, url = ''] = await server.waitFor(/^\{"url":"(.*)"\}$/);
   return { server, url };
 }
 
-/** Writes to the server, one row after the other; tells how many it has acknowledged. */
+/** Creates tokens sequentially until stopped and counts the acknowledged writes. */
 function keepWriting(url: string) {
   let written = 0;
   const end = new AbortController();
@@ -68,11 +67,11 @@ function keepWriting(url: string) {
   };
 }
 
-async function waitUntil(holds: () => boolean): Promise<void> {
-  while (!holds()) await new Promise((resolve) => setTimeout(resolve, 10));
+async function waitUntil(condition: () => boolean): Promise<void> {
+  while (!condition()) await new Promise((resolve) => setTimeout(resolve, 10));
 }
 
-function look(file: string): { integrity: unknown; tokens: number; templates: number; journal: unknown } {
+function inspectDatabase(file: string): { integrity: unknown; tokens: number; templates: number; journal: unknown } {
   const database = new Database(file, { readonly: true });
   try {
     const count = (table: string) =>
@@ -86,84 +85,84 @@ function look(file: string): { integrity: unknown; tokens: number; templates: nu
 }
 
 describe('hub backup', () => {
-  it('is whole and of one moment while a server writes', { timeout: 60_000 }, async () => {
+  it('takes a consistent snapshot while a server is writing', { timeout: 60_000 }, async () => {
     await hub('import', findSample('lab_portal'));
     const { url } = await serve();
     const writer = keepWriting(url);
     await writer.untilWritten(3);
     for (const name of ['one.db', 'two.db', 'three.db']) {
       const before = writer.written();
-      expect(await runHub(['backup', name], place)).toMatchObject({ code: 0, stderr: '' });
-      const found = look(at(name));
+      expect(await runHub(['backup', name], temp)).toMatchObject({ code: 0, stderr: '' });
+      const found = inspectDatabase(tempPath(name));
       expect(found).toMatchObject({ integrity: 'ok', journal: 'delete', templates: 36 });
       expect(found.tokens).toBeGreaterThanOrEqual(before);
       expect(found.tokens).toBeLessThanOrEqual(writer.written() + 1);
     }
     await writer.stop();
-    expect(writer.written()).toBeGreaterThan(look(at('one.db')).tokens);
+    expect(writer.written()).toBeGreaterThan(inspectDatabase(tempPath('one.db')).tokens);
   });
 
-  it('is a single file that nobody else can read, and says what it did', async () => {
+  it('writes a single file with mode 0600 and prints its path', async () => {
     await hub('import', findSample('lab_portal'));
     const { stdout } = await hub('backup', 'backup.db');
-    expect(stdout).toMatch(/^Wrote \S+\/backup\.db \(\d+ KiB\), and read it through: it is sound\.\n/);
-    expect(statSync(at('backup.db')).mode & 0o777).toBe(0o600);
-    expect(readdirSync(place.folder).sort()).toEqual(['backup.db', 'data']);
+    expect(stdout).toMatch(/^Wrote and verified \S+\/backup\.db \(\d+ KiB\)\.\n/);
+    expect(statSync(tempPath('backup.db')).mode & 0o777).toBe(0o600);
+    expect(readdirSync(temp.folder).sort()).toEqual(['backup.db', 'data']);
   });
 
-  it('names the key of the secrets, which is not in it', async () => {
+  it('reminds the user to back up the encryption key separately', async () => {
     await hub('import', findSample('lab_portal'));
-    writeFileSync(at('data/template-hub.db.key'), 'a key', { mode: 0o600 });
+    writeFileSync(tempPath('data/template-hub.db.key'), 'a key', { mode: 0o600 });
     const { stdout } = await hub('backup', 'backup.db');
-    expect(stdout).toContain(`keep it elsewhere: ${at('data/template-hub.db.key')}\n`);
+    expect(stdout).toContain(`Back it up separately: ${tempPath('data/template-hub.db.key')}\n`);
   });
 
   it.each([
-    ['data', 'BACKUP_EXISTS', 'is a folder: name a file in it'],
-    ['old/backup.db', 'NO_FOLDER', 'make it first'],
-  ])('is not written to %s', async (target, code, words) => {
+    ['data', 'BACKUP_EXISTS', 'is a directory. Specify a file path'],
+    ['old/backup.db', 'NO_FOLDER', 'Create it first'],
+  ])('rejects the target path %s', async (target, code, message) => {
     await hub('import', findSample('lab_portal'));
     const { error } = JSON.parse((await hub('backup', target, '--force', '--json')).stderr);
-    expect(error).toEqual({ code, message: expect.stringContaining(words) });
+    expect(error).toEqual({ code, message: expect.stringContaining(message) });
   });
 
-  it('replaces a file only with --force, and the database itself never', async () => {
+  it('overwrites a file only with --force and never overwrites the database', async () => {
     await hub('import', findSample('lab_portal'));
-    writeFileSync(at('backup.db'), 'something else');
-    const refused = await hub('backup', 'backup.db', '--json');
-    expect(JSON.parse(refused.stderr)).toMatchObject({ error: { code: 'BACKUP_EXISTS' } });
-    expect(readFileSync(at('backup.db'), 'utf8')).toBe('something else');
+    writeFileSync(tempPath('backup.db'), 'something else');
+    const rejected = await hub('backup', 'backup.db', '--json');
+    expect(JSON.parse(rejected.stderr)).toMatchObject({ error: { code: 'BACKUP_EXISTS' } });
+    expect(readFileSync(tempPath('backup.db'), 'utf8')).toBe('something else');
     expect(await hub('backup', 'backup.db', '--force')).toMatchObject({ code: 0 });
-    expect(look(at('backup.db')).templates).toBe(36);
-    expect(statSync(at('backup.db')).mode & 0o777).toBe(0o600);
+    expect(inspectDatabase(tempPath('backup.db')).templates).toBe(36);
+    expect(statSync(tempPath('backup.db')).mode & 0o777).toBe(0o600);
     expect(await hub('backup', 'data/template-hub.db', '--force')).toMatchObject({ code: 1 });
-    expect(look(at('data/template-hub.db')).templates).toBe(36);
+    expect(inspectDatabase(tempPath('data/template-hub.db')).templates).toBe(36);
   });
 
-  it('of a damaged database fails and leaves no file', async () => {
+  it('fails without leaving a file if the database is corrupt', async () => {
     await hub('import', findSample('lab_portal'));
-    damage(at('data/template-hub.db'));
+    damage(tempPath('data/template-hub.db'));
     const { code, stderr } = await hub('backup', 'backup.db', '--json');
     expect(code).toBe(1);
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'DATABASE_DAMAGED' } });
-    expect(readdirSync(place.folder)).toEqual(['data']);
+    expect(readdirSync(temp.folder)).toEqual(['data']);
   });
 
-  it('finds the database where DATABASE_URL_FILE says that it is', async () => {
+  it('reads the database location from DATABASE_URL_FILE', async () => {
     await hub('import', findSample('lab_portal'), '--database', 'file:./elsewhere.db');
-    writeFileSync(at('url'), 'file:./elsewhere.db\n', { mode: 0o600 });
+    writeFileSync(tempPath('url'), 'file:./elsewhere.db\n', { mode: 0o600 });
     const environment = { DATABASE_URL_FILE: 'url' };
-    const { stdout } = await runHubInProcess(['backup', 'backup.db', '--json'], { ...place, environment });
-    expect(JSON.parse(stdout)).toMatchObject({ database: at('elsewhere.db'), file: at('backup.db') });
+    const { stdout } = await runHubInProcess(['backup', 'backup.db', '--json'], { ...temp, environment });
+    expect(JSON.parse(stdout)).toMatchObject({ database: tempPath('elsewhere.db'), file: tempPath('backup.db') });
   });
 
   it.each([
-    ['no database', 'nothing.db', 'DATABASE_MISSING'],
-    ['one of another program', findSample('lab_portal'), 'DATABASE_FOREIGN'],
-  ])('refuses %s', async (_what, file, code) => {
+    ['a missing database', 'nothing.db', 'DATABASE_MISSING'],
+    ["another application's database", findSample('lab_portal'), 'DATABASE_UNRECOGNIZED'],
+  ])('rejects %s', async (_name, file, code) => {
     const { stderr } = await hub('backup', 'backup.db', '--database', `file:${file}`, '--json');
     expect(JSON.parse(stderr)).toMatchObject({ error: { code } });
-    expect(existsSync(at('backup.db'))).toBe(false);
+    expect(existsSync(tempPath('backup.db'))).toBe(false);
   });
 });
 
@@ -175,68 +174,68 @@ function damage(file: string): void {
 }
 
 describe('hub restore', () => {
-  it('brings everything back after the database was lost', async () => {
+  it('restores all data if the database no longer exists', async () => {
     await hub('import', findSample('lab_portal'));
     await hub('backup', 'backup.db');
     const environment = { DATABASE_URL: 'file:./other/place.db' };
-    const restored = await runHubInProcess(['restore', 'backup.db'], { ...place, environment });
+    const restored = await runHubInProcess(['restore', 'backup.db'], { ...temp, environment });
     expect(restored.stdout).toMatch(/^Restored \S+\/other\/place\.db from \S+\/backup\.db: 36 templates, /);
-    expect(restored.stdout).not.toContain('What was there');
-    const { stdout } = await runHubInProcess(['stats', '--json'], { ...place, environment });
+    expect(restored.stdout).not.toContain('Moved the previous database');
+    const { stdout } = await runHubInProcess(['stats', '--json'], { ...temp, environment });
     expect(JSON.parse(stdout)).toMatchObject({ totalTemplates: 36 });
-    expect(statSync(at('other/place.db')).mode & 0o777).toBe(0o600);
+    expect(statSync(tempPath('other/place.db')).mode & 0o777).toBe(0o600);
   });
 
-  it('keeps what was there beside it under a name that it tells', async () => {
+  it('keeps the previous database and prints its new path', async () => {
     await hub('import', findSample('s0_before_tracking'));
     await hub('backup', 'backup.db');
     await hub('import', findSample('lab_portal'));
     const { stdout } = await hub('restore', 'backup.db', '--json');
     const { kept } = z.object({ kept: z.string() }).parse(JSON.parse(stdout));
-    expect(look(at('data/template-hub.db')).templates).toBe(2);
-    expect(look(kept)).toMatchObject({ integrity: 'ok', templates: 37 });
-    const [folder] = [readdirSync(at('data')).sort()];
-    expect(folder).toEqual(['template-hub.db', kept.slice(at('data').length + 1)]);
+    expect(inspectDatabase(tempPath('data/template-hub.db')).templates).toBe(2);
+    expect(inspectDatabase(kept)).toMatchObject({ integrity: 'ok', templates: 37 });
+    const [folder] = [readdirSync(tempPath('data')).sort()];
+    expect(folder).toEqual(['template-hub.db', kept.slice(tempPath('data').length + 1)]);
   });
 
-  it('is refused while a server runs, even one that is offline', { timeout: 60_000 }, async () => {
+  it('fails while a server is running, even in offline mode', { timeout: 60_000 }, async () => {
     await hub('import', findSample('lab_portal'));
     await hub('backup', 'backup.db');
     const { server, url } = await serve();
-    const { code, stderr } = await runHub(['restore', 'backup.db'], place);
+    const { code, stderr } = await runHub(['restore', 'backup.db'], temp);
     expect(code).toBe(1);
-    expect(stderr).toMatch(/^The database \S+ is in use: .*\nStop it first; nothing was changed\.\n$/);
+    expect(stderr).toMatch(/^The database \S+ is in use by .*\nStop that process first; nothing was changed\.\n$/);
     const writer = keepWriting(url);
     await writer.untilWritten(2);
     await writer.stop();
     server.kill();
     await server.ended;
-    expect((await runHub(['restore', 'backup.db'], place)).code).toBe(0);
-    expect(look(at('data/template-hub.db')).tokens).toBe(0);
+    expect((await runHub(['restore', 'backup.db'], temp)).code).toBe(0);
+    expect(inspectDatabase(tempPath('data/template-hub.db')).tokens).toBe(0);
   });
 
-  it('replaces a damaged database, which stays beside it', async () => {
+  it('replaces a corrupt database and keeps the old file', async () => {
     await hub('import', findSample('lab_portal'));
     await hub('backup', 'backup.db');
-    writeFileSync(at('data/template-hub.db'), 'no database at all, but longer than nothing'.repeat(99));
+    writeFileSync(tempPath('data/template-hub.db'), 'arbitrary text that is not a SQLite database'.repeat(99));
     const { stdout } = await hub('restore', 'backup.db');
-    expect(stdout).toContain(`What was there is now ${at('data')}`);
-    expect(look(at('data/template-hub.db'))).toMatchObject({ integrity: 'ok', templates: 36 });
+    expect(stdout).toContain(`Moved the previous database to ${tempPath('data')}`);
+    expect(inspectDatabase(tempPath('data/template-hub.db'))).toMatchObject({ integrity: 'ok', templates: 36 });
   });
 
   it.each([
-    ['a damaged backup', 'DATABASE_DAMAGED', damage],
-    ['a text', 'DATABASE_PATH', (file: string) => writeFileSync(file, 'hello '.repeat(500))],
-    ['one of a newer version', 'MIGRATION_UNKNOWN', renameMigration],
-    ['an empty file', 'DATABASE_FOREIGN', (file: string) => writeFileSync(file, '')],
-  ])('refuses %s and changes nothing', async (_what, code, change) => {
+    ['a corrupt backup', 'DATABASE_DAMAGED', damage],
+    ['a text file', 'DATABASE_PATH', (file: string) => writeFileSync(file, 'hello '.repeat(500))],
+    ['a backup from a newer version', 'MIGRATION_UNKNOWN', renameMigration],
+    ['an empty file', 'DATABASE_UNRECOGNIZED', (file: string) => writeFileSync(file, '')],
+  ])('rejects %s and leaves the database unchanged', async (_name, code, change) => {
     await hub('import', findSample('lab_portal'));
     await hub('backup', 'backup.db');
-    change(at('backup.db'));
+    change(tempPath('backup.db'));
     const { stderr } = await hub('restore', 'backup.db', '--json');
     expect(JSON.parse(stderr)).toMatchObject({ error: { code } });
-    expect(readdirSync(at('data'))).toEqual(['template-hub.db']);
-    expect(look(at('data/template-hub.db')).templates).toBe(36);
+    expect(readdirSync(tempPath('data'))).toEqual(['template-hub.db']);
+    expect(inspectDatabase(tempPath('data/template-hub.db')).templates).toBe(36);
   });
 });
 
@@ -253,10 +252,10 @@ describe('with PostgreSQL', () => {
   it.each([
     ['backup', 'pg_dump --format=custom --file='],
     ['restore', 'pg_restore --clean --if-exists'],
-  ])('hub %s names the tool to use, without the password', async (command, words) => {
-    const { code, stderr } = await runHubInProcess([command, 'hub.dump'], { ...place, environment });
+  ])('hub %s prints the equivalent PostgreSQL command without the password', async (command, message) => {
+    const { code, stderr } = await runHubInProcess([command, 'hub.dump'], { ...temp, environment });
     expect(code).toBe(1);
-    expect(stderr).toContain(words);
+    expect(stderr).toContain(message);
     expect(stderr).toContain('"postgresql://hub@db.example.org:5433/hub"');
     expect(stderr).not.toContain('s3cret');
   });

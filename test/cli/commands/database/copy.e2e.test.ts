@@ -11,14 +11,14 @@ import { seedStore } from '../../../graphql/sql/planner/seed.ts';
 import { startPostgres, type PostgresServer } from '../../../support/postgres.ts';
 import { findSample, createTempFolder, runHubInProcess } from '../../support.ts';
 
-const place = createTempFolder();
-const first = `file:${join(place.folder, 'first.db')}`;
+const temp = createTempFolder();
+const first = `file:${join(temp.folder, 'first.db')}`;
 let postgres: PostgresServer;
 let target: string;
 beforeAll(async () => {
   postgres = await startPostgres();
   target = await postgres.createDatabase('target');
-  await change(first, async (store) => {
+  await withStore(first, async (store) => {
     const clusters = ['10.220.15.249', '10.220.12.6'].map((host, index) => {
       const id = `cluster${index + 1}`;
       return { id, name: id, host, port: 8006 };
@@ -29,10 +29,10 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await postgres.stop();
-  place.remove();
+  temp.remove();
 });
 
-async function change<Result>(url: string, work: (store: Store) => Promise<Result>): Promise<Result> {
+async function withStore<Result>(url: string, work: (store: Store) => Promise<Result>): Promise<Result> {
   const store = await openStore({ url });
   try {
     return await work(store);
@@ -41,39 +41,39 @@ async function change<Result>(url: string, work: (store: Store) => Promise<Resul
   }
 }
 
-const copy = (from: string, to: string, ...words: string[]) =>
-  runHubInProcess(['db', 'copy', '--from', from, '--to', to, ...words], { folder: place.folder });
+const copy = (from: string, to: string, ...args: string[]) =>
+  runHubInProcess(['db', 'copy', '--from', from, '--to', to, ...args], { folder: temp.folder });
 
 const readAll = (url: string) =>
-  change(url, async ({ prisma }) => ({
+  withStore(url, async ({ prisma }) => ({
     clusters: await prisma.cluster.findMany({ orderBy: { createdAt: 'asc' }, include: { nodes: true } }),
     templates: await prisma.template.findMany({ orderBy: { id: 'asc' } }),
     steps: await prisma.replicationStep.findMany({ orderBy: { id: 'asc' } }),
   }));
 
-it('copies everything to PostgreSQL and back, and new rows get new numbers there', async () => {
-  const there = await copy(first, target);
-  expect(there).toMatchObject({ code: 0, stderr: '' });
-  expect(there.stdout).toMatch(/^Copied \d+ rows of \d+ tables, and compared them: all are there\.\n/);
-  expect(there.stdout).toContain(`Start the server with DATABASE_URL=${target}`);
+it('copies all rows to PostgreSQL and back, and advances the ID sequences', async () => {
+  const result = await copy(first, target);
+  expect(result).toMatchObject({ code: 0, stderr: '' });
+  expect(result.stdout).toMatch(/^Copied and verified \d+ rows in \d+ tables\.\n/);
+  expect(result.stdout).toContain(`Start the server with DATABASE_URL=${target}`);
   const before = await readAll(first);
   expect(await readAll(target)).toEqual(before);
 
-  const second = `file:${join(place.folder, 'second.db')}`;
+  const second = `file:${join(temp.folder, 'second.db')}`;
   expect(await copy(target, second)).toMatchObject({ code: 0 });
   expect(await readAll(second)).toEqual(before);
 
   const last = Math.max(...before.templates.map(({ id }) => id));
-  const { id } = await change(target, ({ prisma }) =>
+  const { id } = await withStore(target, ({ prisma }) =>
     prisma.template.create({ data: { name: 'new', vmid: 4711 } }),
   );
   expect(id).toBe(last + 1);
 });
 
-it('replaces what is there only when it is told to', async () => {
-  const refused = await copy(first, target);
-  expect(refused).toMatchObject({ code: 1, stdout: '' });
-  expect(refused.stderr).toContain('nothing was changed');
+it('overwrites a non-empty target only with --force', async () => {
+  const rejected = await copy(first, target);
+  expect(rejected).toMatchObject({ code: 1, stdout: '' });
+  expect(rejected.stderr).toContain('nothing was changed');
   expect(await copy(first, target, '--force')).toMatchObject({ code: 0 });
   expect(await readAll(target)).toEqual(await readAll(first));
 });
@@ -84,47 +84,50 @@ it('rejects a copy onto the same PostgreSQL database under another address', asy
 });
 
 it('rejects a copy onto the same SQLite file under another path', async () => {
-  const alias = join(place.folder, 'alias.db');
+  const alias = join(temp.folder, 'alias.db');
   symlinkSync('first.db', alias);
   expect(await copy(first, `file:${alias}`, '--force')).toMatchObject({ code: 2, stdout: '' });
 });
 
-it('is refused while a server works on either of them', async () => {
-  const refused = await change(`${target}?application_name=hub2`, () =>
-    copy(target, `file:${join(place.folder, 'third.db')}`),
+it('fails while the source database is in use', async () => {
+  const rejected = await withStore(`${target}?application_name=hub2`, () =>
+    copy(target, `file:${join(temp.folder, 'third.db')}`),
   );
-  expect(refused.code).toBe(1);
-  expect(refused.stderr).toContain('hub2 as hub from 127.0.0.1');
+  expect(rejected.code).toBe(1);
+  expect(rejected.stderr).toContain('hub2 as hub from 127.0.0.1');
   const open = await openStore({ url: first });
   expect((await copy(first, target, '--force')).stderr).toContain('is in use');
   await open.close();
 });
 
 it.each(['SQLite', 'PostgreSQL'])(
-  'is taken back where somebody has come to the source meanwhile, a %s, and can be repeated',
+  'rolls back if a client connects to the %s source during the copy, and succeeds on retry',
   async (kind) => {
     const source = kind === 'SQLite' ? first : target;
     const slow = await postgres.createDatabase(`slow${kind}`);
-    await change(slow, async ({ prisma }) => {
-      await prisma.template.create({ data: { name: 'there before', vmid: 1 } });
+    await withStore(slow, async ({ prisma }) => {
+      await prisma.template.create({ data: { name: 'existing', vmid: 1 } });
       await prisma.$executeRawUnsafe(`CREATE FUNCTION wait() RETURNS trigger LANGUAGE plpgsql AS $$
         BEGIN PERFORM pg_sleep(0.5); RETURN NULL; END $$`);
       await prisma.$executeRawUnsafe('CREATE TRIGGER wait AFTER INSERT ON clusters EXECUTE FUNCTION wait()');
     });
     const copying = copy(source, slow, '--force');
     await waitUntilCopying(`slow${kind}`);
-    const leave = kind === 'SQLite' ? enterSqlite(source) : await enterPostgres(source);
-    const refused = await copying;
-    await leave();
-    expect(refused).toMatchObject({ code: 1, stdout: '' });
-    expect(refused.stderr).toMatch(/(is in use|Somebody is connected)[^]*nothing was changed/);
-    expect((await readAll(slow)).templates).toMatchObject([{ name: 'there before' }]);
+    const disconnect = kind === 'SQLite' ? connectSqlite(source) : await connectPostgres(source);
+    const rejected = await copying;
+    await disconnect();
+    expect(rejected).toMatchObject({ code: 1, stdout: '' });
+    expect(rejected.stderr).toMatch(/is in use[^]*nothing was changed/i);
+    expect((await readAll(slow)).templates).toMatchObject([{ name: 'existing' }]);
     expect(await copy(source, slow, '--force')).toMatchObject({ code: 0, stderr: '' });
     expect(await readAll(slow)).toEqual(await readAll(source));
   },
 );
 
-/** Until a statement waits in the trigger. Asks from another database: who is connected to this one is refused. */
+/**
+ * Waits until a statement sleeps in the trigger. Polls from another database, because a connection to the
+ * target would abort the copy.
+ */
 async function waitUntilCopying(name: string): Promise<void> {
   const client = new pg.Client({ connectionString: target.replace(/target$/, 'postgres') });
   await client.connect();
@@ -136,54 +139,54 @@ async function waitUntilCopying(name: string): Promise<void> {
   await client.end();
 }
 
-function enterSqlite(url: string): () => Promise<void> {
+function connectSqlite(url: string): () => Promise<void> {
   const database = new Database(url.replace('file:', ''), { readonly: true });
   database.prepare('SELECT count(*) FROM templates').get();
   return async () => void database.close();
 }
 
-async function enterPostgres(url: string): Promise<() => Promise<void>> {
+async function connectPostgres(url: string): Promise<() => Promise<void>> {
   const client = new pg.Client({ connectionString: url });
   await client.connect();
   return () => client.end();
 }
 
-it('copies tables of more rows than are read at once, whatever their key', async () => {
-  const large = `file:${join(place.folder, 'large.db')}`;
+it('copies tables larger than one batch, including those with composite keys', async () => {
+  const large = `file:${join(temp.folder, 'large.db')}`;
   const numbers = Array.from({ length: 600 }, (_, index) => index);
-  await change(large, async ({ prisma }) => {
+  await withStore(large, async ({ prisma }) => {
     await prisma.template.createMany({ data: numbers.map((vmid) => ({ name: `t${vmid}`, vmid })) });
     const clusters = ['a', 'b'].map((id) => ({ id, name: id, host: id, port: 8006 }));
     await prisma.cluster.createMany({ data: clusters });
-    const verdict = { status: 'NOT_WANTED', reasonCode: 'x', reason: '' } as const;
-    const places = numbers.map((index) => ({
+    const decision = { status: 'EXCLUDED', reasonCode: 'x', reason: '' } as const;
+    const keys = numbers.map((index) => ({
       clusterId: index % 2 === 0 ? 'a' : 'b',
       sourceVmid: index % 7,
       node: `pve${index}`,
     }));
-    await prisma.planVerdict.createMany({ data: places.map((key) => ({ ...verdict, ...key })) });
+    await prisma.placementDecision.createMany({ data: keys.map((key) => ({ ...decision, ...key })) });
   });
-  const there = await postgres.createDatabase('large');
-  expect(await copy(large, there)).toMatchObject({ code: 0, stderr: '' });
-  const counts = await change(there, ({ prisma }) =>
-    Promise.all([prisma.template.count(), prisma.planVerdict.count()]),
+  const destination = await postgres.createDatabase('large');
+  expect(await copy(large, destination)).toMatchObject({ code: 0, stderr: '' });
+  const counts = await withStore(destination, ({ prisma }) =>
+    Promise.all([prisma.template.count(), prisma.placementDecision.count()]),
   );
   expect(counts).toEqual([numbers.length, numbers.length]);
 });
 
-it('goes to PostgreSQL itself, not through a pgbouncer', async () => {
-  const refused = await copy(first, `${target}?pgbouncer=true`);
-  expect(refused.stderr).toContain('Name PostgreSQL itself');
+it('rejects a connection through PgBouncer', async () => {
+  const rejected = await copy(first, `${target}?pgbouncer=true`);
+  expect(rejected.stderr).toContain('Connect directly to PostgreSQL');
 });
 
 it.each([
-  [['--from', 'file:a.db', '--to', 'file:a.db'], 'Say where to'],
-  [['--to', 'postgresql://hub:secret@127.0.0.1/hub'], 'no password'],
+  [['--from', 'file:a.db', '--to', 'file:a.db'], 'Specify a different database'],
+  [['--to', 'postgresql://hub:secret@127.0.0.1/hub'], 'must not contain a password'],
   [['--from', 'data/hub.db', '--to', 'file:b.db'], 'must be file:<path>'],
-  [['--from', 'file:nowhere.db', '--to', 'file:b.db'], 'There is no database'],
-])('%j is refused: %s', async (words, message) => {
-  const refused = await runHubInProcess(['db', 'copy', ...words], { folder: place.folder });
-  expect(refused.code).not.toBe(0);
-  expect(refused.stderr).toContain(message);
-  expect(refused.stderr).not.toContain('secret');
+  [['--from', 'file:nowhere.db', '--to', 'file:b.db'], 'nowhere.db does not exist'],
+])('rejects %j with "%s"', async (args, message) => {
+  const rejected = await runHubInProcess(['db', 'copy', ...args], { folder: temp.folder });
+  expect(rejected.code).not.toBe(0);
+  expect(rejected.stderr).toContain(message);
+  expect(rejected.stderr).not.toContain('secret');
 });

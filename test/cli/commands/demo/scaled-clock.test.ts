@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createScaledClock } from '../../../../src/cli/commands/demo/scaled-clock.ts';
 import { ManualClock } from '../../../../src/lib/manual-clock.ts';
 
-it('makes time pass faster, and sleeps shorter', async () => {
+it('scales elapsed time and sleep durations', async () => {
   const clock = new ManualClock(1000);
   const fast = createScaledClock(clock, 20);
   let isAwake = false;
@@ -14,7 +14,7 @@ it('makes time pass faster, and sleeps shorter', async () => {
   expect(fast.now()).toBe(61_000);
 });
 
-it('may be hastened, also for those who sleep already', async () => {
+it('applies a speed change to sleeps in progress', async () => {
   const clock = new ManualClock(0);
   const fast = createScaledClock(clock, 10);
   const sleeping = fast.sleep(60_000);
@@ -27,9 +27,9 @@ it('may be hastened, also for those who sleep already', async () => {
   expect(fast.now()).toBe(60_000);
 });
 
-it('ends a sleep that is given up', async () => {
-  const given = new AbortController();
-  const sleeping = createScaledClock(new ManualClock(0), 10).sleep(1000, given.signal);
-  given.abort(new Error('enough'));
+it('rejects a sleep when its signal aborts', async () => {
+  const controller = new AbortController();
+  const sleeping = createScaledClock(new ManualClock(0), 10).sleep(1000, controller.signal);
+  controller.abort(new Error('enough'));
   await expect(sleeping).rejects.toThrow('enough');
 });

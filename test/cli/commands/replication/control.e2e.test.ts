@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-/** Commands that only decide what is done: pause, resume, policy and webhooks; no cluster answers here. */
+/** Pause, resume, policy and webhook commands, which do not need a reachable cluster. */
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { policyFields } from '../../../../src/cli/commands/replication/policy-vi
 import { replicationPolicySchema } from '../../../../src/features/replication/policy/policy.ts';
 import { createTempFolder, runHubInProcess } from '../../support.ts';
 
-const place = createTempFolder();
+const temp = createTempFolder();
 
 beforeAll(() => {
   const cluster = { port: 9, token: 'hub@pve!demo=x', fingerprint: 'ab'.repeat(32) };
@@ -17,20 +17,20 @@ beforeAll(() => {
     { id: 'lab', host: '127.0.0.9', ...cluster },
     { id: 'west', host: '127.0.0.8', ...cluster, replication: { mode: 'ON_DEMAND' } },
   ];
-  writeFileSync(join(place.folder, 'clusters.json'), JSON.stringify(clusters));
+  writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify(clusters));
 });
 
-afterAll(() => place.remove());
+afterAll(() => temp.remove());
 
-function hub(...words: string[]) {
-  return runHubInProcess(words, place);
+function hub(...args: string[]) {
+  return runHubInProcess(args, temp);
 }
 
 describe('replicate pause and resume', { timeout: 60_000 }, () => {
-  it('hold a cluster and let it go on, with the next command', async () => {
+  it('pauses a cluster, suggests the resume command and resumes it', async () => {
     const paused = await hub('replicate', 'pause', 'lab');
     expect(paused).toMatchObject({ code: 0, stderr: '' });
-    expect(paused.stdout).toMatch(/^Replication of lab is paused.*\n.*hub replicate resume lab\n$/);
+    expect(paused.stdout).toMatch(/^Paused replication on lab.*\n.*hub replicate resume lab\n$/);
     const listed = (await hub('cluster', 'list')).stdout;
     expect(listed).toMatch(/^lab +.* paused/m);
     expect(listed).toMatch(/^! lab: paused since \S+ by command line$/m);
@@ -38,47 +38,47 @@ describe('replicate pause and resume', { timeout: 60_000 }, () => {
     expect(JSON.parse(resumed.stdout)).toMatchObject({ clusterId: 'lab', paused: false });
   });
 
-  it('ask which cluster, where there are several and none or an unknown one is named', async () => {
+  it('requires a valid cluster ID if several clusters are configured', async () => {
     expect(await hub('replicate', 'pause')).toMatchObject({
       code: 2,
-      stderr: 'Say which cluster: lab, west.\n',
+      stderr: 'Specify a cluster: lab, west.\n',
     });
     const unknown = await hub('replicate', 'resume', 'labb');
-    expect(unknown).toMatchObject({ code: 1, stderr: 'There is no cluster "labb"; did you mean "lab"?\n' });
+    expect(unknown).toMatchObject({ code: 1, stderr: 'Unknown cluster "labb"; did you mean "lab"?\n' });
   });
 });
 
 describe('cluster probe', () => {
-  it('of a name with a typing error says that there is no such cluster, and which there are', async () => {
+  it('lists the configured clusters and suggests a match for a mistyped ID', async () => {
     const { code, stderr } = await hub('cluster', 'probe', 'labb');
     expect(code).toBe(1);
     expect(stderr).toMatch(
-      /^labb is no configured cluster \(lab, west\), and no host of this name has an address; did you mean "lab"\?$/m,
+      /^labb is neither a configured cluster \(lab, west\) nor a resolvable host name; did you mean "lab"\?$/m,
     );
     expect(stderr).not.toMatch(/getaddrinfo/);
   });
 });
 
 describe('replicate policy', { timeout: 90_000 }, () => {
-  it('asks the API for every key that a policy has', () => {
+  it('requests every policy field from the API', () => {
     for (const key of Object.keys(replicationPolicySchema.shape))
       expect(print(policyFields)).toMatch(new RegExp(`\\b${key}\\b`));
   });
 
-  it('shows what differs from the default, and whence it comes', async () => {
+  it('shows the source and non-default settings of each policy', async () => {
     const { code, stdout } = await hub('replicate', 'policy');
     expect(code).toBe(0);
-    expect(stdout).toBe('lab: as by default\nwest: of the clusters file\n  mode: ON_DEMAND\n');
+    expect(stdout).toBe('lab: default policy\nwest: from the clusters file\n  mode: ON_DEMAND\n');
   });
 
-  it('is set by changes of what holds, and reset', async () => {
+  it('applies key=value changes to the current policy and resets it', async () => {
     const nameless = await hub('replicate', 'policy', 'set', 'outdated=keep');
     expect(nameless.stderr).toContain('policy set <cluster> outdated=keep');
     const rules = ['outdated=keep', 'limits.perCluster=2', 'storage.pve2=nvme', 'overcommit=3'];
     const changes = [...rules, 'tags.add=[copy]'];
     const set = await hub('replicate', 'policy', 'set', 'lab', ...changes);
     expect(set).toMatchObject({ code: 0, stderr: '' });
-    expect(set.stdout).toMatch(/^lab: set just now\n {2}storage:\n {4}pve2: nvme\n/);
+    expect(set.stdout).toMatch(/^lab: saved just now\n {2}storage:\n {4}pve2: nvme\n/);
     await hub('replicate', 'policy', 'set', 'lab', 'outdated=', 'bandwidthLimit=1024');
     const shown = JSON.parse((await hub('replicate', 'policy', 'lab', '--json')).stdout);
     expect(shown).toMatchObject([
@@ -94,19 +94,19 @@ describe('replicate policy', { timeout: 90_000 }, () => {
         },
       },
     ]);
-    expect((await hub('replicate', 'policy', 'reset', 'lab')).stdout).toBe('lab: as by default\n');
+    expect((await hub('replicate', 'policy', 'reset', 'lab')).stdout).toBe('lab: default policy\n');
   });
 
-  it('is set from a file as a whole', async () => {
+  it('replaces the whole policy with --file', async () => {
     writeFileSync(
-      join(place.folder, 'policy.yaml'),
+      join(temp.folder, 'policy.yaml'),
       'mode: SELECTED\nquietHours:\n  - from: "08:00"\n    to: "18:00"\n',
     );
     const { stdout } = await hub('replicate', 'policy', 'set', 'west', '--file', 'policy.yaml');
-    expect(stdout).toMatch(/^west: set just now\n {2}mode: SELECTED\n {2}quietHours:\n {4}- from: 08:00\n/);
+    expect(stdout).toMatch(/^west: saved just now\n {2}mode: SELECTED\n {2}quietHours:\n {4}- from: 08:00\n/);
   });
 
-  it('tells all faults at once, each with its key', async () => {
+  it('reports every validation issue with its key', async () => {
     const { code, stderr } = await hub(
       'replicate',
       'policy',
@@ -119,17 +119,17 @@ describe('replicate policy', { timeout: 90_000 }, () => {
     expect(code).toBe(1);
     expect(stderr).toMatch(/^ {2}limits: .*perNode/m);
     expect(stderr).toMatch(/^ {2}outdated: /m);
-    expect(stderr).toMatch(/^ {2}tags\.add\.0: must not begin with "channel-"/m);
+    expect(stderr).toMatch(/^ {2}tags\.add\.0: must not start with "channel-"/m);
   });
 
-  it('asks for a change of the right form', async () => {
+  it('rejects a missing or malformed change', async () => {
     expect(await hub('replicate', 'policy', 'set', 'lab')).toMatchObject({ code: 2 });
     expect(await hub('replicate', 'policy', 'set', 'lab', 'outdated')).toMatchObject({ code: 2 });
   });
 });
 
 describe('webhook', { timeout: 90_000 }, () => {
-  it('is made with a secret that is shown once, tried, switched off and deleted', async () => {
+  it('creates, tests, disables and deletes a webhook, showing its secret only once', async () => {
     const events: string[] = [];
     const receiver = createServer((request, response) => {
       events.push(String(request.headers['x-template-hub-event']));
@@ -137,43 +137,43 @@ describe('webhook', { timeout: 90_000 }, () => {
     }).listen(0, '127.0.0.1');
     await new Promise((resolve) => receiver.once('listening', resolve));
     const url = `http://127.0.0.1:${readPort(receiver.address())}/hook`;
-    const allow = { WEBHOOK_ALLOW: '127.0.0.1' };
+    const allow = { WEBHOOK_ALLOWED_HOSTS: '127.0.0.1' };
     try {
-      const made = await hub('webhook', 'create', url, '--kind', 'replicated', '--cluster', 'lab');
-      expect(made).toMatchObject({ code: 0, stderr: '' });
-      expect(made.stdout).toMatch(
-        /^Its secret, shown this once: whsec_[A-Za-z\d+/]{32}\nTry it: hub webhook test 1\n$/m,
+      const created = await hub('webhook', 'create', url, '--kind', 'replicated', '--cluster', 'lab');
+      expect(created).toMatchObject({ code: 0, stderr: '' });
+      expect(created.stdout).toMatch(
+        /^Secret \(shown only once\): whsec_[A-Za-z\d+/]{32}\nTest it with: hub webhook test 1\n$/m,
       );
-      const refused = await hub('webhook', 'test', '1');
-      expect(refused.stderr).toMatch(
-        /did not take it: 127\.0\.0\.1 is a private.*name it in WEBHOOK_ALLOW\.$/m,
+      const rejected = await hub('webhook', 'test', '1');
+      expect(rejected.stderr).toMatch(
+        /Test delivery failed: 127\.0\.0\.1 is a private.*add it to WEBHOOK_ALLOWED_HOSTS\.$/m,
       );
       expect(events).toEqual([]);
-      const tested = await runHubInProcess(['webhook', 'test', '1'], { ...place, environment: allow });
-      expect(tested.stdout).toBe('The receiver took it (204).\n');
+      const tested = await runHubInProcess(['webhook', 'test', '1'], { ...temp, environment: allow });
+      expect(tested.stdout).toBe('Test message delivered (204).\n');
       expect(events).toEqual(['TEST']);
-      const told = await hub('webhook', 'update', '1', '--event', 'run-failed', 'cluster_returned', '--json');
-      expect(JSON.parse(told.stdout)).toMatchObject({
+      const updated = await hub('webhook', 'update', '1', '--event', 'run-failed', 'cluster_recovered', '--json');
+      expect(JSON.parse(updated.stdout)).toMatchObject({
         kinds: ['REPLICATED'],
-        events: ['CLUSTER_RETURNED', 'RUN_FAILED'],
+        events: ['CLUSTER_RECOVERED', 'RUN_FAILED'],
       });
-      await hub('webhook', 'update', '1', '--off', '--all-clusters');
+      await hub('webhook', 'update', '1', '--disable', '--all-clusters');
       const listed = await hub('webhook', 'list');
-      expect(listed.stdout).toMatch(/^ +1 +http:\S+ +replicated, cluster returned, run failed +all +off +/m);
+      expect(listed.stdout).toMatch(/^ +1 +http:\S+ +replicated, cluster recovered, run failed +all +disabled +/m);
       expect(listed.stdout).not.toMatch(/secret/);
-      expect((await hub('webhook', 'show', '1')).stdout).toMatch(/^Nothing was told yet\.$/m);
-      expect((await hub('webhook', 'delete', '1')).stdout).toBe('Webhook 1 is deleted.\n');
+      expect((await hub('webhook', 'show', '1')).stdout).toMatch(/^No deliveries yet\.$/m);
+      expect((await hub('webhook', 'delete', '1')).stdout).toBe('Deleted webhook 1.\n');
     } finally {
       receiver.close();
     }
   });
 
-  it('of a wrong kind, address or number is refused in words', async () => {
+  it('rejects an invalid change kind, URL or webhook ID', async () => {
     expect((await hub('webhook', 'create', 'http://x', '--kind', 'cloned')).stderr).toMatch(
-      /one of appeared, /,
+      /one of discovered, /,
     );
     expect((await hub('webhook', 'create', 'ftp://x')).stderr).toMatch(/must begin with https:\/\//);
-    expect((await hub('webhook', 'show', '7')).stderr).toMatch(/no webhook 7\. See: hub webhook list/);
+    expect((await hub('webhook', 'show', '7')).stderr).toMatch(/Webhook 7 not found\. See: hub webhook list/);
   });
 });
 

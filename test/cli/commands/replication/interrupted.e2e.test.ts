@@ -1,20 +1,19 @@
-/** Ctrl-C while a run is watched, on the real binary. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { createTempFolder, runHub, startHub, type RunningHub } from '../../support.ts';
 
-const place = createTempFolder();
+const temp = createTempFolder();
 const world = join(import.meta.dirname, '..', '..', '..', 'field', 'worlds', 'prot.yaml');
 let simulator: RunningHub;
 let server: RunningHub;
 let url = '';
 
 beforeAll(async () => {
-  const words = ['--world', world, '--speed', '20', '--write-clusters', 'clusters.json'];
-  simulator = startHub(['simulator', ...words], place);
+  const args = ['--world', world, '--speed', '20', '--write-clusters', 'clusters.json'];
+  simulator = startHub(['simulator', ...args], temp);
   await simulator.waitFor(/^lab {2}https:/);
-  server = startHub(['serve', '--port', '0', '--json'], place);
+  server = startHub(['serve', '--port', '0', '--json'], temp);
   url = (await server.waitFor(/^\{"url":"(.*)"\}$/))[1] ?? '';
 }, 120_000);
 
@@ -23,29 +22,29 @@ afterAll(async () => {
     running.kill();
     await running.ended;
   }
-  place.remove();
+  temp.remove();
 });
 
-describe('a command that watches a run', { timeout: 120_000 }, () => {
+describe('interrupting a command that watches a run', { timeout: 120_000 }, () => {
   it.each([
     ['SIGINT', 130],
     ['SIGTERM', 143],
-  ] as const)('says after %s what becomes of the run, and ends with %i', async (signal, expected) => {
-    expect(await runHub(['replicate', 'pause', 'lab', '--server', url], place)).toMatchObject({ code: 0 });
-    const watching = startHub(['replicate', 'run', '--server', url], place);
-    await watching.waitFor(/^run \d+ waits: /);
+  ] as const)('reports on %s that the run continues and exits with %i', async (signal, expected) => {
+    expect(await runHub(['replicate', 'pause', 'lab', '--server', url], temp)).toMatchObject({ code: 0 });
+    const watching = startHub(['replicate', 'run', '--server', url], temp);
+    await watching.waitFor(/^run \d+ is waiting: /);
     watching.kill(signal);
     const { code, stderr } = await watching.ended;
     expect(stderr).toMatch(
-      /^Stopped watching run (\d+)\.\nThe server goes on with what is left\. See: hub replicate status \1\n$/,
+      /^Stopped watching run (\d+)\.\nThe server will continue the remaining steps\. See: hub replicate status \1\n$/,
     );
     expect(code).toBe(expected);
   });
 
-  it('leaves the server to its work', async () => {
-    expect(await runHub(['replicate', 'resume', 'lab', '--server', url], place)).toMatchObject({ code: 0 });
+  it('does not prevent the server from finishing the run', async () => {
+    expect(await runHub(['replicate', 'resume', 'lab', '--server', url], temp)).toMatchObject({ code: 0 });
     const read = async () => {
-      const { stdout } = await runHub(['replicate', 'status', '--server', url, '--json'], place);
+      const { stdout } = await runHub(['replicate', 'status', '--server', url, '--json'], temp);
       return z.array(z.unknown()).parse(JSON.parse(stdout))[0];
     };
     await expect.poll(read, { timeout: 60_000 }).toMatchObject({ status: 'FINISHED', outcome: 'SUCCEEDED' });

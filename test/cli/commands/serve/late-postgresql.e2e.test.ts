@@ -1,4 +1,4 @@
-/** A PostgreSQL that is away when a command starts. */
+/** Startup while PostgreSQL is unavailable. */
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { startPostgres, type PostgresServer } from '../../../support/postgres.ts';
 import { createTempFolder, runHubInProcess, startHub } from '../../support.ts';
 
-const place = createTempFolder();
+const temp = createTempFolder();
 let postgres: PostgresServer;
 let resume: () => Promise<void>;
 let environment: Record<string, string>;
@@ -21,7 +21,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await postgres.stop();
-  place.remove();
+  temp.remove();
 });
 
 async function read(port: string | undefined, path: string) {
@@ -29,50 +29,50 @@ async function read(port: string | undefined, path: string) {
   return { status: response.status, text: (await response.text()).trim() };
 }
 
-/** What a server says that waits: the sentence, and where it can be asked. */
-const waits = /"port":(\d+).*"msg":"(.*) The server waits for it\."/;
+/** Captures the port and the reason from the log entry of a waiting server. */
+const waitingPattern = /"port":(\d+).*"msg":"(.*) Waiting for the database\."/;
 
-const patient = { timeout: 60_000 };
+const longTimeout = { timeout: 60_000 };
 
-describe('hub serve', patient, () => {
-  it('waits for it, tells /readyz and the log, and goes on by itself when it is there', async () => {
-    const server = startHub(['serve'], { folder: place.folder, environment });
-    const [, port, sentence] = await server.waitFor(waits);
-    expect(sentence).toMatch(
-      /^The database hub at 127\.0\.0\.1:\d+ cannot be opened: PostgreSQL does not answer/,
+describe('hub serve', longTimeout, () => {
+  it('reports that it is not ready until PostgreSQL is available, then starts serving', async () => {
+    const server = startHub(['serve'], { folder: temp.folder, environment });
+    const [, port, reason] = await server.waitFor(waitingPattern);
+    expect(reason).toMatch(
+      /^The database hub at 127\.0\.0\.1:\d+ cannot be opened: PostgreSQL is unreachable/,
     );
     expect(await read(port, '/livez')).toEqual({ status: 200, text: '{"status":"ok"}' });
     expect(await read(port, '/readyz')).toEqual({
       status: 503,
-      text: '{"status":"unavailable","reason":"the database does not answer yet"}',
+      text: '{"status":"unavailable","reason":"The database is not available yet."}',
     });
     expect(await read(port, '/api/templates')).toMatchObject({ status: 503 });
     await resume();
-    await server.waitFor(/Template Hub listens/);
+    await server.waitFor(/Template Hub is listening/);
     expect(await read(port, '/readyz')).toEqual({ status: 200, text: '{"status":"ok"}' });
     expect(await read(port, '/api/templates')).toMatchObject({ status: 200 });
     server.kill();
     const { code, stdout, stderr } = await server.ended;
     expect(code).toBe(0);
-    expect(stdout.match(/The server waits for it/g)).toHaveLength(1);
+    expect(stdout.match(/Waiting for the database/g)).toHaveLength(1);
     expect(stdout + stderr).not.toMatch(/hunter2|node_modules/);
     resume = await postgres.pause();
   });
 
   it.each([
-    ['refuses connections', false],
-    ['says nothing', true],
-  ])('ends at once when it is asked to while PostgreSQL %s', async (_what, isSilent) => {
+    ['rejects connections', false],
+    ['does not respond', true],
+  ])('exits promptly on SIGTERM while PostgreSQL %s', async (_name, isSilent) => {
     const silent = createServer();
-    const given = isSilent ? { ...environment, DATABASE_URL: await listen(silent) } : environment;
-    const server = startHub(['serve'], { folder: place.folder, environment: given });
+    const serverEnvironment = isSilent ? { ...environment, DATABASE_URL: await listen(silent) } : environment;
+    const server = startHub(['serve'], { folder: temp.folder, environment: serverEnvironment });
     if (isSilent) await once(silent, 'connection');
-    else await server.waitFor(waits);
-    const asked = performance.now();
+    else await server.waitFor(waitingPattern);
+    const signalledAt = performance.now();
     server.kill();
     expect(await server.ended).toMatchObject({ code: 0, stderr: '' });
-    // Shorter than any wait for a connection, however busy the machine is.
-    expect(performance.now() - asked).toBeLessThan(5000);
+    // This bound is below the connection timeout but allows for a busy host.
+    expect(performance.now() - signalledAt).toBeLessThan(5000);
     silent.close();
   });
 });
@@ -84,13 +84,13 @@ async function listen(server: Server): Promise<string> {
   return `postgresql://hub@127.0.0.1:${port}/hub`;
 }
 
-it.each(['stats', 'token list', 'migrate'])('hub %s fails with a sentence', patient, async (command) => {
+it.each(['stats', 'token list', 'migrate'])('hub %s prints an actionable error if PostgreSQL is unreachable', longTimeout, async (command) => {
   const { code, stdout, stderr } = await runHubInProcess(command.split(' '), {
-    folder: place.folder,
+    folder: temp.folder,
     environment,
   });
   expect({ code, stdout }).toEqual({ code: 1, stdout: '' });
   expect(stderr).toMatch(
-    /^The database hub at 127\.0\.0\.1:\d+ cannot be opened: PostgreSQL does not answer there .*\nStart it, or correct DATABASE_URL\.\n$/,
+    /^The database hub at 127\.0\.0\.1:\d+ cannot be opened: PostgreSQL is unreachable .*\nStart PostgreSQL or check DATABASE_URL\.\n$/,
   );
 });

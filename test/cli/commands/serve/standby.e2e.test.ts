@@ -1,9 +1,8 @@
-/** `hub serve` with a standby that answers queries. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { startPostgres, type PostgresServer, type PostgresStandby } from '../../../support/postgres.ts';
 import { createTempFolder, runHubInProcess, startHub } from '../../support.ts';
 
-const place = createTempFolder();
+const temp = createTempFolder();
 let postgres: PostgresServer;
 let standby: PostgresStandby;
 let environment: Record<string, string>;
@@ -20,17 +19,17 @@ beforeAll(async () => {
 afterAll(async () => {
   await standby.stop();
   await postgres.stop();
-  place.remove();
+  temp.remove();
 });
 
-it('says when it is read and when it is not, once, without its password', { timeout: 60_000 }, async () => {
-  const server = startHub(['serve'], { folder: place.folder, environment });
+it('logs each change in standby availability once, without the password', { timeout: 60_000 }, async () => {
+  const server = startHub(['serve'], { folder: temp.folder, environment });
   const [, url] = await server.waitFor(/"url":"([^"]+)"/);
-  await server.waitFor(/Queries are read from the standby"/);
+  await server.waitFor(/Reading from the standby database"/);
   expect((await fetch(`${url}/api/templates`)).status).toBe(200);
   const resume = await standby.pause();
   await server.waitFor(
-    /does not answer there.*Queries are read from DATABASE_URL: the standby cannot be used"/,
+    /is unreachable.*Standby is unavailable; reading from DATABASE_URL"/,
   );
   expect((await fetch(`${url}/api/templates?limit=7`)).status).toBe(200);
   expect(await (await fetch(`${url}/readyz`)).json()).toEqual({ status: 'degraded' });
@@ -39,15 +38,15 @@ it('says when it is read and when it is not, once, without its password', { time
   server.kill();
   const { code, stdout, stderr } = await server.ended;
   expect(code).toBe(0);
-  expect(stdout.match(/Queries are read from the standby"/g)).toHaveLength(2);
-  expect(stdout.match(/the standby cannot be used/g)).toHaveLength(1);
+  expect(stdout.match(/Reading from the standby database"/g)).toHaveLength(2);
+  expect(stdout.match(/Standby is unavailable/g)).toHaveLength(1);
   expect(stdout + stderr).not.toMatch(/hunter2|node_modules/);
 });
 
-it('is refused beside a SQLite file', async () => {
-  const given = { ...environment, DATABASE_URL: 'file:./hub.db' };
-  const { code, stderr } = await runHubInProcess(['serve'], { folder: place.folder, environment: given });
+it('rejects DATABASE_READ_URL with a SQLite database', async () => {
+  const withSqlite = { ...environment, DATABASE_URL: 'file:./hub.db' };
+  const { code, stderr } = await runHubInProcess(['serve'], { folder: temp.folder, environment: withSqlite });
   expect(code).not.toBe(0);
-  expect(stderr).toMatch(/DATABASE_READ_URL: is for PostgreSQL/);
+  expect(stderr).toMatch(/DATABASE_READ_URL: requires PostgreSQL/);
   expect(stderr).not.toContain('hunter2');
 });

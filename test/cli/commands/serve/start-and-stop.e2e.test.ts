@@ -1,4 +1,4 @@
-/** How people and service managers start the server, and how they end it. */
+/** Server startup, shutdown and signal handling. */
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
@@ -13,61 +13,61 @@ import { createTempFolder } from '../../support.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..', '..');
 const flags = manifest.config.nodeFlags.split(' ');
-const place = createTempFolder();
+const temp = createTempFolder();
 const children: ChildProcess[] = [];
 
-beforeEach(() => writeFileSync(join(place.folder, 'clusters.json'), '[]'));
-afterAll(() => place.remove());
+beforeEach(() => writeFileSync(join(temp.folder, 'clusters.json'), '[]'));
+afterAll(() => temp.remove());
 afterEach(() => {
   for (const child of children.splice(0)) {
     for (const pid of [...listChildren(child.pid ?? 0), child.pid ?? 0]) kill(pid, 'SIGKILL');
   }
 });
 
-/** A process with what it has written so far. */
+/** A child process and its output so far. */
 interface Started {
   readonly child: ChildProcess;
   readonly written: () => string;
   waitFor(pattern: RegExp): Promise<string>;
-  /** Resolves with exit code and signal. */
+  /** Resolves with the exit code and signal. */
   readonly ended: Promise<unknown[]>;
 }
 
-function start(command: string, words: readonly string[], environment: Record<string, string> = {}): Started {
+function start(command: string, args: readonly string[], environment: Record<string, string> = {}): Started {
   const env = {
     ...process.env,
-    DATABASE_URL: `file:${join(place.folder, 'hub.db')}`,
-    CLUSTERS_FILE: join(place.folder, 'clusters.json'),
+    DATABASE_URL: `file:${join(temp.folder, 'hub.db')}`,
+    CLUSTERS_FILE: join(temp.folder, 'clusters.json'),
     PORT: '0',
     OFFLINE: 'true',
     LOG_FORMAT: 'json',
     ...environment,
   };
-  const child = spawn(command, words, { cwd: root, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(command, args, { cwd: root, env, stdio: ['ignore', 'pipe', 'pipe'] });
   children.push(child);
   let text = '';
-  const take = (chunk: Buffer) => (text += String(chunk));
-  child.stdout.on('data', take);
-  child.stderr.on('data', take);
+  const append = (chunk: Buffer) => (text += String(chunk));
+  child.stdout.on('data', append);
+  child.stderr.on('data', append);
   return {
     child,
     written: () => text,
     ended: once(child, 'exit'),
     waitFor: async (pattern) => {
-      for (let looks = 0; looks < 800; looks += 1) {
+      for (let attempt = 0; attempt < 800; attempt += 1) {
         const found = pattern.exec(text);
         if (found) return found[1] ?? found[0];
         if (child.exitCode !== null || child.signalCode !== null) break;
         await delay(50);
       }
-      throw new Error(`never said ${pattern}: ${text}`);
+      throw new Error(`The output never matched ${pattern}: ${text}`);
     },
   };
 }
 
 const listening = /"url":"(https?:[^"]+)"/;
 
-/** Processes below one, however deep. */
+/** Returns the PIDs of all descendants of a process. */
 function listChildren(pid: number): number[] {
   const direct = readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
@@ -80,21 +80,21 @@ function readParent(pid: string): number | undefined {
   try {
     return Number(/\) \S (\d+)/.exec(readFileSync(`/proc/${pid}/stat`, 'utf8'))?.[1]);
   } catch (error) {
-    // It has ended meanwhile.
+    // The process has already exited.
     if (error instanceof Error) return undefined;
     throw error;
   }
 }
 
-/** The process that serves, and the words it was started with. */
-function findServer({ child }: Started): { pid: number; words: string[] } {
+/** Returns the PID and arguments of the server process. */
+function findServer({ child }: Started): { pid: number; args: string[] } {
   const pids = [child.pid ?? 0, ...listChildren(child.pid ?? 0)];
   const found = pids
-    .map((pid) => ({ pid, words: readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0') }))
+    .map((pid) => ({ pid, args: readFileSync(`/proc/${pid}/cmdline`, 'utf8').split('\0') }))
     .find(
-      ({ words }) => words.some((word) => /\b(?:main\.ts|template-hub\.js)$/.test(word)) && words[0] !== 'sh',
+      ({ args }) => args.some((word) => /\b(?:main\.ts|template-hub\.js)$/.test(word)) && args[0] !== 'sh',
     );
-  if (!found) throw new Error(`no server below ${child.pid}`);
+  if (!found) throw new Error(`No server found in the process tree of ${child.pid}`);
   return found;
 }
 
@@ -102,7 +102,7 @@ function kill(pid: number, signal: NodeJS.Signals): void {
   spawnSync('kill', [`-${signal.slice(3)}`, String(pid)]);
 }
 
-/** Everything a subscription is sent, to its end. */
+/** Opens a subscription. `whole` resolves with the full response when the stream closes. */
 async function subscribe(url: string): Promise<{ first: Promise<unknown>; whole: Promise<string> }> {
   const response = await fetch(`${url}/graphql`, {
     method: 'POST',
@@ -122,7 +122,7 @@ async function isListening(url: string): Promise<boolean> {
     await once(socket, 'connect');
     return true;
   } catch (error) {
-    // Reset: it stopped listening before it had taken the connection.
+    // ECONNRESET means that the server stopped listening before it accepted the connection.
     const isClosed = error instanceof Error && 'code' in error && closed.includes(String(error.code));
     if (isClosed) return false;
     throw error;
@@ -131,20 +131,20 @@ async function isListening(url: string): Promise<boolean> {
   }
 }
 
-const ways: readonly (readonly [string, string, readonly string[]])[] = [
+const launchers: readonly (readonly [string, string, readonly string[]])[] = [
   ['npm start', 'npm', ['start']],
   ['npm run -s hub -- serve', 'npm', ['run', '-s', 'hub', '--', 'serve']],
   ['the binary', process.execPath, [join(root, 'bin', 'template-hub.js'), 'serve']],
 ];
 
-const shutdownTimedOut = /Not everything ended/;
+const shutdownTimedOut = /Shutdown timed out/;
 
 describe('SIGTERM', { timeout: 120_000 }, () => {
-  it.each(ways)('to %s stops the server and completes its streams', async (_name, command, words) => {
-    const started = start(command, words);
+  it.each(launchers)('to %s stops the server and completes its streams', async (_name, command, args) => {
+    const started = start(command, args);
     const url = await started.waitFor(listening);
     const server = findServer(started);
-    expect(server.words).toEqual(expect.arrayContaining(flags));
+    expect(server.args).toEqual(expect.arrayContaining(flags));
     const { whole } = await subscribe(url);
     started.child.kill('SIGTERM');
     while (await isListening(url)) await delay(5);
@@ -155,8 +155,8 @@ describe('SIGTERM', { timeout: 120_000 }, () => {
   });
 
   it('to a demo in the middle of a copy shuts it down gracefully', async () => {
-    const words = ['demo', '--port', '0', '--folder', join(place.folder, 'demo')];
-    const started = start(process.execPath, [join(root, 'bin', 'template-hub.js'), ...words]);
+    const args = ['demo', '--port', '0', '--data-dir', join(temp.folder, 'demo')];
+    const started = start(process.execPath, [join(root, 'bin', 'template-hub.js'), ...args]);
     await started.waitFor(/^(?:cloning|migrating) /m);
     started.child.kill('SIGTERM');
     expect(await started.ended).toEqual([0, null]);
@@ -167,22 +167,22 @@ async function waitUntilGone(pid: number): Promise<void> {
   while (readParent(String(pid)) !== undefined) await delay(20);
 }
 
-describe('signals of a server', { timeout: 120_000 }, () => {
+describe('signal handling', { timeout: 120_000 }, () => {
   it.each([
     ['SIGTERM', 'SIGTERM', 143],
     ['SIGTERM', 'SIGINT', 130],
     ['SIGINT', 'SIGHUP', 129],
-  ] as const)('after %s, %s ends it at once', async (first, second, code) => {
+  ] as const)('exits immediately if %s is followed by %s', async (first, second, code) => {
     const started = start(process.execPath, [...flags, join(root, 'src/cli/main.ts'), 'serve']);
     const url = await started.waitFor(listening);
     const hanging = connect(Number(new URL(url).port), '127.0.0.1');
     await once(hanging, 'connect');
-    // A body that never comes keeps the server from ending for some seconds.
+    // An unfinished request body delays shutdown by several seconds.
     hanging.write('POST /graphql HTTP/1.1\r\nhost: localhost\r\ncontent-type: application/json\r\n');
     hanging.write('expect: 100-continue\r\ncontent-length: 100\r\n\r\n');
     await once(hanging, 'data');
     started.child.kill(first);
-    await started.waitFor(/Template Hub ends/);
+    await started.waitFor(/Template Hub is shutting down/);
     // The port closes while the request is still open. A graceful shutdown would exit with 0.
     while (await isListening(url)) await delay(5);
     started.child.kill(second);
@@ -191,7 +191,7 @@ describe('signals of a server', { timeout: 120_000 }, () => {
     hanging.destroy();
   });
 
-  it('SIGUSR1 opens no inspector', async () => {
+  it('SIGUSR1 does not open the inspector', async () => {
     const started = start(process.execPath, [join(root, 'bin', 'template-hub.js'), 'serve']);
     const url = await started.waitFor(listening);
     for (const pid of [started.child.pid ?? 0, findServer(started).pid]) kill(pid, 'SIGUSR1');
@@ -201,11 +201,11 @@ describe('signals of a server', { timeout: 120_000 }, () => {
     expect((await fetch(`${url}/health`)).status).toBe(200);
   });
 
-  it('SIGHUP reads clusters and certificates again and says what changed; a faulty file changes nothing', async () => {
+  it('SIGHUP reloads clusters and certificates, logs the changes and ignores an invalid file', async () => {
     const entry = { id: 'lab', name: 'Lab', host: '127.0.0.1:1', user: 'root@pam', password: 'first-5ecret' };
     const write = (content: unknown) =>
-      writeFileSync(join(place.folder, 'clusters.json'), JSON.stringify(content));
-    const renewAuthority = async () => writeFileSync(join(place.folder, 'ca.pem'), await createPem());
+      writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify(content));
+    const renewAuthority = async () => writeFileSync(join(temp.folder, 'ca.pem'), await createPem());
     await renewAuthority();
     write([{ ...entry, ca_file: 'ca.pem' }]);
     const program = join(root, 'src/cli/main.ts');
@@ -219,42 +219,42 @@ describe('signals of a server', { timeout: 120_000 }, () => {
     const second = { ...entry, id: 'second', host: '127.0.0.1:2', ca_file: 'ca.pem' };
     write([{ ...entry, password: 'second-5ecret', ca_file: 'ca.pem' }, second]);
     await hangUp(/"changes":2/);
-    expect(started.written()).toContain('"change":"cluster lab: another credential, certificate"');
-    expect(started.written()).toContain('"change":"cluster second is new"');
-    expect(await askClusters(url)).toEqual(['lab', 'second']);
+    expect(started.written()).toContain('"change":"cluster lab: changed credential, certificate"');
+    expect(started.written()).toContain('"change":"cluster second was added"');
+    expect(await queryClusters(url)).toEqual(['lab', 'second']);
     write([{ ...entry, ca_file: 'missing.pem' }]);
-    await hangUp(/Configuration cannot be read again; the former one stays/);
+    await hangUp(/Failed to reload the configuration/);
     write([{ ...entry, password: 'second-5ecret', ca_file: 'ca.pem' }]);
     await hangUp(/"changes":1/);
-    expect(started.written()).toContain('cluster second is no longer named');
+    expect(started.written()).toContain('cluster second was removed from the configuration');
     expect(started.written()).not.toContain('5ecret');
     started.child.kill('SIGTERM');
     expect(await started.ended).toEqual([0, null]);
   });
 
-  it('after SIGHUP nothing is answered from memory that the clusters file said before', async () => {
+  it('SIGHUP invalidates cached responses based on the old configuration', async () => {
     const entry = { user: 'root@pam', password: 'secret' };
     const clusters = ['lab', 'other'].map((id, at) => ({ ...entry, id, host: `127.0.0.1:${at + 1}` }));
     const links = [{ from: 'lab', to: 'other', token: 'root@pam!links=secret' }];
     const write = (content: unknown) =>
-      writeFileSync(join(place.folder, 'clusters.json'), JSON.stringify(content));
+      writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify(content));
     write({ clusters, links });
     const program = join(root, 'src/cli/main.ts');
     const started = start(process.execPath, [program, 'serve'], { OFFLINE: 'false', SCAN_INTERVAL: '0' });
     const url = await started.waitFor(listening);
-    const askLinks = () => ask(url, '{ links { toClusterId } }');
-    for (let time = 1; time <= 3; time += 1) expect(await askLinks()).toContain('other');
+    const queryLinks = () => request(url, '{ links { toClusterId } }');
+    for (let time = 1; time <= 3; time += 1) expect(await queryLinks()).toContain('other');
     write({ clusters });
     started.child.kill('SIGHUP');
     await started.waitFor(/"changes":1/);
-    expect(await askLinks()).toBe('{"data":{"links":[]}}');
+    expect(await queryLinks()).toBe('{"data":{"links":[]}}');
   });
 });
 
-it('a renewed certificate of the server is shown without anybody asking for it', async () => {
+it('reloads a renewed server certificate automatically', async () => {
   const files = {
-    TLS_CERT_FILE: join(place.folder, 'cert.pem'),
-    TLS_KEY_FILE: join(place.folder, 'key.pem'),
+    TLS_CERT_FILE: join(temp.folder, 'cert.pem'),
+    TLS_KEY_FILE: join(temp.folder, 'key.pem'),
   };
   const renew = async () => {
     const { cert, key } = await createKeyPair();
@@ -267,18 +267,18 @@ it('a renewed certificate of the server is shown without anybody asking for it',
   const url = await started.waitFor(listening);
   expect(await fetchFingerprint(url)).toBe(first);
   const second = await renew();
-  await started.waitFor(/"change":"certificate of this server"/);
+  await started.waitFor(/"change":"server TLS certificate"/);
   expect(await fetchFingerprint(url)).toBe(second);
   started.child.kill('SIGTERM');
   expect(await started.ended).toEqual([0, null]);
 });
 
-async function askClusters(url: string): Promise<unknown> {
-  const text = await ask(url, '{ clusters { clusterId } }');
+async function queryClusters(url: string): Promise<unknown> {
+  const text = await request(url, '{ clusters { clusterId } }');
   return [...text.matchAll(/"clusterId":"(\w+)"/g)].map(([, id]) => id);
 }
 
-async function ask(url: string, query: string): Promise<string> {
+async function request(url: string, query: string): Promise<string> {
   const response = await fetch(`${url}/graphql`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },

@@ -3,12 +3,12 @@ import { advanceVisit, parseVisit, serializeVisit } from '../../../../src/dashbo
 
 const minute = 60_000;
 
-test('the first visit has none before it', () => {
+test('reports no previous visit if the stored value is missing or invalid', () => {
   expect(advanceVisit(parseVisit(null), 5)).toEqual({ at: 5 });
   expect(parseVisit('nonsense')).toBeUndefined();
 });
 
-test('a page that is loaded again goes on with its visit; after a pause it is another', () => {
+test('continues a visit on reload and starts a new visit after a long pause', () => {
   const monday = advanceVisit(undefined, 0);
   const tuesday = advanceVisit(parseVisit(serializeVisit(monday)), 1000 * minute);
   expect(tuesday.before).toBe(0);

@@ -7,8 +7,8 @@ import { createClassSchema } from '../../../../src/features/classes/input.ts';
 
 const source = { clusterId: 'lab', vmid: 9000 };
 
-describe('the form of a new class', () => {
-  it('has all that the API takes', () => {
+describe('new class form', () => {
+  it('covers every field of CreateClassInput', () => {
     const schema = buildSchema(readFileSync(join(import.meta.dirname, '../../../../schema.graphql'), 'utf8'));
     const type = schema.getType('CreateClassInput');
     if (!isInputObjectType(type)) throw new TypeError('the schema has no CreateClassInput');
@@ -16,15 +16,15 @@ describe('the form of a new class', () => {
     expect(Object.keys(type.getFields()).filter((name) => !Object.hasOwn(input, name))).toEqual([]);
   });
 
-  it('leaves to the server what nobody filled in', () => {
+  it('uses the server defaults for empty fields', () => {
     const input = toClassInput({ ...emptyClass, name: ' Linux 101 ', students: '' }, source);
-    const given = Object.fromEntries(Object.entries(input).filter(([, value]) => value !== null));
-    expect(createClassSchema.parse(given)).toEqual({
+    const provided = Object.fromEntries(Object.entries(input).filter(([, value]) => value !== null));
+    expect(createClassSchema.parse(provided)).toEqual({
       ...createClassSchema.parse({ name: 'Linux 101', clusterId: 'lab', sourceVmid: 9000 }),
     });
   });
 
-  it('reads lists and numbers as they are typed', () => {
+  it('parses lists and numbers from text fields', () => {
     const form = { ...emptyClass, tags: 'course, 2026,', students: '12', 'vmids.first': '20000' };
     const { tags, students, vmids } = toClassInput(form, source);
     expect({ tags, students, vmids }).toEqual({

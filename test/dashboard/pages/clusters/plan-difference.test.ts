@@ -4,33 +4,33 @@ import type { Plan } from '../../../../src/dashboard/pages/clusters/policy-form.
 
 type Line = Plan['lines'][number];
 
-function line(targetNode: string, state: Line['state'], way: string | null = null): Line {
+function line(targetNode: string, state: Line['state'], method: string | null = null): Line {
   const source = { sourceVmid: 9000, sourceName: 'debian-12' };
-  return { ...source, targetNode, state, way, bytes: 1, reason: null, warnings: [] };
+  return { ...source, targetNode, state, method, bytes: 1, reason: null, warnings: [] };
 }
 
 function plan(lines: Line[], remove: Plan['remove'] = []): Plan {
-  return { clusterId: 'lab', errorMessage: null, remarks: [], lines, remove, keep: [] };
+  return { clusterId: 'lab', errorMessage: null, warnings: [], lines, remove, keep: [] };
 }
 
-it('tells what another policy makes of places and removals', () => {
-  const [one, two] = [1, 2].map((vmid) => ({
+it('reports the placements and removals that differ between two plans', () => {
+  const [first, second] = [1, 2].map((vmid) => ({
     vmid,
     name: `replica-${vmid}`,
     node: 'b',
-    why: 'REPLACED' as const,
+    cause: 'REPLACED' as const,
   }));
   const before = plan(
-    [line('a', 'PRESENT'), line('b', 'WANTED', 'LOCAL'), line('c', 'WANTED')],
-    one && [one],
+    [line('a', 'PRESENT'), line('b', 'PLANNED', 'LOCAL'), line('c', 'PLANNED')],
+    first && [first],
   );
-  const after = plan([line('a', 'NOT_WANTED'), line('b', 'WANTED'), line('c', 'WANTED')], two && [two]);
-  const { places, removed, spared } = comparePlans(before, after);
-  expect(places.map((place) => [place.line.targetNode, place.before, place.after])).toEqual([
-    ['a', 'PRESENT', 'NOT_WANTED'],
-    ['b', 'COPIED', 'WANTED'],
+  const after = plan([line('a', 'EXCLUDED'), line('b', 'PLANNED'), line('c', 'PLANNED')], second && [second]);
+  const { placements, removed, retained } = comparePlans(before, after);
+  expect(placements.map((placement) => [placement.line.targetNode, placement.before, placement.after])).toEqual([
+    ['a', 'PRESENT', 'EXCLUDED'],
+    ['b', 'COPIED', 'PLANNED'],
   ]);
-  expect(removed).toEqual([two]);
-  expect(spared).toEqual([one]);
-  expect(comparePlans(after, after)).toEqual({ places: [], removed: [], spared: [] });
+  expect(removed).toEqual([second]);
+  expect(retained).toEqual([first]);
+  expect(comparePlans(after, after)).toEqual({ placements: [], removed: [], retained: [] });
 });

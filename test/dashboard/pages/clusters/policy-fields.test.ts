@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { layOutWeek } from '../../../../src/dashboard/pages/clusters/policy-fields.tsx';
 
-describe('the quiet hours of a week', () => {
-  it('begins with Monday and takes hours over midnight into the next day', () => {
+describe('weekly quiet hours chart', () => {
+  it('starts on Monday and continues overnight ranges on the next day', () => {
     const week = layOutWeek([
       { from: '07:30', to: '19:00', days: [1] },
       { from: '22:00', to: '06:00', days: [0] },
@@ -21,7 +21,7 @@ describe('the quiet hours of a week', () => {
     ]);
   });
 
-  it('is quiet for a whole day from a time to the same time', () => {
+  it('treats equal start and end times as 24 hours', () => {
     const week = layOutWeek([{ from: '00:00', to: '00:00', days: [3] }]);
     expect(week[2]).toEqual([{ from: 0, to: 1440 }]);
     expect(week[3]).toEqual([]);

@@ -12,7 +12,7 @@ import { validatePolicy } from '../../../../src/features/replication/policy/vali
 
 const schema = buildSchema(readFileSync(join(import.meta.dirname, '../../../../schema.graphql'), 'utf8'));
 
-/** A policy of which nothing is as by default. */
+/** A policy with a non-default value in every field. */
 const policy: Policy = {
   source: 'STORED',
   storedAt: '2026-12-18T12:00:00Z',
@@ -39,7 +39,7 @@ const policy: Policy = {
   sharedStorage: 'SKIP',
   fullCloneOnly: 'REPLICATE',
   overcommit: 1.5,
-  sameName: 'ONE',
+  sameName: 'MERGE',
   outdated: 'KEEP',
   orphans: 'REMOVE',
 };
@@ -62,21 +62,21 @@ function withoutOrigin({ source: _source, storedAt: _storedAt, ...rest }: Policy
   return rest;
 }
 
-describe('the policy as a form', () => {
-  it('gives back every field of a policy as it was', () => {
+describe('policy form', () => {
+  it('round-trips every policy field', () => {
     expect(toInput(toForm(policy))).toEqual(withoutOrigin(policy));
     expect(toInput(toForm(defaults))).toEqual(withoutOrigin(defaults));
     const tags = { copy: false, add: ['replica'], remove: [] };
     expect(toInput(toForm({ ...policy, tags })).tags).toEqual(tags);
   });
 
-  it('has all that the API takes: nothing is lost when it is saved', () => {
+  it('covers every field of ReplicationPolicyInput', () => {
     const type = schema.getType('ReplicationPolicyInput');
     if (!isInputObjectType(type)) throw new TypeError('the schema has no ReplicationPolicyInput');
     expect(listMissing(type, toInput(toForm(policy)))).toEqual([]);
   });
 
-  it('keeps a list that names nothing apart from no list', () => {
+  it('distinguishes an empty include list from an absent list', () => {
     const nothing = { names: [], tags: [], pools: [], vmids: [] };
     const { templates, nodes } = toInput(
       toForm({
@@ -89,7 +89,7 @@ describe('the policy as a form', () => {
     expect(nodes?.include).toEqual([]);
   });
 
-  it('hands on what is no number as something that the server refuses', () => {
+  it('converts invalid numbers to 0 so that the server rejects them', () => {
     const form = { ...toForm(policy), 'vmidRange.last': '', 'limits.perCluster': 'two', overcommit: 'x' };
     const { vmidRange, limits, overcommit } = toInput({ ...form, 'templates.include.vmids': '9000, abc' });
     expect(vmidRange).toEqual({ first: 20_000, last: 0 });
@@ -97,14 +97,14 @@ describe('the policy as a form', () => {
     expect(overcommit).toBe(0);
   });
 
-  it('writes JSON that the clusters file takes, with the same meaning', () => {
+  it('exports an equivalent policy in the clusters file format', () => {
     const written = validatePolicy(JSON.parse(toFile(toInput(toForm(policy)))));
     expect(written).toEqual({
       ...withoutOrigin(policy),
       storage: { '*': 'local-zfs', pve3: 'fast' },
       sharedStorage: 'skip',
       fullCloneOnly: 'replicate',
-      sameName: 'one',
+      sameName: 'merge',
       outdated: 'keep',
       orphans: 'remove',
     });
@@ -112,10 +112,10 @@ describe('the policy as a form', () => {
   });
 });
 
-/** Fields of an input type, however deep, that a value does not have. */
-function listMissing(type: GraphQLInputObjectType, value: unknown, place = ''): string[] {
+/** Recursively lists the fields of an input type that are missing from a value. */
+function listMissing(type: GraphQLInputObjectType, value: unknown, prefix = ''): string[] {
   return Object.values(type.getFields()).flatMap((field) => {
-    const path = `${place}${field.name}`;
+    const path = `${prefix}${field.name}`;
     const found: unknown = Object(value)[field.name];
     if (found === undefined) return [path];
     const inner = getNamedType(field.type);

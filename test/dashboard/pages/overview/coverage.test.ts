@@ -13,69 +13,69 @@ const beta = createCluster(
   { beta1: 'ONLINE', beta2: 'ONLINE', beta3: 'OFFLINE' },
 );
 
-describe('all is well', () => {
-  test('only where every cluster was wholly seen and every place is covered', () => {
-    const counts = countIn('lab', ['PRESENT', 12], ['SHARED', 3], ['NOT_WANTED', 4]);
+describe('coverage health', () => {
+  test('is healthy if every cluster is online and every placement is covered', () => {
+    const counts = countIn('lab', ['PRESENT', 12], ['SHARED', 3], ['EXCLUDED', 4]);
     expect(describeCoverage({ counts, clusters: [lab] })).toEqual({
-      sentence: 'All 15 places are covered.',
+      sentence: 'All 15 placements are covered.',
       isHealthy: true,
     });
   });
 
   test.each([
-    [createCluster({ clusterId: 'far', status: 'UNREACHABLE' }), 'far does not answer'],
-    [createCluster({ clusterId: 'new', status: 'NEVER_SCANNED' }, {}), 'new was not scanned yet'],
+    [createCluster({ clusterId: 'far', status: 'UNREACHABLE' }), 'far is unreachable'],
+    [createCluster({ clusterId: 'new', status: 'NEVER_SCANNED' }, {}), 'new has not been scanned yet'],
     [createCluster({ clusterId: 'half', status: 'DEGRADED', quorate: false }), 'half has no quorum'],
-    [createCluster({ clusterId: 'part', status: 'DEGRADED' }), 'not all of part was seen'],
+    [createCluster({ clusterId: 'part', status: 'DEGRADED' }), 'part was only partially scanned'],
     [beta, 'beta3 is offline'],
-  ])('never beside a cluster that is not well: $0.clusterId', (cluster, trouble) => {
+  ])('is unhealthy if a cluster has a problem: $0.clusterId', (cluster, problem) => {
     const counts = countIn('lab', ['PRESENT', 15]);
     expect(describeCoverage({ counts, clusters: [lab, cluster] })).toEqual({
-      sentence: `All 15 known places are covered; ${trouble}.`,
+      sentence: `All 15 known placements are covered; ${problem}.`,
       isHealthy: false,
     });
   });
 
-  test('never with replicas of an older generation', () => {
+  test('is unhealthy if a replica is outdated', () => {
     const counts = countIn('lab', ['PRESENT', 4], ['OUTDATED', 1]);
     expect(describeCoverage({ counts, clusters: [lab] })).toEqual({
-      sentence: 'All 5 places are covered; 1 is outdated.',
+      sentence: 'All 5 placements are covered; 1 is outdated.',
       isHealthy: false,
     });
   });
 });
 
-describe('what lacks', () => {
-  const counts = [...countIn('lab', ['PRESENT', 8]), ...countIn('beta', ['PRESENT', 5], ['NOT_POSSIBLE', 2])];
-  const known = { counts, clusters: [lab, beta] };
+describe('incomplete coverage summary', () => {
+  const counts = [...countIn('lab', ['PRESENT', 8]), ...countIn('beta', ['PRESENT', 5], ['BLOCKED', 2])];
+  const input = { counts, clusters: [lab, beta] };
 
-  test('has its cause where that is the only one', () => {
-    const { sentence } = describeCoverage({ ...known, blockerCodes: new Set(['NODE_OFFLINE']) });
-    expect(sentence).toBe('13 of 15 places are covered; 2 are not possible: beta3 is offline.');
+  test('attributes blocked placements to an offline node if that is the only cause', () => {
+    const { sentence } = describeCoverage({ ...input, blockerCodes: new Set(['NODE_OFFLINE']) });
+    expect(sentence).toBe('13 of 15 placements are covered; 2 are blocked: beta3 is offline.');
   });
 
   test.each([[undefined], [new Set(['NODE_OFFLINE', 'STORAGE_FULL'])]])(
-    'has none where there are others, or nobody knows yet',
+    'lists an offline node separately if the causes are mixed or unknown',
     (blockerCodes) => {
-      const { sentence } = describeCoverage({ ...known, blockerCodes });
-      expect(sentence).toBe('13 of 15 places are covered; 2 are not possible; beta3 is offline.');
+      const { sentence } = describeCoverage({ ...input, blockerCodes });
+      expect(sentence).toBe('13 of 15 placements are covered; 2 are blocked; beta3 is offline.');
     },
   );
 
-  test('is unknown where a cluster is silent, whose nodes are not called offline', () => {
-    const silent = createCluster({ clusterId: 'far', status: 'UNREACHABLE' }, { far1: 'OFFLINE' });
-    const places = [...countIn('lab', ['PRESENT', 1], ['BEING_MADE', 1]), ...countIn('far', ['UNKNOWN', 3])];
-    const { sentence, isHealthy } = describeCoverage({ counts: places, clusters: [lab, silent] });
-    expect(sentence).toBe('1 of 5 places is covered; 3 are unknown: far does not answer; 1 is being made.');
+  test('attributes unknown placements to an unreachable cluster without listing its nodes as offline', () => {
+    const unreachable = createCluster({ clusterId: 'far', status: 'UNREACHABLE' }, { far1: 'OFFLINE' });
+    const placements = [...countIn('lab', ['PRESENT', 1], ['IN_PROGRESS', 1]), ...countIn('far', ['UNKNOWN', 3])];
+    const { sentence, isHealthy } = describeCoverage({ counts: placements, clusters: [lab, unreachable] });
+    expect(sentence).toBe('1 of 5 placements is covered; 3 are unknown: far is unreachable; 1 is copying.');
     expect(isHealthy).toBe(false);
   });
 });
 
-test('without any template nothing is called covered', () => {
-  expect(describeCoverage({ counts: [], clusters: [lab] }).sentence).toBe('No template is known yet.');
+test('does not claim full coverage if there are no templates', () => {
+  expect(describeCoverage({ counts: [], clusters: [lab] }).sentence).toBe('No templates found yet.');
 });
 
-test('many nodes are counted instead of named', () => {
+test('shows a count instead of names for more than three offline nodes', () => {
   const nodes = { a1: 'OFFLINE', a2: 'OFFLINE', a3: 'OFFLINE', a4: 'OFFLINE' } as const;
   const cluster = createCluster({ status: 'DEGRADED' }, nodes);
   const counts = countIn('lab', ['PRESENT', 1]);

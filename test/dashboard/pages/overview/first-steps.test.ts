@@ -4,11 +4,11 @@ import { firstSteps } from '../../../../src/dashboard/texts/overview.ts';
 
 const readme = readFileSync('README.md', 'utf8');
 
-test('the first steps are those of the README', () => {
+test('shows the same setup commands as the README', () => {
   expect(readme).toContain(firstSteps.role);
   for (const command of firstSteps.start.split('\n')) {
-    const [, ...words] = command.split(' ');
-    expect(readme).toMatch(new RegExp(`hub (?:-- )?${words.join(' ').replace(' lab', '')}`));
+    const [, ...args] = command.split(' ');
+    expect(readme).toMatch(new RegExp(`hub (?:-- )?${args.join(' ').replace(' lab', '')}`));
   }
   const entry = firstSteps.file.split('\n').filter((line) => line.includes(':'));
   expect(entry).toHaveLength(4);

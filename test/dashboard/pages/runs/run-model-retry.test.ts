@@ -5,17 +5,17 @@ import { createRun, createStep } from '../../support/rows.ts';
 
 const isOperator = (role: string) => role === 'OPERATOR';
 
-test('what is left of a run is done again by who may begin such a run', () => {
-  const over = { status: 'FINISHED', steps: [createStep({ phase: 'FAILED' })] } as const;
-  expect(canRetry({ ...over, kind: 'REPLICATION' }, isOperator)).toBe(true);
-  expect(canRetry({ ...over, kind: 'REMOVAL' }, isOperator)).toBe(false);
-  expect(canRetry({ ...over, kind: 'REPLICATION', status: 'RUNNING' }, isOperator)).toBe(false);
-  expect(canRetry({ ...over, kind: 'REPLICATION', steps: [createStep({ phase: 'DONE' })] }, isOperator)).toBe(
+test('allows a retry only for a finished run with failed steps and a sufficient role', () => {
+  const finished = { status: 'FINISHED', steps: [createStep({ phase: 'FAILED' })] } as const;
+  expect(canRetry({ ...finished, kind: 'REPLICATION' }, isOperator)).toBe(true);
+  expect(canRetry({ ...finished, kind: 'REMOVAL' }, isOperator)).toBe(false);
+  expect(canRetry({ ...finished, kind: 'REPLICATION', status: 'RUNNING' }, isOperator)).toBe(false);
+  expect(canRetry({ ...finished, kind: 'REPLICATION', steps: [createStep({ phase: 'DONE' })] }, isOperator)).toBe(
     false,
   );
 });
 
-test('words of an address that nobody knows narrow nothing', () => {
+test('filters runs by URL parameters and ignores unknown values', () => {
   const filter = readRunFilter({ cluster: 'lab', kind: 'toString', status: 'QUEUED' });
   expect(filter).toEqual({ cluster: 'lab', kind: undefined, status: 'QUEUED' });
   expect(matchesRun(createRun({ status: 'QUEUED' }), filter)).toBe(true);

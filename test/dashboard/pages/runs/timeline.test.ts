@@ -3,7 +3,7 @@ import { arrangeLanes } from '../../../../src/dashboard/pages/runs/timeline.tsx'
 
 const at = (seconds: number) => new Date(seconds * 1000).toISOString();
 
-test('steps lie on the lanes of their nodes, side by side where they were under way at once', () => {
+test('arranges steps in one lane per node, with overlapping steps on separate lines', () => {
   const steps = [
     { targetNode: 'lab10', startedAt: at(0), finishedAt: at(50) },
     { targetNode: 'lab2', startedAt: at(20), finishedAt: null },
@@ -12,12 +12,12 @@ test('steps lie on the lanes of their nodes, side by side where they were under 
     { targetNode: 'lab3', startedAt: null, finishedAt: null },
   ];
   const lanes = arrangeLanes(steps, { from: 0, to: 100_000 });
-  const told = lanes.map(({ node, lines, stretches }) => [
+  const actual = lanes.map(({ node, lines, segments }) => [
     node,
     lines,
-    stretches.map(({ start, length, line }) => [start, length, line]),
+    segments.map(({ start, length, line }) => [start, length, line]),
   ]);
-  expect(told).toEqual([
+  expect(actual).toEqual([
     [
       'lab2',
       2,
@@ -31,8 +31,8 @@ test('steps lie on the lanes of their nodes, side by side where they were under 
   ]);
 });
 
-test('a step that began after the last tick of the clock stays on its lane', () => {
+test('clamps a step that started after the last clock tick to the end of the timeline', () => {
   const steps = [{ targetNode: 'lab1', startedAt: at(11), finishedAt: null }];
   const [lane] = arrangeLanes(steps, { from: 0, to: 10_000 });
-  expect(lane?.stretches).toMatchObject([{ start: 100, length: 0 }]);
+  expect(lane?.segments).toMatchObject([{ start: 100, length: 0 }]);
 });

@@ -1,4 +1,4 @@
-/** What is written of a class's guests once a step or a run is over. */
+/** Tests the class guest records written when a step or run finishes. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { finishClassRun } from '../../../../src/features/classes/handlers/class-run.ts';
 import {
@@ -37,7 +37,7 @@ async function addStep(more: Partial<StepRow>): Promise<StepRow> {
     classId,
     kind: 'CLASS_STUDENT',
     phase: 'DONE',
-    way: 'LINKED_CLONE',
+    method: 'LINKED_CLONE',
     vmid: 300,
     sourceVmid: 200,
     targetNode: 'pve1',
@@ -49,16 +49,16 @@ async function addStep(more: Partial<StepRow>): Promise<StepRow> {
 
 const machines = () => store.prisma.classMachine.findMany({ orderBy: { id: 'asc' } });
 
-describe('a machine that was made', () => {
+describe('class VM records', () => {
   it.each([
     ['CLASS_STUDENT', 'STUDENT', 200],
     ['CLASS_TEACHER', 'TEACHER', null],
-  ] as const)('by a step %s is a row of a %s on base %s', async (kind, role, baseVmid) => {
+  ] as const)('records a %s step with role %s and base %s', async (kind, role, baseVmid) => {
     await recordClassMachine(store.prisma, await addStep({ kind }), now);
-    expect(await machines()).toMatchObject([{ role, baseVmid, vmid: 300, state: 'PRESENT', madeHere: true }]);
+    expect(await machines()).toMatchObject([{ role, baseVmid, vmid: 300, state: 'PRESENT', managed: true }]);
   });
 
-  it('is forgotten once it is gone, which a replica’s removal says nothing about', async () => {
+  it('deletes the record after a class removal step, but not after a replica removal', async () => {
     await recordClassMachine(store.prisma, await addStep({}), now);
     const removal = await addStep({ kind: 'REMOVE' });
     await deleteGuestRecords(store.prisma, { ...removal, classId: null });
@@ -68,18 +68,18 @@ describe('a machine that was made', () => {
     expect(await machines()).toEqual([]);
   });
 
-  it('is attached only where somebody else made it', async () => {
+  it('treats only unmanaged VMs as attached', async () => {
     const step = await addStep({ kind: 'REMOVE' });
     await recordClassMachine(store.prisma, await addStep({}), now);
     expect(await isAttached(store.prisma, step)).toBe(false);
-    await store.prisma.classMachine.updateMany({ data: { madeHere: false } });
+    await store.prisma.classMachine.updateMany({ data: { managed: false } });
     expect(await isAttached(store.prisma, step)).toBe(true);
     expect(await isAttached(store.prisma, { ...step, classId: null })).toBe(false);
     expect(await isAttached(store.prisma, { ...step, vmid: null })).toBe(false);
   });
 });
 
-it('a base takes its id from whoever had it, and one of a new original makes a generation', async () => {
+it('recording a base clears stale rows with its VMID and increments the generation if the original changed', async () => {
   const generation = async () =>
     (await store.prisma.class.findUniqueOrThrow({ where: { id: classId } })).generation;
   await recordClassMachine(store.prisma, await addStep({}), now);
@@ -103,7 +103,7 @@ it('a base takes its id from whoever had it, and one of a new original makes a g
 it.each([
   ['REPLICATION', 'READY'],
   ['REMOVAL', 'DEGRADED'],
-] as const)('a %s of the whole cluster leaves a class that lacks nothing %s', async (kind, state) => {
+] as const)('a cluster-wide %s run leaves a complete class in state %s', async (kind, state) => {
   await finishClassRun(store.prisma, await addRun(kind), now);
   expect(await store.prisma.class.findUniqueOrThrow({ where: { id: classId } })).toMatchObject({ state });
 });

@@ -37,21 +37,21 @@ function toSpecs(plan: Parameters<typeof toClassStepSpecs>[1], found = row): Ste
   return toClassStepSpecs(found, plan, () => `token-${(count += 1)}`);
 }
 
-function findCreateSpec(orders: readonly StepSpec[], kind: StepSpec['kind']): CloneStepSpec[] {
-  return orders.flatMap((order) => (order.kind === kind && order.kind !== 'REMOVE' ? [order] : []));
+function findCreateSpec(specs: readonly StepSpec[], kind: StepSpec['kind']): CloneStepSpec[] {
+  return specs.flatMap((spec) => (spec.kind === kind && spec.kind !== 'REMOVE' ? [spec] : []));
 }
 
-describe('draftOrders', () => {
+describe('toClassStepSpecs', () => {
   const facts = createClassFacts({ nodes: [createNodeFacts('pve1'), createNodeFacts('pve2')] });
   const plan = planDeployment(facts, { students: 4, teacher: true });
-  const orders = toSpecs(plan);
+  const specs = toSpecs(plan);
 
-  it('orders bases as full copies of the original that are converted', () => {
-    const [base] = findCreateSpec(orders, 'CLASS_BASE');
+  it('creates bases as full clones that are converted to templates', () => {
+    const [base] = findCreateSpec(specs, 'CLASS_BASE');
     expect(base).toMatchObject({
       sourceVmid: 9000,
       sourceGeneration: generation,
-      way: 'FULL_CLONE',
+      method: 'FULL_CLONE',
       classId: 7,
     });
     expect(base?.recipe).toMatchObject({
@@ -67,19 +67,19 @@ describe('draftOrders', () => {
     });
   });
 
-  it('orders students as linked clones of the base that another step makes, with snapshot and start', () => {
+  it('creates student VMs as linked clones of the planned base, with snapshot and start options', () => {
     const bases = new Map(
-      findCreateSpec(orders, 'CLASS_BASE').map(({ token, targetNode }) => [token, targetNode]),
+      findCreateSpec(specs, 'CLASS_BASE').map(({ token, targetNode }) => [token, targetNode]),
     );
-    for (const { way, targetNode, recipe, sourceVmid } of findCreateSpec(orders, 'CLASS_STUDENT')) {
-      expect([way, sourceVmid]).toEqual(['LINKED_CLONE', 0]);
+    for (const { method, targetNode, recipe, sourceVmid } of findCreateSpec(specs, 'CLASS_STUDENT')) {
+      expect([method, sourceVmid]).toEqual(['LINKED_CLONE', 0]);
       expect(bases.get(recipe.sourceStep ?? '')).toBe(targetNode);
       expect(recipe).toMatchObject({ full: false, convert: false, snapshot: 'baseline', start: true });
       expect(recipe.storages).toEqual([`${targetNode}/local-lvm`]);
     }
   });
 
-  it('puts full copies on the storage of the class, and linked clones where their base is', () => {
+  it('applies the class storage to full clones only', () => {
     const found = { ...row, settings: mergeClassSettings({ settings: '{}' }, { storage: 'fast' }) };
     const [base] = findCreateSpec(toSpecs(plan, found), 'CLASS_BASE');
     expect([base?.targetStorage, base?.recipe.cloneStorage]).toEqual(['fast', 'fast']);
@@ -87,12 +87,12 @@ describe('draftOrders', () => {
     expect([student?.targetStorage, student?.recipe.cloneStorage]).toEqual([undefined, undefined]);
   });
 
-  it('takes nothing over that would start machines with their node', () => {
-    for (const order of findCreateSpec(orders, 'CLASS_TEACHER'))
-      expect(order.recipe.remove).toEqual(['onboot', 'startup']);
+  it('removes the start-at-boot settings', () => {
+    for (const spec of findCreateSpec(specs, 'CLASS_TEACHER'))
+      expect(spec.recipe.remove).toEqual(['onboot', 'startup']);
   });
 
-  it('names shared storages without a node, and hands clones over', () => {
+  it('omits the node from shared storage keys and clones directly to the target node', () => {
     const shared = toSpecs(planDeployment(shareStorage(facts), { students: 4, teacher: true }));
     const students = findCreateSpec(shared, 'CLASS_STUDENT');
     expect(students.every(({ recipe }) => recipe.storages?.join() === 'ceph')).toBe(true);
@@ -101,9 +101,9 @@ describe('draftOrders', () => {
     ).not.toContain(false);
   });
 
-  it('gives recipes that the step machine takes, each token once, and waits only for what is before', () => {
+  it('produces valid steps with unique tokens that depend only on earlier steps', () => {
     const before = new Set<string>();
-    for (const { token, recipe, kind } of orders) {
+    for (const { token, recipe, kind } of specs) {
       if (kind !== 'REMOVE') expect(cloneOptionsSchema.safeParse(recipe).success).toBe(true);
       const waits = 'sourceStep' in recipe ? [recipe.sourceStep] : [];
       expect(waits.every((other) => other === undefined || before.has(other))).toBe(true);
@@ -112,14 +112,14 @@ describe('draftOrders', () => {
     }
   });
 
-  it('removes an old machine after the new one, and only one with the marker of the class', () => {
+  it('removes the old VM only after creating the new one, and requires the class marker', () => {
     const reset = toSpecs(planReset(applyPlan(facts, plan), { numbers: [1], refreshBase: false }));
     const [student] = findCreateSpec(reset, 'CLASS_STUDENT');
     const removal = reset.find(({ kind }) => kind === 'REMOVE');
     expect(removal?.recipe).toEqual({ stop: true, classId: 7, after: [student?.token] });
   });
 
-  it('leaves the tags of the original where the class has none', () => {
+  it('keeps the tags of the original if the class has none', () => {
     const [base] = findCreateSpec(toSpecs(plan, { ...row, tags: '' }), 'CLASS_BASE');
     expect(base?.recipe.set).toEqual({});
   });

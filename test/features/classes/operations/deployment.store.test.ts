@@ -6,7 +6,7 @@ let classroom: Classroom;
 afterEach(() => classroom.close());
 
 describe.each(['data', 'thin', 'nas'] as const)('a class of 30 on 3 nodes, originals on %s', (storage) => {
-  it('gets a teacher, bases and 30 linked clones, spread evenly', async () => {
+  it('creates a teacher VM, bases and 30 evenly spread linked clones', async () => {
     classroom = await openClassroom({ storage });
     const { classes, store } = classroom;
     const created = await classroom.drive(

@@ -30,7 +30,7 @@ function register(classId: number, change: object = {}) {
 }
 
 describe('registerClassTemplate', () => {
-  it('records a template that Proxmox confirms, once', async () => {
+  it('registers an existing template idempotently', async () => {
     const { id } = await open();
     expect(await register(id, { dryRun: true })).toBeNull();
     const row = await register(id);
@@ -49,7 +49,7 @@ describe('registerClassTemplate', () => {
     expect(classroom.guests().find(({ vmid }) => vmid === base)?.config['description']).toBeUndefined();
   });
 
-  it('writes the marker when asked, and a scan of an empty database finds the class again', async () => {
+  it('writes a marker on request, from which a scan restores the registration', async () => {
     const { id } = await open();
     await register(id, { writeMarker: true });
     const description = classroom.guests().find(({ vmid }) => vmid === base)?.config['description'];
@@ -64,7 +64,7 @@ describe('registerClassTemplate', () => {
     expect(row).toMatchObject({ isClassTemplate: true, classId: id, sourceVmid: original });
   });
 
-  it('is what students are cloned from, and stays when the class is deleted', async () => {
+  it('clones student VMs from the registered base and keeps it when the class is deleted', async () => {
     const { id } = await open();
     await register(id, { writeMarker: true });
     await classroom.finish(classroom.classes.deployClass({ classId: id, students: 4, trigger: 'COMMAND' }));
@@ -85,26 +85,26 @@ describe('registerClassTemplate', () => {
   });
 
   it.each([
-    ['a template with its marker is a base of no class', true, { isClassTemplate: true, classId: null }],
+    ['a marked template remains a base without a class', true, { isClassTemplate: true, classId: null }],
     [
-      'one without is an original again',
+      'an unmarked template becomes an original again',
       false,
       { isClassTemplate: false, isReplica: false, sourceVmid: null, classId: null },
     ],
-  ])('leaves no class behind when the class is deleted: %s', async (_what, writeMarker, expected) => {
+  ])('releases the base when the class is deleted: %s', async (_title, writeMarker, expected) => {
     const { id } = await open();
     await register(id, { writeMarker });
     await classroom.finish(classroom.classes.deployClass({ classId: id, trigger: 'COMMAND' }));
     await classroom.finish(classroom.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
     const find = () => classroom.store.prisma.template.findFirstOrThrow({ where: { vmid: base } });
-    // What its marker says is known again after the next scan.
+    // The next scan restores the lineage from the marker.
     const released = { isClassTemplate: false, isReplica: false, sourceVmid: null, classId: null };
     expect(await find()).toMatchObject({ state: 'PRESENT', ...released });
     await classroom.drive(classroom.replicator.scan(clusterId));
     expect(await find()).toMatchObject({ state: 'PRESENT', ...expected });
   });
 
-  it('leaves none behind when a class is deleted that was never deployed', async () => {
+  it('releases the base when a class that was never deployed is deleted', async () => {
     const { id } = await open();
     await register(id);
     await classroom.drive(classroom.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
@@ -118,18 +118,18 @@ describe('registerClassTemplate', () => {
   });
 
   it.each([
-    ['a machine', { vmid: unmanagedVmid }, 'NOT_A_TEMPLATE'],
+    ['a guest that is not a template', { vmid: unmanagedVmid }, 'NOT_A_TEMPLATE'],
     ['a guest on another node', { node: 'pve2' }, 'GUEST_NOT_FOUND'],
     ['an unknown source', { sourceVmid: 4711 }, 'SOURCE_NOT_FOUND'],
-    ['its own source', { sourceVmid: base }, 'INVALID_INPUT'],
+    ['a template as its own source', { sourceVmid: base }, 'INVALID_INPUT'],
     ['an unknown class', { classId: 99 }, 'CLASS_NOT_FOUND'],
     ['an unknown cluster', { clusterId: 'moon' }, 'CLUSTER_NOT_FOUND'],
-  ])('refuses %s', async (_what, change, code) => {
+  ])('rejects %s', async (_title, change, code) => {
     const { id } = await open();
     await expect(register(id, change)).rejects.toMatchObject({ code });
   });
 
-  it('refuses a base of another class', async () => {
+  it('rejects a base of another class', async () => {
     const { id } = await open();
     await register(id);
     const input = { name: 'Other', clusterId, sourceVmid: original } as const;
@@ -137,7 +137,7 @@ describe('registerClassTemplate', () => {
     await expect(register(other.id)).rejects.toMatchObject({ code: 'BELONGS_TO_ANOTHER_CLASS' });
   });
 
-  it('believes the caller on a server that is offline, which refuses everything else', async () => {
+  it('registers without verification in offline mode, where other operations are rejected', async () => {
     const { id } = await open();
     const { store, clock } = classroom;
     const offline = createClassService({

@@ -1,4 +1,4 @@
-/** Two requests about one class at a time: one is served, and of the other nothing is written. */
+/** Tests concurrent requests for a class: one succeeds and the other writes nothing. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { ClassResult } from '../../../../src/features/classes/operations/submission.ts';
 import { createClassService } from '../../../../src/features/classes/service.ts';
@@ -21,9 +21,9 @@ afterEach(() => classroom.close());
 const readClass = () =>
   classroom.store.prisma.class.findUniqueOrThrow({ where: { id: classId }, include: { machines: true } });
 
-/** Asks, lets `meanwhile` happen once the cluster was scanned for it, and returns how it was refused. */
+/** Pauses a request after its cluster scan, runs `meanwhile`, and returns the request's error. */
 async function overtake(
-  ask: (classes: Classroom['classes']) => Promise<ClassResult>,
+  send: (classes: Classroom['classes']) => Promise<ClassResult>,
   meanwhile: () => Promise<unknown>,
 ): Promise<unknown> {
   const { store, clock, client, replicator } = classroom;
@@ -37,7 +37,7 @@ async function overtake(
     random: createRandom(2),
     logger: { info: silent, warn: silent },
     replicator: {
-      submit: (order) => replicator.submit(order),
+      submit: (params) => replicator.submit(params),
       scan: async (id) => {
         const reports = await replicator.scan(id);
         scanned.resolve();
@@ -46,28 +46,28 @@ async function overtake(
       },
     },
   });
-  const asked = ask(slow).catch((error: unknown) => error);
+  const request = send(slow).catch((error: unknown) => error);
   await classroom.drive(scanned.promise);
   await meanwhile();
   gate.resolve();
-  return classroom.drive(asked);
+  return classroom.drive(request);
 }
 
 const reset = () =>
   classroom.finish(classroom.classes.resetStudent({ classId, numbers: [2], trigger: 'MUTATION' }));
 
-it('a class says what is done with it, and its run once more where it is asked for again', async () => {
-  const order = { classId, trigger: 'MUTATION', idempotencyKey: 'one' } as const;
-  const asked = await classroom.drive(classroom.classes.addStudents({ ...order, count: 1 }));
+it('sets the class state on submission and returns the same run for a repeated request', async () => {
+  const params = { classId, trigger: 'MUTATION', idempotencyKey: 'one' } as const;
+  const request = await classroom.drive(classroom.classes.addStudents({ ...params, count: 1 }));
   expect((await readClass()).state).toBe('DEPLOYING');
-  const again = await classroom.drive(classroom.classes.addStudents({ ...order, count: 1 }));
-  expect(again.run?.id).toBe(asked.run?.id);
-  await classroom.finish(Promise.resolve(asked));
-  await classroom.drive(classroom.classes.deleteClass({ ...order, confirm: 'Linux' }));
+  const again = await classroom.drive(classroom.classes.addStudents({ ...params, count: 1 }));
+  expect(again.run?.id).toBe(request.run?.id);
+  await classroom.finish(Promise.resolve(request));
+  await classroom.drive(classroom.classes.deleteClass({ ...params, confirm: 'Linux' }));
   expect((await readClass()).state).toBe('DELETING');
 });
 
-it('students are added to a class that has none yet, and a step left half made tells so', async () => {
+it('adds students to an empty class and reports failed steps as incomplete guests', async () => {
   const input = { name: 'Unix', clusterId, sourceVmid: original, students: 0, teacherMachine: false };
   const empty = await classroom.drive(classroom.classes.createClass(input));
   await classroom.finish(classroom.classes.addStudents({ classId: empty.id, count: 2, trigger: 'MUTATION' }));
@@ -79,15 +79,15 @@ it('students are added to a class that has none yet, and a step left half made t
   const step = { where: { classId: empty.id, kind: 'CLASS_STUDENT' } } as const;
   await classroom.store.prisma.replicationStep.updateMany({ ...step, data: { phase: 'FAILED' } });
   expect(await findIncompleteGuests(classroom.store.prisma, empty.id)).toMatchObject([
-    { vmid: machines[0]?.vmid, message: 'it was left half made' },
-    { vmid: machines[1]?.vmid, message: 'it was left half made' },
+    { vmid: machines[0]?.vmid, message: 'the guest was only partially created' },
+    { vmid: machines[1]?.vmid, message: 'the guest was only partially created' },
   ]);
 });
 
-it('students that were refused are not there when they are asked for again', async () => {
+it('a rejected addStudents request writes nothing and can be repeated', async () => {
   const add = { classId, count: 2, trigger: 'MUTATION' } as const;
-  const refused = await overtake((classes) => classes.addStudents(add), reset);
-  expect(refused).toMatchObject({ code: 'CLASS_BUSY' });
+  const rejected = await overtake((classes) => classes.addStudents(add), reset);
+  expect(rejected).toMatchObject({ code: 'CLASS_BUSY' });
   const { machines, settings, state } = await readClass();
   expect([machines.length, state]).toEqual([3, 'READY']);
   expect(JSON.parse(settings)).toMatchObject({ students: 3 });
@@ -97,7 +97,7 @@ it('students that were refused are not there when they are asked for again', asy
   expect(JSON.parse(after.settings)).toMatchObject({ students: 5 });
 });
 
-it('a class that never had a cluster has nothing to be removed, and is deleted', async () => {
+it('deletes a class that has no cluster without a run', async () => {
   const { id } = await classroom.store.prisma.class.create({ data: { name: 'Paper', state: 'DRAFT' } });
   const { run, plan } = await classroom.drive(
     classroom.classes.deleteClass({ classId: id, trigger: 'MUTATION' }),
@@ -108,22 +108,22 @@ it('a class that never had a cluster has nothing to be removed, and is deleted',
   });
 });
 
-it('a class is not being deleted when its deletion was refused', async () => {
-  const order = { classId, confirm: 'Linux', trigger: 'MUTATION' } as const;
-  const refused = await overtake((classes) => classes.deleteClass(order), reset);
-  expect(refused).toMatchObject({ code: 'CLASS_BUSY' });
+it('a rejected deletion leaves the class state unchanged', async () => {
+  const params = { classId, confirm: 'Linux', trigger: 'MUTATION' } as const;
+  const rejected = await overtake((classes) => classes.deleteClass(params), reset);
+  expect(rejected).toMatchObject({ code: 'CLASS_BUSY' });
   expect((await readClass()).state).toBe('READY');
   await reset();
 });
 
-it('a class that had nothing to be deleted is not deleted once it gets machines', async () => {
+it('rejects deleting an empty class that is deployed concurrently', async () => {
   await classroom.finish(classroom.classes.deleteClass({ classId, confirm: 'Linux', trigger: 'MUTATION' }));
   const input = { name: 'Unix', clusterId, sourceVmid: original, students: 1, teacherMachine: false };
   classId = (await classroom.drive(classroom.classes.createClass(input))).id;
-  const refused = await overtake(
+  const rejected = await overtake(
     (classes) => classes.deleteClass({ classId, trigger: 'MUTATION' }),
     () => classroom.finish(classroom.classes.deployClass({ classId, trigger: 'MUTATION' })),
   );
-  expect(refused).toMatchObject({ code: 'CLASS_BUSY' });
+  expect(rejected).toMatchObject({ code: 'CLASS_BUSY' });
   expect((await readClass()).state).toBe('READY');
 });

@@ -12,34 +12,34 @@ const base = (vmid: number, node: string, sourceGeneration: string | undefined =
   removable: true,
 });
 
-/** By node, what its students' machines are cloned from; and the bases that are made. */
+/** Returns the base chosen for each node and the bases to create. */
 function plan(facts: ClassFacts, nodes: string[], refresh = false) {
-  const fit = computeStorageCapabilities(facts.order, facts.source, facts.nodes);
-  const { make, choices } = planBases(facts, { nodes, fit, refresh });
+  const capabilities = computeStorageCapabilities(facts.spec, facts.source, facts.nodes);
+  const { create, choices } = planBases(facts, { nodes, capabilities, refresh });
   const chosen = [...choices].map(([node, { source, baseKey }]) => [node, source?.vmid ?? baseKey]);
-  return { chosen: Object.fromEntries(chosen), make: make.map(({ key, transfer }) => [key, transfer]) };
+  return { chosen: Object.fromEntries(chosen), create: create.map(({ key, transfer }) => [key, transfer]) };
 }
 
 describe('on local storage', () => {
-  it('each node has a base of its own', () => {
+  it('creates one base per node', () => {
     expect(plan(createClassFacts(), ['pve1', 'pve2'])).toEqual({
       chosen: { pve1: 'base-pve1', pve2: 'base-pve2' },
-      make: [
+      create: [
         ['base-pve1', 'SAME_NODE'],
         ['base-pve2', 'MIGRATE'],
       ],
     });
   });
 
-  it('what is there is used, the present generation first', () => {
+  it('reuses existing bases, preferring the current generation', () => {
     const bases = [base(1, 'pve1', 'old'), base(2, 'pve1'), base(3, 'pve2', 'old')];
     expect(plan(createClassFacts({ bases }), ['pve1', 'pve2', 'pve3'])).toEqual({
       chosen: { pve1: 2, pve2: 3, pve3: 'base-pve3' },
-      make: [['base-pve3', 'MIGRATE']],
+      create: [['base-pve3', 'MIGRATE']],
     });
   });
 
-  it('a refresh wants the present generation, or one that nobody knows', () => {
+  it('a refresh reuses only bases of the current or an unknown generation', () => {
     const bases = [base(1, 'pve1', 'old'), { ...base(2, 'pve2'), sourceGeneration: undefined }];
     const facts = createClassFacts({ bases });
     expect(plan(facts, ['pve1', 'pve2'], true).chosen).toEqual({ pve1: 'base-pve1', pve2: 2 });
@@ -47,10 +47,10 @@ describe('on local storage', () => {
     expect(plan({ ...facts, source }, ['pve1', 'pve2'], true).chosen).toEqual({ pve1: 1, pve2: 2 });
   });
 
-  it('a replica of the original that is there saves the way', () => {
+  it('avoids a migration if the node has a replica of the original', () => {
     const { source } = createClassFacts();
     const replicas = [{ vmid: 9001, node: 'pve2', generation }];
-    expect(plan(createClassFacts({ source: { ...source, replicas } }), ['pve2', 'pve3']).make).toEqual([
+    expect(plan(createClassFacts({ source: { ...source, replicas } }), ['pve2', 'pve3']).create).toEqual([
       ['base-pve2', 'SAME_NODE'],
       ['base-pve3', 'MIGRATE'],
     ]);
@@ -64,17 +64,17 @@ describe('on shared storage', () => {
   ])('one base serves %j', (nodes, key, transfer) => {
     expect(plan(shareStorage(createClassFacts()), nodes)).toEqual({
       chosen: Object.fromEntries(nodes.map((node) => [node, key])),
-      make: [[key, transfer]],
+      create: [[key, transfer]],
     });
   });
 
-  it('of several the present one counts, then the one on the node', () => {
+  it('prefers a base of the current generation, then a base on the same node', () => {
     const bases = [base(1, 'pve1'), base(2, 'pve2'), base(3, 'pve3', 'old')];
     const facts = shareStorage(createClassFacts({ bases }));
     expect(plan(facts, ['pve1', 'pve2', 'pve3']).chosen).toEqual({ pve1: 1, pve2: 2, pve3: 1 });
   });
 
-  it('a base on a node that is off serves nobody', () => {
+  it('ignores a base on an offline node', () => {
     const nodes = [createNodeFacts('pve1'), createNodeFacts('pve2', { online: false })];
     const facts = shareStorage(createClassFacts({ bases: [base(2, 'pve2')], nodes }));
     expect(plan(facts, ['pve1']).chosen).toEqual({ pve1: 'base-pve1' });

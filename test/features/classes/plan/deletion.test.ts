@@ -7,7 +7,7 @@ function createGuest(change: Partial<ClassGuest> & { vmid: number }): ClassGuest
     role: 'STUDENT',
     node: 'pve1',
     name: `g${change.vmid}`,
-    madeHere: true,
+    managed: true,
     status: 'OURS',
     ...change,
   };
@@ -21,7 +21,7 @@ const guests: fc.Arbitrary<ClassGuest[]> = fc
     fc.integer({ min: 1, max: 3 }),
     fc.array(
       fc.record({
-        madeHere: fc.boolean(),
+        managed: fc.boolean(),
         status: fc.constantFrom('OURS', 'OTHER', 'GONE', 'UNSEEN'),
         base: fc.nat(3),
         known: fc.boolean(),
@@ -32,20 +32,20 @@ const guests: fc.Arbitrary<ClassGuest[]> = fc
     fc.boolean(),
   )
   .map(([count, machines, foreign, detected]) => {
-    const made = machines.map(({ base: index, known, ...rest }, place) =>
+    const created = machines.map(({ base: index, known, ...rest }, place) =>
       createGuest({ vmid: 300 + place, baseVmid: known ? 200 + (index % count) : undefined, ...rest }),
     );
     const bases = Array.from({ length: count }, (_, index) => {
-      const own = made.filter(({ baseVmid, status }) => baseVmid === 200 + index && status !== 'GONE');
+      const own = created.filter(({ baseVmid, status }) => baseVmid === 200 + index && status !== 'GONE');
       const others = foreign.filter((vmid) => vmid % count === index);
       const children = [...(detected ? own.map(({ vmid }) => vmid) : []), ...others];
       return createGuest({ vmid: 200 + index, role: 'BASE', children });
     });
-    return [...made, ...bases];
+    return [...created, ...bases];
   });
 
 describe('planDeletion', () => {
-  it('removes machines, then the base they hang on', () => {
+  it('removes VMs before their base', () => {
     const plan = planDeletion({
       guestKind: 'qemu',
       guests: [base, createGuest({ vmid: 300, role: 'TEACHER' }), ...students],
@@ -55,7 +55,7 @@ describe('planDeletion', () => {
     expect(plan.keep).toEqual([]);
   });
 
-  it('has a base wait for each student that hangs on it, or may, and for nobody else', () => {
+  it('makes a base wait only for student VMs that may depend on it', () => {
     const others = [
       createGuest({ vmid: 303 }),
       createGuest({ vmid: 304, baseVmid: 201 }),
@@ -69,48 +69,48 @@ describe('planDeletion', () => {
     });
   });
 
-  it('leaves what an administrator attached, and the base it hangs on', () => {
-    const attached = createGuest({ vmid: 301, madeHere: false, baseVmid: 200 });
+  it('keeps an attached guest and its base', () => {
+    const attached = createGuest({ vmid: 301, managed: false, baseVmid: 200 });
     const plan = planDeletion({ guestKind: 'qemu', guests: [base, attached, students[1] ?? base] });
     expect(plan.remove.map(({ vmid }) => vmid)).toEqual([302]);
     expect(plan.keep).toMatchObject([
-      { vmid: 301, reason: 'NOT_MADE_HERE' },
+      { vmid: 301, reason: 'NOT_MANAGED' },
       { vmid: 200, reason: 'STILL_IN_USE' },
     ]);
   });
 
-  it('leaves a guest that took the id of one of ours, and says so', () => {
+  it('keeps and reports a guest that reuses a managed VMID', () => {
     const plan = planDeletion({ guestKind: 'qemu', guests: [createGuest({ vmid: 301, status: 'OTHER' })] });
-    expect(plan).toMatchObject({ remove: [], keep: [{ vmid: 301, reason: 'NOT_OURS_ANY_MORE' }] });
+    expect(plan).toMatchObject({ remove: [], keep: [{ vmid: 301, reason: 'NO_LONGER_MANAGED' }] });
   });
 
-  it('tries again what could not be told, and nothing that is settled', () => {
+  it('attempts removal only for guests whose status is unknown', () => {
     const guests = [
       createGuest({ vmid: 301, status: 'UNSEEN' }),
       createGuest({ vmid: 302, status: 'OTHER' }),
       createGuest({ vmid: 303, status: 'GONE' }),
-      createGuest({ vmid: 304, madeHere: false }),
+      createGuest({ vmid: 304, managed: false }),
     ];
     const { remove, attempt } = planDeletion({ guestKind: 'qemu', guests });
     expect([remove, attempt.map(({ vmid }) => vmid)]).toEqual([[], [301]]);
   });
 
-  it('removes or keeps every guest, and each once', () => {
+  it('lists every guest exactly once, as removed or kept', () => {
     fc.assert(
-      fc.property(guests, (given) => {
-        const { remove, keep } = planDeletion({ guestKind: 'qemu', guests: given });
+      fc.property(guests, (inputs) => {
+        const { remove, keep } = planDeletion({ guestKind: 'qemu', guests: inputs });
         const seen = [...remove, ...keep].map(({ vmid }) => vmid).toSorted((a, b) => a - b);
-        expect(seen).toEqual(given.map(({ vmid }) => vmid).toSorted((a, b) => a - b));
+        expect(seen).toEqual(inputs.map(({ vmid }) => vmid).toSorted((a, b) => a - b));
       }),
     );
   });
 
-  it('removes nothing but what was made here and still is ours', () => {
+  it('removes only guests that Template Hub created and still manages', () => {
     fc.assert(
-      fc.property(guests, (given) => {
-        for (const { vmid } of planDeletion({ guestKind: 'qemu', guests: given }).remove) {
-          expect(given.find((guest) => guest.vmid === vmid)).toMatchObject({
-            madeHere: true,
+      fc.property(guests, (inputs) => {
+        for (const { vmid } of planDeletion({ guestKind: 'qemu', guests: inputs }).remove) {
+          expect(inputs.find((guest) => guest.vmid === vmid)).toMatchObject({
+            managed: true,
             status: 'OURS',
           });
         }
@@ -118,18 +118,18 @@ describe('planDeletion', () => {
     );
   });
 
-  it('removes a base only after all that hangs on it', () => {
+  it('removes a base only after all its linked clones', () => {
     fc.assert(
-      fc.property(guests, (given) => {
-        const { remove } = planDeletion({ guestKind: 'qemu', guests: given });
+      fc.property(guests, (inputs) => {
+        const { remove } = planDeletion({ guestKind: 'qemu', guests: inputs });
         const removed = new Set(remove.map(({ vmid }) => vmid));
         for (const { vmid, after, role } of remove.filter((removal) => removal.role === 'BASE')) {
           expect(role).toBe('BASE');
-          const hanging = given.filter(({ baseVmid, status }) => baseVmid === vmid && status !== 'GONE');
+          const dependents = inputs.filter(({ baseVmid, status }) => baseVmid === vmid && status !== 'GONE');
           expect(
-            hanging.every((guest) => removed.has(guest.vmid) && after.includes(`remove-${guest.vmid}`)),
+            dependents.every((guest) => removed.has(guest.vmid) && after.includes(`remove-${guest.vmid}`)),
           ).toBe(true);
-          const children = given.find((guest) => guest.vmid === vmid)?.children ?? [];
+          const children = inputs.find((guest) => guest.vmid === vmid)?.children ?? [];
           expect(children.every((child) => removed.has(child))).toBe(true);
         }
       }),

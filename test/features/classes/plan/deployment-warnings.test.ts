@@ -15,50 +15,50 @@ const guest = (role: PlannedGuest['role'], node: string, bytes = 0): PlannedGues
   bytes,
 });
 
-function warn(facts: ClassFacts, make: PlannedGuest[] = [], overcommitted = 0): string[] {
+function warn(facts: ClassFacts, create: PlannedGuest[] = [], overcommitted = 0): string[] {
   return listWarnings(facts, {
-    make,
+    create,
     overcommitted,
-    fit: computeStorageCapabilities(facts.order, facts.source, facts.nodes),
+    capabilities: computeStorageCapabilities(facts.spec, facts.source, facts.nodes),
   });
 }
 
-it('nothing is warned of where all is well', () => {
+it('returns no warnings for a valid deployment', () => {
   expect(warn(createClassFacts(), [guest('BASE', 'pve1', gib), guest('STUDENT', 'pve1')])).toEqual([]);
 });
 
-it('a template without a disk, or with a CD drive alone', () => {
+it('warns if the template has no disk', () => {
   const { source } = createClassFacts();
   const drives = [{ drive: 'ide2', use: 'CD', storage: 'local-lvm' }] as const;
   expect(warn(createClassFacts({ source: { ...source, drives } }))).toEqual([
-    'debian (9000) has no disk, and neither will the machines of the class.',
+    'debian (9000) has no disk, so the VMs of the class will have none either.',
   ]);
 });
 
-it('memory that does not suffice', () => {
-  expect(warn(createClassFacts(), [], 1)).toEqual([expect.stringContaining('for 1 of the machines')]);
+it('warns about insufficient memory', () => {
+  expect(warn(createClassFacts(), [], 1)).toEqual([expect.stringContaining('for 1 of the VMs')]);
 });
 
-describe('what a node lacks for a start', () => {
+describe('a node that cannot start VMs', () => {
   const nodes = [createNodeFacts('pve1', { startBlockers: ['no vmbr1 on pve1'] }), createNodeFacts('pve2')];
-  const { order } = createClassFacts();
-  const used = ['no vmbr1 on pve1: machines there do not start before it has.'];
-  const leftOut = ['no vmbr1 on pve1: no machine is placed there.'];
+  const { spec } = createClassFacts();
+  const used = ['no vmbr1 on pve1: VMs on this node cannot start until this is fixed.'];
+  const leftOut = ['no vmbr1 on pve1: no VMs are placed on this node.'];
 
   it.each([
-    ['machines there', {}, [guest('STUDENT', 'pve1')], used],
-    ['a teacher there', {}, [guest('TEACHER', 'pve1')], used],
-    ['a base alone there', {}, [guest('BASE', 'pve1')], []],
-    ['machines elsewhere', {}, [guest('STUDENT', 'pve2')], []],
-    ['machines elsewhere that are started', { start: true }, [guest('STUDENT', 'pve2')], leftOut],
-    ['nodes that were named', { start: true, nodes: ['pve2'] }, [guest('STUDENT', 'pve2')], []],
-    ['nothing to be made', { start: true }, [], []],
-  ])('%s', (_, change, make, warnings) => {
-    expect(warn(createClassFacts({ nodes, order: { ...order, ...change } }), make)).toEqual(warnings);
+    ['warns if the node gets student VMs', {}, [guest('STUDENT', 'pve1')], used],
+    ['warns if the node gets the teacher VM', {}, [guest('TEACHER', 'pve1')], used],
+    ['does not warn if the node gets only a base', {}, [guest('BASE', 'pve1')], []],
+    ['does not warn if the VMs are on other nodes', {}, [guest('STUDENT', 'pve2')], []],
+    ['warns that the node is skipped if the VMs must start', { start: true }, [guest('STUDENT', 'pve2')], leftOut],
+    ['does not warn if other nodes were requested', { start: true, nodes: ['pve2'] }, [guest('STUDENT', 'pve2')], []],
+    ['does not warn if nothing is created', { start: true }, [], []],
+  ])('%s', (_, change, create, warnings) => {
+    expect(warn(createClassFacts({ nodes, spec: { ...spec, ...change } }), create)).toEqual(warnings);
   });
 });
 
-describe('room for full copies', () => {
+describe('free space for full clones', () => {
   const nodes = ['pve1', 'pve2'].map((name) =>
     createNodeFacts(name, { storages: [createStorageFacts({ available: 2 * gib })] }),
   );
@@ -67,16 +67,16 @@ describe('room for full copies', () => {
     [[guest('BASE', 'pve1', 2 * gib)], 0],
     [[guest('BASE', 'pve1', 2 * gib), guest('TEACHER', 'pve1', 1)], 1],
     [[guest('BASE', 'pve1', 2 * gib), guest('TEACHER', 'pve2', 1)], 0],
-  ])('%#', (make, count) => {
-    expect(warn(createClassFacts({ nodes }), make)).toHaveLength(count);
+  ])('warns only if the clones on a node exceed its free space (case %#)', (create, count) => {
+    expect(warn(createClassFacts({ nodes }), create)).toHaveLength(count);
   });
 
-  it('is looked for on the storage that was asked for', () => {
-    const { order } = createClassFacts();
+  it('checks the requested storage and ignores unknown free space', () => {
+    const { spec } = createClassFacts();
     const storages = [createStorageFacts({ available: 0 }), createStorageFacts({ name: 'big' })];
     const facts = createClassFacts({
       nodes: [createNodeFacts('pve1', { storages })],
-      order: { ...order, storage: 'big' },
+      spec: { ...spec, storage: 'big' },
     });
     expect(warn(facts, [guest('BASE', 'pve1', gib)])).toEqual([]);
     const unknown = [createNodeFacts('pve1', { storages: [createStorageFacts({ available: undefined })] })];
@@ -88,10 +88,10 @@ it.each([
   ['lvm', 'first', 1],
   ['lvm', undefined, 0],
   ['lvmthin', 'first', 0],
-])('snapshots on %s: %s', (type, snapshot, count) => {
-  const { order, source } = createClassFacts();
+])('checks snapshot support on %s (snapshot: %s)', (type, snapshot, count) => {
+  const { spec, source } = createClassFacts();
   const nodes = [createNodeFacts('pve1', { storages: [createStorageFacts({ type })] })];
-  const facts = { order: { ...order, snapshot }, source: { ...source, baseVolumes: false }, nodes };
+  const facts = { spec: { ...spec, snapshot }, source: { ...source, baseVolumes: false }, nodes };
   expect(warn(createClassFacts(facts))).toHaveLength(count);
 });
 
@@ -100,9 +100,9 @@ it.each([
   ['old', 'STUDENT', 0],
   [generation, 'BASE', 0],
   [undefined, 'BASE', 0],
-] as const)('bases made from %s beside a new %s', (sourceGeneration, role, count) => {
+] as const)('checks for mixed generations with a base from %s and a new %s', (sourceGeneration, role, count) => {
   const bases = [{ vmid: 10_001, node: 'pve1', name: 'base', sourceGeneration, removable: true }];
   const warnings = warn(createClassFacts({ bases }), [guest(role, 'pve1')]);
   expect(warnings).toHaveLength(count);
-  for (const warning of warnings) expect(warning).toContain('new bases differ from 10001');
+  for (const warning of warnings) expect(warning).toContain('will differ from the existing ones (10001)');
 });

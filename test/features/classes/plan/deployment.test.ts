@@ -11,10 +11,10 @@ import {
   shareStorage,
 } from '../support/facts.ts';
 
-const whole = { students: 30, teacher: true };
+const complete = { students: 30, teacher: true };
 
 function countByNode(plan: ReturnType<typeof planDeployment>): number[] {
-  const nodes = plan.make.filter(({ role }) => role === 'STUDENT').map(({ node }) => node);
+  const nodes = plan.create.filter(({ role }) => role === 'STUDENT').map(({ node }) => node);
   return [...Map.groupBy(nodes, (node) => node).values()].map((group) => group.length);
 }
 
@@ -35,25 +35,25 @@ const clusters: fc.Arbitrary<ClassFacts> = fc
   });
 
 describe('planDeployment of a class of 30 on 3 nodes', () => {
-  it('takes a range that has just as many ids as it needs, and none that has one less', () => {
+  it('accepts a VMID range of exactly the required size and rejects a smaller one', () => {
     const facts = createClassFacts();
-    const needed = planDeployment(facts, whole).make.length;
+    const needed = planDeployment(facts, complete).create.length;
     const planIn = (size: number) => {
       const vmids = { first: 70_000, last: 70_000 + size - 1 };
-      return planDeployment({ ...facts, order: { ...facts.order, vmids } }, whole);
+      return planDeployment({ ...facts, spec: { ...facts.spec, vmids } }, complete);
     };
-    expect(planIn(needed).make).toHaveLength(needed);
-    expect(() => planIn(needed - 1)).toThrow(`needs ${needed} ids`);
+    expect(planIn(needed).create).toHaveLength(needed);
+    expect(() => planIn(needed - 1)).toThrow(`needs ${needed} VMIDs`);
   });
 
-  it('on local storage makes a base on each node and links each student on its own node', () => {
-    const plan = planDeployment(createClassFacts(), whole);
-    expect(plan.make.map(({ role }) => role)).toEqual([
+  it('creates a base on each node and clones students locally on local storage', () => {
+    const plan = planDeployment(createClassFacts(), complete);
+    expect(plan.create.map(({ role }) => role)).toEqual([
       ...Array.from({ length: 3 }, () => 'BASE'),
       'TEACHER',
       ...Array.from({ length: 30 }, () => 'STUDENT'),
     ]);
-    const students = plan.make.filter(({ role }) => role === 'STUDENT');
+    const students = plan.create.filter(({ role }) => role === 'STUDENT');
     expect(
       students.every(
         ({ full, transfer, node, baseKey }) =>
@@ -64,12 +64,12 @@ describe('planDeployment of a class of 30 on 3 nodes', () => {
     expect(plan.warnings).toEqual([]);
   });
 
-  it('on shared storage makes one base, on the node of the original, and hands the clones over', () => {
-    const plan = planDeployment(shareStorage(createClassFacts()), whole);
-    expect(plan.make.filter(({ role }) => role === 'BASE')).toMatchObject([
+  it('creates one base and clones directly to the target nodes on shared storage', () => {
+    const plan = planDeployment(shareStorage(createClassFacts()), complete);
+    expect(plan.create.filter(({ role }) => role === 'BASE')).toMatchObject([
       { node: 'pve1', transfer: 'SAME_NODE', full: true },
     ]);
-    const students = plan.make.filter(({ role }) => role === 'STUDENT');
+    const students = plan.create.filter(({ role }) => role === 'STUDENT');
     expect(
       students.every(({ transfer, node }) => transfer === (node === 'pve1' ? 'SAME_NODE' : 'TARGET')),
     ).toBe(true);
@@ -77,25 +77,25 @@ describe('planDeployment of a class of 30 on 3 nodes', () => {
     expect(countByNode(plan)).toEqual([10, 10, 10]);
   });
 
-  it('takes the bytes from a replica of the original that is on the node already', () => {
+  it('clones the base from a replica that is already on the node', () => {
     const facts = createClassFacts();
     const replica = { vmid: 9101, node: 'pve2', generation: 'x' };
-    const plan = planDeployment({ ...facts, source: { ...facts.source, replicas: [replica] } }, whole);
-    expect(plan.make.find(({ key }) => key === 'base-pve2')).toMatchObject({
+    const plan = planDeployment({ ...facts, source: { ...facts.source, replicas: [replica] } }, complete);
+    expect(plan.create.find(({ key }) => key === 'base-pve2')).toMatchObject({
       transfer: 'SAME_NODE',
       copy: replica,
     });
-    expect(plan.make.find(({ key }) => key === 'base-pve3')).toMatchObject({ transfer: 'MIGRATE' });
+    expect(plan.create.find(({ key }) => key === 'base-pve3')).toMatchObject({ transfer: 'MIGRATE' });
   });
 });
 
-describe('the teacher’s machine', () => {
+describe('teacher VM placement', () => {
   const place = (...nodes: ReturnType<typeof createNodeFacts>[]) => {
     const plan = planDeployment(createClassFacts({ nodes }), { students: 0, teacher: true });
-    return plan.make.find(({ role }) => role === 'TEACHER')?.node;
+    return plan.create.find(({ role }) => role === 'TEACHER')?.node;
   };
 
-  it('is beside the original, else where most memory is free', () => {
+  it('prefers the node of the original, then the node with the most free memory', () => {
     const unknown = createNodeFacts('pve2', { freeMemory: undefined });
     const [small, large] = [createNodeFacts('pve3', { freeMemory: gib }), createNodeFacts('pve4')];
     expect(place(small, large, createNodeFacts('pve1'))).toBe('pve1');
@@ -105,26 +105,26 @@ describe('the teacher’s machine', () => {
   });
 });
 
-it('more students are like those before them, though the original was built anew since', () => {
+it('clones added students from the existing bases even if the original was rebuilt', () => {
   const before = applyPlan(
     createClassFacts(),
     planDeployment(createClassFacts(), { students: 3, teacher: false }),
   );
   const facts = { ...before, source: { ...before.source, generation: 'fedcba9876543210' } };
-  const { make } = planDeployment(facts, { students: 6, teacher: false });
-  expect(make.map(({ role }) => role)).toEqual(['STUDENT', 'STUDENT', 'STUDENT']);
-  expect(make.every(({ source }) => before.bases.some(({ vmid }) => vmid === source?.vmid))).toBe(true);
+  const { create } = planDeployment(facts, { students: 6, teacher: false });
+  expect(create.map(({ role }) => role)).toEqual(['STUDENT', 'STUDENT', 'STUDENT']);
+  expect(create.every(({ source }) => before.bases.some(({ vmid }) => vmid === source?.vmid))).toBe(true);
 });
 
-it('more students go where fewest are', () => {
+it('places added students on the nodes with the fewest students', () => {
   const facts = createClassFacts();
   const few = planDeployment({ ...facts, nodes: facts.nodes.slice(0, 1) }, { students: 4, teacher: false });
   const more = planDeployment({ ...applyPlan(facts, few) }, { students: 12, teacher: false });
   expect(countByNode(more)).toEqual([4, 4]);
 });
 
-describe('planDeployment refuses before it begins', () => {
-  it('what storage cannot link, and asks for allowFullClones', () => {
+describe('planDeployment validation', () => {
+  it('requires allowFullClones if the storage does not support linked clones', () => {
     const facts = createClassFacts();
     const thick = createStorageFacts({ name: 'vg', type: 'lvm' });
     const onThick = {
@@ -137,29 +137,29 @@ describe('planDeployment refuses before it begins', () => {
       },
       nodes: facts.nodes.map((node) => ({ ...node, storages: [thick] })),
     };
-    expect(() => planDeployment(onThick, whole)).toThrow(
-      /vg \(lvm\) cannot make linked clones.*allowFullClones/,
+    expect(() => planDeployment(onThick, complete)).toThrow(
+      /vg \(lvm\) does not support linked clones.*allowFullClones/,
     );
-    const allowed = { ...onThick, order: { ...onThick.order, allowFullClones: true } };
-    const students = planDeployment(allowed, whole).make.filter(({ role }) => role === 'STUDENT');
+    const allowed = { ...onThick, spec: { ...onThick.spec, allowFullClones: true } };
+    const students = planDeployment(allowed, complete).create.filter(({ role }) => role === 'STUDENT');
     expect(students.every(({ full, bytes }) => full && bytes === 8 * gib)).toBe(true);
   });
 
-  it('what Proxmox says cannot be linked, whatever the type', () => {
+  it('rejects a source that Proxmox cannot link, regardless of storage type', () => {
     const facts = createClassFacts();
-    const refused = { ...facts, source: { ...facts.source, canLink: false } };
-    expect(() => planDeployment(refused, whole)).toThrow(
+    const rejected = { ...facts, source: { ...facts.source, canLink: false } };
+    expect(() => planDeployment(rejected, complete)).toThrow(
       expect.objectContaining({ code: 'LINKED_CLONES_NOT_POSSIBLE' }),
     );
   });
 
-  it('a range that is too small', () => {
+  it('rejects a VMID range that is too small', () => {
     const facts = createClassFacts();
-    const small = { ...facts, order: { ...facts.order, vmids: { first: 10_000, last: 10_032 } } };
-    expect(() => planDeployment(small, whole)).toThrow(/needs 34 ids, and its range 10000–10032 has 33 free/);
+    const small = { ...facts, spec: { ...facts.spec, vmids: { first: 10_000, last: 10_032 } } };
+    expect(() => planDeployment(small, complete)).toThrow(/needs 34 VMIDs, but its range 10000–10032 has only 33 free/);
   });
 
-  it('a node that was asked for and cannot', () => {
+  it('rejects a requested node that is unusable', () => {
     const facts = createClassFacts({
       nodes: [
         createNodeFacts('pve1'),
@@ -170,24 +170,24 @@ describe('planDeployment refuses before it begins', () => {
     for (const [node, reason] of Object.entries({
       pve2: 'does not exist on',
       pve3: 'not online',
-      pve4: 'no node',
+      pve4: 'does not exist in the cluster',
     })) {
-      const asked = { ...facts, order: { ...facts.order, nodes: ['pve1', node] } };
-      expect(() => planDeployment(asked, whole)).toThrow(new RegExp(`pve.*${reason}`));
+      const request = { ...facts, spec: { ...facts.spec, nodes: ['pve1', node] } };
+      expect(() => planDeployment(request, complete)).toThrow(new RegExp(`pve.*${reason}`));
     }
-    expect(countByNode(planDeployment(facts, whole))).toEqual([30]);
+    expect(countByNode(planDeployment(facts, complete))).toEqual([30]);
   });
 
-  it('a cluster without any node that can', () => {
+  it('rejects a cluster without a usable node', () => {
     const facts = createClassFacts({
       nodes: [createNodeFacts('pve1', { storages: [createStorageFacts({ usable: false })] })],
     });
-    expect(() => planDeployment(facts, whole)).toThrow(expect.objectContaining({ code: 'NO_NODE' }));
+    expect(() => planDeployment(facts, complete)).toThrow(expect.objectContaining({ code: 'NO_NODE' }));
   });
 });
 
 describe('planDeployment', () => {
-  it('puts the teacher where most memory is free when the original’s node cannot', () => {
+  it('places the teacher VM by free memory if the source node is offline', () => {
     const nodes = [
       createNodeFacts('pve1', { online: false }),
       createNodeFacts('pve2', { freeMemory: undefined }),
@@ -198,33 +198,33 @@ describe('planDeployment', () => {
     const inAnyOrder = fc.shuffledSubarray(nodes, { minLength: nodes.length });
     fc.assert(
       fc.property(inAnyOrder, (shuffled) => {
-        const { make } = planDeployment(createClassFacts({ nodes: shuffled }), {
+        const { create } = planDeployment(createClassFacts({ nodes: shuffled }), {
           students: 0,
           teacher: true,
         });
-        expect(make).toMatchObject([{ role: 'TEACHER', node: 'pve4' }]);
+        expect(create).toMatchObject([{ role: 'TEACHER', node: 'pve4' }]);
       }),
     );
   });
 
-  it('puts the teacher beside a replica when the original’s node cannot', () => {
+  it('places the teacher VM on a node with a replica if the source node is offline', () => {
     const nodes = ['pve1', 'pve2', 'pve3'].map((name) => createNodeFacts(name, { online: name !== 'pve1' }));
     const facts = createClassFacts({ nodes });
     const source = { ...facts.source, replicas: [{ vmid: 9100, node: 'pve3', generation: 'a' }] };
-    const { make } = planDeployment({ ...facts, source }, { students: 0, teacher: true });
-    expect(make).toMatchObject([{ role: 'TEACHER', node: 'pve3' }]);
+    const { create } = planDeployment({ ...facts, source }, { students: 0, teacher: true });
+    expect(create).toMatchObject([{ role: 'TEACHER', node: 'pve3' }]);
   });
 
-  it('is done when it is done: the same request again plans nothing', () => {
+  it('plans nothing when a completed request is repeated', () => {
     fc.assert(
       fc.property(clusters, fc.nat(40), fc.boolean(), (facts, students, teacher) => {
         const after = applyPlan(facts, planDeployment(facts, { students, teacher }));
-        expect(planDeployment(after, { students, teacher }).make).toEqual([]);
+        expect(planDeployment(after, { students, teacher }).create).toEqual([]);
       }),
     );
   });
 
-  it('makes each missing student once, whatever was there', () => {
+  it('creates each missing student VM exactly once', () => {
     fc.assert(
       fc.property(
         clusters,
@@ -236,8 +236,8 @@ describe('planDeployment', () => {
             ...deployed,
             students: deployed.students.filter(({ number }) => !lost.includes(number)),
           };
-          const { make } = planDeployment(broken, { students, teacher: false });
-          expect(make.flatMap(({ number = [] }) => number)).toEqual(
+          const { create } = planDeployment(broken, { students, teacher: false });
+          expect(create.flatMap(({ number = [] }) => number)).toEqual(
             lost.filter((n) => n <= students).toSorted((a, b) => a - b),
           );
         },
@@ -245,14 +245,14 @@ describe('planDeployment', () => {
     );
   });
 
-  it('links a student to a base on its own node, or to one that every node reads', () => {
+  it('links each student VM to a base on its node or on shared storage', () => {
     fc.assert(
       fc.property(clusters, fc.nat(40), (facts, students) => {
-        const { make } = planDeployment(facts, { students, teacher: true });
-        const bases = make.filter(({ role }) => role === 'BASE');
+        const { create } = planDeployment(facts, { students, teacher: true });
+        const bases = create.filter(({ role }) => role === 'BASE');
         const shared = facts.nodes.every(({ storages }) => storages.every((storage) => storage.shared));
         expect(bases.length).toBeLessThanOrEqual(shared ? 1 : facts.nodes.length);
-        for (const student of make.filter(({ role }) => role === 'STUDENT')) {
+        for (const student of create.filter(({ role }) => role === 'STUDENT')) {
           const base = bases.find(({ key }) => key === student.baseKey);
           expect(base?.node === student.node || shared).toBe(true);
           expect(student.full).toBe(false);
@@ -271,13 +271,13 @@ describe('planDeployment', () => {
     );
   });
 
-  it('warns of memory, of space and of an original that was rebuilt', () => {
+  it('warns about low memory, low disk space and a rebuilt original', () => {
     const tight = [createStorageFacts({ available: gib })];
     const facts = createClassFacts({
       nodes: [createNodeFacts('pve1', { freeMemory: gib, storages: tight })],
       bases: [{ vmid: 10_050, node: 'pve2', name: 'old', sourceGeneration: 'other', removable: true }],
     });
     const { warnings } = planDeployment(facts, { students: 2, teacher: false });
-    expect(warnings.join('\n')).toMatch(/memory does not suffice for 1 .*\n.*bytes free.*\n.*rebuilt/);
+    expect(warnings.join('\n')).toMatch(/not enough free memory for 1 .*\n.*bytes free.*\n.*rebuilt/);
   });
 });

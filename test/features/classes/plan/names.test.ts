@@ -8,7 +8,7 @@ import {
   formatTeacherName,
 } from '../../../../src/features/classes/plan/names.ts';
 
-/** The rule that Proxmox has for names of machines. */
+/** The Proxmox format for VM names. */
 const hostName = /^(?:[A-Za-z0-9](?:[A-Za-z0-9-]*[A-Za-z0-9])?\.)*[A-Za-z0-9](?:[A-Za-z0-9-]*[A-Za-z0-9])?$/;
 
 const patterns = fc.constantFrom(
@@ -19,7 +19,7 @@ const patterns = fc.constantFrom(
   'x-<class>-<teacher>-<n>-y',
 );
 
-describe('nameStudent', () => {
+describe('formatStudentName', () => {
   it.each([
     ['<class>-<n>', 'Linux 101', 7, 'Linux-101-7'],
     ['<class>-<nn>', 'Einführung Größe', 3, 'Einfuhrung-Grosse-03'],
@@ -27,24 +27,24 @@ describe('nameStudent', () => {
     ['pc<n>.<class>', '-- C++ --', 1, 'pc1.C'],
     ['<class>-<n>', 'web--2024', 1, 'web--2024-1'],
     ['<class>-<n>', '中文', 2, 'class-2'],
-  ])('%s of %s is a host name', (pattern, className, number, name) => {
+  ])('formats pattern %s for class %s as a host name', (pattern, className, number, name) => {
     expect(formatStudentName(pattern, { class: className, teacher: 'ada', number })).toBe(name);
   });
 
-  it('is cut no further than needed', () => {
+  it('truncates a long name to exactly the maximum length', () => {
     const name = formatStudentName('<class>-<n>', { class: 'x'.repeat(100), number: 1 });
     expect(name).toBe(`${'x'.repeat(maxNameLength - 2)}-1`);
   });
 
-  it('always gives what Proxmox takes', () => {
+  it('always returns a valid Proxmox name', () => {
     fc.assert(
       fc.property(
         patterns,
         fc.string({ unit: 'grapheme' }),
         fc.string(),
         fc.integer({ min: 1, max: 9999 }),
-        (...given) => {
-          const [pattern, className, teacher, number] = given;
+        (...inputs) => {
+          const [pattern, className, teacher, number] = inputs;
           const name = formatStudentName(pattern, { class: className, teacher, number });
           expect(name).toMatch(hostName);
           expect(name.length).toBeLessThanOrEqual(maxNameLength);
@@ -53,16 +53,16 @@ describe('nameStudent', () => {
     );
   });
 
-  it('differs for different numbers, however long the class is called', () => {
+  it('returns distinct names for distinct students, even with a long class name', () => {
     fc.assert(
       fc.property(
         patterns,
         fc.string({ maxLength: 200 }),
         fc.nat(9998),
         fc.nat(9998),
-        (pattern, name, one, other) => {
-          fc.pre(one !== other);
-          const [left, right] = [one, other].map((n) =>
+        (pattern, name, first, other) => {
+          fc.pre(first !== other);
+          const [left, right] = [first, other].map((n) =>
             formatStudentName(pattern, { class: name, teacher: name, number: n + 1 }),
           );
           expect(left).not.toBe(right);
@@ -72,13 +72,13 @@ describe('nameStudent', () => {
   });
 });
 
-describe('nameTeacher and nameBase', () => {
-  it('say what they are', () => {
+describe('formatTeacherName and formatBaseName', () => {
+  it('include the role in the name', () => {
     expect(formatTeacherName('Linux 101')).toBe('Linux-101-teacher');
     expect(formatBaseName('Linux 101', 'pve1')).toBe('Linux-101-base-pve1');
   });
 
-  it('give what Proxmox takes', () => {
+  it('always return a valid Proxmox name', () => {
     fc.assert(
       fc.property(
         fc.string({ unit: 'grapheme', maxLength: 200 }),
@@ -94,17 +94,17 @@ describe('nameTeacher and nameBase', () => {
   });
 });
 
-describe('findPatternFault', () => {
-  it.each(['<class>-<n>', '<nn>', 'Room 3 <nnn>.<class>'])('takes %s', (pattern) => {
+describe('validateNamePattern', () => {
+  it.each(['<class>-<n>', '<nn>', 'Room 3 <nnn>.<class>'])('accepts %s', (pattern) => {
     expect(validateNamePattern(pattern)).toBeUndefined();
   });
 
   it.each([
-    ['<class>', 'so that names differ'],
-    ['<klass>-<n>', '<klass> is not known'],
+    ['<class>', 'so that names are unique'],
+    ['<klass>-<n>', '<klass> is not a valid placeholder'],
     ['<n>/<class>', 'letters, digits'],
-    [`${'x'.repeat(60)}<n>`, 'characters at most'],
-  ])('refuses %s', (pattern, reason) => {
+    [`${'x'.repeat(60)}<n>`, 'must be at most'],
+  ])('rejects %s', (pattern, reason) => {
     expect(validateNamePattern(pattern)).toContain(reason);
   });
 });

@@ -11,43 +11,43 @@ import {
 } from '../support/facts.ts';
 
 const find = (facts: ClassFacts) =>
-  findUsableNodes(facts, computeStorageCapabilities(facts.order, facts.source, facts.nodes)).map(
+  findUsableNodes(facts, computeStorageCapabilities(facts.spec, facts.source, facts.nodes)).map(
     ({ name }) => name,
   );
-const { order, source } = createClassFacts();
+const { spec, source } = createClassFacts();
 const base = { vmid: 10_001, node: 'pve2', name: 'base', removable: true };
 
-describe('a node', () => {
+describe('findUsableNodes', () => {
   it.each<[string, Partial<NodeFacts>, Partial<ClassFacts>, boolean]>([
-    ['as it should be', {}, {}, true],
-    ['that is off', { online: false }, {}, false],
-    ['without the storage', { storages: [createStorageFacts({ name: 'other' })] }, {}, false],
-    ['whose storage is down', { storages: [createStorageFacts({ usable: false })] }, {}, false],
+    ['accepts a healthy node', {}, {}, true],
+    ['rejects an offline node', { online: false }, {}, false],
+    ['rejects a node without the storage', { storages: [createStorageFacts({ name: 'other' })] }, {}, false],
+    ['rejects a node whose storage is unavailable', { storages: [createStorageFacts({ usable: false })] }, {}, false],
     [
-      'of which another storage is down',
+      'ignores an unrelated unavailable storage',
       { storages: [createStorageFacts(), createStorageFacts({ name: 'other', usable: false })] },
       {},
       true,
     ],
-    ['that nothing can be moved to', { migrationBlocker: 'a device' }, {}, false],
-    ['that nothing need be moved to: a base', { migrationBlocker: 'a device' }, { bases: [base] }, true],
+    ['rejects a node with a migration blocker', { migrationBlocker: 'a device' }, {}, false],
+    ['ignores a migration blocker if the node has a base', { migrationBlocker: 'a device' }, { bases: [base] }, true],
     [
-      'that nothing need be moved to: a replica',
+      'ignores a migration blocker if the node has a replica',
       { migrationBlocker: 'a device' },
       { source: { ...source, replicas: [{ vmid: 9001, node: 'pve2', generation }] } },
       true,
     ],
-    ['where machines would not start', { startBlockers: ['no vmbr1'] }, {}, true],
+    ['ignores a start blocker if the VMs are not started', { startBlockers: ['no vmbr1'] }, {}, true],
     [
-      'where they are to start and would not',
+      'rejects a node with a start blocker if the VMs must start',
       { startBlockers: ['no vmbr1'] },
-      { order: { ...order, start: true } },
+      { spec: { ...spec, start: true } },
       false,
     ],
   ])('%s', (_, node, facts, usable) => {
     const nodes = [createNodeFacts('pve1'), createNodeFacts('pve2', node)];
     expect(find(createClassFacts({ ...facts, nodes }))).toEqual(usable ? ['pve1', 'pve2'] : ['pve1']);
-    const named = { order: { ...(facts.order ?? order), nodes: ['pve2'] }, nodes };
+    const named = { spec: { ...(facts.spec ?? spec), nodes: ['pve2'] }, nodes };
     if (usable) expect(find(createClassFacts({ ...facts, ...named }))).toEqual(['pve2']);
     else
       expect(() => find(createClassFacts({ ...facts, ...named }))).toThrow(
@@ -55,22 +55,22 @@ describe('a node', () => {
       );
   });
 
-  it('of shared storage is handed its copies, and nothing is moved', () => {
+  it('ignores migration blockers on shared storage', () => {
     const facts = shareStorage(createClassFacts());
-    const nodes = facts.nodes.map((one) => ({ ...one, migrationBlocker: 'a device' }));
+    const nodes = facts.nodes.map((item) => ({ ...item, migrationBlocker: 'a device' }));
     expect(find({ ...facts, nodes })).toEqual(['pve1', 'pve2', 'pve3']);
   });
 });
 
-it('a node that there is not is refused by name, and none at all with every reason', () => {
-  expect(() => find(createClassFacts({ order: { ...order, nodes: ['pve9'] } }))).toThrow(
-    'there is no node pve9',
+it('names an unknown node in the error, and lists every reason if no node is usable', () => {
+  expect(() => find(createClassFacts({ spec: { ...spec, nodes: ['pve9'] } }))).toThrow(
+    'node pve9 does not exist',
   );
   const nodes = ['pve1', 'pve2'].map((name) => createNodeFacts(name, { online: false }));
   expect(() => find(createClassFacts({ nodes }))).toThrow(/node pve1 is not online; node pve2 is not online/);
 });
 
-it('without the original, nodes are left that have a base, or reach one', () => {
+it('uses only nodes with access to a base if the original was deleted', () => {
   const gone = { source: { ...source, gone: true }, bases: [base] };
   expect(find(createClassFacts(gone))).toEqual(['pve2']);
   const bases = [base, { ...base, vmid: 10_002, node: 'pve3' }];

@@ -30,7 +30,7 @@ describe('placeStudents', () => {
     expect(count(nodes, placeStudents({ nodes, count: 30, memory: gib }).nodes)).toEqual([10, 10, 10]);
   });
 
-  it('prefers the node with the most free memory among equals', () => {
+  it('breaks ties by free memory', () => {
     const nodes = [
       { node: 'a', freeMemory: 4 * gib, students: 0 },
       { node: 'b', freeMemory: 8 * gib, students: 0 },
@@ -38,7 +38,7 @@ describe('placeStudents', () => {
     expect(placeStudents({ nodes, count: 1, memory: gib }).nodes).toEqual(['b']);
   });
 
-  it('says how many do not fit and places them anyway', () => {
+  it('places VMs that exceed the free memory and counts them as overcommitted', () => {
     const nodes = [{ node: 'a', freeMemory: 2 * gib, students: 0 }];
     expect(placeStudents({ nodes, count: 3, memory: gib })).toEqual({
       nodes: ['a', 'a', 'a'],
@@ -46,11 +46,11 @@ describe('placeStudents', () => {
     });
   });
 
-  it('places nobody where there is no node', () => {
+  it('places nothing if there are no nodes', () => {
     expect(placeStudents({ nodes: [], count: 3, memory: gib }).nodes).toEqual([]);
   });
 
-  it('places everyone', () => {
+  it('places every student on a known node', () => {
     fc.assert(
       fc.property(capacities, fc.nat(60), fc.nat(8), (nodes, wanted, size) => {
         const { nodes: placed } = placeStudents({ nodes, count: wanted, memory: size * gib });
@@ -60,14 +60,14 @@ describe('placeStudents', () => {
     );
   });
 
-  it('differs by at most one where memory suffices', () => {
+  it('keeps node counts within one of each other if there is enough memory', () => {
     fc.assert(
-      fc.property(capacities, fc.nat(60), fc.nat(8), (given, wanted, size) => {
+      fc.property(capacities, fc.nat(60), fc.nat(8), (inputs, wanted, size) => {
         const memory = size * gib;
-        const nodes = given.map((room) => ({
-          ...room,
+        const nodes = inputs.map((capacity) => ({
+          ...capacity,
           students: 0,
-          freeMemory: (room.freeMemory ?? 0) + wanted * memory,
+          freeMemory: (capacity.freeMemory ?? 0) + wanted * memory,
         }));
         const counts = count(nodes, placeStudents({ nodes, count: wanted, memory }).nodes);
         expect(Math.max(...counts) - Math.min(...counts)).toBeLessThanOrEqual(1);
@@ -75,10 +75,10 @@ describe('placeStudents', () => {
     );
   });
 
-  it('evens out what was there before', () => {
+  it('never increases an existing imbalance', () => {
     fc.assert(
-      fc.property(capacities, fc.nat(60), (given, wanted) => {
-        const nodes = given.map((room) => ({ ...room, freeMemory: undefined }));
+      fc.property(capacities, fc.nat(60), (inputs, wanted) => {
+        const nodes = inputs.map((capacity) => ({ ...capacity, freeMemory: undefined }));
         const before = nodes.map(({ students }) => students);
         const after = count(nodes, placeStudents({ nodes, count: wanted, memory: gib }).nodes);
         const spread = Math.max(...after) - Math.min(...after);
@@ -87,16 +87,16 @@ describe('placeStudents', () => {
     );
   });
 
-  it('fills no node beyond its memory while another has room', () => {
+  it('does not overcommit a node while another has free memory', () => {
     fc.assert(
       fc.property(capacities, fc.nat(60), fc.integer({ min: 1, max: 8 }), (nodes, wanted, size) => {
         const memory = size * gib;
         const { nodes: placed, overcommitted } = placeStudents({ nodes, count: wanted, memory });
-        const room = nodes.reduce(
+        const capacity = nodes.reduce(
           (sum, { freeMemory = Infinity }) => sum + Math.floor(freeMemory / memory),
           0,
         );
-        expect(overcommitted).toBe(Math.max(0, wanted - room));
+        expect(overcommitted).toBe(Math.max(0, wanted - capacity));
         for (const { node, freeMemory = Infinity } of nodes) {
           const here = placed.filter((name) => name === node).length;
           if (overcommitted === 0) expect(here * memory).toBeLessThanOrEqual(freeMemory);

@@ -14,22 +14,22 @@ function rebuild(facts: ClassFacts): ClassFacts {
 }
 
 describe('planReset', () => {
-  it('makes one machine anew on its node and from its base, and removes the old one afterwards', () => {
+  it('recreates the VM on the same node and base, then removes the old VM', () => {
     const facts = deploy();
     const old = facts.students.find(({ number }) => number === 2);
     const plan = planReset(facts, { numbers: [2], refreshBase: false });
-    expect(plan.make).toMatchObject([
+    expect(plan.create).toMatchObject([
       { key: 'student-2', node: old?.node, full: false, source: { vmid: old?.baseVmid } },
     ]);
     expect(plan.remove).toMatchObject([{ vmid: old?.vmid, after: ['student-2'] }]);
   });
 
-  it('rolls a new generation out student by student; the old base goes with its last machine', () => {
+  it('rolls out a new generation per student and removes the old base with its last VM', () => {
     let facts = rebuild(deploy(3, createClassFacts({ nodes: [createNodeFacts('pve1')] })));
     const [oldBase] = facts.bases;
     for (const number of [1, 2, 3]) {
       const plan = planReset(facts, { numbers: [number], refreshBase: true });
-      expect(plan.make.filter(({ role }) => role === 'BASE')).toHaveLength(number === 1 ? 1 : 0);
+      expect(plan.create.filter(({ role }) => role === 'BASE')).toHaveLength(number === 1 ? 1 : 0);
       expect(plan.remove.some(({ vmid }) => vmid === oldBase?.vmid)).toBe(number === 3);
       facts = applyPlan(facts, plan);
     }
@@ -37,7 +37,7 @@ describe('planReset', () => {
     expect(facts.students.every(({ baseVmid }) => baseVmid === facts.bases[0]?.vmid)).toBe(true);
   });
 
-  it('leaves a base that was registered, and one that is as the original is now', () => {
+  it('keeps registered bases and bases of an unknown generation', () => {
     const base = { vmid: 1, node: 'pve1', name: 'base', sourceGeneration: 'old', removable: true };
     const facts = createClassFacts({
       bases: [
@@ -49,7 +49,7 @@ describe('planReset', () => {
     expect(findOlderBases(facts).map(({ vmid }) => vmid)).toEqual([1]);
   });
 
-  it('leaves every older base while a machine may hang on it whose base is not known', () => {
+  it('keeps all older bases while the base of any VM is unknown', () => {
     const deployed = rebuild(deploy(3, createClassFacts({ nodes: [createNodeFacts('pve1')] })));
     const students = deployed.students.map((student) =>
       student.number === 2 ? { ...student, baseVmid: undefined } : { ...student, baseVmid: 4711 },
@@ -58,36 +58,36 @@ describe('planReset', () => {
     expect(plan.remove.map(({ role }) => role)).toEqual(['STUDENT']);
   });
 
-  it('moves a student from a node that no longer can', () => {
+  it('moves a student VM off an unusable node', () => {
     const facts = deploy();
     const nodes = facts.nodes.map((node) => (node.name === 'pve2' ? { ...node, online: false } : node));
     const lost = facts.students.find(({ node }) => node === 'pve2');
     const [machine] = planReset(
       { ...facts, nodes },
       { numbers: [lost?.number ?? 0], refreshBase: false },
-    ).make;
+    ).create;
     expect(['pve1', 'pve3']).toContain(machine?.node);
-    // Where fewest are: all others of the node are on pve1 by now.
+    // All other students are now on pve1, so pve3 has the fewest.
     const students = facts.students.map((student) =>
       student.number === lost?.number ? student : { ...student, node: 'pve1' },
     );
     const [other] = planReset(
       { ...facts, nodes, students },
       { numbers: [lost?.number ?? 0], refreshBase: false },
-    ).make;
+    ).create;
     expect(other?.node).toBe('pve3');
   });
 
-  it('refuses a student that is not there and a machine that was not made here', () => {
+  it('rejects an unknown student and an unmanaged VM', () => {
     const facts = deploy();
-    expect(() => planReset(facts, { numbers: [99], refreshBase: false })).toThrow(/no machine of student 99/);
-    const attached = facts.students.map((student) => ({ ...student, madeHere: false }));
+    expect(() => planReset(facts, { numbers: [99], refreshBase: false })).toThrow(/no VM for student 99/);
+    const attached = facts.students.map((student) => ({ ...student, managed: false }));
     expect(() => planReset({ ...facts, students: attached }, { numbers: [1], refreshBase: false })).toThrow(
-      expect.objectContaining({ code: 'NOT_MADE_HERE' }),
+      expect.objectContaining({ code: 'NOT_MANAGED' }),
     );
   });
 
-  it('touches nobody but the students asked for', () => {
+  it('changes only the requested students', () => {
     fc.assert(
       fc.property(
         fc.subarray([1, 2, 3, 4, 5, 6, 7], { minLength: 1 }),
@@ -97,7 +97,7 @@ describe('planReset', () => {
           const deployed = deploy(7, shared ? shareStorage(createClassFacts()) : createClassFacts());
           const facts = newer ? rebuild(deployed) : deployed;
           const plan = planReset(facts, { numbers, refreshBase: newer });
-          const students = plan.make.filter(({ role }) => role === 'STUDENT').map(({ number }) => number);
+          const students = plan.create.filter(({ role }) => role === 'STUDENT').map(({ number }) => number);
           expect(students).toEqual(numbers);
           const after = applyPlan(facts, plan);
           expect(after.students).toHaveLength(7);

@@ -6,7 +6,7 @@ import {
 } from '../../../../src/features/classes/plan/storage.ts';
 import { createClassFacts, createNodeFacts, createStorageFacts } from '../support/facts.ts';
 
-/** A class whose original has these drives, on storages of these types. */
+/** Creates class facts whose original has the given drives, as pairs of use and storage. */
 function createCase(
   drives: readonly [DriveUse, string][],
   change: Partial<ClassFacts['source']> = {},
@@ -27,12 +27,12 @@ function createCase(
   };
 }
 
-function compute({ order, source, nodes }: ClassFacts, storage?: string) {
-  return computeStorageCapabilities({ ...order, storage }, source, nodes);
+function compute({ spec, source, nodes }: ClassFacts, storage?: string) {
+  return computeStorageCapabilities({ ...spec, storage }, source, nodes);
 }
 
-describe('fitStorage', () => {
-  it('hands copies and clones over where every storage is shared', () => {
+describe('computeStorageCapabilities', () => {
+  it('clones directly to the target node if every storage is shared', () => {
     expect(
       compute(
         createCase([
@@ -54,7 +54,7 @@ describe('fitStorage', () => {
 
   it.each([
     [
-      'a local disk beside a shared one',
+      'a mix of local and shared disks',
       [
         ['DISK', 'nas'],
         ['DISK', 'dir'],
@@ -67,12 +67,12 @@ describe('fitStorage', () => {
         ['CLOUDINIT', 'dir'],
       ],
     ],
-  ] as const)('keeps everything on its node for %s', (_what, drives) => {
+  ] as const)('does not clone across nodes with %s', (_title, drives) => {
     const found = compute(createCase(drives.map(([use, storage]) => [use, storage])));
     expect(found).toMatchObject({ copyToTarget: false, linkToTarget: false });
   });
 
-  it('leaves an image out that only one node reaches: then the bases can be shared, but not the way to them', () => {
+  it('ejects a local ISO image, which allows linked but not full clones across nodes', () => {
     const found = compute(
       createCase([
         ['DISK', 'nas'],
@@ -85,24 +85,24 @@ describe('fitStorage', () => {
         createCase([
           ['DISK', 'nas'],
           ['CD', 'rbd'],
-          ['CD', 'of a node that is gone'],
+          ['CD', 'unknown-storage'],
         ]),
       ).detach,
     ).toEqual(['scsi2']);
   });
 
   it.each([
-    ['what Proxmox says of proper bases, whatever the type', 'dir', { canLink: false }, 'dir'],
-    ['the type, where the volumes are no bases', 'dir', { canLink: false, baseVolumes: false }, undefined],
-    ['the type, where the volumes are no bases', 'thick', { canLink: true, baseVolumes: false }, 'thick'],
-    ['Proxmox, where the type is not known', 'other', { canLink: true, baseVolumes: false }, undefined],
-    ['Proxmox, where the type is not known', 'other', { canLink: false, baseVolumes: false }, 'other'],
-    ['the type, for containers on files', 'dir', { kind: 'lxc' as const, baseVolumes: false }, 'dir'],
-  ])('decides about linked clones by %s', (_how, storage, change, unlinkable) => {
+    ['the Proxmox feature check for base volumes', 'dir', { canLink: false }, 'dir'],
+    ['storage type for non-base volumes on a directory', 'dir', { canLink: false, baseVolumes: false }, undefined],
+    ['storage type for non-base volumes on LVM', 'thick', { canLink: true, baseVolumes: false }, 'thick'],
+    ['a positive feature check for an unknown storage type', 'other', { canLink: true, baseVolumes: false }, undefined],
+    ['a negative feature check for an unknown storage type', 'other', { canLink: false, baseVolumes: false }, 'other'],
+    ['storage type for containers on a directory', 'dir', { kind: 'lxc' as const, baseVolumes: false }, 'dir'],
+  ])('determines linked clone support by %s', (_title, storage, change, unlinkable) => {
     expect(compute(createCase([['DISK', storage]], change)).unlinkable?.storage).toBe(unlinkable);
   });
 
-  it('looks at the storage of the class where it has its own', () => {
+  it('uses the class storage if one is set', () => {
     const facts = createCase([['DISK', 'thick']], { canLink: false });
     expect(compute(facts, 'rbd')).toMatchObject({
       storages: [{ name: 'rbd', shared: true }],
@@ -117,7 +117,7 @@ describe('fitStorage', () => {
   });
 });
 
-describe('findNodeFault', () => {
+describe('findNodeBlocker', () => {
   const found = compute(createCase([['DISK', 'dir']]));
 
   it.each([
@@ -125,13 +125,13 @@ describe('findNodeFault', () => {
     [createNodeFacts('pve1', { storages: [] }), 'storage dir does not exist on node pve1'],
     [
       createNodeFacts('pve1', { storages: [createStorageFacts({ name: 'dir', usable: false })] }),
-      'is not reachable or not meant',
+      'is unavailable or does not accept',
     ],
-  ])('says why a node cannot hold machines', (node, reason) => {
+  ])('explains why a node cannot host VMs', (node, reason) => {
     expect(findNodeBlocker(node, found)).toContain(reason);
   });
 
-  it('has nothing against a node that can', () => {
+  it('returns undefined for a usable node', () => {
     expect(
       findNodeBlocker(createNodeFacts('pve1', { storages: [createStorageFacts({ name: 'dir' })] }), found),
     ).toBeUndefined();

@@ -11,7 +11,7 @@ const ranges = fc.array(
 );
 
 describe('chooseRange', () => {
-  it('begins at 10000 in whole hundreds', () => {
+  it('allocates blocks of 100 starting at 10000', () => {
     expect(chooseRange({ size: 64, taken: new Set([100]), ranges: [] })).toEqual({
       first: 10_000,
       last: 10_099,
@@ -19,7 +19,7 @@ describe('chooseRange', () => {
     expect(chooseRange({ size: 101, taken: new Set(), ranges: [] })).toEqual({ first: 10_000, last: 10_199 });
   });
 
-  it('goes past guests and classes', () => {
+  it('skips VMIDs used by guests and other classes', () => {
     const taken = new Set([10_050, 10_250]);
     expect(chooseRange({ size: 100, taken, ranges: [{ first: 10_100, last: 10_199 }] })).toEqual({
       first: 10_300,
@@ -27,14 +27,14 @@ describe('chooseRange', () => {
     });
   });
 
-  it('ends with the last id that Proxmox has', () => {
+  it('stops at the highest Proxmox VMID', () => {
     const others = { first: 10_000, last: 999_999_899 };
     const choose = (...ranges: (typeof others)[]) => chooseRange({ size: 100, taken: new Set(), ranges });
     expect(choose(others)).toEqual({ first: 999_999_900, last: 999_999_999 });
     expect(choose({ ...others, last: others.last + 1 })).toBeUndefined();
   });
 
-  it('never touches what others have, and always has the size', () => {
+  it('always returns a free range of at least the requested size', () => {
     fc.assert(
       fc.property(vmids, ranges, fc.integer({ min: 1, max: 500 }), (taken, others, size) => {
         const range = chooseRange({ size, taken: new Set(taken), ranges: others });
@@ -55,14 +55,14 @@ describe('overlaps', () => {
     [{ first: 109, last: 120 }, true],
     [{ first: 90, last: 99 }, false],
     [{ first: 110, last: 120 }, false],
-  ])('100 to 109 and %j: %s', (other, expected) => {
+  ])('checks range 100–109 against %j (overlap: %s)', (other, expected) => {
     expect(overlaps({ first: 100, last: 109 }, other)).toBe(expected);
     expect(overlaps(other, { first: 100, last: 109 })).toBe(expected);
   });
 });
 
 describe('countFree', () => {
-  it('counts what is not taken', () => {
+  it('counts the unused VMIDs in a range', () => {
     expect(countFree({ first: 100, last: 109 }, new Set([99, 100, 105, 109, 110]))).toBe(7);
   });
 });

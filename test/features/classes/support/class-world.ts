@@ -6,7 +6,10 @@ type ClusterInput = WorldInput['clusters'][number];
 type GuestInput = NonNullable<NonNullable<ClusterInput['guests']>[number]>;
 
 export interface ClassWorld {
-  /** Where the originals lie: `data` is a folder of each node, `thin` a thin pool of each, `nas` shared by all, `thick` plain LVM. */
+  /**
+   * Storage of the original: `data` (local directory), `thin` (LVM-thin), `nas` (shared NFS) or `thick`
+   * (LVM).
+   */
   storage?: 'data' | 'thin' | 'nas' | 'thick';
   nodes?: number;
   /** Bytes written to each original's disk. */
@@ -16,12 +19,11 @@ export interface ClassWorld {
 export const clusterId = 'lab';
 export const user = 'hub@pve';
 export const password = 'correct horse';
-/** The original that classes are made from. */
+/** VMID of the class source template. */
 export const original = 9000;
-/** A machine of somebody else's. */
 export const unmanagedVmid = 200;
 
-/** One cluster `lab` of pve1, pve2, … with the original 9000 and a machine of somebody else's, 200, both on pve1. */
+/** Builds cluster `lab` with the original and an unmanaged VM, both on pve1. */
 export function buildClassWorld({
   storage = 'data',
   nodes = 3,
@@ -45,14 +47,14 @@ export function buildClassWorld({
         acl: [{ path: '/', type: 'user', id: user, role: 'Administrator' }],
         guests: [
           { ...createGuestInput(original, { storage, bytes }), name: 'debian-12', template: true },
-          { ...createGuestInput(unmanagedVmid, { storage: 'data', bytes: gibibyte / 4 }), name: 'somebodys' },
+          { ...createGuestInput(unmanagedVmid, { storage: 'data', bytes: gibibyte / 4 }), name: 'unmanaged' },
         ],
       },
     ],
   };
 }
 
-/** A machine on pve1 as it is written in a world. */
+/** Creates the world definition of a VM on pve1. */
 export function createGuestInput(
   vmid: number,
   { storage, bytes }: { storage: string; bytes: number },

@@ -19,20 +19,20 @@ import { Life } from '../../replication/support/life.ts';
 import { createRandom } from '../../replication/support/random.ts';
 import { buildClassWorld, clusterId, password, user, type ClassWorld } from './class-world.ts';
 
-/** A simulator, a store and one server with the class service, all on one driven clock. */
+/** A simulator, a database and the class service, sharing a manual clock. */
 export interface Classroom {
   clock: ManualClock;
   simulator: Simulator;
   store: Store;
   replicator: Replicator;
   classes: ClassService;
-  /** What an administrator would use. */
+  /** A client with administrator privileges. */
   client: ProxmoxClient;
-  /** Moves time until the promise settles. */
+  /** Advances the clock until the promise settles. */
   drive<Result>(promise: Promise<Result>): Promise<Result>;
-  /** Asks for something and lets its run come to its end. */
-  finish(asked: Promise<ClassResult>): Promise<RunRow>;
-  /** The guests in the simulator's books. */
+  /** Waits for a request and for its run to finish. */
+  finish(request: Promise<ClassResult>): Promise<RunRow>;
+  /** Returns the guests in the simulator. */
   guests(): readonly GuestState[];
   close(): Promise<void>;
 }
@@ -70,9 +70,9 @@ export async function openClassroom(world: ClassWorld = {}): Promise<Classroom> 
     classes,
     client,
     drive,
-    finish: async (asked) => {
-      const { run } = await drive(asked);
-      if (run === undefined) throw new Error('nothing was to be done');
+    finish: async (request) => {
+      const { run } = await drive(request);
+      if (run === undefined) throw new Error('The request did not create a run.');
       return drive(replicator.finished(run.id));
     },
     guests: () => simulator.state().clusters[0]?.guests ?? [],

@@ -19,10 +19,10 @@ export function createNodeFacts(name: string, change: Partial<NodeFacts> = {}): 
   };
 }
 
-/** A class of one original (9000 on pve1) on three nodes with local thin storage, without any machine. */
+/** Creates facts for an undeployed class on three LVM-thin nodes, with original 9000 on pve1. */
 export function createClassFacts(change: Partial<ClassFacts> = {}): ClassFacts {
   return {
-    order: {
+    spec: {
       classId: 7,
       name: 'Linux 101',
       teacher: 'ada',
@@ -57,7 +57,7 @@ export function createClassFacts(change: Partial<ClassFacts> = {}): ClassFacts {
   };
 }
 
-/** The same on storage that all nodes share. */
+/** Moves the class to shared storage. */
 export function shareStorage(facts: ClassFacts): ClassFacts {
   const storages = [createStorageFacts({ name: 'ceph', type: 'rbd', shared: true })];
   return {
@@ -67,14 +67,14 @@ export function shareStorage(facts: ClassFacts): ClassFacts {
   };
 }
 
-/** The facts once a plan was carried out. */
+/** Returns the facts after executing the plan. */
 export function applyPlan(facts: ClassFacts, plan: GuestPlan): ClassFacts {
-  const free = Array.from({ length: 100 }, (_, index) => facts.order.vmids.first + index).filter(
+  const free = Array.from({ length: 100 }, (_, index) => facts.spec.vmids.first + index).filter(
     (vmid) => !facts.taken.has(vmid),
   );
-  const vmids = new Map(plan.make.map(({ key }, index) => [key, free[index] ?? 0]));
+  const vmids = new Map(plan.create.map(({ key }, index) => [key, free[index] ?? 0]));
   const removed = new Set(plan.remove.map(({ vmid }) => vmid));
-  const of = (role: PlannedGuest['role']) => plan.make.filter((guest) => guest.role === role);
+  const of = (role: PlannedGuest['role']) => plan.create.filter((guest) => guest.role === role);
   return {
     ...facts,
     taken: new Set([...facts.taken, ...vmids.values()].filter((vmid) => !removed.has(vmid))),
@@ -97,7 +97,7 @@ export function applyPlan(facts: ClassFacts, plan: GuestPlan): ClassFacts {
         node,
         name,
         baseVmid: source?.vmid ?? vmids.get(baseKey ?? ''),
-        madeHere: true,
+        managed: true,
       })),
     ],
   };

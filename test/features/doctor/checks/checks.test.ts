@@ -13,85 +13,85 @@ function storage(
   return { storage: name, type, content: ['images'], shared: false, disabled: false, ...more };
 }
 
-describe('clocks', () => {
+describe('checkClocks', () => {
   it.each([
     [0, 'ok'],
     [-5, 'ok'],
     [6, 'warn'],
     [-61, 'fail'],
-  ])('%d s apart are %s', (ahead, level) => {
+  ])('rates a skew of %d s as %s', (ahead, level) => {
     expect(checkClocks(new Map([['pve1', { ahead }]]))[0]?.level).toBe(level);
   });
 
-  it('say which is wrong and which way', () => {
+  it('names the node and the direction of the skew', () => {
     const times = new Map([
       ['pve1', { ahead: -90, speed: 1 }],
       ['pve2', undefined],
     ]);
     expect(checkClocks(times).map((check) => check.message)).toEqual([
-      'pve1 is 90 s behind this machine',
-      'pve2 does not tell its time',
+      'pve1 is 90 s behind this host',
+      'cannot read the time of pve2',
     ]);
   });
 
-  it('of a sped-up simulator are no fault', () => {
+  it('accepts the accelerated clock of a simulator', () => {
     expect(checkClocks(new Map([['pve1', { ahead: 5000, speed: 50 }]]))).toEqual([
       {
         level: 'ok',
         subject: 'time',
-        message: 'time passes 50 times as fast on pve1 as here, as in a simulator',
+        message: 'the clock of pve1 runs at 50 times normal speed, which indicates a simulator',
       },
     ]);
     expect(checkClocks(new Map([['pve1', { ahead: 5000, speed: 1.5 }]]))[0]?.level).toBe('fail');
   });
 });
 
-describe('a certificate', () => {
+describe('checkCertificate', () => {
   const now = Date.parse('2026-12-21T12:00:00Z');
   const pinned = { id: 'lab', tls: { mode: 'fingerprint', sha256: 'AB' } } as const;
   it.each([
     ['2028-12-20', 'ok', /^valid until 2028-12-20$/],
-    ['2027-01-03', 'warn', /^ends on 2027-01-03: /],
-    ['2026-12-20', 'warn', /^ended on 2026-12-20: /],
-  ])('until %s is %s', (day, level, message) => {
+    ['2027-01-03', 'warn', /^expires on 2027-01-03: /],
+    ['2026-12-20', 'warn', /^expired on 2026-12-20: /],
+  ])('rates an expiry date of %s as %s', (day, level, message) => {
     const [check] = checkCertificate(pinned, { end: Date.parse(day), now });
     expect(check).toMatchObject({ level, message: expect.stringMatching(message) });
     expect(check?.commands?.length ?? 0).toBe(level === 'ok' ? 0 : 1);
   });
 
-  it('that nobody saw is not judged', () => {
+  it('skips the check if the expiry date is unknown', () => {
     expect(checkCertificate(pinned, { end: undefined, now })).toEqual([]);
   });
 });
 
-describe('storages', () => {
-  it('are fine where every node has one for images', () => {
+describe('checkStorages', () => {
+  it('passes if every node has a storage for disk images', () => {
     const definitions = [storage('local', 'dir', { content: ['iso'] }), storage('tank', 'nfs')];
     expect(checkStorages(definitions, ['pve1'])).toEqual([
-      { level: 'ok', subject: 'storages', message: 'disk images may lie on tank' },
+      { level: 'ok', subject: 'storages', message: 'available for disk images: tank' },
     ]);
   });
 
-  it('that are not shown at all are the account’s fault', () => {
+  it('reports a missing privilege if no storage is visible', () => {
     expect(checkStorages([], ['pve1'])).toEqual([
       {
         level: 'fail',
         subject: 'storages',
-        message: 'no storage is shown: Datastore.Audit on /storage is missing',
+        message: 'no storage is visible: Datastore.Audit is missing on /storage',
       },
     ]);
   });
 
-  it('that hold no bases are named', () => {
+  it('warns about storage without linked clone support', () => {
     expect(checkStorages([storage('thick', 'lvm')], ['pve1'])).toMatchObject([
       {
         level: 'warn',
-        message: 'thick (lvm) cannot hold the bases of linked clones: copies there are full clones only',
+        message: 'thick (lvm) does not support linked clones: templates stored there allow only full clones',
       },
     ]);
   });
 
-  it('that a node lacks are missed; what a storage holds stays in the command that adds images', () => {
+  it('fails for a node without image storage and suggests a command that keeps existing content types', () => {
     const definitions = [
       storage('one', 'dir', { nodes: ['pve1'] }),
       storage('off', 'dir', { disabled: true }),
@@ -100,36 +100,36 @@ describe('storages', () => {
     expect(checkStorages(definitions, ['pve1', 'pve2'])).toMatchObject([
       {
         level: 'fail',
-        message: expect.stringContaining('pve2 shows no storage for disk images'),
+        message: expect.stringContaining('pve2 has no visible storage for disk images'),
         commands: ['pvesm set local --content iso,backup,images'],
       },
     ]);
   });
 
-  it('that cannot take images are not advised', () => {
+  it('does not suggest a storage that cannot hold disk images', () => {
     const definitions = [storage('backups', 'pbs', { content: ['backup'] })];
     expect(checkStorages(definitions, ['pve1'])[0]).not.toHaveProperty('commands');
   });
 });
 
-describe('VMIDs', () => {
+describe('checkVmids', () => {
   it.each([
     [{ first: 100, last: 199 }, [100, 101, 500], 'ok', '98 of VMIDs 100 to 199 are free'],
     [{ first: 100, last: 149 }, [100], 'warn', 'only 49 of VMIDs 100 to 149 are free'],
-    [{ first: 100, last: 101 }, [100, 101], 'fail', /^no VMID is free in VMIDs 100 to 101/],
-  ])('in %j with %j taken are %s', (range, taken, level, message) => {
+    [{ first: 100, last: 101 }, [100, 101], 'fail', /^VMIDs 100 to 101 are all in use/],
+  ])('rates range %j with %j in use as %s', (range, taken, level, message) => {
     expect(checkVmids(range, taken)).toMatchObject({ level, message: expect.stringMatching(message) });
   });
 });
 
-describe('names', () => {
+describe('checkReplicaNames', () => {
   const policy = replicationPolicySchema.parse({});
 
-  it('that Proxmox takes are fine', () => {
+  it('passes for valid names', () => {
     expect(checkReplicaNames(policy, [{ name: 'debian-12', vmid: 100 }], 'pve1').level).toBe('ok');
   });
 
-  it('that it does not take are shown as they will be', () => {
+  it('shows how an invalid name will be adjusted', () => {
     const check = checkReplicaNames(policy, [{ name: 'x'.repeat(63), vmid: 100 }], 'pve1');
     expect(check.level).toBe('warn');
     expect(check.message).toContain(`becomes ${'x'.repeat(55)}-replica`);

@@ -19,22 +19,22 @@ const account = { user: 'hub@pve', token: 'hub@pve!main' };
 const paths = [...new Set(requirements.flatMap(({ path }) => listPathLevels(path)))];
 const everything = [...new Set(requirements.flatMap(({ privileges }) => privileges))];
 
-/** What Proxmox answers for each path when these privileges are held everywhere. */
+/** Builds Proxmox permission responses that grant the privileges on every path. */
 function hold(privileges: readonly string[]): Map<string, Record<string, Record<string, boolean>>> {
-  const held = Object.fromEntries(privileges.map((one) => [one, true]));
+  const held = Object.fromEntries(privileges.map((item) => [item, true]));
   return new Map(paths.map((path) => [path, { [path]: held }]));
 }
 
 function without(...privileges: readonly string[]) {
-  return hold(everything.filter((one) => !privileges.includes(one)));
+  return hold(everything.filter((item) => !privileges.includes(item)));
 }
 
-function judge(effective: ReturnType<typeof hold>, users?: ReturnType<typeof hold>) {
+function runCheck(effective: ReturnType<typeof hold>, users?: ReturnType<typeof hold>) {
   return checkPrivileges({ requirements, held: { effective, users }, account, rolePrivileges });
 }
 
-describe('the rights that are needed', () => {
-  it('are asked for on each path, storage by storage', () => {
+describe('listRequirements', () => {
+  it('lists each required path, with one entry per storage', () => {
     expect(requirements.map(({ path }) => path)).toEqual([
       '/',
       '/vms',
@@ -46,13 +46,13 @@ describe('the rights that are needed', () => {
     ]);
   });
 
-  it('name no network right where Proxmox VE 7 does not know it', () => {
+  it('omits SDN.Use on Proxmox VE 7', () => {
     const old = listRequirements({ ...demand, version: '7.4-17' });
     expect(old.flatMap((requirement) => requirement.privileges)).not.toContain('SDN.Use');
     expect(listRolePrivileges('7.4-17')).not.toContain('SDN.Use');
   });
 
-  it('are on all storages where some are not shown', () => {
+  it('requires privileges on all storages if some are hidden', () => {
     const hidden = listRequirements({ ...demand, storages: [], storagesHidden: true });
     expect(hidden).toContainEqual(
       expect.objectContaining({
@@ -63,7 +63,7 @@ describe('the rights that are needed', () => {
     );
   });
 
-  it('with a pool in the policy are those of making guests there, and of reading the originals', () => {
+  it("limits guest privileges to the policy's pool and the originals", () => {
     const pooled = listRequirements({ ...demand, pool: 'copies', templates: [{ vmid: 9000 }] });
     const guests = pooled.filter(({ optional, path }) => !optional && /^\/(vms|pool)/.test(path));
     expect(guests).toMatchObject([
@@ -75,57 +75,57 @@ describe('the rights that are needed', () => {
   });
 });
 
-describe('judging', () => {
-  it('is content where all is held', () => {
-    expect(judge(without())).toEqual([
-      { level: 'ok', subject: 'rights', message: 'every right that replication needs is there' },
+describe('checkPrivileges', () => {
+  it('passes if all privileges are granted', () => {
+    expect(runCheck(without())).toEqual([
+      { level: 'ok', subject: 'privileges', message: 'all privileges required for replication are granted' },
     ]);
   });
 
-  it('names the right, the path and commands that add it, for the token and where it lacks it the user', () => {
+  it('reports a missing privilege with commands for the token and, if needed, its user', () => {
     const lacking = without('SDN.Use');
-    const [check, ...others] = judge(lacking, lacking);
+    const [check, ...others] = runCheck(lacking, lacking);
     expect(others).toEqual([]);
     expect(check).toMatchObject({
       level: 'fail',
       message:
-        'SDN.Use missing on /sdn/zones/localnetwork and below: needed for copying guests with a network card',
+        'SDN.Use missing on /sdn/zones/localnetwork and below: needed for cloning guests that have a network device',
     });
     const [role, ...grants] = check?.commands ?? [];
     expect(role).toMatch(
       /^pveum role add (\S+) -privs "(.*)" \|\| pveum role modify \1 -append 1 -privs "\2"$/,
     );
-    // What the user holds there already, and is no part of the usual role, would be lost with that alone.
+    // Granting only the standard role here would override the user's other inherited privileges.
     expect(role).toContain('VM.PowerMgmt');
     expect(grants.filter((command) => command.startsWith('pveum acl'))).toEqual([
       "pveum acl modify /sdn/zones/localnetwork -user 'hub@pve' -role TemplateHub-sdn-zones-localnetwork-more",
       "pveum acl modify / -token 'hub@pve!main' -role TemplateHub",
     ]);
-    expect(judge(lacking, without())[0]?.commands?.join()).not.toContain('-user');
+    expect(runCheck(lacking, without())[0]?.commands?.join()).not.toContain('-user');
   });
 
-  it('gives the plain role where nothing else is held', () => {
-    const held = hold(rolePrivileges.filter((one) => one !== 'SDN.Use'));
-    expect(judge(held, held)[0]?.commands).toContain(
+  it('suggests the standard role if the user has no other privileges', () => {
+    const held = hold(rolePrivileges.filter((item) => item !== 'SDN.Use'));
+    expect(runCheck(held, held)[0]?.commands).toContain(
       "pveum acl modify /sdn/zones/localnetwork -user 'hub@pve' -role TemplateHub",
     );
   });
 
-  it('gives a token its role where it has one, on the first level on which it lacks what its user has', () => {
+  it('grants the token the role on the highest path where it has less than its user', () => {
     const effective = new Map([...without(), ['/sdn/zones', { '/sdn/zones': {} }], [zone, { [zone]: {} }]]);
-    const commands = judge(effective, without())[0]?.commands;
+    const commands = runCheck(effective, without())[0]?.commands;
     expect(commands).toContain("pveum acl modify /sdn/zones -token 'hub@pve!main' -role TemplateHub");
   });
 
-  it('leaves a token alone where its user lacks the same, until that has it', () => {
+  it('grants the role only to the user if both user and token lack the privilege', () => {
     const lacking = new Map([...without(), [zone, { [zone]: {} }]]);
-    const commands = judge(lacking, lacking)[0]?.commands?.join();
+    const commands = runCheck(lacking, lacking)[0]?.commands?.join();
     expect(commands).toContain('-user');
     expect(commands).not.toContain('-token');
   });
 
-  it('gives whoever has nothing the role once, for everything', () => {
-    const grants = judge(hold([]), hold([]))
+  it('suggests a single grant on / for an account without privileges', () => {
+    const grants = runCheck(hold([]), hold([]))
       .flatMap(({ level, commands = [] }) => (level === 'fail' ? commands : []))
       .filter((command) => command.startsWith('pveum acl'));
     expect(new Set(grants)).toEqual(
@@ -136,11 +136,11 @@ describe('judging', () => {
     );
   });
 
-  it('gives a user of whom nothing is known the role beside what it has, and says why', () => {
-    const checks = judge(hold([]));
+  it('warns and preserves existing privileges if those of the user cannot be read', () => {
+    const checks = runCheck(hold([]));
     expect(checks.at(-1)).toMatchObject({
       level: 'warn',
-      message: expect.stringMatching(/^what the user hub@pve itself may do cannot be asked for/),
+      message: expect.stringMatching(/^cannot read the privileges of user hub@pve/),
     });
     const commands = checks.flatMap((check) => check.commands ?? []);
     expect(commands).toContain("pveum acl modify / -user 'hub@pve' -role TemplateHub-more");
@@ -151,23 +151,23 @@ describe('judging', () => {
     );
   });
 
-  it('only warns of rights that replication does without', () => {
-    const checks = judge(without('VM.PowerMgmt', 'Pool.Audit'));
+  it('only warns about optional privileges', () => {
+    const checks = runCheck(without('VM.PowerMgmt', 'Pool.Audit'));
     expect(checks.map((check) => check.level)).toEqual(['ok', 'warn', 'warn']);
   });
 
-  it('counts a right that does not hold below as missing where guests to come lie below', () => {
+  it('treats a privilege on /vms as missing if it does not propagate', () => {
     const vms = requirements.find((requirement) => requirement.path === '/vms');
     if (!vms) throw new Error('no requirement on /vms');
     const held = Object.fromEntries(vms.privileges.map((privilege) => [privilege, privilege !== 'VM.Clone']));
     expect(findMissingPrivileges(vms, new Map([['/vms', { '/vms': held }]]))).toEqual(['VM.Clone']);
   });
 
-  it('reports every missing right of replication, and none that is held', () => {
-    const needed = [...new Set(requirements.filter((one) => !one.optional).flatMap((one) => one.privileges))];
+  it('reports exactly the missing required privileges', () => {
+    const needed = [...new Set(requirements.filter((item) => !item.optional).flatMap((item) => item.privileges))];
     fc.assert(
       fc.property(fc.subarray(needed), (missing) => {
-        const text = judge(without(...missing))
+        const text = runCheck(without(...missing))
           .filter((check) => check.level === 'fail')
           .map((check) => check.message.split(' missing')[0])
           .join(', ');

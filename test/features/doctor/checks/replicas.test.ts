@@ -11,22 +11,22 @@ const place: PlannedPlacement = {
 };
 
 function impossible(
-  code: 'NO_STORAGE' | 'NODE_OFFLINE' | 'RIGHT_MISSING',
+  code: 'NO_STORAGE' | 'NODE_OFFLINE' | 'PRIVILEGE_MISSING',
   message: string,
 ): PlannedPlacement {
-  return { ...place, status: 'NOT_POSSIBLE', reason: { code, message } };
+  return { ...place, status: 'BLOCKED', reason: { code, message } };
 }
 
-it('says each reason and warning of the plan once, and leaves to others what they tell', () => {
+it('reports each blocker and warning once, except those covered by other checks', () => {
   const warning = { code: 'BRIDGE_MISSING', message: 'no bridge' } as const;
   const checks = checkPlacements([
     place,
     impossible('NO_STORAGE', 'no storage'),
     impossible('NO_STORAGE', 'no storage'),
     impossible('NODE_OFFLINE', 'offline'),
-    impossible('RIGHT_MISSING', 'no right'),
-    { ...place, status: 'WANTED', warnings: [warning] },
-    { ...place, status: 'NOT_WANTED', reason: { code: 'EXCLUDED_NODE', message: 'excluded' } },
+    impossible('PRIVILEGE_MISSING', 'no privilege'),
+    { ...place, status: 'PLANNED', warnings: [warning] },
+    { ...place, status: 'EXCLUDED', reason: { code: 'EXCLUDED_NODE', message: 'excluded' } },
   ]);
   expect(checks.map(({ level, message }) => `${level} ${message}`)).toEqual([
     'warn no storage',
@@ -35,9 +35,9 @@ it('says each reason and warning of the plan once, and leaves to others what the
   expect(checkPlacements([place])).toMatchObject([{ level: 'ok' }]);
 });
 
-it('names the plan where there is more to say than fits', () => {
+it('truncates a long list and refers to the plan', () => {
   const many = Array.from({ length: 14 }, (_, index) => impossible('NO_STORAGE', `no storage ${index}`));
   const checks = checkPlacements(many);
   expect(checks).toHaveLength(11);
-  expect(checks.at(-1)?.message).toBe('4 more are in the plan: hub replicate plan');
+  expect(checks.at(-1)?.message).toBe('4 more not shown; run hub replicate plan for the full list');
 });

@@ -5,7 +5,7 @@ import { cloneLinked } from '../../replication/support/clone-linked.ts';
 import { createLaboratory } from '../../replication/support/laboratory.ts';
 import { buildWorld } from '../../replication/support/small-world.ts';
 
-test('replicas of a retired version go, but for those that linked clones hang on; originals stay', async () => {
+test('removes replicas of a retired version but keeps originals and replicas with linked clones', async () => {
   // Originals template-9000, -9001 and -9002, one on each of three nodes.
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 3, local: 3, shared: 0 }) });
   try {
@@ -32,7 +32,7 @@ test('replicas of a retired version go, but for those that linked clones hang on
       family: 'template',
       version: '9001',
       channel: 'stable',
-      who: 'anna',
+      actor: 'anna',
       force: true,
     });
     await reconcileFamilies({ store, clock });
@@ -47,7 +47,7 @@ test('replicas of a retired version go, but for those that linked clones hang on
     });
     expect(originals.map(({ vmid }) => vmid)).toEqual([9000, 9001, 9002]);
 
-    // Nothing comes back, and nothing else goes.
+    // A second run neither recreates nor removes replicas.
     await laboratory.settle(laboratory.boot());
     expect(await list(9000)).toEqual([held]);
   } finally {

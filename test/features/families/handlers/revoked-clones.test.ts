@@ -6,7 +6,7 @@ import { buildTemplate, buildWorld, machine } from '../../replication/support/sm
 
 const hour = 60 * 60_000;
 
-test('what was cloned from a revoked version is written down after a scan, and looked at again after an hour', async () => {
+test('records clones of a revoked version after a scan and refreshes them hourly', async () => {
   const meta = 'creation-qemu=9.0.2,ctime=1730000000';
   const storage = { storage: 'data', bytes: 2 ** 20 };
   const template = buildTemplate(9100, 'pve1', storage);
@@ -35,7 +35,7 @@ test('what was cloned from a revoked version is written down after a scan, and l
     };
     expect(await list()).toEqual([]);
 
-    await service.revoke({ family: 'template', version: '9100', reason: 'a key leaked', who: 'anna' });
+    await service.revoke({ family: 'template', version: '9100', reason: 'a key leaked', actor: 'anna' });
     const linked = { vmid: linkedVmid, node: 'pve2', linked: true };
     const full = { vmid: 400, node: 'pve2', linked: false };
     expect(await list()).toEqual([linked, full]);

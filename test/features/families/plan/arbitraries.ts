@@ -7,7 +7,7 @@ const word = fc.constantFrom('debian', 'ubuntu', 'alma', 'golden', 'old');
 const glob = fc.tuple(word, fc.constantFrom('*', '-*', '-?.*', '')).map(([start, end]) => `${start}${end}`);
 const clusterId = fc.constantFrom('lab', 'office');
 
-/** Versions of all sorts, well written and not. */
+/** Valid and invalid version names. */
 export const versionName = fc.oneof(
   fc.tuple(fc.nat(3), fc.nat(12), fc.nat(2)).map((parts) => parts.join('.')),
   fc.tuple(fc.nat(3), fc.constantFrom('rc.1', 'rc.10', 'beta', '1')).map((parts) => parts.join('-')),
@@ -49,16 +49,16 @@ export const originals: fc.Arbitrary<Original[]> = fc.array(
 );
 
 const day = 24 * 60 * 60 * 1000;
-/** The day that times are made around. */
+/** The reference time for generated dates. */
 export const today = Date.parse('2026-01-01T00:00:00Z');
 const moment = fc.integer({ min: -200, max: 5 }).map((days) => new Date(today + days * day));
 const maybe = fc.option(moment, { nil: null });
 
-/** Versions of one family, each name once. */
+/** Versions of one family, with unique names. */
 export const versions: fc.Arbitrary<VersionFacts[]> = fc.uniqueArray(
   fc.record({
     name: versionName,
-    appearedAt: moment,
+    firstSeenAt: moment,
     readySince: maybe,
     retiredAt: fc.constant(null),
     revokedFrom: fc.option(moment, { nil: null, freq: 4 }),

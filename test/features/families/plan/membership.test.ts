@@ -13,20 +13,20 @@ const ubuntu = {
   builtAt: new Date(0),
 };
 
-function assign(specs: readonly FamilyInput[], ...given: readonly Partial<Original>[]) {
+function assign(specs: readonly FamilyInput[], ...inputs: readonly Partial<Original>[]) {
   const found = assignOriginals(
     specs.map((spec) => familySchema.parse(spec)),
-    given.map((one) => ({ ...ubuntu, ...one })),
+    inputs.map((item) => ({ ...ubuntu, ...item })),
   );
   return found.map(({ family, version, others }) => [family, version, ...others]);
 }
 
-describe('which family an original belongs to', () => {
-  it('gives each original the first family that claims it, and names the others', () => {
+describe('assignOriginals', () => {
+  it('assigns each original to the first matching family and lists the other matches', () => {
     fc.assert(
-      fc.property(families, originals, (specs, given) => {
-        const found = assignOriginals(specs, given);
-        const claimed = given.flatMap((original) => {
+      fc.property(families, originals, (specs, inputs) => {
+        const found = assignOriginals(specs, inputs);
+        const claimed = inputs.flatMap((original) => {
           const claims = specs.filter(
             ({ originals: selector }) =>
               matchesSelector(selector, original) &&
@@ -40,7 +40,7 @@ describe('which family an original belongs to', () => {
     );
   });
 
-  it('reads the version from the name, from a tag, or from when it was built', () => {
+  it('reads the version from the name, a tag or the creation time', () => {
     const names = ['ubuntu-*'];
     const byName = { name: 'a', originals: { names }, version: { pattern: 'ubuntu-24.04-(?<version>.+)' } };
     expect(assign([byName], {}, { name: 'ubuntu-22.04-1' })).toEqual([
@@ -57,7 +57,7 @@ describe('which family an original belongs to', () => {
     ]);
   });
 
-  it('finds members by tag, pool and VMID in the clusters that are meant', () => {
+  it('selects members by tag, pool or VMID within the configured clusters', () => {
     const version = { pattern: '.*-(?<version>.+)' };
     const family = (originals: FamilyInput['originals']) => ({ name: 'a', originals, version });
     expect(assign([family({ tags: ['gold*'] })], {})).toEqual([['a', '1.2']]);
@@ -66,18 +66,18 @@ describe('which family an original belongs to', () => {
   });
 });
 
-describe('the pattern of a version', () => {
-  const faultOf = (pattern: string) =>
+describe('version pattern validation', () => {
+  const validate = (pattern: string) =>
     familySchema.safeParse({ name: 'a', originals: { names: ['*'] }, version: { pattern } }).error?.issues[0]
       ?.message;
 
-  it('must have the group, and use RE2 syntax', () => {
-    expect(faultOf('ubuntu-24\\.04-(?<version>\\d+(?:\\.\\d+)?)')).toBeUndefined();
-    expect(faultOf('ubuntu-(.+)')).toBe('must have one group "(?<version>…)"');
-    expect(faultOf('(?<version>(a+)+)x')).toBeUndefined();
-    expect(faultOf('.*.*.*(?<version>.*)x')).toBeUndefined();
-    expect(faultOf('(?<version>a)(?=b)')).toMatch(/RE2/);
-    expect(faultOf('(?<version>a)\\1')).toMatch(/RE2/);
-    expect(faultOf('(?<version>a')).toMatch(/RE2/);
+  it('requires a version group and RE2 syntax', () => {
+    expect(validate('ubuntu-24\\.04-(?<version>\\d+(?:\\.\\d+)?)')).toBeUndefined();
+    expect(validate('ubuntu-(.+)')).toBe('must contain the named group "(?<version>…)"');
+    expect(validate('(?<version>(a+)+)x')).toBeUndefined();
+    expect(validate('.*.*.*(?<version>.*)x')).toBeUndefined();
+    expect(validate('(?<version>a)(?=b)')).toMatch(/RE2/);
+    expect(validate('(?<version>a)\\1')).toMatch(/RE2/);
+    expect(validate('(?<version>a')).toMatch(/RE2/);
   });
 });

@@ -7,26 +7,26 @@ const pointer = { isChannel: true, version: '1', revokedFrom: new Date(1000), re
 const facts: ResolutionFacts = { pointer, clusterIds: ['lab'], instances: [instance] };
 const request = { family: 'x', channel: 'stable', node: 'pve1' };
 
-test('a version may be used until its revocation begins', () => {
+test('resolves a version until its revocation takes effect', () => {
   expect(resolveTemplate(request, facts, 999).instance).toEqual(instance);
   expect(resolveTemplate(request, facts, 1000)).toMatchObject({ instance: null, reasonCode: 'REVOKED' });
 });
 
-test('the original goes before its replicas, and nothing of another cluster is given', () => {
+test('prefers the original to replicas and ignores other clusters', () => {
   const original = { ...instance, id: 2, vmid: 200, isReplica: false };
   const foreign = { ...original, id: 3, clusterId: 'office' };
   const both = { ...facts, instances: [instance, original, foreign] };
   expect(resolveTemplate(request, both, 0).instance).toEqual(original);
-  const there = { ...facts, instances: [foreign] };
-  expect(resolveTemplate({ ...request, clusterId: 'lab' }, there, 0).reasonCode).toBe('NOT_ON_NODE');
+  const elsewhere = { ...facts, instances: [foreign] };
+  expect(resolveTemplate({ ...request, clusterId: 'lab' }, elsewhere, 0).reasonCode).toBe('NOT_ON_NODE');
 });
 
-test('a channel that points to nothing says so', () => {
+test('returns CHANNEL_EMPTY for a channel without a version', () => {
   const empty = { ...facts, pointer: { ...pointer, version: null } };
   expect(resolveTemplate(request, empty, 0).reasonCode).toBe('CHANNEL_EMPTY');
 });
 
-test('the way back goes further each time, over what may not be used', () => {
+test('each rollback goes further back and skips unusable versions', () => {
   const moves = ['1', '2', '3'].map((toVersion) => ({ toVersion }));
   expect(findPreviousVersion(moves, () => true)).toBe('2');
   expect(findPreviousVersion(moves, (version) => version !== '2')).toBe('1');

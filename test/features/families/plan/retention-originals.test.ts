@@ -14,23 +14,23 @@ const day = 24 * 60 * 60 * 1000;
 const since = new Date(today - 40 * day);
 const original = { id: 1, name: 'x-1', generation: 'a' };
 
-describe('the originals that go', () => {
-  it('are of retired versions, which no channel points to, of the family that has them and says so', () => {
-    const wish = fc.record({ removeOriginals: fc.boolean(), isPointedTo: fc.boolean(), keep: fc.nat(3) });
+describe('findOriginalsToRemove', () => {
+  it('selects only retired versions without a channel in families with removeOriginals', () => {
+    const setting = fc.record({ removeOriginals: fc.boolean(), isPointedTo: fc.boolean(), keep: fc.nat(3) });
     fc.assert(
-      fc.property(families, originals, fc.infiniteStream(wish), (specs, given, wishes) => {
-        const wished = specs.map((spec) => {
-          const { removeOriginals, keep } = wishes.next().value;
+      fc.property(families, originals, fc.infiniteStream(setting), (specs, inputs, settings) => {
+        const configured = specs.map((spec) => {
+          const { removeOriginals, keep } = settings.next().value;
           return { ...spec, removeOriginals, keep: keep === 0 ? {} : { versions: keep } };
         });
-        const members = given.map((one, id) => ({ ...one, id, generation: 'a' }));
-        const assigned = assignOriginals(wished, members);
+        const members = inputs.map((item, id) => ({ ...item, id, generation: 'a' }));
+        const assigned = assignOriginals(configured, members);
         const gone = new Set<number>();
-        for (const family of wished) {
-          const own = assigned.filter((one) => one.family === family.name);
+        for (const family of configured) {
+          const own = assigned.filter((item) => item.family === family.name);
           const names = [...new Set(own.flatMap(({ version }) => version ?? []))];
-          const pointedTo = new Set(names.filter(() => wishes.next().value.isPointedTo));
-          const at = { appearedAt: since, readySince: since, retiredAt: null, revokedFrom: null };
+          const pointedTo = new Set(names.filter(() => settings.next().value.isPointedTo));
+          const at = { firstSeenAt: since, readySince: since, retiredAt: null, revokedFrom: null };
           const versions = names.map((name) => ({ ...at, name, hasOriginal: true }));
           const retired = findRetired({ family, versions, pointedTo, now: today });
           const found = findOriginalsToRemove({
@@ -41,14 +41,14 @@ describe('the originals that go', () => {
             now: today,
           });
           for (const id of found.keys()) {
-            const version = own.find((one) => one.original.id === id)?.version ?? '';
+            const version = own.find((item) => item.original.id === id)?.version ?? '';
             expect([family.removeOriginals, names.includes(version), pointedTo.has(version)]).toEqual([
               true,
               true,
               false,
             ]);
             expect(family.keep).not.toEqual({});
-            // An original has one family: no other one gives it up.
+            // An original belongs to one family, so no other family can select it.
             expect(gone.has(id)).toBe(false);
             gone.add(id);
           }
@@ -66,7 +66,7 @@ describe('the originals that go', () => {
       now: today,
     }).get(1)?.since;
 
-  it('have their days of grace from when it was settled, and anew when they are others', () => {
+  it('restarts the grace period only if the original is rebuilt or renamed', () => {
     const known = { name: 'x-1', generation: 'a', since };
     expect(find({}, known)).toEqual(since);
     expect(find({})).toEqual(new Date(today));
@@ -75,7 +75,7 @@ describe('the originals that go', () => {
     expect(computeRemovalDate({ graceDays: 30 }, { since })).toEqual(new Date(today - 10 * day));
   });
 
-  it('stay where nobody knows what they are made of, or the family does not say so', () => {
+  it('keeps originals by default and if their generation is unknown', () => {
     const silent = familySchema.parse({
       name: 'x',
       originals: { names: ['x-*'] },

@@ -17,7 +17,7 @@ function describeVersion(name: string, age: number, change: Partial<VersionFacts
   const at = new Date(today - age * day);
   return {
     name,
-    appearedAt: at,
+    firstSeenAt: at,
     readySince: at,
     retiredAt: null,
     revokedFrom: null,
@@ -27,40 +27,40 @@ function describeVersion(name: string, age: number, change: Partial<VersionFacts
 }
 
 describe('retention', () => {
-  it('never gives up what a channel points to, what is among the newest, or what is young', () => {
+  it('never retires a version that has a channel or is within the count or age limit', () => {
     fc.assert(
-      fc.property(order, keep, versions, fc.infiniteStream(fc.boolean()), (by, kept, known, coins) => {
-        const pointedTo = new Set(known.flatMap(({ name }) => (coins.next().value ? [name] : [])));
-        const spec = { version: { ...family.version, order: by }, keep: kept };
-        const retired = findRetired({ family: spec, versions: known, pointedTo, now: today });
+      fc.property(order, keep, versions, fc.infiniteStream(fc.boolean()), (by, limits, facts, coins) => {
+        const pointedTo = new Set(facts.flatMap(({ name }) => (coins.next().value ? [name] : [])));
+        const spec = { version: { ...family.version, order: by }, keep: limits };
+        const retired = findRetired({ family: spec, versions: facts, pointedTo, now: today });
         for (const name of retired) {
-          const one = known.find((other) => other.name === name);
+          const item = facts.find((other) => other.name === name);
           expect(pointedTo.has(name)).toBe(false);
-          const age = today - (one?.appearedAt.getTime() ?? today);
-          if (kept.days !== undefined) expect(age).toBeGreaterThan(kept.days * day);
-          const isRevoked = (one?.revokedFrom?.getTime() ?? Infinity) <= today;
-          const newer = known.filter(
+          const age = today - (item?.firstSeenAt.getTime() ?? today);
+          if (limits.days !== undefined) expect(age).toBeGreaterThan(limits.days * day);
+          const isRevoked = (item?.revokedFrom?.getTime() ?? Infinity) <= today;
+          const newer = facts.filter(
             (other) => other.hasOriginal && compareVersions(by, other.name, name) > 0,
           );
-          if (!isRevoked) expect(newer.length).toBeGreaterThanOrEqual(kept.versions ?? 0);
+          if (!isRevoked) expect(newer.length).toBeGreaterThanOrEqual(limits.versions ?? 0);
         }
-        if (kept.versions === undefined && kept.days === undefined) expect(retired.size).toBe(0);
+        if (limits.versions === undefined && limits.days === undefined) expect(retired.size).toBe(0);
       }),
     );
   });
 
-  it('keeps what either number keeps, and does not count revoked versions', () => {
-    const known = [
+  it('keeps versions within either limit and does not count revoked versions', () => {
+    const facts = [
       describeVersion('5', 1),
       describeVersion('4', 8, { revokedFrom: new Date(today) }),
       describeVersion('3', 15),
       describeVersion('2', 22),
       describeVersion('1', 29),
     ];
-    const find = (kept: { versions?: number; days?: number }, ...pointedTo: string[]) => [
+    const find = (limits: { versions?: number; days?: number }, ...pointedTo: string[]) => [
       ...findRetired({
-        family: { ...family, keep: kept },
-        versions: known,
+        family: { ...family, keep: limits },
+        versions: facts,
         pointedTo: new Set(pointedTo),
         now: today,
       }),
@@ -71,14 +71,14 @@ describe('retention', () => {
     expect(find({ versions: 2 }, '1')).toEqual(['4', '2']);
   });
 
-  it('keeps what is still on its way', () => {
-    const known = [
+  it('keeps versions that are still replicating', () => {
+    const facts = [
       describeVersion('3', 1, { readySince: null }),
       describeVersion('2', 2, { readySince: null }),
       describeVersion('1', 3),
     ];
     const spec = { ...family, keep: { versions: 1 } };
-    expect([...findRetired({ family: spec, versions: known, pointedTo: new Set(), now: today })]).toEqual([
+    expect([...findRetired({ family: spec, versions: facts, pointedTo: new Set(), now: today })]).toEqual([
       '1',
     ]);
   });

@@ -32,7 +32,7 @@ test('a version has the tags of exactly the channels that point to it, and none 
   );
 });
 
-test('two channels whose names differ in case only have one tag', () => {
+test('channels whose names differ only in case share one tag', () => {
   const channels = ['stable', 'Stable'].map((name) => ({ name, versionId: 1 }));
   const { own, byVersion } = computeChannelTags({ versions: [{ id: 1, revokedFrom: null }], channels }, now);
   expect([own, byVersion.get(1)]).toEqual([['channel-stable'], ['channel-stable']]);

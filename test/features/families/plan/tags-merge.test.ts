@@ -2,22 +2,22 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isSameTags, mergeTags } from '../../../../src/features/families/plan/tags.ts';
 
-/** Whether a guest has a tag in the end, by whether it has it, we want it, wanted it before, and alone decide about it. */
+/** Truth table for one tag: present, desired now, desired before, exclusively managed, and the result. */
 const table: readonly [has: number, wants: number, before: number, own: number, result: number][] = [
   [0, 0, 0, 0, 0],
   [0, 0, 0, 1, 0],
   [0, 0, 1, 0, 0],
   [0, 0, 1, 1, 0],
-  // New in what we want.
+  // The tag is newly desired.
   [0, 1, 0, 0, 1],
   [0, 1, 0, 1, 1],
-  // Somebody took it off.
+  // A user removed the tag.
   [0, 1, 1, 0, 0],
   [0, 1, 1, 1, 1],
-  // Somebody put it there.
+  // A user added the tag.
   [1, 0, 0, 0, 1],
   [1, 0, 0, 1, 0],
-  // We do not want it any more.
+  // The tag is no longer desired.
   [1, 0, 1, 0, 0],
   [1, 0, 1, 1, 0],
   [1, 1, 0, 0, 1],
@@ -32,20 +32,20 @@ const rows = fc.uniqueArray(fc.record({ name: fc.stringMatching(/^[a-z][a-z0-9]{
 });
 
 describe('mergeTags', () => {
-  it('decides about each tag by itself, whatever its case', () => {
+  it('merges each tag independently and ignores case', () => {
     fc.assert(
-      fc.property(rows, fc.boolean(), (tags, isLoud) => {
+      fc.property(rows, fc.boolean(), (tags, isUpperCase) => {
         const pick = (column: 0 | 1 | 2 | 3 | 4) =>
           tags.filter(({ row }) => table[row]?.[column] === 1).map(({ name }) => name);
         const facts = { wanted: pick(1), before: pick(2), own: pick(3) };
-        const current = pick(0).map((name) => (isLoud ? name.toUpperCase() : name));
+        const current = pick(0).map((name) => (isUpperCase ? name.toUpperCase() : name));
         const merged = mergeTags({ ...facts, current });
         expect(merged.map((name) => name.toLowerCase()).toSorted()).toEqual(pick(4).toSorted());
-        // What somebody wrote stays as it was written.
+        // Existing tags keep their case and order.
         expect(merged.filter((name) => current.includes(name))).toEqual(
           current.filter((name) => merged.includes(name)),
         );
-        // Done once, there is nothing left to do.
+        // Merging is idempotent.
         expect(mergeTags({ ...facts, before: facts.wanted, current: merged })).toEqual(merged);
       }),
     );
@@ -59,7 +59,7 @@ describe('isSameTags', () => {
     [['a'], [], false],
     [[], ['a'], false],
     [['a', 'b'], ['a', 'c'], false],
-  ])('%o and %o: %o', (one, other, expected) => {
-    expect(isSameTags(one, other)).toBe(expected);
+  ])('%o and %o: %o', (first, other, expected) => {
+    expect(isSameTags(first, other)).toBe(expected);
   });
 });

@@ -9,21 +9,21 @@ import type { ReplicaTags } from '../../../../src/features/replication/policy/re
 const none = { own: [], wanted: [] };
 const policy: ReplicaTags = { copy: true, add: ['copy'], remove: ['old'] };
 
-/** The tags that a guest gets, and what is written down of them. */
+/** Returns the resulting tags of a guest and the state to record. */
 function compute(guest: Partial<TaggedGuest>, wanted?: ReplicaTags) {
-  const whole = { tags: [], last: undefined, originalTags: undefined, channels: none, ...guest };
-  const judged = computeDesiredTags(whole, wanted);
-  return { tags: mergeTags({ ...judged.facts, current: whole.tags }), ...judged.wanted };
+  const complete = { tags: [], last: undefined, originalTags: undefined, channels: none, ...guest };
+  const desired = computeDesiredTags(complete, wanted);
+  return { tags: mergeTags({ ...desired.facts, current: complete.tags }), ...desired.wanted };
 }
 
-describe('what is wanted of tags', () => {
-  it('is nothing where nobody speaks of them', () => {
+describe('computeDesiredTags', () => {
+  it('leaves tags unchanged if no policy or channel applies', () => {
     const tags = ['linux', 'mine'];
     expect(compute({ tags, originalTags: ['gold'] })).toEqual({ tags, byPolicy: null, channels: [] });
     expect(compute({ tags }, policy)).toEqual({ tags, byPolicy: null, channels: [] });
   });
 
-  it('takes what a replica has in common with its original for copied', () => {
+  it('treats tags that a replica shares with its original as copied', () => {
     expect(compute({ tags: ['old', 'mine'], originalTags: ['OLD', 'linux'] }, policy)).toEqual({
       tags: ['mine', 'linux', 'copy'],
       byPolicy: ['linux', 'copy'],
@@ -31,7 +31,7 @@ describe('what is wanted of tags', () => {
     });
   });
 
-  it('changes only what is wanted otherwise than before', () => {
+  it('applies only changes since the last reconciliation', () => {
     const last = { byPolicy: ['linux', 'copy'], channels: [] };
     const originalTags = ['gold', 'linux'];
     expect(compute({ tags: ['linux', 'mine'], last, originalTags }, policy).tags).toEqual([
@@ -41,7 +41,7 @@ describe('what is wanted of tags', () => {
     ]);
   });
 
-  it('is what the original has once the policy says nothing any more, and then nothing', () => {
+  it('restores the tags of the original and stops tracking when the tag policy is removed', () => {
     const last = { byPolicy: ['copy'], channels: [] };
     expect(compute({ tags: ['copy', 'mine'], last, originalTags: ['old'] })).toEqual({
       tags: ['mine', 'old'],
@@ -50,13 +50,13 @@ describe('what is wanted of tags', () => {
     });
   });
 
-  it('stays as it was while the original is gone', () => {
+  it('leaves tags unchanged while the original is missing', () => {
     const last = { byPolicy: ['linux', 'copy'], channels: [] };
     const tags = ['linux', 'mine'];
     expect(compute({ tags, last }, { ...policy, copy: false })).toEqual({ tags, ...last });
   });
 
-  it('has the tags of channels besides, and takes off those that were given before', () => {
+  it('adds current channel tags and removes previous ones', () => {
     const last = { byPolicy: null, channels: ['channel-next'] };
     const channels = { own: ['channel-stable', 'channel-old'], wanted: ['channel-stable'] };
     expect(compute({ tags: ['channel-next', 'channel-old', 'linux'], last, channels })).toEqual({

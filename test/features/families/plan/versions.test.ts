@@ -8,8 +8,8 @@ function sort(by: VersionOrder, ...names: string[]): string[] {
   return names.toSorted((a, b) => compareVersions(by, a, b));
 }
 
-describe('the order of versions', () => {
-  it('is total: of two that differ one comes first, whichever is asked for, and so with three', () => {
+describe('compareVersions', () => {
+  it('defines a total order', () => {
     fc.assert(
       fc.property(order, versionName, versionName, versionName, (by, a, b, c) => {
         const ab = Math.sign(compareVersions(by, a, b));
@@ -22,7 +22,7 @@ describe('the order of versions', () => {
     );
   });
 
-  it('knows semantic versions with any number of numbers, and their previews', () => {
+  it('sorts semantic versions of any length, including prereleases', () => {
     const sorted = [
       'nonsense',
       'v1.0.0-beta',
@@ -40,7 +40,7 @@ describe('the order of versions', () => {
     expect(sort('SEMVER', ...sorted)).toEqual(sorted);
   });
 
-  it('knows dates however they are written', () => {
+  it('sorts dates in different formats', () => {
     const sorted = [
       'soon',
       '2023-12-31',
@@ -53,7 +53,7 @@ describe('the order of versions', () => {
     expect(sort('DATE', ...sorted.toReversed())).toEqual(sorted);
   });
 
-  it('knows numbers', () => {
+  it('sorts numbers by value', () => {
     expect(sort('NUMBER', '10', '9', '1.5', '1.25', 'x', '007')).toEqual([
       'x',
       '1.25',

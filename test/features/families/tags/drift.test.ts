@@ -12,7 +12,7 @@ beforeAll(async () => {
   await prisma.cluster.create({ data: { id: 'lab', name: 'lab', host: 'lab' } });
   const family = await prisma.family.create({ data: { name: 'ubuntu', spec: '{}' } });
   ({ id: versionId } = await prisma.familyVersion.create({
-    data: { familyId: family.id, name: '1', appearedAt: new Date(0) },
+    data: { familyId: family.id, name: '1', firstSeenAt: new Date(0) },
   }));
   const place = { clusterId: 'lab', clusterIp: 'lab', node: 'pve1', tags: 'linux;channel-stable' };
   const copy = { ...place, isReplica: true, sourceVmid: 100 };
@@ -27,20 +27,20 @@ beforeAll(async () => {
       { ...copy, vmid: 106, name: 'gone', generation: 'f', state: 'MISSING' },
       { ...place, vmid: 200, name: 'gone original', generation: 'g', versionId, state: 'MISSING' },
       { ...copy, vmid: 201, name: 'orphan', generation: 'h', sourceVmid: 200, state: 'ORPHANED' },
-      { ...place, vmid: 300, name: 'of no family', generation: 'i' },
+      { ...place, vmid: 300, name: 'no family', generation: 'i' },
     ],
   });
-  await prisma.givenTags.createMany({
+  await prisma.appliedTags.createMany({
     data: [
       { clusterId: 'lab', vmid: 101, generation: 'b', wanted: 'linux' },
-      { clusterId: 'lab', vmid: 102, generation: 'of another', wanted: 'linux' },
+      { clusterId: 'lab', vmid: 102, generation: 'other generation', wanted: 'linux' },
       { clusterId: 'lab', vmid: 106, generation: 'f', channels: 'channel-stable' },
     ],
   });
 });
 afterAll(() => close());
 
-test('a channel is on what may be cloned, and may be on nothing else that was made of it', async () => {
+test('assigns channel tags only to originals and their current replicas', async () => {
   const stable = ['channel-stable'];
   const tags = { family: 'ubuntu', own: stable, byVersion: new Map([[versionId, stable]]) };
   const { guests, gone } = await readTagState(store.prisma, 'lab', (id) =>
@@ -60,7 +60,7 @@ test('a channel is on what may be cloned, and may be on nothing else that was ma
     ['base', 'channel-stable', '', null, null],
     ['copy of the base', 'channel-stable', '', null, null],
     ['orphan', 'channel-stable', '', null, null],
-    ['of no family', '', '', null, null],
+    ['no family', '', '', null, null],
   ]);
   expect(gone).toEqual([102, 106]);
 });

@@ -22,10 +22,10 @@ const family = {
 let laboratory: Laboratory;
 let server: LabServer;
 let service: FamilyService;
-/** VMIDs of the guests whose configuration was to be changed. */
+/** VMIDs of all configuration update requests. */
 let changes: string[] = [];
-/** The server is to stand still once it has read a configuration. */
-let sleeper: { ms: number; fall(): void } | undefined;
+/** If set, suspends the server at its next configuration request. */
+let suspension: { ms: number; fall(): void } | undefined;
 
 beforeEach(async () => {
   laboratory = await createLaboratory({
@@ -43,17 +43,17 @@ afterEach(() => laboratory.close());
 function recordChange({ method, path }: SimulatorRequest): void {
   if (!path.endsWith('/config')) return;
   if (method === 'PUT') changes.push(path.replace(/^.*\/(\d+)\/config$/, '$1'));
-  if (!sleeper) return;
-  server.life.suspend({ ms: sleeper.ms, clock: laboratory.clock });
-  sleeper.fall();
-  sleeper = undefined;
+  if (!suspension) return;
+  server.life.suspend({ ms: suspension.ms, clock: laboratory.clock });
+  suspension.fall();
+  suspension = undefined;
 }
 
 async function configure(vmid: number, config: Record<string, string | null>): Promise<void> {
   await laboratory.simulator.control({ do: 'set-guest', vmid, config });
 }
 
-/** What the tags of all templates are in Proxmox, by VMID of the original and node. */
+/** Reads all template tags from Proxmox, keyed by original VMID and node. */
 async function readTags(): Promise<Record<string, string>> {
   const rows = await laboratory.store.prisma.template.findMany({ orderBy: { vmid: 'asc' } });
   const guests = laboratory.simulator.snapshot().clusters[0]?.guests ?? [];
@@ -65,7 +65,7 @@ async function readTags(): Promise<Record<string, string>> {
   );
 }
 
-/** The same tags on the original and all its replicas. */
+/** Builds the expected result if each original and its replicas have the same tags. */
 function everywhere(first: string, second: string): Record<string, string> {
   const nodes = ['pve1', 'pve2', 'pve3'];
   return Object.fromEntries(
@@ -79,49 +79,49 @@ function everywhere(first: string, second: string): Record<string, string> {
 interface ReconcileOptions {
   readonly by?: LabServer;
   readonly policy?: object;
-  /** Look at the cluster first. */
+  /** Whether to scan the cluster first. */
   readonly scan?: boolean;
 }
 
-/** A scan, and what follows from it. */
+/** Scans the cluster and reconciles families and tags. */
 async function reconcile(options: ReconcileOptions = {}): Promise<void> {
   await laboratory.drive(startReconcile(options), () => options.by?.life.killed ?? false);
 }
 
-/** The same, while somebody else moves time. */
+/** Like `reconcile`, but the caller must advance the clock. */
 async function startReconcile({ by = server, policy, scan = true }: ReconcileOptions): Promise<void> {
   const { replicator } = policy ? laboratory.boot({ policy }) : by;
-  const keeper = createTagReconciler({ ...by, replicator, random: () => 1, logger: silentLogger });
+  const reconciler = createTagReconciler({ ...by, replicator, random: () => 1, logger: silentLogger });
   if (scan) await by.replicator.scan();
   await reconcileFamilies(by);
-  keeper.trigger();
-  await keeper.settled();
+  reconciler.trigger();
+  await reconciler.settled();
 }
 
-/** A look of the server, which stands still for so many milliseconds once it has read a first configuration. */
-async function fallAsleep(ms: number): Promise<{ wake(): Promise<unknown> }> {
+/** Starts a reconciliation and suspends the server for `ms` at its first configuration read. */
+async function suspendReconcile(ms: number): Promise<{ wake(): Promise<unknown> }> {
   const asleep = Promise.withResolvers<void>();
-  sleeper = { ms, fall: asleep.resolve };
-  const looking = startReconcile({ scan: false });
+  suspension = { ms, fall: asleep.resolve };
+  const reconciling = startReconcile({ scan: false });
   await laboratory.drive(asleep.promise);
-  return { wake: () => laboratory.drive(looking) };
+  return { wake: () => laboratory.drive(reconciling) };
 }
 
-const runReplication = (ms: number) => laboratory.drive(server.clock.sleep(ms));
+const sleep = (ms: number) => laboratory.drive(server.clock.sleep(ms));
 const promote = (version: string, by = service) =>
-  by.promote({ family: 'template', version, channel: 'stable', who: 'anna', force: true });
+  by.promote({ family: 'template', version, channel: 'stable', actor: 'anna', force: true });
 const readTagErrors = () =>
-  laboratory.store.prisma.givenTags.findMany({
+  laboratory.store.prisma.appliedTags.findMany({
     where: { errorCode: { not: null } },
     orderBy: { vmid: 'asc' },
   });
 
-describe('tags of channels', { timeout: 90_000 }, () => {
+describe('channel tags', { timeout: 90_000 }, () => {
   beforeEach(async () => {
     await service.save({ family });
   });
 
-  it('follow promotions, revocations and rollbacks on originals and replicas, and cost nothing more', async () => {
+  it('follow promotions, revocations and rollbacks without redundant writes', async () => {
     await promote('9000');
     await reconcile();
     expect(await readTags()).toEqual(everywhere('channel-stable;linux;old', 'channel-latest'));
@@ -132,22 +132,22 @@ describe('tags of channels', { timeout: 90_000 }, () => {
     await promote('9001');
     await reconcile({ scan: false });
     expect(await readTags()).toEqual(everywhere('linux;old', 'channel-latest;channel-stable'));
-    // Those that get the tag go first.
+    // The tag is added to the new version before it is removed from the old one.
     const gained = await laboratory.store.prisma.template.findMany({
       where: { OR: [{ vmid: 9001 }, { sourceVmid: 9001 }] },
     });
     expect(changes.slice(6, 9).toSorted()).toEqual(gained.map(({ vmid }) => String(vmid)).toSorted());
     expect(changes).toHaveLength(12);
 
-    await service.revoke({ family: 'template', version: '9001', reason: 'a key', who: 'anna' });
+    await service.revoke({ family: 'template', version: '9001', reason: 'a key', actor: 'anna' });
     await reconcile({ scan: false });
     expect(await readTags()).toEqual(everywhere('channel-latest;linux;old', ''));
-    await service.rollback({ family: 'template', channel: 'stable', who: 'anna' });
+    await service.rollback({ family: 'template', channel: 'stable', actor: 'anna' });
     await reconcile({ scan: false });
     expect(await readTags()).toEqual(everywhere('channel-latest;channel-stable;linux;old', ''));
   });
 
-  it('are kept true, and make no replica outdated; nothing else is touched', async () => {
+  it('are restored after manual edits without changing other tags or outdating replicas', async () => {
     await promote('9000');
     await reconcile();
     await configure(9000, { tags: 'channel-other;mine' });
@@ -166,13 +166,13 @@ describe('tags of channels', { timeout: 90_000 }, () => {
     expect(changes).toHaveLength(done);
   });
 
-  it('go when the family has none any more, or is forgotten', async () => {
+  it('are removed when tagging is disabled or the family is deleted', async () => {
     await promote('9000');
     await reconcile();
     await service.save({ family: { ...family, channels: 'none' } });
     await reconcile();
     expect(await readTags()).toEqual(everywhere('linux;old', ''));
-    expect(await laboratory.store.prisma.givenTags.count()).toBe(0);
+    expect(await laboratory.store.prisma.appliedTags.count()).toBe(0);
     await service.save({ family });
     await reconcile();
     expect(await readTags()).toEqual(everywhere('channel-stable;linux;old', 'channel-latest'));
@@ -181,37 +181,37 @@ describe('tags of channels', { timeout: 90_000 }, () => {
     expect(await readTags()).toEqual(everywhere('linux;old', ''));
   });
 
-  it('wait for a lock, with words and growing pauses, while the others get theirs', async () => {
+  it('are retried with backoff on a locked template without delaying the others', async () => {
     await configure(9000, { lock: 'backup' });
     await promote('9000');
     await reconcile();
     const done = everywhere('channel-stable;linux;old', 'channel-latest');
     expect(await readTags()).toEqual({ ...done, '9000 on pve1': 'linux;old' });
-    const [trouble] = await readTagErrors();
-    expect(trouble).toMatchObject({ vmid: 9000, errorCode: 'LOCKED', failures: 1, family: 'template' });
-    expect(trouble?.errorMessage).toMatch(
-      /^The tags of template-9000 \(9000 in lab\) are not right yet.*locked/,
+    const [failure] = await readTagErrors();
+    expect(failure).toMatchObject({ vmid: 9000, errorCode: 'LOCKED', failures: 1, family: 'template' });
+    expect(failure?.errorMessage).toMatch(
+      /^Failed to update the tags of template-9000 \(9000 in lab\), will retry.*locked/,
     );
 
     const tries = () => changes.filter((vmid) => vmid === '9000').length;
     await reconcile();
     expect(tries()).toBe(1);
-    await runReplication(60_000);
+    await sleep(60_000);
     await reconcile();
     expect(tries()).toBe(2);
     await configure(9000, { lock: null });
-    await runReplication(60_000);
+    await sleep(60_000);
     await reconcile();
     expect(tries()).toBe(2);
-    await runReplication(60_000);
+    await sleep(60_000);
     await reconcile();
     expect(await readTags()).toEqual(done);
     expect(await readTagErrors()).toEqual([]);
   });
 
-  it('wait for a node that is off, without asking it, and come when it is back', async () => {
+  it('are deferred until an offline node is back online', async () => {
     await laboratory.simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve3' } });
-    await runReplication(60_000);
+    await sleep(60_000);
     await promote('9000');
     await reconcile();
     const done = everywhere('channel-stable;linux;old', 'channel-latest');
@@ -222,33 +222,33 @@ describe('tags of channels', { timeout: 90_000 }, () => {
       'NODE_OFFLINE',
     ]);
     await laboratory.simulator.control({ do: 'fault-off' });
-    await runReplication(60_000);
+    await sleep(60_000);
     await reconcile();
     expect(await readTags()).toEqual(done);
     expect(await readTagErrors()).toEqual([]);
   });
 
-  it('say which right is missing', async () => {
+  it('record an error that names the missing privilege', async () => {
     const role = { id: 'Reader', privileges: ['VM.Audit', 'Sys.Audit', 'Datastore.Audit'] };
     await laboratory.simulator.control({ do: 'set-role', role });
     const acl = { path: '/vms/9000', type: 'user', id: user, role: 'Reader' } as const;
     await laboratory.simulator.control({ do: 'set-acl', acl });
     await promote('9000');
     await reconcile();
-    const [trouble] = await readTagErrors();
-    expect(trouble).toMatchObject({ vmid: 9000, errorCode: 'FORBIDDEN' });
-    expect(trouble?.errorMessage).toContain('VM.Config.Options');
+    const [failure] = await readTagErrors();
+    expect(failure).toMatchObject({ vmid: 9000, errorCode: 'FORBIDDEN' });
+    expect(failure?.errorMessage).toContain('VM.Config.Options');
     expect(await readTags()).toEqual({
       ...everywhere('channel-stable;linux;old', 'channel-latest'),
       '9000 on pve1': 'linux;old',
     });
   });
 
-  it('are made good by the next look, wherever a server is killed', async () => {
+  it('are repaired by the next reconciliation after a crash', async () => {
     await promote('9000');
     await reconcile();
     let isKilled = true;
-    // Every third point: what follows the last change of one guest is what comes before that of another.
+    // Every third crash point is enough because the sequence repeats for each guest.
     for (let point = 1; isKilled; point += 3) {
       const version = point % 2 === 1 ? '9001' : '9000';
       await promote(version);
@@ -262,9 +262,9 @@ describe('tags of channels', { timeout: 90_000 }, () => {
     }
   });
 
-  it('are written by one server at a time: one that stood still leaves them to the other', async () => {
+  it('are not written by a suspended server after another server takes over', async () => {
     await promote('9000');
-    const late = await fallAsleep(40_000);
+    const late = await suspendReconcile(40_000);
     const other = laboratory.boot();
     await promote('9001', createFamilyService(other));
     await reconcile({ by: other, scan: false });
@@ -274,9 +274,9 @@ describe('tags of channels', { timeout: 90_000 }, () => {
     expect(changes).toHaveLength(done);
   });
 
-  it('follow what is known by then, where somebody else was faster', async () => {
+  it('are recomputed after a concurrent configuration change', async () => {
     await promote('9000');
-    const late = await fallAsleep(10_000);
+    const late = await suspendReconcile(10_000);
     await promote('9001', createFamilyService(laboratory.boot()));
     for (const vmid of [9000, 9001]) await configure(vmid, { description: 'by hand' });
     await late.wake();
@@ -293,15 +293,15 @@ describe('tags of channels', { timeout: 90_000 }, () => {
   });
 });
 
-describe('tags of replicas by the policy', { timeout: 90_000 }, () => {
-  it('stay as they were copied where the policy says nothing', async () => {
+describe('replica tag policy', { timeout: 90_000 }, () => {
+  it('leaves replica tags unchanged if no policy is set', async () => {
     await configure(9000, { tags: 'linux;new' });
     await reconcile();
     expect(await readTags()).toEqual({ ...everywhere('linux;old', ''), '9000 on pve1': 'linux;new' });
     expect(changes).toEqual([]);
   });
 
-  it('are brought to replicas that are there, follow the original, and leave what people did', async () => {
+  it('updates existing replicas, follows the original and preserves manual edits', async () => {
     const copies = async () => {
       const { '9000 on pve2': first, '9000 on pve3': second, '9001 on pve1': other } = await readTags();
       return [first, second, other];
@@ -326,7 +326,7 @@ describe('tags of replicas by the policy', { timeout: 90_000 }, () => {
     expect(await copies()).toEqual(['mine;other', 'other', 'other']);
     await reconcile();
     expect(await copies()).toEqual(['mine;old', 'old', '']);
-    expect(await laboratory.store.prisma.givenTags.count()).toBe(0);
+    expect(await laboratory.store.prisma.appliedTags.count()).toBe(0);
     expect(await laboratory.store.prisma.replicationStep.count()).toBe(4);
   });
 });

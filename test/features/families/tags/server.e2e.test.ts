@@ -1,4 +1,4 @@
-/** A hub over HTTP and a simulated cluster over HTTPS: somebody promotes a version, and tools find it by its tag. */
+/** Tests tag reconciliation through the HTTP API against a simulated cluster. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createTemplateHub, type TemplateHub } from '../../../../src/app/main.ts';
 import { Secret } from '../../../../src/config/secret.ts';
@@ -72,7 +72,7 @@ function findTagged(tag: string): string[] {
     .toSorted();
 }
 
-test('a promotion is followed at once, with no scan in between', { timeout: 60_000 }, async () => {
+test('a promotion updates tags without waiting for a scan', { timeout: 60_000 }, async () => {
   const promote = (version: string) =>
     query(
       `mutation { promoteVersion(input: { family: "template", version: "${version}", channel: "stable" }) { userErrors { code } } }`,
@@ -83,13 +83,13 @@ test('a promotion is followed at once, with no scan in between', { timeout: 60_0
       .poll(() => findTagged('channel-stable'), { timeout: 20_000 })
       .toEqual([`template-${version}`, `template-${version}-replica`]);
   }
-  const told = await query('{ templates(where: { vmid: { eq: 9001 } }) { nodes { tags state } } }');
-  expect(told).toEqual({
+  const reported = await query('{ templates(where: { vmid: { eq: 9001 } }) { nodes { tags state } } }');
+  expect(reported).toEqual({
     data: { templates: { nodes: [{ tags: ['channel-latest', 'channel-stable'], state: 'PRESENT' }] } },
   });
 });
 
-test('a policy brings its tags to replicas that are there', { timeout: 60_000 }, async () => {
+test('a new tag policy applies to existing replicas', { timeout: 60_000 }, async () => {
   const set = (tags: string) =>
     query(`mutation { setReplicationPolicy(input: { clusterId: "lab", policy: { tags: ${tags} } }) {
       policy { tags { copy add remove } } userErrors { field message } } }`);
@@ -100,7 +100,7 @@ test('a policy brings its tags to replicas that are there', { timeout: 60_000 },
         userErrors: [
           {
             field: ['input', 'policy', 'tags', 'add', '0'],
-            message: expect.stringContaining('must not begin with "channel-"'),
+            message: expect.stringContaining('must not start with "channel-"'),
           },
         ],
       },
@@ -116,13 +116,13 @@ test('a policy brings its tags to replicas that are there', { timeout: 60_000 },
     .toEqual(['template-9000-replica', 'template-9001-replica']);
 });
 
-test('what stands in the way is told with the family', { timeout: 60_000 }, async () => {
+test('a failed tag update appears in the family warnings', { timeout: 60_000 }, async () => {
   await simulator.simulator.control({ do: 'set-guest', vmid: 9000, config: { lock: 'backup' } });
   await query(
     'mutation { promoteVersion(input: { family: "template", version: "9000", channel: "next" }) { userErrors { code } } }',
   );
-  const remarks = () => query('{ family(name: "template") { remarks } }');
-  await expect.poll(remarks, { timeout: 20_000 }).toEqual({
-    data: { family: { remarks: [expect.stringMatching(/^The tags of template-9000 .*locked/)] } },
+  const warnings = () => query('{ family(name: "template") { warnings } }');
+  await expect.poll(warnings, { timeout: 20_000 }).toEqual({
+    data: { family: { warnings: [expect.stringMatching(/^Failed to update the tags of template-9000 .*locked/)] } },
   });
 });

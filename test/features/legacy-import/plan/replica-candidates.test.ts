@@ -10,17 +10,17 @@ function template(vmid: number, name: string, more: Partial<LegacyTemplate> = {}
   return { vmid, name, clusterIp: '10.0.0.1', node: 'pve1', isReplica: false, sourceVmid: null, ...more };
 }
 
-describe('the old naming', () => {
+describe('formatLegacyReplicaName', () => {
   it.each([
     ['ubuntu-22.04-template', 'pve2', 'ubuntu-22-04-template-replica-pve2'],
     ['Windows 11 Pro', 'pve1', 'windows-11-pro-replica-pve1'],
     ['Ünïcöde ✓', 'node-b', 'n-c-de-replica-node-b'],
     ['x'.repeat(70), 'pve1', 'x'.repeat(63)],
-  ])('of %s on %s gives %s', (name, node, copy) => {
+  ])('formats %s on %s as %s', (name, node, copy) => {
     expect(formatLegacyReplicaName(name, node)).toBe(copy);
   });
 
-  it('gives a valid name for anything', () => {
+  it('returns a valid name for any input', () => {
     fc.assert(
       fc.property(fc.string(), fc.string(), (name, node) => {
         expect(formatLegacyReplicaName(name, node)).toMatch(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/);
@@ -29,8 +29,8 @@ describe('the old naming', () => {
   });
 });
 
-describe('candidates', () => {
-  it('are copies of copies, whatever the flags say, with the original at the end of the chain', () => {
+describe('findReplicaCandidates', () => {
+  it('traces unflagged replicas and replicas of replicas to their original', () => {
     const found = findReplicaCandidates([
       template(100, 'x'),
       template(201, 'x-replica-pve2', { node: 'pve2', isReplica: true, sourceVmid: 100 }),
@@ -43,13 +43,13 @@ describe('candidates', () => {
     ]);
   });
 
-  it('are told by name where no original is left', () => {
+  it('recognizes a replica by name if its original is missing', () => {
     expect(findReplicaCandidates([template(201, 'gone-replica-pve2')])).toMatchObject([
       { vmid: 201, chain: ['gone-replica-pve2', 'gone'], originalVmid: undefined },
     ]);
   });
 
-  it('are found by names that were cut at 63 characters', () => {
+  it('matches names that were truncated to 63 characters', () => {
     const name = 'a'.repeat(60);
     const copy = formatLegacyReplicaName(name, 'pve2');
     expect(copy).toBe(`${name}-re`);
@@ -57,14 +57,14 @@ describe('candidates', () => {
     expect(found).toMatchObject([{ vmid: 2, originalVmid: 1 }]);
   });
 
-  it('are sought within one cluster', () => {
+  it('does not match originals in other clusters', () => {
     const elsewhere = template(201, 'x-replica-pve2', { clusterIp: '10.0.0.2', node: 'pve2' });
     expect(findReplicaCandidates([template(100, 'x'), elsewhere])).toMatchObject([
       { originalVmid: undefined },
     ]);
   });
 
-  it('are never originals, class templates, or replicas that name their original', () => {
+  it('excludes originals, class templates and correctly recorded replicas', () => {
     expect(
       findReplicaCandidates([
         template(100, 'x'),
@@ -74,7 +74,7 @@ describe('candidates', () => {
     ).toEqual([]);
   });
 
-  it('end, however names repeat', () => {
+  it('terminates on duplicate names', () => {
     const names = fc.array(
       fc.constantFrom('x', 'x-replica-a', 'x-replica-a-replica-b', 'x-replica-b', '-replica-a'),
     );
@@ -83,7 +83,7 @@ describe('candidates', () => {
         const found = findReplicaCandidates(
           list.map((name, index) => template(index + 100, name, { node: index % 2 ? 'a' : 'b' })),
         );
-        expect(found.every((one) => one.chain.length > 1)).toBe(true);
+        expect(found.every((item) => item.chain.length > 1)).toBe(true);
       }),
     );
   });

@@ -41,7 +41,7 @@ function plan(
     target: {
       observation: south,
       rows: [],
-      entries: endpoints,
+      endpoints: endpoints,
       bridges: new Map(),
       firstVmid: 100,
       claimed: new Set(),
@@ -52,7 +52,7 @@ function plan(
   });
 }
 
-/** What came over the link from an original. */
+/** Creates the transferred copy of an original. */
 function arrival(vmid: number, original: ObservedTemplate, more: { generation?: string; at?: number } = {}) {
   const { generation = original.details?.generation ?? '', at = 1 } = more;
   const passage = { from: 'north', to: 'south', via: 999, at };
@@ -69,19 +69,19 @@ function findReason(result: ReturnType<typeof plan>) {
   return result.lines[0]?.reason?.code;
 }
 
-describe('what goes over a link', () => {
-  it('is every original that has no current copy, once', () => {
+describe('planned transfers', () => {
+  it('transfers each original without a current copy exactly once', () => {
     fc.assert(
       fc.property(
         fc.uniqueArray(fc.integer({ min: 100, max: 140 }), { maxLength: 12 }),
         fc.array(fc.constantFrom('NONE', 'CURRENT', 'OLD', 'RUNNING'), { minLength: 12, maxLength: 12 }),
         (vmids, states) => {
           const originals = vmids.map((vmid) => template({ vmid, node: 'pve1' }));
-          const copies = originals.flatMap((one, index) => {
+          const copies = originals.flatMap((item, index) => {
             const generation = states[index] === 'OLD' ? 'f'.repeat(16) : undefined;
             return states[index] === 'NONE' || states[index] === 'RUNNING'
               ? []
-              : [arrival(200 + index, one, { generation })];
+              : [arrival(200 + index, item, { generation })];
           });
           const running = new Set(vmids.filter((_vmid, index) => states[index] === 'RUNNING'));
           const { steps, blocker } = plan(originals, copies, { running });
@@ -96,17 +96,17 @@ describe('what goes over a link', () => {
     );
   });
 
-  it('is nothing that came from another cluster, and no replica', () => {
-    const came = template({
+  it('skips replicas and templates transferred from another cluster', () => {
+    const transferred = template({
       vmid: 300,
       node: 'pve1',
       marker: { kind: 'arrival', source: 5000, passage: { from: 'south', to: 'north', via: 1, at: 1 } },
     });
     const replica = template({ vmid: 301, node: 'pve2', marker: { source: 9000 } });
-    expect(plan([original, came, replica]).steps.map(({ sourceVmid }) => sourceVmid)).toEqual([9000]);
+    expect(plan([original, transferred, replica]).steps.map(({ sourceVmid }) => sourceVmid)).toEqual([9000]);
   });
 
-  it('goes where most room is, with a name for each storage and bridge', () => {
+  it('chooses the node with the most free space and maps storages and bridges', () => {
     const config = { scsi0: 'local:9000/a.raw,size=10G', net0: 'virtio=AA,bridge=vmbr0' };
     const roomy = observe({
       clusterId: 'south',
@@ -122,27 +122,27 @@ describe('what goes over a link', () => {
   });
 });
 
-describe('why nothing goes over a link', () => {
+describe('no transfer is planned if', () => {
   const unread = template({ vmid: 500, node: 'pve3', more: { seen: false, details: undefined } });
-  const noRights = {
+  const unprivileged = {
     ...endpoints[0],
     entry: { host: 'a', port: 8006 },
     permissions: { '/': {}, '/vms': {} },
   };
   it.each([
-    ['a copy may be on a node that is off', plan([original], [unread]), 'TARGET_NOT_LISTED'],
-    ['nobody lets the token in', plan([original], [], { target: { entries: [] } }), 'NO_ENTRY'],
-    ['the token lacks rights', plan([original], [], { target: { entries: [noRights] } }), 'RIGHT_MISSING'],
-    ['the storage is not there', plan([original], [], { link: northToSouth() }), 'STORAGE_UNAVAILABLE'],
-    ['too much was left behind', plan([original], [], { leftovers: ['one', 'two'] }), 'LEFTOVERS'],
-    ['its version was retired', plan([original], [], { retired: new Set([9000]) }), 'VERSION_RETIRED'],
-    ['the request is about nodes', plan([original], [], { request: { nodes: ['pve2'] } }), 'NOT_REQUESTED'],
-  ])('%s', (_why, result, code) => {
+    ['a copy may exist on an offline node', plan([original], [unread]), 'TARGET_NOT_LISTED'],
+    ['the link has no usable endpoint', plan([original], [], { target: { endpoints: [] } }), 'NO_ENDPOINT'],
+    ['the token lacks privileges', plan([original], [], { target: { endpoints: [unprivileged] } }), 'PRIVILEGE_MISSING'],
+    ['the target storage does not exist', plan([original], [], { link: northToSouth() }), 'STORAGE_UNAVAILABLE'],
+    ['failed transfers left too many guests', plan([original], [], { leftovers: ['one', 'two'] }), 'LEFTOVERS'],
+    ['the version is retired', plan([original], [], { retired: new Set([9000]) }), 'VERSION_RETIRED'],
+    ['the request is limited to specific nodes', plan([original], [], { request: { nodes: ['pve2'] } }), 'NOT_REQUESTED'],
+  ])('%s', (_title, result, code) => {
     expect(findReason(result)).toBe(code);
     expect(result.steps).toEqual([]);
   });
 
-  it('a bridge is missing, or there is no room', () => {
+  it('the target lacks a bridge or free space', () => {
     const config = { scsi0: 'local:9000/a.raw,size=10G', net0: 'virtio=AA,bridge=vmbr0' };
     const bridges = new Map(['pve1', 'pve2'].map((name) => [name, new Set(['lan'])]));
     const plugged = template({ vmid: 9000, node: 'pve1', config });
@@ -151,12 +151,12 @@ describe('why nothing goes over a link', () => {
     expect(findReason(plan([huge]))).toMatch(/^NO_SPACE/);
   });
 
-  it('it was refused before, until something is another', () => {
+  it('Proxmox rejected it before, nothing changed and no retry was requested', () => {
     const basis = plan([original]).steps[0]?.basis ?? '';
     const rejections = [{ sourceVmid: 9000, runId: 7, message: 'No.', basis }];
     expect(plan([original], [], { rejections }).lines[0]).toMatchObject({
       status: 'FAILED',
-      reason: { code: 'REFUSED_BEFORE' },
+      reason: { code: 'PREVIOUSLY_REJECTED' },
     });
     expect(plan([original], [], { rejections, request: { retry: true } }).steps).toHaveLength(1);
     expect(
@@ -166,7 +166,7 @@ describe('why nothing goes over a link', () => {
     ).toHaveLength(1);
   });
 
-  it('old copies are kept where the link says so', () => {
+  it('the link is configured to keep outdated copies', () => {
     const old = arrival(200, original, { generation: 'f'.repeat(16) });
     expect(plan([original], [old]).steps).toHaveLength(1);
     const kept = plan([original], [old], { link: { ...plain, outdated: 'keep' } });

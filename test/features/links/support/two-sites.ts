@@ -10,7 +10,7 @@ import { password, user } from '../../replication/support/small-world.ts';
 const fingerprint = Array.from({ length: 32 }, () => 'AB').join(':');
 const token = 'link@pve!north=00000000-0000-4000-8000-0000000000b2';
 
-/** The way of templates from the north to the south. */
+/** Creates a link from cluster north to cluster south. */
 export function northToSouth(more: Partial<Link> = {}): Link {
   return {
     from: 'north',
@@ -20,18 +20,18 @@ export function northToSouth(more: Partial<Link> = {}): Link {
     bridge: { '*': 'lan' },
     token: { reveal: () => token },
     fingerprint,
-    entries: [{ host: '10.50.0.11', port: 8006 }],
+    endpoints: [{ host: '10.50.0.11', port: 8006 }],
     ...more,
   };
 }
 
-/** Only the template of this name. */
+/** Selects a single template by name. */
 export function pick(name: string): Link['templates'] {
   const nothing = { names: [], tags: [], pools: [], vmids: [] };
   return { include: { ...nothing, names: [name] }, exclude: nothing };
 }
 
-/** The simulated world of two clusters; the hub logs in with a password. */
+/** Loads the two-cluster world and adds a password account for Template Hub. */
 export async function readSites(): Promise<WorldInput> {
   const world: WorldInput = await readWorld(findWorld('two-sites'));
   return {
@@ -43,14 +43,13 @@ export async function readSites(): Promise<WorldInput> {
   };
 }
 
-/** Both sites and a link, without replication within them unless told. */
+/** Opens both clusters with a link. By default, templates are not replicated within a cluster. */
 export async function openSites(options: Partial<LaboratoryOptions> = {}): Promise<Laboratory> {
   const world = options.world ?? (await readSites());
   const policy = { mode: 'ON_DEMAND' };
   return createLaboratory({ world, policy, links: [northToSouth()], ...options });
 }
 
-/** What is in a cluster by name: vmid, node, and whether it is a template. */
 export function listGuests({ simulator }: Laboratory, site: 'north' | 'south') {
   const guests = simulator.state().clusters.find(({ id }) => id === site)?.guests ?? [];
   return guests.map(({ vmid, name, node, template, lock }) => ({ vmid, name, node, template, lock }));

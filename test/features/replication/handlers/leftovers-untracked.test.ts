@@ -10,13 +10,13 @@ function planned(targetNode: string): PlannedStep {
   return {
     kind: 'REPLICA',
     guestKind: 'qemu',
-    way: 'LOCAL_MIGRATE',
+    method: 'LOCAL_MIGRATE',
     sourceVmid: 9000,
     sourceNode: 'pve1',
     sourceGeneration: '0123456789abcdef',
     sourceDescription: '',
-    copyVmid: 9000,
-    copyNode: 'pve1',
+    cloneSourceVmid: 9000,
+    cloneSourceNode: 'pve1',
     targetNode,
     clone: {},
     migrate: { target: targetNode },
@@ -24,11 +24,11 @@ function planned(targetNode: string): PlannedStep {
     name: 'template-replica',
     bytes: 1,
     storages: [],
-    basis: { template: 't', policy: 'p', storages: 's', way: 'w' },
+    basis: { template: 't', policy: 'p', storages: 's', method: 'w' },
   };
 }
 
-function stray(node: string, generation = '0123456789abcdef'): UntrackedClone {
+function untracked(node: string, generation = '0123456789abcdef'): UntrackedClone {
   const { marker, ...guest } = buildPresentGuest({}, { generation });
   if (marker === undefined) throw new Error('no marker');
   return { guest: { ...guest, marker, address: { ...guest.address, node } } };
@@ -36,18 +36,18 @@ function stray(node: string, generation = '0123456789abcdef'): UntrackedClone {
 
 test('a stray goes on as the step to the node it is on, or as one that is copied where it is', () => {
   const steps = [planned('pve2'), planned('pve3')];
-  const onTarget = assignUntrackedClones(steps, [stray('pve3')]);
+  const onTarget = assignUntrackedClones(steps, [untracked('pve3')]);
   expect(onTarget.adopted.map(({ step }) => step.targetNode)).toEqual(['pve3']);
   expect(onTarget.rest.map(({ targetNode }) => targetNode)).toEqual(['pve2']);
-  expect(assignUntrackedClones(steps, [stray('pve1')]).adopted.map(({ step }) => step.targetNode)).toEqual([
+  expect(assignUntrackedClones(steps, [untracked('pve1')]).adopted.map(({ step }) => step.targetNode)).toEqual([
     'pve2',
   ]);
 });
 
 test('strays of another generation, on other nodes, or more than are wanted are surplus', () => {
   const steps = [planned('pve2')];
-  const strays = [stray('pve1', 'ffffffffffffffff'), stray('pve4'), stray('pve2'), stray('pve1')];
-  const { adopted, surplus, rest } = assignUntrackedClones(steps, strays);
+  const untrackedClones = [untracked('pve1', 'ffffffffffffffff'), untracked('pve4'), untracked('pve2'), untracked('pve1')];
+  const { adopted, surplus, rest } = assignUntrackedClones(steps, untrackedClones);
   expect(adopted).toHaveLength(1);
   expect(surplus).toHaveLength(3);
   expect(rest).toEqual([]);

@@ -16,13 +16,13 @@ function planWith(status: PlannedPlacementStatus): Plan {
     removals: [],
     deferredOriginals: [],
     laterRemovals: [],
-    remarks: [],
+    warnings: [],
   };
 }
 
 test('what is there and may not be read stays in the books, and nothing else is begun in its place', () => {
   expect(
-    reopenStep({ step: failed, inspection: { state: 'hidden' } }, { runId: 2, plan: planWith('NOT_WANTED') }),
+    reopenStep({ step: failed, inspection: { state: 'hidden' } }, { runId: 2, plan: planWith('EXCLUDED') }),
   ).toMatchObject({
     change: {},
     active: true,
@@ -30,7 +30,7 @@ test('what is there and may not be read stays in the books, and nothing else is 
 });
 
 test('nothing is there, or somebody else: the step lets go of the id', () => {
-  const plan = planWith('NOT_WANTED');
+  const plan = planWith('EXCLUDED');
   expect(reopenStep({ step: failed, inspection: { state: 'absent' } }, { runId: 2, plan })).toMatchObject({
     change: { vmid: null },
     active: false,
@@ -38,7 +38,7 @@ test('nothing is there, or somebody else: the step lets go of the id', () => {
 });
 
 test('a node that does not answer: nothing is changed, and nothing begun for the same pair', () => {
-  expect(reopenStep({ step: failed }, { runId: 2, plan: planWith('WANTED') })).toMatchObject({
+  expect(reopenStep({ step: failed }, { runId: 2, plan: planWith('PLANNED') })).toMatchObject({
     change: {},
     active: true,
   });
@@ -58,14 +58,14 @@ test('what is not wanted any more is taken back, in the new run', () => {
     { runId: 2, plan: planWith('PRESENT') },
   );
   expect(active).toBe(true);
-  expect(change).toMatchObject({ runId: 2, phase: 'TAKING_BACK' });
+  expect(change).toMatchObject({ runId: 2, phase: 'ROLLING_BACK' });
 });
 
 test('while the plan cannot tell, it stays as it is', () => {
   expect(
     reopenStep(
       { step: failed, inspection: buildPresentGuest() },
-      { runId: 2, plan: planWith('NOT_POSSIBLE') },
+      { runId: 2, plan: planWith('BLOCKED') },
     ),
   ).toMatchObject({
     change: {},
@@ -85,7 +85,7 @@ test('what the administrator was told is not forgotten when the step begins agai
 });
 
 test('what may not be read does not stand in the way of another try that somebody asks for', () => {
-  const order = { runId: 2, plan: planWith('WANTED'), request: { retry: true } };
+  const order = { runId: 2, plan: planWith('PLANNED'), request: { retry: true } };
   expect(reopenStep({ step: failed, inspection: { state: 'hidden' } }, order)).toMatchObject({
     change: {},
     active: false,

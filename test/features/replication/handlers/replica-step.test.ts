@@ -43,8 +43,8 @@ function check(test: (planned: PlannedStep, row: StepRow) => void): void {
 describe('an order', () => {
   it('asks for the clone that was planned', () => {
     check((planned, row) => {
-      const { copyNode, copyVmid, guestKind, clone, name, bandwidthLimit, sourceGeneration } = planned;
-      const address = { kind: guestKind, node: copyNode, vmid: copyVmid };
+      const { cloneSourceNode, cloneSourceVmid, guestKind, clone, name, bandwidthLimit, sourceGeneration } = planned;
+      const address = { kind: guestKind, node: cloneSourceNode, vmid: cloneSourceVmid };
       const config = { template: true, tags: [], digest: '', protection: false, disks: [], options: {} };
       const { newid, description, ...asked } = describeClone(row, {
         address,
@@ -82,10 +82,10 @@ describe('an order', () => {
 
   it('says in its columns what was planned', () => {
     check((planned, row) => {
-      const { sourceVmid, sourceNode, sourceGeneration, copyVmid, copyNode, targetNode } = planned;
-      const { targetStorage, way, name, classId, replacesVmid, storages } = planned;
-      const said = { sourceVmid, sourceNode, sourceGeneration, copyVmid, copyNode, targetNode };
-      const more = { targetStorage, way, name, classId, replacesVmid };
+      const { sourceVmid, sourceNode, sourceGeneration, cloneSourceVmid, cloneSourceNode, targetNode } = planned;
+      const { targetStorage, method, name, classId, replacesVmid, storages } = planned;
+      const said = { sourceVmid, sourceNode, sourceGeneration, cloneSourceVmid, cloneSourceNode, targetNode };
+      const more = { targetStorage, method, name, classId, replacesVmid };
       expect(row).toMatchObject({ ...said, ...more, guestKind: toRowKind(planned.guestKind) });
       expect(readCloneState(row).recipe.storages).toEqual(storages);
     });

@@ -25,33 +25,33 @@ function planWith(
 ): Plan {
   const [planned] = planReplication(input(cluster(template({ vmid: 100, node: 'pve1' })))).steps;
   const steps: PlannedStep[] = step && planned ? [planned] : [];
-  const placement = { ...place, sourceName: 'a', original: false, status: 'WANTED', ...said } as const;
-  const nothing = { removals: [], deferredOriginals: [], laterRemovals: [], remarks: [] };
+  const placement = { ...place, sourceName: 'a', original: false, status: 'PLANNED', ...said } as const;
+  const nothing = { removals: [], deferredOriginals: [], laterRemovals: [], warnings: [] };
   return { clusterId: 'lab', placements: [placement], steps, ...nothing, ...plan };
 }
 
-const noRoom = verdict('NOT_POSSIBLE', 'NO_SPACE');
-const excluded = verdict('NOT_WANTED', 'EXCLUDED_NODE');
+const noRoom = verdict('BLOCKED', 'NO_SPACE');
+const excluded = verdict('EXCLUDED', 'EXCLUDED_NODE');
 const kept = verdict('OUTDATED', 'OUTDATED_KEPT');
 
 test.each<[string, PlacementDecision | undefined, Plan, PlacementDecision | undefined]>([
-  ['not wanted', undefined, planWith({ status: 'NOT_WANTED', ...because('EXCLUDED_NODE') }), excluded],
+  ['not wanted', undefined, planWith({ status: 'EXCLUDED', ...because('EXCLUDED_NODE') }), excluded],
   [
     'shared',
     undefined,
-    planWith({ status: 'NOT_WANTED', ...because('SHARED_STORAGE') }),
+    planWith({ status: 'EXCLUDED', ...because('SHARED_STORAGE') }),
     verdict('SHARED', 'SHARED_STORAGE'),
   ],
-  ['not possible', excluded, planWith({ status: 'NOT_POSSIBLE', ...because('NO_SPACE') }), noRoom],
+  ['not possible', excluded, planWith({ status: 'BLOCKED', ...because('NO_SPACE') }), noRoom],
   [
     'refused',
     noRoom,
-    planWith({ status: 'FAILED', ...because('REFUSED_BEFORE') }),
-    verdict('FAILED', 'REFUSED_BEFORE'),
+    planWith({ status: 'FAILED', ...because('PREVIOUSLY_REJECTED') }),
+    verdict('FAILED', 'PREVIOUSLY_REJECTED'),
   ],
   ['outdated, and kept', undefined, planWith({ status: 'OUTDATED', ...because('OUTDATED_KEPT') }), kept],
   ['there', noRoom, planWith({ status: 'PRESENT' }), undefined],
-  ['being made', noRoom, planWith({ status: 'BEING_MADE' }), undefined],
+  ['being made', noRoom, planWith({ status: 'IN_PROGRESS' }), undefined],
   ['to be made', noRoom, planWith({}, { step: true }), undefined],
   ['to be replaced', kept, planWith({ status: 'OUTDATED' }, { step: true }), undefined],
   [
@@ -65,10 +65,10 @@ test.each<[string, PlacementDecision | undefined, Plan, PlacementDecision | unde
   [
     'off, which the node says itself',
     undefined,
-    planWith({ status: 'NOT_POSSIBLE', ...because('NODE_OFFLINE') }),
+    planWith({ status: 'BLOCKED', ...because('NODE_OFFLINE') }),
     undefined,
   ],
-  ['off, and full before', noRoom, planWith({ status: 'NOT_POSSIBLE', ...because('NODE_OFFLINE') }), noRoom],
+  ['off, and full before', noRoom, planWith({ status: 'BLOCKED', ...because('NODE_OFFLINE') }), noRoom],
   ['gone', noRoom, planWith({}, { placements: [] }), undefined],
   [
     'not seen: nothing was reached',
@@ -89,9 +89,9 @@ test.each<[string, PlacementDecision | undefined, Plan, PlacementDecision | unde
     noRoom,
   ],
 ])('%s', (_name, before, plan, wanted) => {
-  const { written, taken } = diffPlacementDecisions(before ? [before] : [], plan);
+  const { toInsert, toDelete } = diffPlacementDecisions(before ? [before] : [], plan);
   // What stays as it is is not written.
   const isSame = JSON.stringify(before) === JSON.stringify(wanted);
-  expect(taken).toEqual(before && !isSame ? [before] : []);
-  expect(written).toEqual(wanted && !isSame ? [wanted] : []);
+  expect(toDelete).toEqual(before && !isSame ? [before] : []);
+  expect(toInsert).toEqual(wanted && !isSame ? [wanted] : []);
 });

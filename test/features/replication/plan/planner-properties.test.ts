@@ -52,11 +52,11 @@ describe('every plan', () => {
       const pairs = plan.placements.map(({ sourceVmid, node }) => `${sourceVmid}/${node}`);
       expect(new Set(pairs).size).toBe(pairs.length);
       const open = plan.placements
-        .filter(({ way }) => way)
+        .filter(({ method }) => method)
         .map(({ sourceVmid, node }) => `${sourceVmid}/${node}`);
       expect(open.sort()).toEqual(plan.steps.map(pairOf).sort());
       for (const { status, reason } of plan.placements) {
-        if (status === 'NOT_POSSIBLE' || status === 'NOT_WANTED') expect(reason?.message).toBeTruthy();
+        if (status === 'BLOCKED' || status === 'EXCLUDED') expect(reason?.message).toBeTruthy();
       }
     });
   });
@@ -85,9 +85,9 @@ describe('every plan', () => {
       const online = nodes
         .filter(({ state, listed }) => state === 'ONLINE' && listed)
         .map(({ name }) => name);
-      for (const { targetNode, copyVmid } of plan.steps) {
+      for (const { targetNode, cloneSourceVmid } of plan.steps) {
         expect(online).toContain(targetNode);
-        expect(templates.find(({ vmid }) => vmid === copyVmid)?.seen).toBe(true);
+        expect(templates.find(({ vmid }) => vmid === cloneSourceVmid)?.seen).toBe(true);
       }
       for (const { vmid } of plan.removals) {
         const removed = templates.find((one) => one.vmid === vmid);
@@ -102,21 +102,21 @@ describe('every plan', () => {
     fc.assert(
       fc.property(planInput, fc.infiniteStream(given), (planned, coins) => {
         const { templates } = planned.observation;
-        const leaving = templates.flatMap(({ vmid, name }) => {
+        const pendingRemovals = templates.flatMap(({ vmid, name }) => {
           const { stays, isRenamed, isLeaving } = coins.next().value;
-          const about = { generation: 'a', family: 'x', version: '1', tags: '', goesAt: new Date(0) };
+          const about = { generation: 'a', family: 'x', version: '1', tags: '', removeAfter: new Date(0) };
           const original = { ...about, vmid, name: isRenamed ? 'another' : name };
           return isLeaving
-            ? [stays ? { ...original, stays: { code: 'IN_GRACE' as const, message: '' } } : original]
+            ? [stays ? { ...original, blocker: { code: 'IN_GRACE_PERIOD' as const, message: '' } } : original]
             : [];
         });
-        const { removals, deferredOriginals } = planReplication({ ...planned, leaving });
+        const { removals, deferredOriginals } = planReplication({ ...planned, pendingRemovals });
         const without = planReplication(planned);
         expect(removals.filter(({ original }) => !original)).toEqual(without.removals);
         for (const { vmid, name } of removals.filter(({ original }) => original)) {
-          const found = leaving.find((one) => one.vmid === vmid);
+          const found = pendingRemovals.find((one) => one.vmid === vmid);
           expect(found).toMatchObject({ name });
-          expect(found).not.toHaveProperty('stays');
+          expect(found).not.toHaveProperty('blocker');
           const guest = templates.find((one) => one.vmid === vmid);
           expect(guest?.details?.marker).toBeUndefined();
           expect(templates.some(({ details }) => details?.marker?.source === vmid)).toBe(false);
@@ -153,7 +153,7 @@ describe('every plan', () => {
     check((planned) => {
       const { facts = unknownFacts, observation } = planned;
       for (const step of planReplication(planned).steps) {
-        const copy = observation.templates.find(({ vmid }) => vmid === step.copyVmid);
+        const copy = observation.templates.find(({ vmid }) => vmid === step.cloneSourceVmid);
         const { needs, disks = [] } = copy?.details ?? {};
         const keys = needs?.devices.map(({ key }) => key) ?? [];
         expect(facts.maintenance).not.toContain(step.targetNode);
@@ -169,16 +169,16 @@ describe('every plan', () => {
       }
       const unknown = planReplication({ ...planned, facts: undefined });
       const codes = unknown.placements.map(({ reason }) => reason?.code);
-      for (const code of ['RIGHT_MISSING', 'SOURCE_ISO_LOST', 'NODE_IN_MAINTENANCE'] as const)
+      for (const code of ['PRIVILEGE_MISSING', 'SOURCE_ISO_LOST', 'NODE_IN_MAINTENANCE'] as const)
         expect(codes).not.toContain(code);
     });
   });
 
   it('warns of what it makes, and gives a reason for what it does not', () => {
     check((planned) => {
-      for (const { way, warnings, status } of planReplication(planned).placements) {
-        if (warnings) expect(way).toBeDefined();
-        if (way) expect(['WANTED', 'OUTDATED']).toContain(status);
+      for (const { method, warnings, status } of planReplication(planned).placements) {
+        if (warnings) expect(method).toBeDefined();
+        if (method) expect(['PLANNED', 'OUTDATED']).toContain(status);
       }
     });
   });

@@ -11,8 +11,8 @@ function placements(planned: PlanInput): string[] {
   return planReplication(planned).placements.map(describePlacement);
 }
 
-function describePlacement({ sourceVmid, node, status, reason, way }: PlannedPlacement): string {
-  return [`${sourceVmid}@${node}`, status, reason?.code ?? way ?? ''].join(' ').trim();
+function describePlacement({ sourceVmid, node, status, reason, method }: PlannedPlacement): string {
+  return [`${sourceVmid}@${node}`, status, reason?.code ?? method ?? ''].join(' ').trim();
 }
 
 function steps(planned: PlanInput): string[] {
@@ -23,8 +23,8 @@ describe('planReplication', () => {
   it('wants every template on every node', () => {
     expect(placements(input(cluster(template({ vmid: 100, node: 'pve1' }))))).toEqual([
       '100@pve1 PRESENT',
-      '100@pve2 WANTED LOCAL_MIGRATE',
-      '100@pve3 WANTED LOCAL_MIGRATE',
+      '100@pve2 PLANNED LOCAL_MIGRATE',
+      '100@pve3 PLANNED LOCAL_MIGRATE',
     ]);
   });
 
@@ -34,13 +34,13 @@ describe('planReplication', () => {
     expect(step).toEqual({
       kind: 'REPLICA',
       guestKind: 'qemu',
-      way: 'LOCAL_MIGRATE',
+      method: 'LOCAL_MIGRATE',
       sourceVmid: 100,
       sourceNode: 'pve1',
       sourceGeneration: generationOf(source),
       sourceDescription: '',
-      copyVmid: 100,
-      copyNode: 'pve1',
+      cloneSourceVmid: 100,
+      cloneSourceNode: 'pve1',
       targetNode: 'pve2',
       targetStorage: undefined,
       clone: {},
@@ -57,7 +57,7 @@ describe('planReplication', () => {
         policy: expect.any(String),
         storages: expect.any(String),
         rights: undefined,
-        way: expect.any(String),
+        method: expect.any(String),
         room: 900 * gibibyte,
       },
     });
@@ -113,7 +113,7 @@ describe('planReplication', () => {
   it('does not begin what is being made', () => {
     const running = [{ kind: 'REPLICA', sourceVmid: 100, targetNode: 'pve2', vmid: 300 }];
     const planned = input(cluster(template({ vmid: 100, node: 'pve1' })), { running });
-    expect(placements(planned)[1]).toBe('100@pve2 BEING_MADE');
+    expect(placements(planned)[1]).toBe('100@pve2 IN_PROGRESS');
     expect(planReplication(planned).placements[1]?.vmid).toBe(300);
     expect(steps(planned)).toEqual(['100→pve3']);
   });
@@ -145,20 +145,20 @@ describe('planReplication', () => {
     );
     expect(placements(input(observation))).toEqual([
       '100@pve1 PRESENT',
-      '100@pve2 NOT_POSSIBLE NODE_OFFLINE',
-      '100@pve3 WANTED LOCAL_MIGRATE',
-      '100@pve4 NOT_POSSIBLE NODE_NOT_LISTED',
-      '100@pve5 NOT_POSSIBLE NODE_UNKNOWN',
+      '100@pve2 BLOCKED NODE_OFFLINE',
+      '100@pve3 PLANNED LOCAL_MIGRATE',
+      '100@pve4 BLOCKED NODE_NOT_LISTED',
+      '100@pve5 BLOCKED NODE_UNKNOWN',
       '101@pve1 PRESENT',
-      '101@pve2 NOT_POSSIBLE NODE_OFFLINE',
-      '101@pve3 NOT_POSSIBLE SOURCE_LOCKED',
-      '101@pve4 NOT_POSSIBLE NODE_NOT_LISTED',
-      '101@pve5 NOT_POSSIBLE NODE_UNKNOWN',
+      '101@pve2 BLOCKED NODE_OFFLINE',
+      '101@pve3 BLOCKED SOURCE_LOCKED',
+      '101@pve4 BLOCKED NODE_NOT_LISTED',
+      '101@pve5 BLOCKED NODE_UNKNOWN',
       '102@pve1 PRESENT',
-      '102@pve2 NOT_POSSIBLE NODE_OFFLINE',
-      '102@pve3 NOT_POSSIBLE SOURCE_NOT_SEEN',
-      '102@pve4 NOT_POSSIBLE NODE_NOT_LISTED',
-      '102@pve5 NOT_POSSIBLE NODE_UNKNOWN',
+      '102@pve2 BLOCKED NODE_OFFLINE',
+      '102@pve3 BLOCKED SOURCE_UNAVAILABLE',
+      '102@pve4 BLOCKED NODE_NOT_LISTED',
+      '102@pve5 BLOCKED NODE_UNKNOWN',
     ]);
   });
 
@@ -166,13 +166,13 @@ describe('planReplication', () => {
     const observation = cluster(template({ vmid: 100, node: 'pve1' }), template({ vmid: 101, node: 'pve1' }));
     for (const one of observation.storages) if (one.node === 'pve2') one.available = 15 * gibibyte;
     expect(placements(input(observation)).filter((one) => one.includes('pve2'))).toEqual([
-      '100@pve2 WANTED LOCAL_MIGRATE',
-      '101@pve2 NOT_POSSIBLE NO_SPACE',
+      '100@pve2 PLANNED LOCAL_MIGRATE',
+      '101@pve2 BLOCKED NO_SPACE',
     ]);
     for (const one of observation.storages) if (one.node === 'pve1') one.available = 5 * gibibyte;
     expect(placements(input(observation)).filter((one) => one.includes('pve3'))).toEqual([
-      '100@pve3 NOT_POSSIBLE NO_SPACE_ON_SOURCE',
-      '101@pve3 NOT_POSSIBLE NO_SPACE_ON_SOURCE',
+      '100@pve3 BLOCKED NO_SPACE_ON_SOURCE',
+      '101@pve3 BLOCKED NO_SPACE_ON_SOURCE',
     ]);
   });
 });
@@ -215,11 +215,11 @@ describe('policies', () => {
     const policy = { nodes: { exclude: ['*3'] }, templates: { exclude: { vmids: [101] } } };
     expect(placements(input(observation, { policy }))).toEqual([
       '100@pve1 PRESENT',
-      '100@pve2 WANTED LOCAL_MIGRATE',
-      '100@pve3 NOT_WANTED EXCLUDED_NODE',
+      '100@pve2 PLANNED LOCAL_MIGRATE',
+      '100@pve3 EXCLUDED EXCLUDED_NODE',
       '101@pve1 PRESENT',
-      '101@pve2 NOT_WANTED EXCLUDED_TEMPLATE',
-      '101@pve3 NOT_WANTED EXCLUDED_NODE',
+      '101@pve2 EXCLUDED EXCLUDED_TEMPLATE',
+      '101@pve3 EXCLUDED EXCLUDED_NODE',
     ]);
   });
 
@@ -231,7 +231,7 @@ describe('policies', () => {
   it('let a request narrow the nodes', () => {
     const planned = input(observation, { request: { vmids: [100], nodes: ['pve3'] } });
     expect(steps(planned)).toEqual(['100→pve3']);
-    expect(placements(planned)).toContain('100@pve2 WANTED NOT_REQUESTED');
+    expect(placements(planned)).toContain('100@pve2 PLANNED NOT_REQUESTED');
   });
 
   it('keep one copy on shared storage where told', () => {
@@ -241,15 +241,15 @@ describe('policies', () => {
     expect(steps(input(shared))).toEqual(['100→pve2', '100→pve3']);
     expect(placements(input(shared, { policy: { sharedStorage: 'skip' } }))).toEqual([
       '100@pve1 PRESENT',
-      '100@pve2 NOT_WANTED SHARED_STORAGE',
-      '100@pve3 NOT_WANTED SHARED_STORAGE',
+      '100@pve2 EXCLUDED SHARED_STORAGE',
+      '100@pve3 EXCLUDED SHARED_STORAGE',
     ]);
     const away = {
       ...shared,
       storages: shared.storages.map((one) => (one.node === 'pve2' ? { ...one, active: false } : one)),
     };
     expect(placements(input(away, { policy: { sharedStorage: 'skip' } }))).toContain(
-      '100@pve2 NOT_POSSIBLE STORAGE_UNAVAILABLE',
+      '100@pve2 BLOCKED STORAGE_UNAVAILABLE',
     );
   });
 });
@@ -267,7 +267,7 @@ describe('class bases', () => {
     const planned = input(observation, { classes: [{ classId: 5, nodes: ['pve1', 'pve2'] }] });
     expect(steps(planned)).toEqual(['300→pve1']);
     expect(planReplication(planned).steps[0]).toMatchObject({ classId: 5, sourceVmid: 300 });
-    expect(placements(planned)).toContain('300@pve3 NOT_WANTED CLASS_DOES_NOT_ASK');
+    expect(placements(planned)).toContain('300@pve3 EXCLUDED NOT_REQUIRED_BY_CLASS');
   });
 
   it('do not stand for their original', () => {
@@ -286,7 +286,7 @@ describe('a source that was rebuilt', () => {
     expect(plan.steps).toMatchObject([{ targetNode: 'pve2', replacesVmid: 201 }]);
     expect(plan.placements.map(describePlacement)).toContain('100@pve2 OUTDATED LOCAL_MIGRATE');
     expect(plan.removals).toEqual([]);
-    expect(plan.laterRemovals).toMatchObject([{ vmid: 201, node: 'pve2', why: 'REPLACED' }]);
+    expect(plan.laterRemovals).toMatchObject([{ vmid: 201, node: 'pve2', cause: 'REPLACED' }]);
   });
 
   it('has none removed later for which no new one is made', () => {
@@ -298,7 +298,7 @@ describe('a source that was rebuilt', () => {
     const made = template({ vmid: 203, node: 'pve2', marker: { generation: generationOf(source) } });
     const plan = planReplication(input(cluster(source, old, current, made)));
     expect(plan.steps).toEqual([]);
-    expect(plan.removals).toMatchObject([{ vmid: 201, node: 'pve2', why: 'REPLACED' }]);
+    expect(plan.removals).toMatchObject([{ vmid: 201, node: 'pve2', cause: 'REPLACED' }]);
     const running = [{ kind: 'REPLICA', sourceVmid: 100, targetNode: 'pve2', vmid: 203 }];
     expect(planReplication(input(cluster(source, old, current, made), { running })).removals).toEqual([]);
   });
@@ -368,7 +368,7 @@ describe('a source that is gone', () => {
   it('takes them along where the policy says so', () => {
     const policy = { orphans: 'remove' as const };
     expect(planReplication(input(observation, { policy })).removals).toMatchObject([
-      { vmid: 201, why: 'ORPHANED' },
+      { vmid: 201, cause: 'ORPHANED' },
     ]);
     // Not seen is not gone.
     expect(planReplication(input({ ...observation, gone: [] }, { policy })).removals).toEqual([]);
@@ -398,8 +398,8 @@ describe('an original whose version was retired', () => {
   it('gets no more replicas, and those that we made go', () => {
     const planned = planReplication(input(cluster(source, ours), { retired }));
     expect(planned.steps).toEqual([]);
-    expect(planned.removals).toMatchObject([{ vmid: 201, why: 'RETIRED' }]);
-    expect(planned.placements.map(describePlacement)).toContain('100@pve3 NOT_WANTED VERSION_RETIRED');
+    expect(planned.removals).toMatchObject([{ vmid: 201, cause: 'RETIRED' }]);
+    expect(planned.placements.map(describePlacement)).toContain('100@pve3 EXCLUDED VERSION_RETIRED');
   });
 
   it('stays, as does what carries no marker of ours', () => {
@@ -414,10 +414,10 @@ describe('an original whose version was retired', () => {
 
 it('an original that its family gives up goes, unless its node is off or something is made of it', () => {
   const source = template({ vmid: 100, node: 'pve1' });
-  const about = { generation: 'a', family: 'x', version: '1', tags: '', goesAt: new Date(0) };
-  const leaving = [{ ...about, vmid: 100, name: 't100' }];
+  const about = { generation: 'a', family: 'x', version: '1', tags: '', removeAfter: new Date(0) };
+  const pendingRemovals = [{ ...about, vmid: 100, name: 't100' }];
   const list = (observation: PlanInput['observation']) => {
-    const { removals, deferredOriginals } = planReplication(input(observation, { leaving }));
+    const { removals, deferredOriginals } = planReplication(input(observation, { pendingRemovals }));
     return [removals.map(({ vmid }) => vmid), deferredOriginals.map(({ vmid }) => vmid)];
   };
   const seen = cluster(source);

@@ -45,7 +45,7 @@ describe('what was refused', () => {
     const plan = planReplication({ ...given(), rejections: [remember(given())] });
     expect(plan.steps).toEqual([]);
     const [, placement] = plan.placements;
-    expect(placement).toMatchObject({ status: 'FAILED', reason: { code: 'REFUSED_BEFORE' } });
+    expect(placement).toMatchObject({ status: 'FAILED', reason: { code: 'PREVIOUSLY_REJECTED' } });
     expect(placement?.reason?.message).toMatch(/failed: no \(run 12\).*--retry --vmid 100 --node pve2/);
   });
 

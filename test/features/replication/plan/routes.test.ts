@@ -33,7 +33,7 @@ describe('shared storage', () => {
       [san('pve1'), san('pve2')],
       source({ ...onSan, ide2: 'san:100/vm-100-cloudinit.qcow2,media=cdrom' }),
     );
-    expect(step).toMatchObject({ way: 'SHARED_TARGET', clone: { target: 'pve2' }, migrate: undefined });
+    expect(step).toMatchObject({ method: 'SHARED_TARGET', clone: { target: 'pve2' }, migrate: undefined });
     expect(step?.storages).toEqual(['san']);
   });
 
@@ -41,7 +41,7 @@ describe('shared storage', () => {
     const fast = ['pve1', 'pve2'].map((place) => storage(`${place}/fast`, { type: 'rbd', shared: true }));
     const { step } = plan([san('pve1'), san('pve2'), ...fast], source(onSan), { storage: { pve2: 'fast' } });
     expect(step).toMatchObject({
-      way: 'SHARED_TARGET',
+      method: 'SHARED_TARGET',
       clone: { target: 'pve2', storage: 'fast' },
       targetStorage: 'fast',
     });
@@ -50,7 +50,7 @@ describe('shared storage', () => {
   it('that the target may not use leads elsewhere: the server itself would not notice', () => {
     const { step } = plan([san('pve1'), local('pve1'), local('pve2')], source(onSan));
     expect(step).toMatchObject({
-      way: 'CONVERTING_CLONE',
+      method: 'CONVERTING_CLONE',
       clone: { storage: 'local' },
       migrate: { target: 'pve2' },
     });
@@ -60,7 +60,7 @@ describe('shared storage', () => {
     const config = { ...onSan, ide2: 'local:iso/debian.iso,media=cdrom' };
     const { step } = plan([san('pve1'), san('pve2'), local('pve1'), local('pve2')], source(config));
     expect(step).toMatchObject({
-      way: 'LOCAL_MIGRATE',
+      method: 'LOCAL_MIGRATE',
       clone: {},
       migrate: { target: 'pve2' },
       prepare: { detach: ['ide2'] },
@@ -72,7 +72,7 @@ describe('shared storage', () => {
       storage: { pve2: 'thin' },
     });
     expect(step).toMatchObject({
-      way: 'CONVERTING_CLONE',
+      method: 'CONVERTING_CLONE',
       clone: { storage: 'local', format: 'raw' },
       migrate: { target: 'pve2', targetStorage: 'thin' },
       targetStorage: 'thin',
@@ -84,7 +84,7 @@ describe('local storage', () => {
   it('is cloned and migrated to the same name', () => {
     const { step } = plan([local('pve1'), local('pve2')], source(onLocal));
     expect(step).toMatchObject({
-      way: 'LOCAL_MIGRATE',
+      method: 'LOCAL_MIGRATE',
       clone: {},
       migrate: { target: 'pve2' },
       targetStorage: undefined,
@@ -93,13 +93,13 @@ describe('local storage', () => {
 
   it('takes a disk that does not say its size', () => {
     const config = { scsi0: 'local:100/base-100-disk-0.qcow2' };
-    expect(plan([local('pve1'), local('pve2')], source(config)).step).toMatchObject({ way: 'LOCAL_MIGRATE' });
+    expect(plan([local('pve1'), local('pve2')], source(config)).step).toMatchObject({ method: 'LOCAL_MIGRATE' });
   });
 
   it('goes to another storage by targetstorage where the bytes can be carried', () => {
     const { step } = plan([thin('pve1'), local('pve2')], source(onThin));
     expect(step).toMatchObject({
-      way: 'LOCAL_MIGRATE_STORAGE',
+      method: 'LOCAL_MIGRATE_STORAGE',
       clone: {},
       migrate: { target: 'pve2', targetStorage: 'local' },
     });
@@ -108,7 +108,7 @@ describe('local storage', () => {
   it('is converted on its own node first where they cannot', () => {
     const { step } = plan([local('pve1'), thin('pve1'), thin('pve2')], source(onLocal));
     expect(step).toMatchObject({
-      way: 'CONVERTING_CLONE',
+      method: 'CONVERTING_CLONE',
       clone: { storage: 'thin', format: undefined },
       migrate: { target: 'pve2', targetStorage: undefined },
       storages: ['pve1/local', 'pve1/thin', 'pve2/thin'],
@@ -118,7 +118,7 @@ describe('local storage', () => {
   it('becomes raw where only files are there to convert on', () => {
     const { step } = plan([local('pve1'), thin('pve2')], source(onLocal));
     expect(step).toMatchObject({
-      way: 'CONVERTING_CLONE',
+      method: 'CONVERTING_CLONE',
       clone: { storage: 'local', format: 'raw' },
       migrate: { targetStorage: 'thin' },
     });
@@ -127,7 +127,7 @@ describe('local storage', () => {
   it('of ZFS is cloned to something else first', () => {
     const { step } = plan([zfs('pve1'), thin('pve1'), local('pve2')], source(onZfs));
     expect(step).toMatchObject({
-      way: 'CONVERTING_CLONE',
+      method: 'CONVERTING_CLONE',
       clone: { storage: 'thin' },
       migrate: { targetStorage: 'local' },
     });
@@ -136,7 +136,7 @@ describe('local storage', () => {
   it('goes to shared storage by cloning there', () => {
     const { step } = plan([local('pve1'), san('pve1'), san('pve2')], source(onLocal));
     expect(step).toMatchObject({
-      way: 'CONVERTING_CLONE',
+      method: 'CONVERTING_CLONE',
       clone: { storage: 'san' },
       migrate: { target: 'pve2', targetStorage: undefined },
     });
@@ -146,7 +146,7 @@ describe('local storage', () => {
     const bare = (place: string) => storage(`${place}/local`, { content: ['iso', 'snippets'] });
     const storages = [bare('pve1'), bare('pve2'), thin('pve1'), thin('pve2')];
     const { step } = plan(storages, source(onLocal));
-    expect(step).toMatchObject({ way: 'CONVERTING_CLONE', clone: { storage: 'thin' }, migrate: {} });
+    expect(step).toMatchObject({ method: 'CONVERTING_CLONE', clone: { storage: 'thin' }, migrate: {} });
     const { reason } = plan([bare('pve1'), thin('pve2')], source(onLocal));
     expect(reason?.code).toBe('FORMAT_NOT_CONVERTIBLE');
   });
@@ -159,7 +159,7 @@ describe('local storage', () => {
       local('pve2'),
     ];
     expect(plan(storages, source(onThin)).step).toMatchObject({
-      way: 'LOCAL_MIGRATE_STORAGE',
+      method: 'LOCAL_MIGRATE_STORAGE',
       targetStorage: 'local',
     });
   });
@@ -171,19 +171,19 @@ describe('disks on several storages', () => {
 
   it('go to the same names', () => {
     const { step } = plan([...here, local('pve2'), thin('pve2')], source(config));
-    expect(step).toMatchObject({ way: 'LOCAL_MIGRATE', clone: {}, migrate: { target: 'pve2' } });
+    expect(step).toMatchObject({ method: 'LOCAL_MIGRATE', clone: {}, migrate: { target: 'pve2' } });
     expect(step?.storages.toSorted()).toEqual(['pve1/local', 'pve1/thin', 'pve2/local', 'pve2/thin']);
   });
 
   it('go to one storage where a name is missing, and as raw where one of them is not', () => {
     expect(plan([...here, thin('pve2')], source(config)).step).toMatchObject({
-      way: 'CONVERTING_CLONE',
+      method: 'CONVERTING_CLONE',
       clone: { storage: 'thin', format: undefined },
     });
     const storages = [...here, storage('pve2/other', { type: 'lvmthin' })];
     const roomy = storages.map((one) => (one.name === 'local' ? { ...one, available: 2 ** 50 } : one));
     expect(plan(roomy, source(config)).step).toMatchObject({
-      way: 'CONVERTING_CLONE',
+      method: 'CONVERTING_CLONE',
       clone: { storage: 'local', format: 'raw' },
       migrate: { targetStorage: 'other' },
     });
@@ -192,13 +192,13 @@ describe('disks on several storages', () => {
   it('are cloned elsewhere when one of them lies where no images may be put any more', () => {
     const bare = storage('pve1/local', { content: ['iso'] });
     const { step } = plan([bare, thin('pve1'), local('pve2'), thin('pve2')], source(config));
-    expect(step).toMatchObject({ way: 'CONVERTING_CLONE', clone: { storage: 'thin' } });
+    expect(step).toMatchObject({ method: 'CONVERTING_CLONE', clone: { storage: 'thin' } });
   });
 
   it('are not handed to another node when one of them is local', () => {
     const mixed = source({ ...onSan, scsi1: 'thin:base-100-disk-1,size=1G' });
     const { step } = plan([san('pve1'), san('pve2'), thin('pve1'), thin('pve2')], mixed);
-    expect(step).toMatchObject({ way: 'LOCAL_MIGRATE', clone: {}, migrate: { target: 'pve2' } });
+    expect(step).toMatchObject({ method: 'LOCAL_MIGRATE', clone: {}, migrate: { target: 'pve2' } });
   });
 });
 
@@ -262,7 +262,7 @@ describe('no way', () => {
     const { step } = plan(storages, source({ scsi0: 'vg:vm-100-disk-0,size=1G' }), {
       fullCloneOnly: 'replicate',
     });
-    expect(step?.way).toBe('LOCAL_MIGRATE');
+    expect(step?.method).toBe('LOCAL_MIGRATE');
   });
 });
 
@@ -273,7 +273,7 @@ describe('containers', () => {
     const { step } = plan(storages, container, { storage: { '*': 'san' } });
     expect(step).toMatchObject({
       guestKind: 'lxc',
-      way: 'SHARED_TARGET',
+      method: 'SHARED_TARGET',
       clone: { target: 'pve2', storage: 'san' },
     });
   });
@@ -286,7 +286,7 @@ describe('containers', () => {
 
   it('on ZFS go to ZFS', () => {
     const container = source({ rootfs: 'tank:basevol-100-disk-0,size=4G' }, 'lxc');
-    expect(plan([zfs('pve1'), zfs('pve2')], container).step?.way).toBe('LOCAL_MIGRATE');
+    expect(plan([zfs('pve1'), zfs('pve2')], container).step?.method).toBe('LOCAL_MIGRATE');
     expect(plan([zfs('pve1'), local('pve2')], container).reason?.code).toBe('FORMAT_NOT_CONVERTIBLE');
   });
 });
@@ -307,7 +307,7 @@ describe('the copy', () => {
   it('keeps a hook script and an image that the target can reach', () => {
     const config = { ...onSan, hookscript: 'san:snippets/hook.pl', ide2: 'san:iso/debian.iso,media=cdrom' };
     const { step } = plan([san('pve1'), san('pve2')], source(config));
-    expect(step).toMatchObject({ way: 'SHARED_TARGET', prepare: { detach: [], remove: [] } });
+    expect(step).toMatchObject({ method: 'SHARED_TARGET', prepare: { detach: [], remove: [] } });
   });
 
   it('comes from a replica where that saves carrying the bytes, and stays of the original’s lineage', () => {
@@ -328,9 +328,9 @@ describe('the copy', () => {
       {
         sourceVmid: 100,
         sourceGeneration: generation,
-        copyVmid: 201,
-        copyNode: 'pve2',
-        way: 'SHARED_TARGET',
+        cloneSourceVmid: 201,
+        cloneSourceNode: 'pve2',
+        method: 'SHARED_TARGET',
       },
     ]);
   });
@@ -360,6 +360,6 @@ it('bytes that pass no second node count more than an easy way', () => {
     templates: [original, replica],
   });
   expect(planReplication(input(observation)).steps).toMatchObject([
-    { copyVmid: 100, targetNode: 'pve3', way: 'CONVERTING_CLONE' },
+    { cloneSourceVmid: 100, targetNode: 'pve3', method: 'CONVERTING_CLONE' },
   ]);
 });

@@ -19,13 +19,13 @@ describe('originals of one name', () => {
   it('are told of, and copied each by itself unless the policy says otherwise', () => {
     const { steps, placements } = plan({});
     expect(steps).toEqual(['100→pve2', '100→pve3', '101→pve1', '101→pve3']);
-    const [warning] = placements.find(({ way }) => way !== undefined)?.warnings ?? [];
+    const [warning] = placements.find(({ method }) => method !== undefined)?.warnings ?? [];
     expect(warning?.code).toBe('SAME_NAME');
-    expect(warning?.message).toMatch(/100 on pve1, 101 on pve2.*sameName: one/);
+    expect(warning?.message).toMatch(/100 on pve1, 101 on pve2.*sameName: merge/);
   });
 
   it('are one template by the policy: only a node that has none of them gets a copy, of the first', () => {
-    const { steps, placements } = plan({ sameName: 'one' });
+    const { steps, placements } = plan({ sameName: 'merge' });
     expect(steps).toEqual(['100→pve3']);
     const unwanted = placements.filter(({ reason }) => reason?.code === 'SAME_NAME');
     expect(unwanted.map(({ sourceVmid, node }) => `${sourceVmid} ${node}`)).toEqual([
@@ -38,7 +38,7 @@ describe('originals of one name', () => {
   it('are no bases of classes', () => {
     const marker = { kind: 'class-base', source: 900, classId: 5 } as const;
     const base = template({ vmid: 300, node: 'pve3', name: 'debian', marker });
-    expect(plan({ sameName: 'one' }, [...byHand, base]).steps).toEqual(['100→pve3']);
+    expect(plan({ sameName: 'merge' }, [...byHand, base]).steps).toEqual(['100→pve3']);
   });
 
   it('are one template also while the node of the first is off', () => {
@@ -49,7 +49,7 @@ describe('originals of one name', () => {
       nodes: seen.nodes.map((node) => (node.name === 'pve1' ? { ...node, state: 'OFFLINE' as const } : node)),
       templates: seen.templates.map((one) => (one.node === 'pve1' ? { ...one, seen: false } : one)),
     };
-    expect(planReplication(input(off, { policy: { sameName: 'one' } })).steps).toEqual([]);
+    expect(planReplication(input(off, { policy: { sameName: 'merge' } })).steps).toEqual([]);
   });
 
   it('are of one kind, and on different nodes', () => {
@@ -64,7 +64,7 @@ describe('originals of one name', () => {
         config: { rootfs: 'thin:base-102-disk-0,size=1G' },
       }),
     ];
-    const { steps, placements } = plan({ sameName: 'one' }, other);
+    const { steps, placements } = plan({ sameName: 'merge' }, other);
     expect(steps).toHaveLength(6);
     expect(placements.flatMap(({ warnings = [] }) => warnings)).toEqual([]);
   });
@@ -77,7 +77,7 @@ describe('originals of one name', () => {
       name: 'debian',
       marker: { source: 100, generation },
     });
-    const { placements } = plan({ sameName: 'one' }, [...byHand, replica]);
+    const { placements } = plan({ sameName: 'merge' }, [...byHand, replica]);
     expect(placements.find(({ vmid }) => vmid === 102)).toMatchObject({ status: 'PRESENT', sourceVmid: 100 });
   });
 });

@@ -60,7 +60,7 @@ describe('a device of the host', () => {
 
   it('that only stops a migration is taken along on shared storage, with a warning', () => {
     const { step, warnings } = plan({ config: { ...onSan, serial0: '/dev/ttyS0' }, storages: san });
-    expect(step?.way).toBe('SHARED_TARGET');
+    expect(step?.method).toBe('SHARED_TARGET');
     expect(warnings).toContain('HOST_DEVICE');
     expect(plan({ config: { ...onSan, usb0: '046d:c52b' }, storages: san }).step).toBeUndefined();
   });
@@ -84,7 +84,7 @@ describe('a mapped device', () => {
     ['rng0', 'source=/dev/hwrng', '/mapping/hwrng'],
   ])('%s: %s wants a right on %s', (key, value, path) => {
     const lacking = plan({ config: { ...onLocal, [key]: value }, facts: right(path, 'Mapping.Audit') });
-    expect(lacking.reason?.code).toBe('RIGHT_MISSING');
+    expect(lacking.reason?.code).toBe('PRIVILEGE_MISSING');
     expect(lacking.reason?.message).toContain(`Mapping.Use on ${path}`);
     expect(
       plan({ config: { ...onLocal, [key]: value }, facts: right(path, 'Mapping.Use') }).step,
@@ -105,7 +105,7 @@ describe('a mapped device', () => {
   it('that the target lacks is a warning where nothing is moved', () => {
     const shared = { ...onSan, hostpci0: 'mapping=gpu' };
     const { step, warnings } = plan({ config: shared, storages: san, facts: mappings('pve1') });
-    expect(step?.way).toBe('SHARED_TARGET');
+    expect(step?.method).toBe('SHARED_TARGET');
     expect(warnings).toEqual(['MAPPING_MISSING']);
   });
 });
@@ -113,16 +113,16 @@ describe('a mapped device', () => {
 describe('a CD drive', () => {
   it.each(['cdrom', '/dev/sr0'])('of the host (%s) wants Sys.Console, and is emptied on the way', (drive) => {
     const config = { ...onLocal, sata0: `${drive},media=cdrom` };
-    expect(plan({ config, facts: right('/', 'Sys.Audit') }).reason?.code).toBe('RIGHT_MISSING');
+    expect(plan({ config, facts: right('/', 'Sys.Audit') }).reason?.code).toBe('PRIVILEGE_MISSING');
     const { step, warnings } = plan({ config, facts: right('/', 'Sys.Console') });
     expect(step?.prepare.detach).toEqual(['sata0']);
-    expect(warnings).toEqual(['CD_EMPTIED']);
+    expect(warnings).toEqual(['ISO_EJECTED']);
   });
 
   it('with an image of local storage is emptied, and that is said; an empty one is not spoken of', () => {
     const iso = plan({ config: { ...onLocal, ide2: 'local:iso/debian.iso,media=cdrom' } });
     expect(iso.step?.prepare.detach).toEqual(['ide2']);
-    expect(iso.warnings).toEqual(['CD_EMPTIED']);
+    expect(iso.warnings).toEqual(['ISO_EJECTED']);
     expect(plan({ config: { ...onLocal, ide2: 'none,media=cdrom' } }).warnings).toEqual([]);
   });
 
@@ -194,7 +194,7 @@ it('a node in maintenance gets no copies, and keeps what it has', () => {
   const placementOf = (templates: Parameters<typeof observe>[0]['templates']) =>
     planReplication(input(observe({ ...around, templates }), { facts })).placements[1];
   expect(placementOf([source])).toMatchObject({
-    status: 'NOT_POSSIBLE',
+    status: 'BLOCKED',
     reason: { code: 'NODE_IN_MAINTENANCE' },
   });
   expect(placementOf([source, replica])).toMatchObject({ status: 'PRESENT' });

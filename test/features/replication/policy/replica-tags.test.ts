@@ -11,7 +11,7 @@ function findFaults(tags: object): string[] {
     return [];
   } catch (error) {
     if (!(error instanceof InvalidPolicyError)) throw error;
-    return error.faults.map(({ path, message }) => `${path.join('.')}: ${message}`);
+    return error.issues.map(({ path, message }) => `${path.join('.')}: ${message}`);
   }
 }
 

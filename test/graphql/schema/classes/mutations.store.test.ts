@@ -7,32 +7,32 @@ import { clusterId, original, unmanagedVmid } from '../../../features/classes/su
 import { openClassroom, type Classroom } from '../../../features/classes/support/classroom.ts';
 import { sqlPlanner } from '../../../support/sql-planner.ts';
 
-let room: Classroom;
+let classroom: Classroom;
 let server: HubServer;
 const pumping = new AbortController();
 let pump: Promise<void>;
 
 beforeAll(async () => {
-  room = await openClassroom({ storage: 'nas', nodes: 2, bytes: 2 ** 20 });
-  const { replicator, classes, store, clock } = room;
+  classroom = await openClassroom({ storage: 'nas', nodes: 2, bytes: 2 ** 20 });
+  const { replicator, classes, store, clock } = classroom;
   const logger = createLogger({ level: 'fatal', format: 'json' });
   const settings = { host: '127.0.0.1', port: 0, sqlPlanner };
   server = createHubServer({ settings, store, services: { replicator, classes }, logger, clock });
   await server.listen();
-  pump = keepTimeGoing();
+  pump = driveClock();
 });
 
 afterAll(async () => {
   await server.close();
   pumping.abort();
   await pump;
-  await room.close();
+  await classroom.close();
 });
 
-/** The server's clock is driven: while requests come over the network, somebody has to let time pass. */
-async function keepTimeGoing(): Promise<void> {
+/** Advances the server's manual clock in the background so that HTTP requests can complete. */
+async function driveClock(): Promise<void> {
   while (!pumping.signal.aborted) {
-    await room.clock.advance(50);
+    await classroom.clock.advance(50);
     await delay(1);
   }
 }
@@ -56,9 +56,9 @@ const runSchema = z.object({
   userErrors: z.array(z.unknown()).max(0),
 });
 
-async function finish(answer: unknown): Promise<void> {
-  const { run } = runSchema.parse(answer);
-  await room.replicator.finished(run.databaseId);
+async function finish(payload: unknown): Promise<void> {
+  const { run } = runSchema.parse(payload);
+  await classroom.replicator.finished(run.databaseId);
 }
 
 async function create(name: string): Promise<number> {
@@ -73,20 +73,20 @@ async function create(name: string): Promise<number> {
 
 const deploy = `mutation ($input: DeployClassInput!) {
   deployClass(input: $input) {
-    plan { make { role number name node full transfer bytes } warnings }
+    plan { create { role number name node full transfer bytes } warnings }
     run { databaseId kind } userErrors { code field message }
   }
 }`;
 
-test('a class is created, deployed, looked at, changed and deleted', async () => {
+test('creates, deploys, queries, modifies and deletes a class', async () => {
   const classId = await create('Linux');
   const dry = await query(deploy, { input: { classId, dryRun: true } });
-  expect(dry).toMatchObject({ deployClass: { run: null, plan: { make: { length: 5 } } } });
+  expect(dry).toMatchObject({ deployClass: { run: null, plan: { create: { length: 5 } } } });
   const deployed = await query(deploy, { input: { classId } });
   expect(deployed).toMatchObject({ deployClass: { run: { kind: 'CLASS_DEPLOY' } } });
   await finish(deployed['deployClass']);
 
-  const looked = await query(
+  const queried = await query(
     `query ($classId: Int!) {
       class(databaseId: $classId) {
         state baseTemplates { vmid name isClassTemplate source { vmid } } students { number vmid node state } teacherMachine { name }
@@ -97,7 +97,7 @@ test('a class is created, deployed, looked at, changed and deleted', async () =>
     }`,
     { classId },
   );
-  expect(looked).toMatchObject({
+  expect(queried).toMatchObject({
     class: {
       state: 'READY',
       baseTemplates: [{ name: 'Linux-base-pve1', isClassTemplate: true, source: { vmid: original } }],
@@ -155,19 +155,19 @@ test('a class is created, deployed, looked at, changed and deleted', async () =>
   expect(planned).toMatchObject({
     deleteClass: {
       run: null,
-      plan: { remove: { length: 6 }, keep: [{ vmid: unmanagedVmid, reason: 'NOT_MADE_HERE' }] },
+      plan: { remove: { length: 6 }, keep: [{ vmid: unmanagedVmid, reason: 'NOT_MANAGED' }] },
     },
   });
   await finish((await query(remove, { input: { classId } }))['deleteClass']);
   expect(
-    room
+    classroom
       .guests()
       .map(({ vmid }) => vmid)
       .toSorted((a, b) => a - b),
   ).toEqual([unmanagedVmid, original]);
 });
 
-test('what one can mend is data', async () => {
+test('returns user errors for an unknown class and an invalid name pattern', async () => {
   const unknown = await query(deploy, { input: { classId: 4711 } });
   expect(unknown).toMatchObject({
     deployClass: {
@@ -186,12 +186,12 @@ test('what one can mend is data', async () => {
   });
 });
 
-test('a class can be seen before it is booked', async () => {
+test('previews a class in a dry run without creating it', async () => {
   const preview =
-    'mutation ($input: CreateClassInput!) { createClass(input: $input) { class { id } plan { make { role name } } userErrors { code } } }';
+    'mutation ($input: CreateClassInput!) { createClass(input: $input) { class { id } plan { create { role name } } userErrors { code } } }';
   const before = await query('{ classes { id } }');
-  const order = { name: 'Seen', clusterId, sourceVmid: original, students: 2, dryRun: true };
-  const { createClass } = await query(preview, { input: order });
+  const input = { name: 'Seen', clusterId, sourceVmid: original, students: 2, dryRun: true };
+  const { createClass } = await query(preview, { input });
   expect(createClass).toMatchObject({ class: null, userErrors: [] });
   expect(JSON.stringify(createClass)).toContain('{"role":"STUDENT","name":"Seen-2"}');
   expect(await query('{ classes { id } }')).toEqual(before);

@@ -1,4 +1,4 @@
-/** Clusters that share a host, change theirs or are given another id, as scripts see them that know addresses only. */
+/** Tests lookups by address for clusters that share a host, change their host or change their ID. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { formatMarker } from '../../../../src/inventory/lineage/marker.ts';
@@ -18,7 +18,7 @@ beforeEach(async () => {
 });
 afterEach(() => hub.close());
 
-/** A cluster with the original 100 on pve1 and its replica 101 on pve2, as all of them are here. */
+/** Creates a cluster with original 100 on pve1 and its replica 101 on pve2. */
 function createTestCluster(id: string): FakeCluster {
   const cluster = new FakeCluster(id);
   const marker = { kind: 'replica', vmid: 101, source: 100, generation: '0'.repeat(16), token: 't' } as const;
@@ -29,8 +29,8 @@ function createTestCluster(id: string): FakeCluster {
   return cluster;
 }
 
-/** Starts with these clusters configured, and scans each of them. */
-async function look(...clusters: readonly (readonly [typeof lab, FakeCluster])[]): Promise<void> {
+/** Records the clusters as configured and scans them. */
+async function scan(...clusters: readonly (readonly [typeof lab, FakeCluster])[]): Promise<void> {
   await recordConfiguredClusters(
     hub.store,
     clusters.map(([configured]) => configured),
@@ -50,7 +50,7 @@ async function get(path: string) {
   return { body, warning: response.headers.get('warning') };
 }
 
-/** VMID and address of the rows that a route answers. */
+/** Returns the VMID and cluster address of each row in a REST response. */
 async function list(path: string): Promise<string[]> {
   return rowList.parse((await get(path)).body).map((row) => `${row.proxmox_vmid} ${row.cluster_ip}`);
 }
@@ -59,11 +59,11 @@ const both = [`100 ${host}`, `101 ${host}`];
 
 describe('two clusters on one host', () => {
   beforeEach(async () => {
-    await look([lab, createTestCluster('lab')], [edge, createTestCluster('edge')]);
-    await look([lab, createTestCluster('lab')], [edge, createTestCluster('edge')]);
+    await scan([lab, createTestCluster('lab')], [edge, createTestCluster('edge')]);
+    await scan([lab, createTestCluster('lab')], [edge, createTestCluster('edge')]);
   });
 
-  it('have the address that each of them would have alone', async () => {
+  it('reports the shared host as the address of both clusters', async () => {
     expect(await list('')).toEqual([...both, ...both]);
     const { data } = await hub.query('{ stats { templatesByCluster { clusterId clusterIp count } } }');
     expect(data).toEqual({
@@ -79,7 +79,7 @@ describe('two clusters on one host', () => {
   it.each([
     [host, 4],
     ['10.0.0.2', 0],
-  ])('of cluster_ip=%s every route knows %i rows', async (address, rows) => {
+  ])('filtering by cluster_ip=%s matches %i rows on every route', async (address, rows) => {
     const query = `cluster_ip=${address}`;
     expect(await list(`?${query}`)).toHaveLength(rows);
     expect(await list(`/by-name/debian?${query}`)).toHaveLength(rows);
@@ -94,12 +94,12 @@ describe('two clusters on one host', () => {
   });
 });
 
-describe('a cluster whose first host has gone', () => {
-  it('has the new address, also of what nobody sees now, and its replicas keep their original', async () => {
+describe('a cluster whose host changes', () => {
+  it('updates the address of all templates, even on offline nodes, and keeps replicas linked', async () => {
     const cluster = createTestCluster('lab');
-    await look([lab, cluster]);
+    await scan([lab, cluster]);
     cluster.nodes = [{ name: 'pve1', online: false }, { name: 'pve2' }];
-    await look([{ ...lab, host: '10.0.0.2' }, cluster]);
+    await scan([{ ...lab, host: '10.0.0.2' }, cluster]);
     expect(await list('?cluster_ip=10.0.0.2')).toEqual(['100 10.0.0.2', '101 10.0.0.2']);
     expect(await list(`?cluster_ip=${host}`)).toEqual([]);
     expect((await get('/nodes?vmid=100')).body).toMatchObject({
@@ -120,20 +120,20 @@ describe('a cluster whose first host has gone', () => {
     });
   });
 
-  it('leaves the host to another cluster, with the same VMIDs on nodes of the same names', async () => {
+  it('lets another cluster reuse the old host with the same VMIDs and node names', async () => {
     const cluster = createTestCluster('lab');
-    await look([lab, cluster]);
+    await scan([lab, cluster]);
     cluster.nodes = [{ name: 'pve1', online: false }, { name: 'pve2' }];
     const moved = { ...lab, host: '10.0.0.2' };
-    await look([{ ...edge, port: 8006 }, createTestCluster('edge')], [moved, cluster]);
+    await scan([{ ...edge, port: 8006 }, createTestCluster('edge')], [moved, cluster]);
     expect(await list(`?cluster_ip=${host}`)).toEqual(both);
     expect(await list('?cluster_ip=10.0.0.2')).toEqual(['100 10.0.0.2', '101 10.0.0.2']);
   });
 });
 
-describe('a cluster with another id', () => {
-  it('answers to its address, however often that happens, and goes before what it was', async () => {
-    for (const id of ['lab', 'second', 'third']) await look([{ ...lab, id }, createTestCluster(id)]);
+describe('a cluster whose ID changes', () => {
+  it('resolves the address to the current cluster ID before any previous IDs', async () => {
+    for (const id of ['lab', 'second', 'third']) await scan([{ ...lab, id }, createTestCluster(id)]);
     expect(await list('?cluster_id=third')).toEqual(both);
     expect(await list(`?cluster_ip=${host}`)).toEqual([...both, ...both, ...both]);
     const { data } = await hub.query(
@@ -147,8 +147,8 @@ describe('a cluster with another id', () => {
   });
 });
 
-describe('rows that were recorded before', () => {
-  it('are matched by address where no cluster was given to them', async () => {
+describe('imported templates', () => {
+  it('matches templates by address if they have no cluster ID', async () => {
     const imported = { clusterIp: host, imported: true };
     await hub.store.prisma.template.createMany({
       data: [

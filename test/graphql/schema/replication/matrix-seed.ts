@@ -1,14 +1,14 @@
 import type { Store } from '../../../../src/store/store.ts';
 
-/** Three clusters of 16 nodes with 60 originals each: 2,880 places. */
+/** Three clusters with 16 nodes and 60 originals each, for a total of 2,880 placements. */
 export const matrix = { clusters: 3, nodes: 16, originals: 60 } as const;
 
 const list = (length: number) => Array.from({ length }, (_, index) => index + 1);
 const nodes = list(matrix.nodes).map((number) => `node${String(number).padStart(2, '0')}`);
 
 /**
- * Fills an empty store with them. The first original of each cluster is on its first node, and so on; from there on its
- * nodes have, in turn: a replica, none as the policy wants, none as one is being made, none.
+ * Seeds an empty database with the matrix. Originals are assigned to nodes round-robin. The other nodes of
+ * each original cycle through four placements: synced, excluded, copying and no replica.
  */
 export async function seedMatrix({ prisma }: Store): Promise<void> {
   for (const number of list(matrix.clusters)) {
@@ -21,37 +21,37 @@ export async function seedMatrix({ prisma }: Store): Promise<void> {
       data: nodes.map((name) => ({ clusterId, name, state: 'ONLINE' as const })),
     });
     const { id: runId } = await prisma.replicationRun.create({ data: { clusterId, trigger: 'TIMER' } });
-    const places = list(matrix.originals).flatMap((original) =>
+    const placements = list(matrix.originals).flatMap((original) =>
       nodes.map((node, column) => {
-        const turn = (column - original + 1 + matrix.nodes * 4) % matrix.nodes;
+        const offset = (column - original + 1 + matrix.nodes * 4) % matrix.nodes;
         return {
           original,
           node,
-          kind: turn === 0 ? 'home' : ['none', 'replica', 'unwanted', 'step'][turn % 4],
+          kind: offset === 0 ? 'home' : ['none', 'replica', 'unwanted', 'step'][offset % 4],
         };
       }),
     );
     const template = { clusterId, clusterIp, tags: 'lab', diskBytes: 2n ** 33n };
-    const rows = places.map(({ original, node, kind }, place) => {
+    const rows = placements.map(({ original, node, kind }, index) => {
       const sourceVmid = 9000 + original;
       if (kind === 'home') return { ...template, vmid: sourceVmid, name: `template-${original}`, node };
       if (kind !== 'replica') return undefined;
       const name = `template-${original}-replica`;
-      return { ...template, vmid: 20_000 + place, name, node, isReplica: true, sourceVmid };
+      return { ...template, vmid: 20_000 + index, name, node, isReplica: true, sourceVmid };
     });
     await prisma.template.createMany({ data: rows.filter((row) => row !== undefined) });
-    const at = places.filter(({ kind }) => kind === 'unwanted');
-    await prisma.planVerdict.createMany({
+    const at = placements.filter(({ kind }) => kind === 'unwanted');
+    await prisma.placementDecision.createMany({
       data: at.map(({ original, node }) => ({
         clusterId,
         sourceVmid: 9000 + original,
         node,
-        status: 'NOT_WANTED' as const,
+        status: 'EXCLUDED' as const,
         reasonCode: 'EXCLUDED_NODE',
         reason: `The policy excludes ${node}`,
       })),
     });
-    const copies = places.filter(({ kind }) => kind === 'step');
+    const copies = placements.filter(({ kind }) => kind === 'step');
     await prisma.replicationStep.createMany({
       data: copies.map(({ original, node }) => ({
         runId,
@@ -59,7 +59,7 @@ export async function seedMatrix({ prisma }: Store): Promise<void> {
         sourceVmid: 9000 + original,
         targetNode: node,
         phase: 'CLONING' as const,
-        way: 'LOCAL_MIGRATE',
+        method: 'LOCAL_MIGRATE',
         name: `template-${original}-replica`,
         token: `${clusterId}/${original}/${node}`,
         bytesTotal: 2n ** 33n,

@@ -1,4 +1,4 @@
-/** All originals on all nodes of three clusters, as a page shows them that has to draw each place. */
+/** Queries the full placement matrix of three clusters, as the dashboard does. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { startHub, type StartedHub } from '../../../server/start-hub.ts';
@@ -58,7 +58,7 @@ describe.each(['sqlite', 'postgresql'] as const)('on %s', (provider) => {
     await server?.stop();
   });
 
-  test('two requests answer every place, each with what is there and what is done', async () => {
+  test('returns every placement with its template and active step in two requests', async () => {
     const found: Original[] = [];
     let after: string | null = null;
     for (let request = 0; request < 2; request += 1) {
@@ -69,16 +69,16 @@ describe.each(['sqlite', 'postgresql'] as const)('on %s', (provider) => {
       after = pageInfo.endCursor;
       expect(pageInfo.hasNextPage).toBe(request === 0);
     }
-    const places = found.flatMap(({ placements }) => placements);
-    expect(places).toHaveLength(matrix.clusters * matrix.nodes * matrix.originals);
+    const cells = found.flatMap(({ placements }) => placements);
+    expect(cells).toHaveLength(matrix.clusters * matrix.nodes * matrix.originals);
     for (const { vmid, node, placements } of found) {
       const [home, ...others] = placements.filter(({ original }) => original);
       expect([home, others]).toEqual([expect.objectContaining({ node, vmid, status: 'PRESENT' }), []]);
     }
-    for (const { status, vmid, template, step } of places) {
+    for (const { status, vmid, template, step } of cells) {
       expect(template?.vmid ?? null).toBe(vmid);
       expect(template !== null).toBe(status === 'PRESENT');
-      expect(step).toEqual(status === 'BEING_MADE' ? { phase: 'CLONING', percent: 50 } : null);
+      expect(step).toEqual(status === 'IN_PROGRESS' ? { phase: 'CLONING', percent: 50 } : null);
     }
 
     const counts = new Map<string, number>();
@@ -96,7 +96,7 @@ describe.each(['sqlite', 'postgresql'] as const)('on %s', (provider) => {
     });
   });
 
-  test('an original that is gone has no places; a replica of it has one, where it is', async () => {
+  test('returns no placements for a missing original and one for each orphaned replica', async () => {
     const gone = { clusterId: 'lab1', vmid: 9001 };
     const { prisma } = hub.store;
     await prisma.template.updateMany({ where: gone, data: { state: 'MISSING' } });
@@ -119,7 +119,7 @@ describe.each(['sqlite', 'postgresql'] as const)('on %s', (provider) => {
     expect(data?.['placementCounts']).toContainEqual({ status: 'ORPHANED', count: 4 });
   });
 
-  test('the base of a class has places of its own', async () => {
+  test('returns placements for the base template of a class', async () => {
     const base = { clusterId: 'lab2', clusterIp: '10.0.0.2', isClassTemplate: true, node: 'node01' };
     const copy = { ...base, vmid: 501, name: 'copy', node: 'node02', isReplica: true, sourceVmid: 500 };
     await hub.store.prisma.template.createMany({ data: [{ ...base, vmid: 500, name: 'base' }, copy] });
@@ -131,9 +131,9 @@ describe.each(['sqlite', 'postgresql'] as const)('on %s', (provider) => {
     });
   });
 
-  test('what the places lead to is weighed: templates of templates of a whole page are refused', async () => {
-    const places = (below: string) => `placements { template { source { ${below} } } }`;
-    const nested = `{ ${places(places('placements { status }'))} }`;
+  test('rejects deeply nested placement queries as too complex', async () => {
+    const cells = (below: string) => `placements { template { source { ${below} } } }`;
+    const nested = `{ ${cells(cells('placements { status }'))} }`;
     const { errors } = await hub.query(`{ templates(first: 100) { nodes ${nested} } }`);
     expect(errors?.[0]?.extensions['code']).toBe('OPERATION_TOO_COMPLEX');
   });

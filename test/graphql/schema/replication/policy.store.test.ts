@@ -31,7 +31,7 @@ beforeEach(async () => {
 
 afterEach(() => hub.close());
 
-/** A replicator on a cluster of three nodes with one template on local storage; it is not started. */
+/** Creates a replicator, without starting it, for a three-node cluster with one template on local storage. */
 function connect(store: Store, policy: unknown): Replicator {
   const random = createRandom(1);
   const simulator = createSimulator({ world: buildWorld({ shared: 0 }), clock, random });
@@ -89,7 +89,7 @@ const full = {
   orphans: 'REMOVE',
 };
 
-test("the clusters file's policy holds until one is set, and again once that is taken away", async () => {
+test('a stored policy overrides the clusters file until it is reset', async () => {
   const inFile = { source: 'CLUSTERS_FILE', storedAt: null, nodes: { exclude: ['pve2'] } };
   const gone = { clusterId: 'gone', replicationPolicy: null };
   const before = { clusters: [gone, { clusterId, replicationPolicy: inFile }] };
@@ -118,7 +118,7 @@ test("the clusters file's policy holds until one is set, and again once that is 
   expect((await hub.query(read)).data).toEqual(before);
 });
 
-test('a policy that is set replaces the other as a whole; null is the same as absent', async () => {
+test('replaces the whole policy and treats null fields as omitted', async () => {
   const { data } = await change({}, { mode: 'ON_DEMAND', limits: null, nodes: { include: null } });
   expect(data).toMatchObject({
     setReplicationPolicy: {
@@ -135,12 +135,12 @@ test('a policy that is set replaces the other as a whole; null is the same as ab
   });
 });
 
-test('a dry run answers the plan under the new policy and sets nothing', async () => {
+test('a dry run returns the plan for the new policy without storing it', async () => {
   const { data } = await change({ dryRun: true }, { nodes: { exclude: ['pve3'] } });
   const lines = [
     { sourceVmid: 9000, targetNode: 'pve1', state: 'PRESENT' },
-    { sourceVmid: 9000, targetNode: 'pve2', state: 'WANTED' },
-    { sourceVmid: 9000, targetNode: 'pve3', state: 'NOT_WANTED' },
+    { sourceVmid: 9000, targetNode: 'pve2', state: 'PLANNED' },
+    { sourceVmid: 9000, targetNode: 'pve3', state: 'EXCLUDED' },
   ];
   expect(data).toMatchObject({
     setReplicationPolicy: {
@@ -153,7 +153,7 @@ test('a dry run answers the plan under the new policy and sets nothing', async (
   expect(await hub.store.prisma.replicationPolicy.count()).toBe(0);
 });
 
-test('every fault of a policy is told with its field, and nothing is set', async () => {
+test('reports every validation error with its field path and stores no policy', async () => {
   const { data, errors } = await change(
     {},
     {
@@ -168,7 +168,7 @@ test('every fault of a policy is told with its field, and nothing is set', async
     },
   );
   expect(errors).toBeUndefined();
-  const fault = (...path: string[]) => ({
+  const issue = (...path: string[]) => ({
     code: 'INVALID_INPUT',
     field: ['input', 'policy', ...path],
     message: expect.stringMatching(/./),
@@ -179,22 +179,22 @@ test('every fault of a policy is told with its field, and nothing is set', async
       policy: null,
       plan: null,
       userErrors: expect.arrayContaining([
-        fault('limits', 'perCluster'),
-        fault('schedule'),
-        fault('storage', '1'),
-        fault('vmidRange'),
-        fault('quietHours', '0', 'to'),
+        issue('limits', 'perCluster'),
+        issue('schedule'),
+        issue('storage', '1'),
+        issue('vmidRange'),
+        issue('quietHours', '0', 'to'),
       ]),
     },
   });
   const twice = [1, 2].map(() => ({ node: 'pve1', storage: 'data' }));
   expect((await change({}, { storage: twice })).data).toMatchObject({
-    setReplicationPolicy: { userErrors: [fault('storage', '1', 'node')] },
+    setReplicationPolicy: { userErrors: [issue('storage', '1', 'node')] },
   });
   expect(await hub.store.prisma.replicationPolicy.count()).toBe(0);
 });
 
-test('a repeat with the same key answers the first result and sets nothing again', async () => {
+test('returns the first result for a repeated idempotency key without storing the policy again', async () => {
   const idempotencyKey = 'ticket-4711';
   const first = await change({ idempotencyKey }, { mode: 'ON_DEMAND' });
   await hub.query(reset, { clusterId });
@@ -210,7 +210,7 @@ test('a repeat with the same key answers the first result and sets nothing again
   });
 });
 
-test('a cluster that is not configured has no policy', async () => {
+test('rejects policy changes for a cluster that is not configured', async () => {
   const userErrors = [{ code: 'CLUSTER_NOT_FOUND', field: ['input', 'clusterId'] }];
   expect((await change({ clusterId: 'gone' })).data).toMatchObject({
     setReplicationPolicy: { policy: null, userErrors },

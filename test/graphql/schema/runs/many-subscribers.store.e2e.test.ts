@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-/** Subscribes to a run; resolves with all that was sent once the stream has ended. */
+/** Subscribes to a run and resolves with the last 40,000 characters when the stream ends. */
 function subscribe(runId: number, started: () => void): Promise<string> {
   const id = Buffer.from(`ReplicationRun:${runId}`).toString('base64');
   const query =
@@ -35,7 +35,7 @@ function subscribe(runId: number, started: () => void): Promise<string> {
   });
 }
 
-test('1,000 subscribers all see how a replication of 200 steps ends', { timeout: 240_000 }, async () => {
+test('delivers the final state of a 200-step run to 1,000 subscribers', { timeout: 240_000 }, async () => {
   const { prisma } = hub.store;
   const [run] = await replicator.request({ clusterId: 'cluster1', trigger: 'MUTATION' });
   if (!run) throw new TypeError('no run');
@@ -45,14 +45,15 @@ test('1,000 subscribers all see how a replication of 200 steps ends', { timeout:
       clusterId: 'cluster1',
       sourceVmid: 111,
       targetNode: `pve${index}`,
-      way: 'SHARED_TARGET',
+      method: 'SHARED_TARGET',
       name: 'replica',
       token: `token-${index}`,
     })),
   });
   let started = 0;
   const streams: Promise<string>[] = [];
-  // Some at a time: this process is their client as well, and a server lets go of who is late with the headers.
+  // Connect in batches. The clients share this process, and the server drops those that send headers too
+  // late.
   while (streams.length < subscribers) {
     streams.push(...Array.from({ length: 250 }, () => subscribe(run.id, () => (started += 1))));
     await expect.poll(() => started, { timeout: 60_000 }).toBe(streams.length);

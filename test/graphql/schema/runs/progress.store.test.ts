@@ -27,7 +27,7 @@ async function queryRun(id: number) {
   return data?.['replicationRun'];
 }
 
-/** A run whose one step has copied 2 GiB of 8, at 256 MiB/s as of now. */
+/** Creates a run whose only step has copied 2 of 8 GiB and is transferring at 256 MiB/s. */
 async function addCopying(): Promise<number> {
   const { prisma } = hub.store;
   const at = new Date(clock.now());
@@ -40,7 +40,7 @@ async function addCopying(): Promise<number> {
   const run = await prisma.replicationRun.create({
     data: { clusterId: 'cluster1', trigger: 'BOOT', status: 'RUNNING', startedAt: at, ...copying },
   });
-  const step = { sourceVmid: 9000, sourceNode: 'pve1', targetNode: 'pve2', way: 'SHARED_TARGET', name: 'r' };
+  const step = { sourceVmid: 9000, sourceNode: 'pve1', targetNode: 'pve2', method: 'SHARED_TARGET', name: 'r' };
   await prisma.replicationStep.create({
     data: {
       ...step,
@@ -59,7 +59,7 @@ async function addCopying(): Promise<number> {
   return run.id;
 }
 
-test('a run has bytes, pace and estimated end, live from its steps; an old pace is none', async () => {
+test('reports the bytes, transfer rate and estimated end of a run, and omits a stale rate', async () => {
   const id = await addCopying();
   const figures = {
     percent: 25,
@@ -73,7 +73,7 @@ test('a run has bytes, pace and estimated end, live from its steps; an old pace 
     waitingFor: null,
     steps: [{ ...figures, phase: 'CLONING', errorDetail: 'UPID:…\nTASK ERROR: clone failed' }],
   });
-  // Nothing is written meanwhile, and yet the answer is another one.
+  // The response must change with time even though the database does not.
   await clock.advance(40_000);
   expect(await queryRun(id)).toMatchObject({
     percent: 25,
@@ -83,7 +83,7 @@ test('a run has bytes, pace and estimated end, live from its steps; an old pace 
   await hub.store.prisma.replicationRun.update({ where: { id }, data: { status: 'FINISHED' } });
 });
 
-test('a run says what holds it', async () => {
+test('reports that a run is waiting because its cluster is paused', async () => {
   const { prisma } = hub.store;
   const pausedAt = new Date(clock.now());
   await prisma.cluster.update({ where: { id: 'cluster2' }, data: { paused: true, pausedAt } });

@@ -20,25 +20,25 @@ const query = `subscription ($after: String) { activity(after: $after) {
   complete clusters { name replicationPolicy { source } } templates { name placements { node } }
 } }`;
 
-/** Opens a stream; `read` gives what came by now. */
+/** Opens an activity stream. `read` returns the text received so far. */
 async function openStream(after: string) {
   const headers = { 'content-type': 'application/json', accept: 'text/event-stream' };
   let text = '';
-  const begun = Promise.withResolvers<void>();
+  const started = Promise.withResolvers<void>();
   const sent = sendRequest(`${hub.url}/graphql`, { method: 'POST', headers, agent: false }, (response) => {
     response.setEncoding('utf8').on('data', (piece: string) => {
       text += piece;
-      if (text.includes('"complete"')) begun.resolve();
+      if (text.includes('"complete"')) started.resolve();
     });
     response.once('error', () => undefined);
   });
-  sent.once('error', begun.reject);
+  sent.once('error', started.reject);
   sent.end(JSON.stringify({ query, variables: { after } }));
-  await begun.promise;
+  await started.promise;
   return { read: () => text, end: () => sent.destroy() };
 }
 
-/** Counts the reading statements while something is done. */
+/** Counts the read statements executed during `work`. */
 async function countReads(work: () => Promise<unknown>): Promise<number> {
   let reads = 0;
   const end = watchStatements((sql) => {
@@ -48,21 +48,21 @@ async function countReads(work: () => Promise<unknown>): Promise<number> {
   return reads;
 }
 
-test('500 streams that ask the same cost the store no more than one', { timeout: 60_000 }, async () => {
+test('shares database reads between 500 identical subscriptions', { timeout: 60_000 }, async () => {
   const rename = (name: string) => async () => {
     await hub.store.prisma.cluster.update({ where: { id: 'cluster1' }, data: { name, status: 'ONLINE' } });
     await vi.waitUntil(() => streams.every((stream) => stream.read().includes(name)), { timeout: 20_000 });
   };
   const streams = [await openStream('')];
-  const forOne = await countReads(rename('told to one'));
-  for (let index = 1; index < 500; index += 1) streams.push(await openStream(`from elsewhere ${index}`));
-  const forAll = await countReads(rename('told to all'));
+  const forOne = await countReads(rename('single subscriber'));
+  for (let index = 1; index < 500; index += 1) streams.push(await openStream(`unknown cursor ${index}`));
+  const forAll = await countReads(rename('many subscribers'));
   for (const { end } of streams) end();
   expect(forOne).toBeGreaterThan(3);
   expect(forAll).toBeLessThan(2 * forOne);
 });
 
-test('who does not read for a while is told the newest state of each thing, once', async () => {
+test('sends a slow subscriber only the latest state of each object', async () => {
   const { store } = hub;
   const logger = createLogger({ level: 'fatal', format: 'json' });
   const executor = createExecutor({ schema: createSchema(), introspection: true, logger, clock });
@@ -73,7 +73,7 @@ test('who does not read for a while is told the newest state of each thing, once
     clock,
     server: createServerState({ store, clock }),
     caller: localAdmin,
-    origin: null,
+    clientAddress: null,
     unlimited: false,
     trigger: 'MUTATION',
     requestId: 'test',
@@ -86,7 +86,7 @@ test('who does not read for a while is told the newest state of each thing, once
   await stream.next();
   for (const name of ['first', 'second', 'third', 'last']) {
     await store.prisma.cluster.update({ where: { id: 'cluster2' }, data: { name } });
-    // Longer than a look takes: a faster reader is told each of them.
+    // Wait longer than the poll interval, so that a fast subscriber would receive every update.
     await clock.sleep(300);
   }
   const { value } = await stream.next();

@@ -28,7 +28,7 @@ const query = `subscription ($after: String) { activity(after: $after) {
   removedTemplateIds families { name channels { name version } } runs { databaseId status } steps { databaseId phase } changes { kind vmid }
 } }`;
 
-const news = z.object({
+const activitySchema = z.object({
   cursor: z.string(),
   complete: z.boolean(),
   clusters: z.array(z.object({ clusterId: z.string(), paused: z.boolean() })),
@@ -39,25 +39,25 @@ const news = z.object({
   steps: z.array(z.object({ databaseId: z.int(), phase: z.string() })),
   changes: z.array(z.object({ kind: z.string(), vmid: z.int() })),
 });
-type News = z.output<typeof news>;
+type Activity = z.output<typeof activitySchema>;
 
-/** A stream as a browser tab has it; whoever reads it ends it. */
+/** Subscribes to activity events. The caller must close the generator. */
 async function* watchActivity({ after, token = apiToken }: { after?: string; token?: string } = {}) {
   const headers = { authorization: `Bearer ${token}` };
   const client = createClient({ url: `${hub.url}/graphql`, retryAttempts: 0, headers });
   for await (const { data, errors } of client.iterate({ query, variables: { after } })) {
     expect(errors).toBeUndefined();
-    yield news.parse(data?.['activity']);
+    yield activitySchema.parse(data?.['activity']);
   }
 }
 
-async function readNext(stream: AsyncGenerator<News, void>): Promise<News> {
+async function readNext(stream: AsyncGenerator<Activity, void>): Promise<Activity> {
   const { value } = await stream.next();
   if (!value) throw new TypeError('the stream has ended');
   return value;
 }
 
-const nothing = {
+const emptyEvent = {
   complete: true,
   clusters: [],
   templates: [],
@@ -68,20 +68,20 @@ const nothing = {
   changes: [],
 };
 
-/** An original of cluster1 that nobody replicated. */
+/** Creates an original without replicas in cluster1. */
 async function addOriginal(vmid: number) {
-  const place = { clusterId: 'cluster1', clusterIp: '10.220.15.249', node: 'pve1' };
-  return hub.store.prisma.template.create({ data: { name: `original ${vmid}`, vmid, ...place } });
+  const location = { clusterId: 'cluster1', clusterIp: '10.220.15.249', node: 'pve1' };
+  return hub.store.prisma.template.create({ data: { name: `original ${vmid}`, vmid, ...location } });
 }
 
-test('the present place comes at once, then what is written past this server, each thing once', async () => {
+test('emits the current cursor immediately, then each direct database write once', async () => {
   const { prisma } = hub.store;
   const stream = watchActivity();
   const first = await readNext(stream);
-  expect(first).toMatchObject({ ...nothing, complete: false });
+  expect(first).toMatchObject({ ...emptyEvent, complete: false });
   await prisma.cluster.update({ where: { id: 'cluster2' }, data: { paused: true } });
   expect(await readNext(stream)).toMatchObject({
-    ...nothing,
+    ...emptyEvent,
     clusters: [{ clusterId: 'cluster2', paused: true }],
   });
   await prisma.cluster.update({ where: { id: 'cluster2' }, data: { paused: false } });
@@ -89,21 +89,21 @@ test('the present place comes at once, then what is written past this server, ea
   await stream.return();
 });
 
-test('a step, a replica that goes, and a node name the originals whose placements are others', async () => {
+test('emits the affected templates when a step, replica or node changes', async () => {
   const { prisma } = hub.store;
   const original = await addOriginal(9100);
   const { id: _id, ...columns } = original;
-  const made = { isReplica: true, sourceVmid: 9100, vmid: 9101, node: 'pve2' };
-  const replica = await prisma.template.create({ data: { ...columns, ...made } });
+  const created = { isReplica: true, sourceVmid: 9100, vmid: 9101, node: 'pve2' };
+  const replica = await prisma.template.create({ data: { ...columns, ...created } });
   const stream = watchActivity();
   await readNext(stream);
-  const step = { clusterId: 'cluster1', sourceVmid: 9100, targetNode: 'pve3', way: 'LOCAL', name: 'x' };
+  const step = { clusterId: 'cluster1', sourceVmid: 9100, targetNode: 'pve3', method: 'LOCAL', name: 'x' };
   const run = await prisma.replicationRun.create({
     data: { clusterId: 'cluster1', trigger: 'TIMER', steps: { create: { ...step, token: 'activity' } } },
     include: { steps: true },
   });
   expect(await readNext(stream)).toMatchObject({
-    ...nothing,
+    ...emptyEvent,
     templates: [{ databaseId: original.id }],
     runs: [{ databaseId: run.id, status: 'QUEUED' }],
     steps: [{ databaseId: run.steps[0]?.id, phase: 'PLANNED' }],
@@ -113,7 +113,7 @@ test('a step, a replica that goes, and a node name the originals whose placement
   expect(changed.templates.map(({ databaseId }) => databaseId)).toEqual([original.id, replica.id]);
   await prisma.template.delete({ where: { id: replica.id } });
   const id = Buffer.from(`Template:${replica.id}`).toString('base64');
-  expect(await readNext(stream)).toMatchObject({ ...nothing, removedTemplateIds: [id] });
+  expect(await readNext(stream)).toMatchObject({ ...emptyEvent, removedTemplateIds: [id] });
   await prisma.node.updateMany({ data: { state: 'OFFLINE' } });
   const { clusters, templates } = await readNext(stream);
   expect(clusters).toMatchObject([{ clusterId: 'cluster1' }]);
@@ -122,7 +122,7 @@ test('a step, a replica that goes, and a node name the originals whose placement
   await stream.return();
 });
 
-test('who comes back after a restart of the server is told what happened meanwhile', async () => {
+test('resumes from a cursor after a server restart', async () => {
   const stream = watchActivity();
   const { cursor } = await readNext(stream);
   await stream.return();
@@ -131,74 +131,74 @@ test('who comes back after a restart of the server is told what happened meanwhi
   hub = await startHub({ databaseUrl, settings: { apiToken }, empty: true });
   const at = new Date();
   await hub.store.prisma.templateChange.create({
-    data: { at, kind: 'APPEARED', vmid: 9200, name: 'x', templateId: id, clusterId: 'cluster1' },
+    data: { at, kind: 'DISCOVERED', vmid: 9200, name: 'x', templateId: id, clusterId: 'cluster1' },
   });
   const again = watchActivity({ after: cursor });
   const missed = await readNext(again);
   await again.return();
   expect(missed).toMatchObject({
-    ...nothing,
+    ...emptyEvent,
     templates: [{ databaseId: id }],
-    changes: [{ kind: 'APPEARED', vmid: 9200 }],
+    changes: [{ kind: 'DISCOVERED', vmid: 9200 }],
   });
   const last = watchActivity({ after: missed.cursor });
-  expect(await readNext(last)).toEqual({ ...nothing, cursor: missed.cursor });
+  expect(await readNext(last)).toEqual({ ...emptyEvent, cursor: missed.cursor });
   await last.return();
 });
 
-test('a place that nobody knows, and too much, are told as such', async () => {
-  const lost = watchActivity({ after: 'of another server' });
+test('marks an event as incomplete if the cursor is unknown or too many rows changed', async () => {
+  const lost = watchActivity({ after: 'unknown cursor' });
   const { cursor, complete } = await readNext(lost);
   expect(complete).toBe(false);
   const many = Array.from({ length: 501 }, (_, index) => ({ name: 'one of many', vmid: 20_000 + index }));
   await hub.store.prisma.template.createMany({ data: many });
-  expect(await readNext(lost)).toMatchObject({ ...nothing, complete: false });
+  expect(await readNext(lost)).toMatchObject({ ...emptyEvent, complete: false });
   await lost.return();
   await hub.store.prisma.template.deleteMany({ where: { name: 'one of many' } });
   const after = watchActivity({ after: cursor });
-  expect(await readNext(after)).toMatchObject({ ...nothing, complete: false });
+  expect(await readNext(after)).toMatchObject({ ...emptyEvent, complete: false });
   await after.return();
 });
 
-test('a token for one cluster hears of that one alone', async () => {
+test('sends a cluster-restricted token only the activity of its cluster', async () => {
   const { prisma } = hub.store;
   const tokens = createTokenService({ store: hub.store, clock: systemClock });
   const expiresAt = new Date(Date.now() + 60_000);
-  const made = await tokens.create({ name: 'one', role: 'VIEWER', clusterIds: ['cluster2'], expiresAt });
-  const stream = watchActivity({ token: made.text });
+  const created = await tokens.create({ name: 'one', role: 'VIEWER', clusterIds: ['cluster2'], expiresAt });
+  const stream = watchActivity({ token: created.text });
   await readNext(stream);
   await addOriginal(9300);
-  await prisma.template.create({ data: { name: 'of nobody', vmid: 9301 } });
+  await prisma.template.create({ data: { name: 'no cluster', vmid: 9301 } });
   await prisma.cluster.update({ where: { id: 'cluster1' }, data: { paused: true } });
-  // Longer than a look takes: what is not theirs would come in a message of its own.
+  // Wait longer than the poll interval, so that any leaked change would arrive as a separate event.
   await systemClock.sleep(600);
   await prisma.replicationRun.create({ data: { clusterId: 'cluster2', trigger: 'TIMER' } });
-  expect(await readNext(stream)).toMatchObject({ ...nothing, runs: [{ status: 'QUEUED' }] });
+  expect(await readNext(stream)).toMatchObject({ ...emptyEvent, runs: [{ status: 'QUEUED' }] });
   await stream.return();
 });
 
-test('a family is told to who sees one of its originals: its versions, its channels, and that it is gone', async () => {
+test('emits family changes only to callers with access to one of its originals', async () => {
   const { prisma } = hub.store;
   const tokens = createTokenService({ store: hub.store, clock: systemClock });
   const expiresAt = new Date(Date.now() + 60_000);
-  const made = await tokens.create({ name: 'two', role: 'VIEWER', clusterIds: ['cluster2'], expiresAt });
+  const created = await tokens.create({ name: 'two', role: 'VIEWER', clusterIds: ['cluster2'], expiresAt });
   await addOriginal(9400);
-  const [stream, cut] = [watchActivity(), watchActivity({ token: made.text })];
-  await Promise.all([readNext(stream), readNext(cut)]);
+  const [stream, restricted] = [watchActivity(), watchActivity({ token: created.text })];
+  await Promise.all([readNext(stream), readNext(restricted)]);
 
   const service = createFamilyService({ store: hub.store, clock: systemClock });
   const version = { pattern: 'original (?<version>.+)' };
   await service.save({ family: { name: 'x', originals: { vmids: [9400] }, version } });
   expect((await readNext(stream)).families).toMatchObject([{ name: 'x' }]);
-  const wish = { family: 'x', version: '9400', channel: 'stable', force: true, who: 'anna' };
-  await service.promote(wish);
+  const promotion = { family: 'x', version: '9400', channel: 'stable', force: true, actor: 'anna' };
+  await service.promote(promotion);
   const channels = [{ name: 'latest' }, { name: 'stable', version: '9400' }];
-  expect(await readNext(stream)).toMatchObject({ ...nothing, families: [{ name: 'x', channels }] });
-  // Of all that the other one hears nothing.
+  expect(await readNext(stream)).toMatchObject({ ...emptyEvent, families: [{ name: 'x', channels }] });
+  // The restricted subscriber must not have received any of the family events.
   await prisma.replicationRun.create({ data: { clusterId: 'cluster2', trigger: 'TIMER' } });
-  expect(await readNext(cut)).toMatchObject({ ...nothing, runs: [{ status: 'QUEUED' }] });
+  expect(await readNext(restricted)).toMatchObject({ ...emptyEvent, runs: [{ status: 'QUEUED' }] });
   await readNext(stream);
   await service.remove({ name: 'x' });
   expect((await readNext(stream)).complete).toBe(false);
-  await Promise.all([stream.return(), cut.return()]);
+  await Promise.all([stream.return(), restricted.return()]);
 });

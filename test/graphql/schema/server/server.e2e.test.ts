@@ -28,7 +28,7 @@ beforeAll(async () => {
     password: 'small',
     replication: { schedule: '0 2 * * *' },
   }));
-  // Nobody listens on the discard port.
+  // Port 9 (discard) is closed.
   const dead = { ...entries[0], id: 'dead', host: '127.0.0.3', port: 9 };
   writeFileSync(join(folder, 'clusters.json'), JSON.stringify([...entries, dead]), { mode: 0o600 });
 });
@@ -43,11 +43,11 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-/** Starts a whole server; the answer asks it as an administrator. */
+/** Starts the application and returns a query function that authenticates as an administrator by default. */
 async function boot(environment: Record<string, string>) {
-  const given = { PORT: '0', API_TOKEN: secret, REPLICATE_AT_START: 'false', SCAN_INTERVAL: '10m' };
+  const defaults = { PORT: '0', API_TOKEN: secret, REPLICATE_AT_START: 'false', SCAN_INTERVAL: '10m' };
   const config = loadConfig({
-    environment: { ...given, ...environment },
+    environment: { ...defaults, ...environment },
     folder,
     replication: replicationPolicySchema,
   });
@@ -78,9 +78,9 @@ const clusterResponse = z.object({
 });
 const responseSchema = z.object({ data: z.object({ server: times }) });
 
-test('a server tells of itself, when it does something next, and its settings without secrets', async () => {
-  const ask = await boot({ REPLICATION_INTERVAL: '0' });
-  const found = await ask(query);
+test('reports the server version, schedule and settings without secrets', async () => {
+  const send = await boot({ REPLICATION_INTERVAL: '0' });
+  const found = await send(query);
   expect(found).toMatchObject({
     data: {
       server: {
@@ -104,95 +104,95 @@ test('a server tells of itself, when it does something next, and its settings wi
   expect(nextRunAt.getTime() - now.getTime()).toBeLessThanOrEqual(86_400_000);
 });
 
-test('a cluster is examined as `hub doctor` does it, and one that does not answer is a finding', async () => {
-  const ask = await boot({});
-  const examine = (id: string) =>
-    ask(`mutation { examineCluster(input: { clusterId: "${id}" }) {
+test('diagnoseCluster runs the doctor checks and reports an unreachable cluster as a finding', async () => {
+  const send = await boot({});
+  const diagnose = (id: string) =>
+    send(`mutation { diagnoseCluster(input: { clusterId: "${id}" }) {
       findings { level subject message commands } userErrors { code }
     } }`);
   const [address] = simulator.addresses;
-  expect(await examine(address?.cluster ?? '')).toMatchObject({
+  expect(await diagnose(address?.cluster ?? '')).toMatchObject({
     data: {
-      examineCluster: {
+      diagnoseCluster: {
         findings: expect.arrayContaining([
           {
             level: 'OK',
             subject: 'connection',
-            message: expect.stringMatching(/^Proxmox VE .* answers$/),
+            message: expect.stringMatching(/^connected to Proxmox VE \d/),
             commands: [],
           },
           expect.objectContaining({ subject: 'storages' }),
-          expect.objectContaining({ subject: 'rights' }),
+          expect.objectContaining({ subject: 'privileges' }),
         ]),
         userErrors: [],
       },
     },
   });
-  expect(await examine('dead')).toMatchObject({
+  expect(await diagnose('dead')).toMatchObject({
     data: {
-      examineCluster: { findings: [{ level: 'FAILURE', subject: 'connection' }], userErrors: [] },
+      diagnoseCluster: { findings: [{ level: 'FAILURE', subject: 'connection' }], userErrors: [] },
     },
   });
-  expect(await examine('nowhere')).toMatchObject({
-    data: { examineCluster: { findings: [], userErrors: [{ code: 'CLUSTER_NOT_FOUND' }] } },
+  expect(await diagnose('nowhere')).toMatchObject({
+    data: { diagnoseCluster: { findings: [], userErrors: [{ code: 'CLUSTER_NOT_FOUND' }] } },
   });
 });
 
-test('a cluster tells until when its certificate is valid, the versions of its nodes, and who paused it', async () => {
+test('reports the certificate expiry and node versions of a cluster, and who paused it', async () => {
   const clusterId = simulator.addresses[0]?.cluster ?? '';
   const read = `{ cluster(clusterId: "${clusterId}") { pausedAt pausedBy certificateExpiresAt nodes { version } } }`;
   const change = (name: string) =>
     `mutation { ${name}(input: { clusterId: "${clusterId}" }) { cluster { pausedBy } userErrors { code } } }`;
-  const ask = await boot({});
-  await ask(change('scanCluster'));
-  expect(await ask(change('pauseReplication'))).toEqual({
+  const send = await boot({});
+  await send(change('scanCluster'));
+  expect(await send(change('pauseReplication'))).toEqual({
     data: { pauseReplication: { cluster: { pausedBy: 'API_TOKEN' }, userErrors: [] } },
   });
-  const found = await ask(read);
+  const found = await send(read);
   const { cluster } = clusterResponse.parse(found).data;
-  // The simulator's are valid for two years.
+  // Simulator certificates are valid for two years.
   expect(Math.round((cluster.certificateExpiresAt.getTime() - Date.now()) / 86_400_000)).toBe(730);
   expect(new Set(cluster.nodes.map(({ version }) => version))).toEqual(new Set(['8.4.21']));
   await hub?.stop();
-  const askAgain = await boot({ API_TOKEN: '' });
-  expect(await askAgain(read, '')).toEqual(found);
-  // Whoever asks a server without tokens has no name.
-  await askAgain(change('resumeReplication'), '');
-  expect(await askAgain(change('pauseReplication'), '')).toMatchObject({
+  const sendAfterRestart = await boot({ API_TOKEN: '' });
+  expect(await sendAfterRestart(read, '')).toEqual(found);
+  // Callers have no name if authentication is not configured.
+  await sendAfterRestart(change('resumeReplication'), '');
+  expect(await sendAfterRestart(change('pauseReplication'), '')).toMatchObject({
     data: { pauseReplication: { cluster: { pausedBy: null } } },
   });
 });
 
-test('offline nothing is examined, and nothing comes next', async () => {
-  const ask = await boot({ OFFLINE: 'true' });
+test('rejects diagnoseCluster and reports no schedule in offline mode', async () => {
+  const send = await boot({ OFFLINE: 'true' });
   const document =
-    'mutation { examineCluster(input: { clusterId: "dead" }) { findings { level } userErrors { code } } }';
-  expect(await ask(document)).toEqual({
-    data: { examineCluster: { findings: [], userErrors: [{ code: 'OFFLINE' }] } },
+    'mutation { diagnoseCluster(input: { clusterId: "dead" }) { findings { level } userErrors { code } } }';
+  expect(await send(document)).toEqual({
+    data: { diagnoseCluster: { findings: [], userErrors: [{ code: 'OFFLINE' }] } },
   });
   const nothing = { scanInterval: null, replicationInterval: null, nextScanAt: null, nextRunAt: null };
-  expect(await ask(query)).toMatchObject({ data: { server: { mode: 'OFFLINE', ...nothing } } });
+  expect(await send(query)).toMatchObject({ data: { server: { mode: 'OFFLINE', ...nothing } } });
 });
 
-test('the settings are for administrators of all clusters, and each caller is told who they are', async () => {
-  const ask = await boot({ OFFLINE: 'true' });
+test("limits settings to hub administrators and returns each caller's own identity", async () => {
+  const send = await boot({ OFFLINE: 'true' });
   const expiresAt = new Date(Date.now() + 60_000);
-  const make = async (name: string, role: 'ADMIN' | 'OPERATOR', clusterIds?: string[]) => {
-    const made = await hub?.services.tokens?.create({ name, role, clusterIds, expiresAt });
-    return `Bearer ${made?.text}`;
+  const createToken = async (name: string, role: 'ADMIN' | 'OPERATOR', clusterIds?: string[]) => {
+    const created = await hub?.services.tokens?.create({ name, role, clusterIds, expiresAt });
+    return `Bearer ${created?.text}`;
   };
-  const operators = [await make('first', 'OPERATOR'), await make('second', 'OPERATOR')];
-  const ofOne = await make('of one', 'ADMIN', ['dead']);
-  for (const token of [...operators, ofOne])
-    expect(await ask('{ server { settings { name } } }', token)).toMatchObject({
+  const operators = [await createToken('first', 'OPERATOR'), await createToken('second', 'OPERATOR')];
+  const restricted = await createToken('restricted', 'ADMIN', ['dead']);
+  for (const token of [...operators, restricted])
+    expect(await send('{ server { settings { name } } }', token)).toMatchObject({
       errors: [{ extensions: { code: 'FORBIDDEN' } }],
     });
-  // Both see the same: an answer that was kept for one is not given to the other.
+  // Both operators have the same access scope, but they must not share a cached `viewer` response.
   for (const [index, name] of ['first', 'second', 'first', 'second', 'first', 'second'].entries())
-    expect(await ask('{ viewer { name role clusterIds } }', operators[index % 2])).toEqual({
+    expect(await send('{ viewer { name role clusterIds } }', operators[index % 2])).toEqual({
       data: { viewer: { name, role: 'OPERATOR', clusterIds: null } },
     });
-  expect(await ask('{ viewer { clusterIds } }', ofOne)).toEqual({
+  expect(await send('{ viewer { clusterIds } }', restricted)).toEqual({
     data: { viewer: { clusterIds: ['dead'] } },
   });
 });

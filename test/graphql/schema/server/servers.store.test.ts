@@ -7,7 +7,7 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-test('servers: who is there, since when, and which clusters each works on', async () => {
+test('lists the live servers with their start times and assigned clusters', async () => {
   const now = Date.now();
   const row = (owner: string, minutes: number, clusterIds: string[]) => ({
     owner,
@@ -22,18 +22,18 @@ test('servers: who is there, since when, and which clusters each works on', asyn
       { ...row('dead.test/9/ghi', 5, ['cluster1']), expiresAt: new Date(now - 1) },
     ],
   });
-  const { data } = await hub.query('{ servers { host process startedAt clusters { clusterId } } }');
+  const { data } = await hub.query('{ servers { host pid startedAt clusters { clusterId } } }');
   expect(data).toEqual({
     servers: [
       {
         host: 'old.test',
-        process: 7,
+        pid: 7,
         startedAt: new Date(now - 540_000).toISOString(),
         clusters: [{ clusterId: 'cluster1' }],
       },
       {
         host: 'new.test',
-        process: 8,
+        pid: 8,
         startedAt: new Date(now - 60_000).toISOString(),
         clusters: [{ clusterId: 'cluster2' }],
       },

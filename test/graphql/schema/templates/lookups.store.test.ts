@@ -12,7 +12,7 @@ beforeAll(async () => {
   const gone = { vmid: 7000, clusterId: 'cluster2', clusterIp: '10.220.12.6' };
   const missing = { state: 'MISSING', missingSince: new Date() } as const;
   await prisma.template.create({ data: { ...gone, ...missing, name: 'gone', node: 'pve1' } });
-  await prisma.template.create({ data: { ...gone, name: 'there', node: 'pve2' } });
+  await prisma.template.create({ data: { ...gone, name: 'present', node: 'pve2' } });
 });
 afterAll(() => hub.close());
 
@@ -24,34 +24,34 @@ test.each([
   'id: 1',
   'databaseId: 1',
   'clusterId: "cluster1", vmid: 111',
-])('template(%s) is found', async (args) => {
+])('template(%s) returns the template', async (args) => {
   const { data } = await hub.query(`{ template(${args}) { databaseId vmid clusterId } }`);
   expect(data).toEqual({ template: { databaseId: 1, vmid: 111, clusterId: 'cluster1' } });
 });
 
-test('of two rows with a VMID of a cluster the one that is there is found', async () => {
+test('prefers the present template if a missing one has the same VMID', async () => {
   const { data } = await hub.query('{ template(clusterId: "cluster2", vmid: 7000) { name } }');
-  expect(data).toEqual({ template: { name: 'there' } });
+  expect(data).toEqual({ template: { name: 'present' } });
 });
 
 test.each(['databaseId: 4711', 'id: "4711"', 'id: "99999999999"', 'clusterId: "cluster1", vmid: 7000'])(
-  'template(%s) is null: there is none',
+  'template(%s) returns null because no template matches',
   async (args) => {
     expect(await hub.query(`{ template(${args}) { name } }`)).toEqual({ data: { template: null } });
   },
 );
 
 test.each([
-  ['template', '', 'say which template'],
-  ['template', '(vmid: 111)', 'say which template'],
-  ['template', '(clusterId: "cluster1")', 'say which template'],
-  ['template', '(id: 1, vmid: 111)', 'say which template'],
+  ['template', '', 'Specify the template'],
+  ['template', '(vmid: 111)', 'Specify the template'],
+  ['template', '(clusterId: "cluster1")', 'Specify the template'],
+  ['template', '(id: 1, vmid: 111)', 'Specify the template'],
   ['template', '(id: 1, databaseId: 1)', 'either "id" or "databaseId"'],
-  ['template', `(id: "${globalId('Class', 1)}")`, 'the id of a Class, not of a Template'],
-  ['template', '(id: "nonsense")', 'no id, not of a Template'],
-  ['replicationRun', '', 'say which run'],
-  ['class', '', 'say which class'],
-])('%s%s does not say which one', async (field, args, message) => {
+  ['template', `(id: "${globalId('Class', 1)}")`, 'Class. Expected an ID of type Template'],
+  ['template', '(id: "nonsense")', 'not a valid ID. Expected an ID of type Template'],
+  ['replicationRun', '', 'Specify the run'],
+  ['class', '', 'Specify the class'],
+])('rejects the invalid lookup %s%s', async (field, args, message) => {
   const { errors } = await hub.query(`{ ${field}${args} { id } }`);
   expect(errors?.[0]).toMatchObject({
     message: expect.stringContaining(message),
@@ -60,18 +60,18 @@ test.each([
 });
 
 test.each([`id: "${globalId('ReplicationRun', 21)}"`, 'id: 21', 'databaseId: 21'])(
-  'replicationRun(%s) is found',
+  'replicationRun(%s) returns the run',
   async (args) => {
     const { data } = await hub.query(`{ replicationRun(${args}) { databaseId } }`);
     expect(data).toEqual({ replicationRun: { databaseId: 21 } });
   },
 );
 
-test('a step says its source, and null where it has none', async () => {
+test('returns the source VMID of a step, or null if the step has no source', async () => {
   const place = { runId: 21, clusterId: 'cluster1', targetNode: 'pve1', name: 'machine' };
   const steps = [
-    { ...place, kind: 'REMOVE', way: 'REMOVE', token: 'a', vmid: 4000, sourceVmid: 0 },
-    { ...place, kind: 'REPLICA', way: 'SHARED_TARGET', token: 'b', sourceVmid: 111 },
+    { ...place, kind: 'REMOVE', method: 'REMOVE', token: 'a', vmid: 4000, sourceVmid: 0 },
+    { ...place, kind: 'REPLICA', method: 'SHARED_TARGET', token: 'b', sourceVmid: 111 },
   ] as const;
   await hub.store.prisma.replicationStep.createMany({ data: [...steps] });
   const { data } = await hub.query('{ replicationRun(id: 21) { steps { kind sourceVmid } } }');
@@ -85,7 +85,7 @@ test('a step says its source, and null where it has none', async () => {
   });
 });
 
-test('a run is cancelled by its global id and by its number alike', async () => {
+test('cancels a run by global ID or database ID', async () => {
   const document = `mutation ($runId: ID!) {
     cancelReplicationRun(input: { runId: $runId }) { run { databaseId } userErrors { code } }
   }`;

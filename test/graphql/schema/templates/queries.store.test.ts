@@ -42,26 +42,26 @@ test('lists templates with their relations', async () => {
   });
 });
 
-test('finds a template by its global id, and any object by node', async () => {
+test('finds a template by global ID through the template and node queries', async () => {
   const { data } = await hub.query('{ templates(first: 1) { nodes { id } } clusters { id } }');
   const found = JSON.stringify(data).match(/"id":"([^"]+)"/)?.[1];
-  const answer = await hub.query(
+  const response = await hub.query(
     'query ($id: ID!) { template(id: $id) { databaseId } node(id: $id) { __typename ... on Template { vmid } } }',
     { id: found },
   );
-  expect(answer).toEqual({
+  expect(response).toEqual({
     data: { template: { databaseId: 1 }, node: { __typename: 'Template', vmid: 111 } },
   });
 });
 
-test('finds the nearest template of a node that a scan saw', async () => {
+test('finds the nearest template for a scanned node', async () => {
   const nodes = ['pve1', 'pve2', 'pve3'].map((name) => ({ name, clusterId: 'cluster1' }));
   await hub.store.prisma.node.createMany({ data: nodes });
   const { data } = await hub.query('{ nearestTemplate(vmid: 111, node: "pve3") { vmid } }');
   expect(data).toEqual({ nearestTemplate: { vmid: 202 } });
 });
 
-test('of clusters that have an original of the same VMID takes the one that has the node', async () => {
+test('picks the cluster that contains the node if several clusters have the VMID', async () => {
   await hub.store.prisma.node.create({ data: { name: 'only-there', clusterId: 'cluster2' } });
   const where = '{ nearestTemplate(vmid: 111, node: "only-there") { clusterId } }';
   expect(await hub.query(where)).toEqual({ data: { nearestTemplate: { clusterId: 'cluster2' } } });
@@ -79,14 +79,14 @@ test.each([
     'CLUSTER_NOT_FOUND',
     /did you mean "cluster1"/,
   ],
-  ['stats(clusterId: "lab") { totalTemplates }', 'CLUSTER_NOT_FOUND', /there are cluster1, cluster2/],
-])('%s is no question about another thing', async (field, code, message) => {
+  ['stats(clusterId: "lab") { totalTemplates }', 'CLUSTER_NOT_FOUND', /available: cluster1, cluster2/],
+])('rejects the unknown name in %s and suggests valid names', async (field, code, message) => {
   const { data, errors } = await hub.query(`{ ${field} }`);
   expect(data ?? {}).not.toHaveProperty('nearestTemplate.vmid');
   expect(errors).toMatchObject([{ message: expect.stringMatching(message), extensions: { code } }]);
 });
 
-test('answers where an original is, and what is nearest', async () => {
+test('returns the node distribution of an original and its nearest copy', async () => {
   const { data } = await hub.query(`{
     nodeDistribution(vmid: 111) { templateName clusterId otherClusters nodes { node vmid isOriginal } }
     none: nodeDistribution(vmid: 201) { templateName }
@@ -110,7 +110,7 @@ test('answers where an original is, and what is nearest', async () => {
   });
 });
 
-test('counts every template once', async () => {
+test('counts each template in exactly one stats category', async () => {
   const { data } = await hub.query(`{
     stats { totalTemplates originalTemplates replicaTemplates classTemplates missingTemplates templatesByCluster { clusterId count } templatesByState { state count } }
   }`);
@@ -131,10 +131,10 @@ test('counts every template once', async () => {
 });
 
 test.each([
-  ['by id', '[]'],
-  ['by a column with empty values', '[{ field: LAST_VERIFIED_AT, direction: ASC }]'],
-  ['by a column with empty values, backwards', '[{ field: LAST_VERIFIED_AT, direction: DESC }]'],
-  ['by a column with equal values', '[{ field: NODE, direction: DESC }, { field: NAME, direction: ASC }]'],
+  ['by ID', '[]'],
+  ['by a nullable column', '[{ field: LAST_VERIFIED_AT, direction: ASC }]'],
+  ['by a nullable column, descending', '[{ field: LAST_VERIFIED_AT, direction: DESC }]'],
+  ['by a column with duplicate values', '[{ field: NODE, direction: DESC }, { field: NAME, direction: ASC }]'],
 ])('pages through all templates %s', async (_name, orderBy) => {
   const document = `query ($after: String) {
     templates(first: 7, after: $after, orderBy: ${orderBy}) { nodes { databaseId } pageInfo { hasNextPage endCursor } }
@@ -153,12 +153,12 @@ test.each([
   expect(new Set(seen).size).toBe(36);
 });
 
-test('answers what belongs to a name', async () => {
+test('templatesByName returns an original and its copies', async () => {
   const { data } = await hub.query('{ templatesByName(name: "Windows 11 Pro") { databaseId } }');
   expect(data).toEqual({ templatesByName: [4, 5, 6, 24].map((databaseId) => ({ databaseId })) });
 });
 
-test('filters by relations that are none in the store', async () => {
+test('filters by related objects, including relations without a foreign key', async () => {
   const { data, errors } = await hub.query(`{
     bySource: templates(where: { source: { name: { eq: "Windows 11 Pro" } } }) { nodes { databaseId } }
     byClass: templates(where: { class: { name: { startsWith: "python" } } }) { nodes { databaseId } }

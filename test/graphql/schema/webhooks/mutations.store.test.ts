@@ -32,16 +32,16 @@ afterEach(async () => {
 const fields = 'id databaseId url kinds clusterId active';
 const userErrors = 'userErrors { code field message }';
 
-/** Asks, and reads what the field `name` answers; the answer never holds the secret. */
+/** Runs an operation, asserts that the response does not contain the secret, and parses its first field. */
 async function sendQuery<Schema extends z.ZodType>(
   document: string,
   input: object | undefined,
   schema: Schema,
 ): Promise<z.output<Schema>> {
-  const answer = await hub.query(document, input && { input });
-  expect(answer.errors).toBeUndefined();
-  expect(JSON.stringify(answer)).not.toContain(secret);
-  return schema.parse(Object.values(answer.data ?? {})[0]);
+  const response = await hub.query(document, input && { input });
+  expect(response.errors).toBeUndefined();
+  expect(JSON.stringify(response)).not.toContain(secret);
+  return schema.parse(Object.values(response.data ?? {})[0]);
 }
 
 const webhookSchema = z.object({
@@ -79,11 +79,11 @@ function list() {
   return sendQuery(`{ webhooks { ${fields} } }`, undefined, z.array(webhookSchema));
 }
 
-test('a webhook is made, listed, found by its id, changed and deleted', async () => {
-  const { webhook } = await create({ kinds: ['MOVED', 'APPEARED'], clusterId: 'cluster1' });
+test('creates, lists, fetches, updates and deletes a webhook', async () => {
+  const { webhook } = await create({ kinds: ['MOVED', 'DISCOVERED'], clusterId: 'cluster1' });
   expect(webhook).toMatchObject({
     url: receiver.url,
-    kinds: ['APPEARED', 'MOVED'],
+    kinds: ['DISCOVERED', 'MOVED'],
     clusterId: 'cluster1',
     active: true,
   });
@@ -115,7 +115,7 @@ test.each([
   [{ url: 'https://user:word@example.org' }, 'INVALID_INPUT', 'url'],
   [{ secret: 'short' }, 'INVALID_INPUT', 'secret'],
   [{ clusterId: 'nowhere' }, 'CLUSTER_NOT_FOUND', 'clusterId'],
-])('with %o it is refused', async (input, code, field) => {
+])('rejects a webhook with %o', async (input, code, field) => {
   expect(await create(input)).toMatchObject({
     webhook: null,
     userErrors: [{ code, field: ['input', field] }],
@@ -123,7 +123,7 @@ test.each([
   expect(await list()).toEqual([]);
 });
 
-test('a repeat with the same idempotency key makes no second webhook; another input is refused', async () => {
+test('creates one webhook per idempotency key and rejects reuse of the key with different input', async () => {
   const first = await create({ idempotencyKey: 'one' });
   expect(await create({ idempotencyKey: 'one' })).toEqual(first);
   expect(await list()).toHaveLength(1);
@@ -134,7 +134,7 @@ test('a repeat with the same idempotency key makes no second webhook; another in
 
 const testDocument = `mutation ($input: TestWebhookInput!) { testWebhook(input: $input) { test { delivered status error } ${userErrors} } }`;
 
-test('a test message is signed, sent at once, and says what the receiver did', async () => {
+test('testWebhook sends a signed message immediately and reports the result', async () => {
   const id = await createId();
   const good = await sendQuery(testDocument, { id }, z.unknown());
   expect(good).toEqual({ test: { delivered: true, status: 204, error: null }, userErrors: [] });
@@ -143,7 +143,7 @@ test('a test message is signed, sent at once, and says what the receiver did', a
   expect(request && isSigned(request, secret)).toBe(true);
   receiver.react = () => 503;
   expect(await sendQuery(testDocument, { id }, z.unknown())).toMatchObject({
-    test: { delivered: false, status: 503, error: 'The receiver answered 503.' },
+    test: { delivered: false, status: 503, error: 'The receiver returned HTTP 503.' },
   });
   await receiver.close();
   expect(await sendQuery(testDocument, { id }, z.unknown())).toMatchObject({
@@ -159,11 +159,11 @@ const deliveriesDocument = `{
   } }
 }`;
 
-test('deliveries are listed, the newest first, and counted by state', async () => {
+test('lists deliveries newest first and counts them by state', async () => {
   await createId();
   receiver.react = ({ body }) => (body.includes('"poison"') ? 500 : 200);
   const { prisma } = hub.store;
-  const change = { at: new Date(), kind: 'APPEARED' as const, vmid: 900, name: 'debian' };
+  const change = { at: new Date(), kind: 'DISCOVERED' as const, vmid: 900, name: 'debian' };
   const [first, second, third] = await prisma.templateChange.createManyAndReturn({
     data: [change, { ...change, name: 'poison' }, change],
   });
@@ -197,7 +197,7 @@ test('deliveries are listed, the newest first, and counted by state', async () =
             state: 'PENDING',
             attempts: 1,
             lastStatus: 500,
-            lastError: 'The receiver answered 500.',
+            lastError: 'The receiver returned HTTP 500.',
             notBefore: expect.any(String),
           },
         ],
@@ -229,7 +229,7 @@ test('deliveries are listed, the newest first, and counted by state', async () =
   ]);
 });
 
-test('an idempotency key of 90 kB is refused, and nothing is made', async () => {
+test('rejects a 90 kB idempotency key without creating a webhook', async () => {
   const { webhook, userErrors: errors } = await create({ idempotencyKey: 'k'.repeat(90_000) });
   expect(webhook).toBeNull();
   expect(errors).toMatchObject([{ code: 'INVALID_INPUT', field: ['input', 'idempotencyKey'] }]);
@@ -237,7 +237,7 @@ test('an idempotency key of 90 kB is refused, and nothing is made', async () => 
   expect(await list()).toEqual([]);
 });
 
-test('a webhook names events, and its deliveries show them', async () => {
+test('lists the subscribed events of a webhook and the event of each delivery', async () => {
   const id = await createId({ kinds: ['MOVED'], events: ['RUN_FAILED'] });
   const { prisma } = hub.store;
   const at = new Date('2026-01-01T00:00:00.000Z');
@@ -265,7 +265,7 @@ test('a webhook names events, and its deliveries show them', async () => {
   expect((await update({ id, events: [], kinds: [] })).webhook).toMatchObject({ kinds: [] });
 });
 
-test('changes of many deliveries and their templates take one statement a level', async () => {
+test('batches the loading of changes and templates for a list of deliveries', async () => {
   await createId();
   const { prisma } = hub.store;
   const templates = await prisma.template.findMany({ take: 20, orderBy: { id: 'asc' } });
@@ -276,48 +276,48 @@ test('changes of many deliveries and their templates take one statement a level'
   await enqueueDeliveries({ store: hub.store, clock: systemClock });
   const statements: string[] = [];
   const end = watchStatements((sql) => statements.push(sql));
-  const answer = await sendQuery(
+  const response = await sendQuery(
     '{ webhooks { deliveries { nodes { change { name template { name } } } } } }',
     undefined,
     z.tuple([z.object({ deliveries: z.object({ nodes: z.array(z.unknown()) }) })]),
   );
   end();
-  // Whether anything was written, and who asks, is another matter.
+  // Ignore the statements for cache invalidation and authentication.
   const reads = statements.filter((sql) => /^\s*SELECT(?!.*(?:write_counts|api_tokens))/i.test(sql));
   const names = templates.map(({ name }) => ({ change: { name, template: { name } } }));
-  expect(answer[0].deliveries.nodes).toEqual(names.reverse());
-  // Webhooks, which deliveries, deliveries, changes, and the templates by way of the changes once more.
+  expect(response[0].deliveries.nodes).toEqual(names.reverse());
+  // Webhooks, delivery IDs, deliveries, changes, and two statements for the templates of the changes.
   expect(reads).toHaveLength(6);
 });
 
-test('ids that are none find nothing', async () => {
+test('treats invalid webhook and delivery IDs as not found', async () => {
   for (const inner of ['Webhook:x', 'Webhook:99999999999', 'WebhookDelivery:7', 'Webhook:-1']) {
     const id = Buffer.from(inner).toString('base64');
-    const answer = await hub.query(`{ node(id: "${id}") { id } }`);
-    expect(answer).toEqual({ data: { node: null } });
+    const response = await hub.query(`{ node(id: "${id}") { id } }`);
+    expect(response).toEqual({ data: { node: null } });
     if (!inner.startsWith('Webhook:')) continue;
     expect((await update({ id, active: true })).userErrors).toMatchObject([{ code: 'WEBHOOK_NOT_FOUND' }]);
   }
 });
 
-test('a page of deliveries that is too long is refused', async () => {
+test('rejects a page of more than 100 deliveries', async () => {
   await createId();
   const { errors } = await hub.query('{ webhooks { deliveries(first: 101) { totalCount } } }');
   expect(errors?.[0]?.extensions['code']).toBe('BAD_USER_INPUT');
 });
 
-test('a webhook that is switched off misses what happens meanwhile', async () => {
+test('skips changes that happen while a webhook is disabled', async () => {
   const id = await createId();
   await update({ id, active: false });
   const { prisma } = hub.store;
-  const data = { at: new Date(), kind: 'APPEARED' as const, vmid: 900, name: 'debian' };
+  const data = { at: new Date(), kind: 'DISCOVERED' as const, vmid: 900, name: 'debian' };
   const missed = await prisma.templateChange.create({ data });
   await update({ id, active: true });
   const [webhook] = await prisma.webhook.findMany();
   expect(webhook?.cursor).toBe(missed.id);
 });
 
-test('an input that does not fit the schema is refused without repeating the secret', async () => {
+test('rejects invalid input without echoing the secret', async () => {
   const document =
     'mutation ($input: CreateWebhookInput!) { createWebhook(input: $input) { webhook { id } } }';
   for (const input of [{ secret }, { url: receiver.url, secret, more: 1 }, { url: 5, secret }, [secret]]) {

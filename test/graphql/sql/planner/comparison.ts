@@ -9,32 +9,35 @@ import type { Clock } from '../../../../src/lib/clock.ts';
 import type { Store } from '../../../../src/store/store.ts';
 
 export const schema = createSchema();
-/** A moment when a run is under way. */
+/** Fixed at a time when a seeded run is in progress. */
 const clock: Clock = { now: () => Date.UTC(2026, 0, 15, 11), sleep: () => new Promise(() => undefined) };
 
 /**
- * What became of a query: the planner answered it, left it to the resolvers, or they refuse it as well; or it is the
- * business of the resolvers alone.
+ * How a query was handled:
+ * - `planned`: the planner executed it.
+ * - `fallback`: the planner fell back to the resolvers.
+ * - `rejected`: validation or the resolvers reported an error.
+ * - `resolved`: it selects a root field that only the resolvers support.
  */
-export type ExecutionPath = 'planned' | 'left' | 'refused' | 'resolved';
+export type ExecutionPath = 'planned' | 'fallback' | 'rejected' | 'resolved';
 
-/** Whether a document asks for fields of Query that are the business of their resolvers alone, by their own word. */
+/** Returns whether the document selects a Query field that has no `rootRead` extension. */
 function isForResolvers(document: DocumentNode): boolean {
   const info = new TypeInfo(schema);
   let found = false;
-  const look = () => {
+  const checkField = () => {
     const field = info.getFieldDef();
     if (info.getParentType() !== schema.getQueryType() || !field || field.name.startsWith('__')) return;
     found ||= field.extensions.rootRead === undefined;
   };
-  visit(document, visitWithTypeInfo(info, { Field: look }));
+  visit(document, visitWithTypeInfo(info, { Field: checkField }));
   return found;
 }
 
 export interface Comparison {
-  /** Answers by the resolvers alone. */
+  /** Executes a query with the resolvers only. */
   resolve(document: DocumentNode, variables?: Record<string, unknown>, store?: Store): Promise<QueryResult>;
-  /** Answers both ways, and expects the same text. */
+  /** Executes a query with both the planner and the resolvers, and asserts that the JSON is identical. */
   compare(
     query: string | DocumentNode,
     variables?: Record<string, unknown>,
@@ -44,17 +47,17 @@ export interface Comparison {
 
 type QueryResult = Awaited<ReturnType<typeof execute>>;
 
-/** Compares the planner with the resolvers on a store, or on what a caller may see of it. */
-export function createComparison(whole: Store): Comparison {
-  const planner = createPlanner(schema, whole);
-  async function resolve(document: DocumentNode, variables = {}, store = whole): Promise<QueryResult> {
+/** Creates helpers that compare the planner with the resolvers on a store or a scoped view of it. */
+export function createComparison(unscoped: Store): Comparison {
+  const planner = createPlanner(schema, unscoped);
+  async function resolve(document: DocumentNode, variables = {}, store = unscoped): Promise<QueryResult> {
     const contextValue = createContext({
       store,
       services: {},
       clock,
-      server: createServerState({ store: whole, clock }),
+      server: createServerState({ store: unscoped, clock }),
       caller: localAdmin,
-      origin: null,
+      clientAddress: null,
       unlimited: false,
       trigger: 'MUTATION',
       requestId: 'test',
@@ -63,19 +66,19 @@ export function createComparison(whole: Store): Comparison {
   }
   return {
     resolve,
-    compare: async (query, variables = {}, store = whole) => {
+    compare: async (query, variables = {}, store = unscoped) => {
       const document = typeof query === 'string' ? parse(query) : query;
-      // Fields of several kinds of nodes may not be merged: such a document is refused before anybody executes it.
-      if (validate(schema, document).length > 0) return 'refused';
+      // A generated document is invalid if fields of different node types cannot be merged.
+      if (validate(schema, document).length > 0) return 'rejected';
       const request = { document, variables, store, unlimited: false, now: clock.now };
       const planned = await planner.execute(request);
       const general = await resolve(document, variables, store);
-      if (store !== whole) expect(JSON.stringify(general.data)).not.toMatch(/cluster1|10\.220\.15\.249/);
+      if (store !== unscoped) expect(JSON.stringify(general.data)).not.toMatch(/cluster1|10\.220\.15\.249/);
       if (general.errors) {
         expect(planned).toBeUndefined();
-        return 'refused';
+        return 'rejected';
       }
-      if (planned === undefined) return isForResolvers(document) ? 'resolved' : 'left';
+      if (planned === undefined) return isForResolvers(document) ? 'resolved' : 'fallback';
       expect(planned).toBe(JSON.stringify(general));
       expect(await planner.execute(request)).toBe(planned);
       return 'planned';

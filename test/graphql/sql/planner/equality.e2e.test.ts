@@ -12,7 +12,7 @@ import { createComparison, schema, type Comparison } from './comparison.ts';
 import { generateDocument, type ArgumentSamples } from './document-generator.ts';
 import { seedStore, edgeCaseStrings } from './seed.ts';
 
-/** What real clients send. */
+/** Queries that real clients send. */
 const clientDocuments = readDocuments(
   join(import.meta.dirname, '..', '..', '..', '..', 'bench', 'clients', 'documents.json'),
 );
@@ -22,21 +22,21 @@ describe.each(['sqlite', 'postgresql'] as const)('on %s', (provider) => {
   let server: PostgresServer | undefined;
   let hub: StartedHub;
   let comparison: Comparison;
-  let supply: ArgumentSamples;
+  let samples: ArgumentSamples;
   beforeAll(async () => {
     if (provider === 'postgresql') server = await startPostgres();
     hub = await startHub({ databaseUrl: await server?.createDatabase('equality') });
     await seedStore(hub.store);
     comparison = createComparison(hub.store);
-    supply = await collectSupply();
+    samples = await collectSamples();
   }, 60_000);
   afterAll(async () => {
     await hub.close();
     await server?.stop();
   });
 
-  /** What is likely to be asked for: ids, cursors, VMIDs and names that are there, and some that are not. */
-  async function collectSupply(): Promise<ArgumentSamples> {
+  /** Collects existing and nonexistent IDs, cursors, VMIDs and names to use as arguments. */
+  async function collectSamples(): Promise<ArgumentSamples> {
     const { data } = await comparison.resolve(
       parse(`{
         templates(first: 100) { nodes { id } }
@@ -50,7 +50,7 @@ describe.each(['sqlite', 'postgresql'] as const)('on %s', (provider) => {
     );
     const found = JSON.stringify(data);
     const all = (key: string) =>
-      Array.from(found.matchAll(new RegExp(`"${key}":"([^"]+)"`, 'g')), ([, one]) => one);
+      Array.from(found.matchAll(new RegExp(`"${key}":"([^"]+)"`, 'g')), ([, value]) => value);
     return {
       id: [...all('id'), 'nonsense', '7', 'VGVtcGxhdGU6NDcxMQ=='],
       after: [...all('cursor')],
@@ -73,18 +73,18 @@ describe.each(['sqlite', 'postgresql'] as const)('on %s', (provider) => {
   }
 
   test.each(clientDocuments)(
-    '$name is planned, and what the resolvers answer',
+    'the planner and the resolvers return the same result for $name',
     async ({ query, variables }) => {
-      for (let turn = 0; turn < 3; turn += 1) {
-        const known = {
-          $CLUSTER: () => `cluster${1 + (turn % 2)}`,
-          $AFTER: () => turn * 3,
-          $GID: () => encode(`Template:${turn + 1}`),
-          $VMID: () => [111, 112, 4711][turn] ?? 0,
-          $CURSOR: () => encode(query.includes('NAME') ? 'name ["base",5]' : `[${turn * 4}]`),
-          $RUNCURSOR: () => encode(`[${5 - turn}]`),
+      for (let round = 0; round < 3; round += 1) {
+        const placeholders = {
+          $CLUSTER: () => `cluster${1 + (round % 2)}`,
+          $AFTER: () => round * 3,
+          $GID: () => encode(`Template:${round + 1}`),
+          $VMID: () => [111, 112, 4711][round] ?? 0,
+          $CURSOR: () => encode(query.includes('NAME') ? 'name ["base",5]' : `[${round * 4}]`),
+          $RUNCURSOR: () => encode(`[${5 - round}]`),
         };
-        expect(await comparison.compare(query, Object(fillVariables(variables, known, turn)))).toBe(
+        expect(await comparison.compare(query, Object(fillVariables(variables, placeholders, round)))).toBe(
           'planned',
         );
       }
@@ -92,10 +92,10 @@ describe.each(['sqlite', 'postgresql'] as const)('on %s', (provider) => {
   );
 
   test.each(clientDocuments)(
-    '$name shows a caller of another cluster nothing of the first, either way',
+    'neither the planner nor the resolvers leak an inaccessible cluster in $name',
     async ({ query, variables }) => {
       const store = createScopedStore(hub.store, { clusters: ['cluster2'], hub: false });
-      const known = {
+      const placeholders = {
         $CLUSTER: () => 'cluster1',
         $AFTER: () => 0,
         $GID: () => encode('Template:1'),
@@ -103,27 +103,27 @@ describe.each(['sqlite', 'postgresql'] as const)('on %s', (provider) => {
         $CURSOR: () => encode(query.includes('NAME') ? 'name ["base",5]' : '[0]'),
         $RUNCURSOR: () => encode('[5]'),
       };
-      const filled = Object(fillVariables(variables, known, 1));
+      const filled = Object(fillVariables(variables, placeholders, 1));
       expect(await comparison.compare(query, filled)).toBe('planned');
-      expect(await comparison.compare(query, filled, store)).not.toBe('left');
+      expect(await comparison.compare(query, filled, store)).not.toBe('fallback');
     },
   );
 
   test(
-    'what the planner answers is what the resolvers answer, text for text',
+    'the planner and the resolvers return identical JSON for random queries',
     { timeout: 300_000 },
     async () => {
-      const counts = { planned: 0, left: 0, refused: 0, resolved: 0 };
-      const cut = createScopedStore(hub.store, { clusters: ['cluster2'], hub: false });
+      const counts = { planned: 0, fallback: 0, rejected: 0, resolved: 0 };
+      const scoped = createScopedStore(hub.store, { clusters: ['cluster2'], hub: false });
       await fc.assert(
         fc.asyncProperty(fc.integer(), async (seed) => {
-          const { source, variables } = generateDocument(schema, supply, createChoice(seed));
+          const { source, variables } = generateDocument(schema, samples, createChoice(seed));
           counts[await comparison.compare(source, variables)] += 1;
-          await comparison.compare(source, variables, cut);
+          await comparison.compare(source, variables, scoped);
         }),
         { numRuns: Number(process.env['RUNS'] ?? 250), endOnFailure: true },
       );
-      expect(counts.planned).toBeGreaterThan(counts.left);
+      expect(counts.planned).toBeGreaterThan(counts.fallback);
     },
   );
 });

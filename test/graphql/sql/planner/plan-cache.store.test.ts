@@ -12,24 +12,24 @@ beforeAll(async () => {
 afterAll(() => hub.close());
 
 const query = 'query ($where: TemplateWhere) { templates(where: $where) { totalCount } }';
-/** A filter by lists of so many numbers each. */
+/** Builds a filter with one VMID list of each given length. */
 const filterBy = (...counts: number[]) => ({
   where: {
     OR: counts.map((length) => ({ vmid: { in: Array.from({ length }, (_, index) => 100 + index) } })),
   },
 });
 
-test('a plan is kept for other values of the same shape, and each operation has plans of its own', () => {
+test('reuses a plan for variables of the same shape, but not across operations', () => {
   const plans = createPlanCache();
   const reader = { target: hub.store, unlimited: true };
   const operations = [1, 2].map(() => new CachedOperation(parse(query), { schema, plans }));
-  const [first, second] = operations.map((one) => one.prepare(filterBy(2), reader)?.plan);
+  const [first, second] = operations.map((operation) => operation.prepare(filterBy(2), reader)?.plan);
   expect(operations[0]?.prepare({ where: { OR: [{ vmid: { in: [7, 8] } }] } }, reader)?.plan).toBe(first);
   expect(second).not.toBe(first);
   expect(plans.size).toBe(2);
 });
 
-test('filters by thousands of values take no room once they are answered', () => {
+test('does not cache plans for filters with thousands of values', () => {
   const plans = createPlanCache();
   const operation = new CachedOperation(parse(query), { schema, plans });
   const lists = Array.from({ length: 15 }, () => 1000);

@@ -1,4 +1,4 @@
-/** What the planner takes, and what it leaves to the resolvers. */
+/** Tests which queries the SQL planner executes and which it leaves to the resolvers. */
 import { parse } from 'graphql';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { startHub, type StartedHub } from '../../../server/start-hub.ts';
@@ -44,16 +44,16 @@ test.each([
     '{ clusters { id ...F ...F ... on Node { id } ... { name } } } fragment F on Cluster { templateCount }',
   ],
   ['planned', `{ node(id: "${btoa('Template:1')}") { id ...F } } fragment F on Cluster { templateCount }`],
-  ['refused', node('Stats:1', 'Template')],
-  ['refused', `{ node(id: "${btoa('ClusterStorage:1')}") { __typename } }`],
-  ['refused', node('nonsense', 'Template')],
-  ['refused', '{ templates(first: 101) { totalCount } }'],
-  ['refused', '{ templates(first: -1) { totalCount } }'],
-])('%s: %s', async (way, query) => {
-  expect(await comparison.compare(query)).toBe(way);
+  ['rejected', node('Stats:1', 'Template')],
+  ['rejected', `{ node(id: "${btoa('ClusterStorage:1')}") { __typename } }`],
+  ['rejected', node('nonsense', 'Template')],
+  ['rejected', '{ templates(first: 101) { totalCount } }'],
+  ['rejected', '{ templates(first: -1) { totalCount } }'],
+])('the query is %s: %s', async (method, query) => {
+  expect(await comparison.compare(query)).toBe(method);
 });
 
-describe('a document that is asked again', () => {
+describe('a repeated document', () => {
   const document = parse(`query Q($a: Boolean = true, $b: Boolean = false, $first: Int, $vmid: Int) {
     templates(first: $first, where: { vmid: { eq: $vmid } }) {
       totalCount @include(if: $a)
@@ -74,12 +74,12 @@ describe('a document that is asked again', () => {
     { vmid: 112 },
     { vmid: null },
     {},
-  ])('is answered by what it is given: %j', async (variables) => {
+  ])('returns the correct result for the variables %j', async (variables) => {
     expect(await comparison.compare(document, variables)).toBe('planned');
   });
 });
 
-test('rows, their positions and their number are only read where they are selected', async () => {
+test('reads rows, cursors and the total count only if the query selects them', async () => {
   const statements: string[] = [];
   onTestFinished(
     watchStatements((sql) => {

@@ -9,8 +9,8 @@ afterAll(() => hub.close());
 
 const document = '{ stats { totalTemplates templatesByNode { node count } } }';
 
-describe('counts are kept', () => {
-  test('until a template is written', async () => {
+describe('planner result cache', () => {
+  test('invalidates cached stats when a template is written', async () => {
     const before = await hub.query(document);
     expect(await hub.query(document)).toEqual(before);
     const { id } = await hub.store.prisma.template.create({
@@ -24,7 +24,7 @@ describe('counts are kept', () => {
     expect(await hub.query(document)).toEqual(before);
   });
 
-  test('until what is selected of their rows is written', async () => {
+  test('invalidates a result when the table of a nested field is written', async () => {
     const { prisma } = hub.store;
     const { vmid, node } = await prisma.template.findUniqueOrThrow({ where: { id: 1 } });
     for (const name of [node ?? '', 'pve9'])
@@ -33,31 +33,31 @@ describe('counts are kept', () => {
       data: {
         name: 'alpine',
         spec: '{}',
-        versions: { create: { name: '1', appearedAt: new Date(0), templates: { connect: { id: 1 } } } },
+        versions: { create: { name: '1', firstSeenAt: new Date(0), templates: { connect: { id: 1 } } } },
       },
     });
-    const ask = async () =>
+    const send = async () =>
       JSON.stringify(
         await hub.query(
           '{ resolveTemplate(family: "alpine", channel: "1", clusterId: "cluster1") { template { placements { node reason } } } }',
         ),
       );
-    expect(await ask()).toContain('"node":"pve9","reason":null');
-    const place = { clusterId: 'cluster1', sourceVmid: vmid, node: 'pve9' };
-    await prisma.planVerdict.create({
-      data: { ...place, status: 'NOT_POSSIBLE', reasonCode: 'FULL', reason: 'no room there' },
+    expect(await send()).toContain('"node":"pve9","reason":null');
+    const placement = { clusterId: 'cluster1', sourceVmid: vmid, node: 'pve9' };
+    await prisma.placementDecision.create({
+      data: { ...placement, status: 'BLOCKED', reasonCode: 'FULL', reason: 'storage is full' },
     });
-    expect(await ask()).toContain('no room there');
+    expect(await send()).toContain('storage is full');
   });
 
-  test('for each cluster, and for all', async () => {
-    const ask = async (scope: string) => hub.query(`{ stats${scope} { totalTemplates } }`);
+  test('caches stats separately for each cluster and for all clusters', async () => {
+    const send = async (scope: string) => hub.query(`{ stats${scope} { totalTemplates } }`);
     const [all, first, second] = [
-      await ask(''),
-      await ask('(clusterId: "cluster1")'),
-      await ask('(clusterId: "cluster2")'),
+      await send(''),
+      await send('(clusterId: "cluster1")'),
+      await send('(clusterId: "cluster2")'),
     ];
-    expect(new Set([all, first, second].map((one) => JSON.stringify(one))).size).toBe(3);
-    expect([await ask(''), await ask('(clusterId: "cluster1")')]).toEqual([all, first]);
+    expect(new Set([all, first, second].map((response) => JSON.stringify(response))).size).toBe(3);
+    expect([await send(''), await send('(clusterId: "cluster1")')]).toEqual([all, first]);
   });
 });

@@ -1,6 +1,6 @@
 import type { Store } from '../../../../src/store/store.ts';
 
-/** Texts that have to be written exactly as JSON.stringify writes them. */
+/** Strings that the planner must escape exactly as JSON.stringify does. */
 export const edgeCaseStrings = [
   '"',
   '\\',
@@ -17,7 +17,7 @@ export const edgeCaseStrings = [
 
 const at = (minute: number) => new Date(Date.UTC(2026, 0, 15, 10, minute, 0, minute));
 
-/** Fills a store that holds the sample database with rows of every kind, and with values at the edges. */
+/** Extends the sample database with rows of every kind, including edge-case values. */
 export async function seedStore({ prisma }: Store): Promise<void> {
   for (const clusterId of ['cluster1', 'cluster2']) {
     await prisma.cluster.update({
@@ -35,22 +35,22 @@ export async function seedStore({ prisma }: Store): Promise<void> {
         },
       },
     });
-    for (const [place, state] of (['ONLINE', 'OFFLINE', 'UNKNOWN', 'ONLINE'] as const).entries()) {
+    for (const [index, state] of (['ONLINE', 'OFFLINE', 'UNKNOWN', 'ONLINE'] as const).entries()) {
       const data = {
         clusterId,
-        name: `pve${place + 1}`,
+        name: `pve${index + 1}`,
         state,
         memoryTotal: 2n ** 40n,
-        cpus: place,
+        cpus: index,
       };
       await prisma.node.create({ data });
       const storage = { clusterId, node: data.name, type: 'dir', content: 'images' };
-      const isThere = { shared: place > 1, active: state === 'ONLINE', enabled: true };
+      const availability = { shared: index > 1, active: state === 'ONLINE', enabled: true };
       for (const name of ['tank', 'nas'])
-        await prisma.storage.create({ data: { ...storage, ...isThere, name } });
-      const verdict = { clusterId, sourceVmid: 112, node: data.name, reasonCode: 'NO_SPACE' };
-      const status = (['NOT_WANTED', 'SHARED', 'NOT_POSSIBLE', 'FAILED'] as const)[place] ?? 'OUTDATED';
-      await prisma.planVerdict.create({ data: { ...verdict, status, reason: 'no "room"' } });
+        await prisma.storage.create({ data: { ...storage, ...availability, name } });
+      const decision = { clusterId, sourceVmid: 112, node: data.name, reasonCode: 'NO_SPACE' };
+      const status = (['EXCLUDED', 'SHARED', 'BLOCKED', 'FAILED'] as const)[index] ?? 'OUTDATED';
+      await prisma.placementDecision.create({ data: { ...decision, status, reason: 'no "room"' } });
     }
   }
   await prisma.cluster.create({
@@ -67,21 +67,21 @@ type Seeded = Pick<Store, 'prisma'>;
 async function seedTemplates({ prisma }: Seeded): Promise<void> {
   const bytes = [0n, 1n, 2n ** 53n - 1n, 2n ** 53n, 2n ** 62n, null];
   await prisma.template.createMany({
-    data: edgeCaseStrings.map((text, place) => ({
+    data: edgeCaseStrings.map((text, index) => ({
       name: text,
-      node: place % 4 === 0 ? null : text,
-      vmid: 7000 + place,
-      tags: place % 2 === 0 ? `a;${text},b` : '',
-      storageNames: place % 3 === 0 ? null : `nas,${text}`,
-      clusterId: place % 3 === 0 ? 'ünter "q" \\' : null,
-      clusterIp: place % 3 === 0 ? '10.9.9.9' : null,
-      diskBytes: bytes[place % bytes.length],
-      onSharedStorage: [null, true, false][place % 3],
-      cores: place % 2 === 0 ? place : null,
-      lastVerifiedAt: place % 2 === 0 ? at(place) : null,
-      state: (['PRESENT', 'MISSING', 'OUTDATED', 'ORPHANED'] as const)[place % 4],
-      isReplica: place % 5 === 1,
-      sourceVmid: place % 5 === 1 ? 7000 + place - 1 : null,
+      node: index % 4 === 0 ? null : text,
+      vmid: 7000 + index,
+      tags: index % 2 === 0 ? `a;${text},b` : '',
+      storageNames: index % 3 === 0 ? null : `nas,${text}`,
+      clusterId: index % 3 === 0 ? 'ünter "q" \\' : null,
+      clusterIp: index % 3 === 0 ? '10.9.9.9' : null,
+      diskBytes: bytes[index % bytes.length],
+      onSharedStorage: [null, true, false][index % 3],
+      cores: index % 2 === 0 ? index : null,
+      lastVerifiedAt: index % 2 === 0 ? at(index) : null,
+      state: (['PRESENT', 'MISSING', 'OUTDATED', 'ORPHANED'] as const)[index % 4],
+      isReplica: index % 5 === 1,
+      sourceVmid: index % 5 === 1 ? 7000 + index - 1 : null,
     })),
   });
   await prisma.template.updateMany({
@@ -123,34 +123,34 @@ async function seedClass({ prisma }: Seeded): Promise<void> {
 async function seedRuns({ prisma }: Seeded): Promise<void> {
   const [aClass] = await prisma.class.findMany({ orderBy: { id: 'desc' }, take: 1 });
   const outcomes = [null, 'SUCCEEDED', 'PARTIAL', null, 'FAILED'] as const;
-  for (const [place, outcome] of outcomes.entries()) {
+  for (const [index, outcome] of outcomes.entries()) {
     const { id: runId } = await prisma.replicationRun.create({
       data: {
-        clusterId: place % 2 === 0 ? 'cluster1' : 'cluster2',
+        clusterId: index % 2 === 0 ? 'cluster1' : 'cluster2',
         trigger: 'TIMER',
-        kind: place === 4 ? 'CLASS_DEPLOY' : 'REPLICATION',
-        classId: place === 4 ? aClass?.id : null,
-        status: outcome ? 'FINISHED' : place === 0 ? 'RUNNING' : 'QUEUED',
+        kind: index === 4 ? 'CLASS_DEPLOY' : 'REPLICATION',
+        classId: index === 4 ? aClass?.id : null,
+        status: outcome ? 'FINISHED' : index === 0 ? 'RUNNING' : 'QUEUED',
         outcome,
         stepsTotal: 3,
-        stepsDone: place % 3,
-        bytesTotal: place === 1 ? 0n : 3_000_000_007n,
-        bytesDone: BigInt(place) * 700_000_001n,
-        startedAt: place === 3 ? null : at(20),
-        createdAt: at(place),
+        stepsDone: index % 3,
+        bytesTotal: index === 1 ? 0n : 3_000_000_007n,
+        bytesDone: BigInt(index) * 700_000_001n,
+        startedAt: index === 3 ? null : at(20),
+        createdAt: at(index),
       },
     });
     for (const [step, phase] of (['DONE', 'CLONING', 'FAILED'] as const).entries()) {
       await prisma.replicationStep.create({
         data: {
           runId,
-          clusterId: place % 2 === 0 ? 'cluster1' : 'cluster2',
+          clusterId: index % 2 === 0 ? 'cluster1' : 'cluster2',
           phase,
           sourceVmid: 111 + (step % 2),
           targetNode: `pve${step + 2}`,
-          way: 'LOCAL_MIGRATE',
+          method: 'LOCAL_MIGRATE',
           name: edgeCaseStrings[step] ?? '',
-          token: `${place}/${step}`,
+          token: `${index}/${step}`,
           vmid: step === 1 ? 900 : null,
           bytesTotal: 3n ** BigInt(step * 9),
           bytesDone: BigInt(step * 1000),
@@ -163,14 +163,14 @@ async function seedRuns({ prisma }: Seeded): Promise<void> {
 }
 
 async function seedChanges({ prisma }: Seeded): Promise<void> {
-  for (const [place, kind] of (['APPEARED', 'MOVED', 'VANISHED', 'RENAMED'] as const).entries()) {
+  for (const [index, kind] of (['DISCOVERED', 'MOVED', 'MISSING', 'RENAMED'] as const).entries()) {
     await prisma.templateChange.create({
       data: {
-        at: at(place),
+        at: at(index),
         kind,
-        vmid: 111 + place,
-        name: edgeCaseStrings[place] ?? '',
-        templateId: place % 2 === 0 ? 1 : null,
+        vmid: 111 + index,
+        name: edgeCaseStrings[index] ?? '',
+        templateId: index % 2 === 0 ? 1 : null,
       },
     });
   }

@@ -36,8 +36,8 @@ function makeReplica(
   step: PlannedStep,
   { vmid, observation }: { vmid: number; observation: ClusterObservation },
 ): ObservedTemplate {
-  const copy = observation.templates.find((template) => template.vmid === step.copyVmid);
-  if (!copy?.details) throw new Error(`Step copies ${step.copyVmid}, which was not seen`);
+  const copy = observation.templates.find((template) => template.vmid === step.cloneSourceVmid);
+  if (!copy?.details) throw new Error(`Step copies ${step.cloneSourceVmid}, which was not seen`);
   const disks = copy.details.disks.map((disk) => ({ ...disk, storage: step.targetStorage ?? disk.storage }));
   const marker = {
     kind: 'replica' as const,

@@ -176,7 +176,7 @@ const policy = fc
     outdated: fc.constantFrom('replace' as const, 'keep' as const),
     orphans: fc.constantFrom('remove' as const, 'keep' as const),
     overcommit: fc.constantFrom(undefined, undefined, 1, 3),
-    sameName: fc.constantFrom('separate' as const, 'one' as const),
+    sameName: fc.constantFrom('separate' as const, 'merge' as const),
   })
   .map((one) => replicationPolicySchema.parse(one));
 

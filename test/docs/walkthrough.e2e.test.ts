@@ -1,0 +1,125 @@
+/** Runs the commands of the README and the getting-started guide in an empty directory. */
+import { exec } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect, onTestFinished, test } from 'vitest';
+import { z } from 'zod';
+import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../cli/support.ts';
+
+const timeout = 240_000;
+const documentedUrl = 'http://127.0.0.1:8080';
+const serverUrl = /http:\/\/127\.0\.0\.1:\d+/;
+
+/** The test run already depends on the npm commands. `test/field/readme-role.e2e.test.ts` runs the `pveum` commands. */
+const prerequisites = /^(npm ci|npm test|alias hub='npm run -s hub --'|pveum .*)$/;
+
+interface CodeBlock {
+  readonly language: string;
+  readonly code: string;
+}
+
+/** Returns the code blocks of a Markdown file, or of one of its level-2 sections. */
+function readBlocks(file: string, heading?: string): CodeBlock[] {
+  const text = readFileSync(join(import.meta.dirname, '..', '..', file), 'utf8');
+  const section = heading ? text.split(/^## /m).find((part) => part.startsWith(heading)) : text;
+  const matches = [...(section ?? '').matchAll(/^```(\w+)\n(.*?)^```/gms)];
+  expect(matches).not.toHaveLength(0);
+  return matches.map(([, language = '', code = '']) => ({ language, code }));
+}
+
+function splitCommands(script: string): string[] {
+  return script
+    .replaceAll('\\\n', ' ')
+    .replaceAll(/ +(#.*|&)$/gm, '')
+    .replaceAll(/(?<=^|&& )npm run (-s hub -- )?/gm, 'hub ')
+    .split(/\n| && /)
+    .filter((command) => command !== '' && !prerequisites.test(command));
+}
+
+/** Emulates the reader's terminal. Servers run in the background and listen on a free port. */
+function openTerminal() {
+  const directory = createTempFolder();
+  const environment: Record<string, string> = {};
+  const options = { folder: directory.folder, environment };
+  const processes: RunningHub[] = [];
+  let url = '';
+  onTestFinished(async () => {
+    for (const child of processes) child.kill('SIGKILL');
+    await Promise.all(processes.map((child) => child.ended));
+    directory.remove();
+  });
+
+  async function startServer(args: string[]): Promise<void> {
+    const child = startHub([...args, '--port', '0'], options);
+    processes.push(child);
+    if (args[0] === 'simulator') await child.waitFor(/fingerprint/);
+    else [url] = await child.waitFor(serverUrl);
+    if (args[0] === 'demo') await child.waitFor(/Ctrl-C/);
+  }
+
+  /** Runs a command, asserts that it succeeds, and returns its output. */
+  async function run(command: string): Promise<string> {
+    const [program, ...args] = command.split(' ');
+    if (program === 'export') {
+      Object.assign(environment, Object.fromEntries(args.map((assignment) => assignment.split('='))));
+      return '';
+    }
+    if (program === 'curl') {
+      expect(command).toContain(documentedUrl);
+      const { stdout } = await promisify(exec)(`${command.replace(documentedUrl, url)} -sS --fail`);
+      expect(stdout).toMatch(/debian-12|"originalTemplates":/);
+      return stdout;
+    }
+    expect(program).toBe('hub');
+    if (/^hub (demo|serve|simulator)\b/.test(command)) {
+      await startServer(args);
+      return '';
+    }
+    const { code, stdout, stderr } = await runHubInProcess(args, options);
+    expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
+    return stdout;
+  }
+
+  /** Runs the shell blocks. A JSON block is the expected output of the preceding command. */
+  async function follow(blocks: readonly CodeBlock[]): Promise<void> {
+    let output = '';
+    for (const { language, code } of blocks) {
+      if (language === 'json') expect(JSON.parse(output)).toEqual(JSON.parse(code));
+      else for (const command of splitCommands(code)) output = await run(command);
+    }
+  }
+
+  async function readStats(clusterId: string): Promise<unknown> {
+    return JSON.parse(await run(`hub stats --cluster ${clusterId} --json --server ${url}`));
+  }
+
+  return { folder: directory.folder, run, follow, readStats };
+}
+
+const replicated = { originalTemplates: 3, replicaTemplates: 6 };
+
+test.each([
+  ['docs/getting-started.md', undefined],
+  ['README.md', 'Quick start'],
+])('%s replicates a simulated cluster and shows the actual output', { timeout }, async (file, heading) => {
+  const terminal = openTerminal();
+  await terminal.follow(readBlocks(file, heading));
+  expect(await terminal.readStats('alpha')).toMatchObject(replicated);
+});
+
+test('the README connects and replicates a new cluster', { timeout }, async () => {
+  const terminal = openTerminal();
+  await terminal.run('hub simulator --world demo --speed 50 --write-clusters simulated.json');
+  const [{ host, port, token }] = z
+    .tuple([z.object({ host: z.string(), port: z.number(), token: z.string() })], z.unknown())
+    .parse(JSON.parse(readFileSync(join(terminal.folder, 'simulated.json'), 'utf8')));
+  const blocks = readBlocks('README.md', 'Connect a cluster');
+  const example = blocks.find(({ language }) => language === 'json')?.code ?? '';
+  const clusters = example.replace('pve1.example.org', `${host}:${port}`).replace(/template-hub@[^"]+/, token);
+  writeFileSync(join(terminal.folder, 'clusters.json'), clusters, { mode: 0o600 });
+
+  await terminal.follow(blocks.filter(({ language }) => language === 'sh'));
+
+  await expect.poll(() => terminal.readStats('lab'), { timeout, interval: 500 }).toMatchObject(replicated);
+});
