@@ -1,4 +1,4 @@
-# Packer: a build is over when its template is on every node. The script is tested; this file was not run with Packer.
+# A Packer build that waits until its template is replicated. Only the syntax of this example has been checked.
 packer {
   required_plugins {
     proxmox = {
@@ -14,7 +14,7 @@ variable "version" {
 }
 
 source "proxmox-clone" "ubuntu" {
-  # … and what it is built from.
+  # Add your connection and source settings here.
   template_name = "ubuntu-24.04-${var.version}"
 }
 

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Clones a template by its name: asks Template Hub for the VMID on the node, then Proxmox VE for the clone.
+# Clones a template by name: resolves its VMID with Template Hub, then clones it through the Proxmox VE API.
 #
 #   HUB_URL=http://127.0.0.1:8080 PVE_URL=https://pve1:8006 PVE_TOKEN='hub@pve!ci=…' ./clone.sh ubuntu-24.04@stable pve1 web-1
 #
-# HUB_TOKEN: where Template Hub wants to know who asks. PVE_CA: the cluster's /etc/pve/pve-root-ca.pem.
-# Prints the VMID of the clone, and nothing else.
+# Set HUB_TOKEN if Template Hub requires authentication, and PVE_CA to a copy of the cluster's /etc/pve/pve-root-ca.pem.
+# Prints only the VMID of the clone.
 set -euo pipefail
 
 [[ $# -eq 3 ]] || { echo "usage: $0 <family>[@<channel>] <node> <name>" >&2; exit 2; }
@@ -12,7 +12,7 @@ family=${1%%@*} node=$2 name=$3
 channel=latest
 [[ $1 == *@* ]] && channel=${1#*@}
 
-# Tokens go by a file descriptor: arguments can be read by everybody on the machine.
+# Pass tokens through a file descriptor, because other local users can read command arguments.
 hub() {
   curl -sS --fail-with-body -H 'Accept: text/plain' \
     -H @<([[ -z ${HUB_TOKEN-} ]] || echo "Authorization: Bearer $HUB_TOKEN") "$HUB_URL/api/$1"
@@ -23,7 +23,7 @@ pve() {
   curl -sS --fail-with-body ${PVE_CA:+--cacert "$PVE_CA"} -H @<(echo "Authorization: PVEAPIToken=$PVE_TOKEN") \
     "$@" "$PVE_URL/api2/json/$path"
 }
-# The one value of an answer such as {"data":"100"}.
+# Extracts the value from a response such as {"data":"100"}.
 value() { sed -E 's/.*"data": *"?([^",}]*).*/\1/'; }
 
 if ! template=$(hub "families/$family/channels/$channel?node=$node"); then

@@ -1,4 +1,4 @@
-# Terraform: the template is asked for by its name at each plan. `terraform fmt` has read this file; it was not applied.
+# Resolves the template by name on every Terraform plan. Only the syntax of this example has been checked.
 terraform {
   required_providers {
     http    = { source = "hashicorp/http" }
@@ -35,7 +35,7 @@ resource "proxmox_virtual_environment_vm" "web" {
     vm_id = jsondecode(data.http.template.response_body).vmid
   }
 
-  # A promotion is for new machines: those that are there stay.
+  # Do not recreate existing VMs when the channel moves.
   lifecycle {
     ignore_changes = [clone]
   }

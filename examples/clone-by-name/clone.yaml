@@ -1,15 +1,15 @@
-# Clones a template by its name, with nothing but ansible-core:
+# Clones a template by name. Requires only ansible-core:
 #
 #   ansible-playbook clone.yaml -e hub_url=http://127.0.0.1:8080 -e pve_url=https://pve1:8006 \
 #     -e template=ubuntu-24.04 -e channel=stable -e node=pve1 -e clone=web-1
 #
-# PVE_TOKEN (user@realm!name=secret), and HUB_TOKEN where Template Hub wants to know who asks, come from the environment.
-- name: Clone a template by its name
+# Set PVE_TOKEN (user@realm!name=secret) in the environment, and HUB_TOKEN if Template Hub requires authentication.
+- name: Clone a template by name
   hosts: localhost
   gather_facts: false
   vars:
     channel: latest
-    # Whom to trust: the cluster's own authority; `hub_ca` is that of Template Hub where the system does not know it.
+    # The cluster's CA certificate. Also set `hub_ca` if the system does not trust Template Hub's certificate.
     pve_ca: /etc/pve/pve-root-ca.pem
     hub_headers: "{{ {'Authorization': 'Bearer ' ~ lookup('env', 'HUB_TOKEN')} if lookup('env', 'HUB_TOKEN') else {} }}"
   module_defaults:
@@ -18,19 +18,19 @@
       headers:
         Authorization: "PVEAPIToken={{ lookup('env', 'PVE_TOKEN') }}"
   tasks:
-    - name: Ask which template is on the node
+    - name: Resolve the template on the node
       ansible.builtin.uri:
         url: '{{ hub_url }}/api/families/{{ template }}/channels/{{ channel }}?node={{ node }}'
         ca_path: '{{ hub_ca | default(omit) }}'
         headers: '{{ hub_headers }}'
       register: found
 
-    - name: Ask for a free VMID
+    - name: Get a free VMID
       ansible.builtin.uri:
         url: '{{ pve_url }}/api2/json/cluster/nextid'
       register: free
 
-    - name: Clone it
+    - name: Clone the template
       ansible.builtin.uri:
         url: '{{ pve_url }}/api2/json/nodes/{{ node }}/qemu/{{ found.json.vmid }}/clone'
         method: POST
@@ -41,7 +41,7 @@
       register: task
       changed_when: true
 
-    - name: Wait until it is there
+    - name: Wait for the clone task
       ansible.builtin.uri:
         url: '{{ pve_url }}/api2/json/nodes/{{ node }}/tasks/{{ task.json.data }}/status'
       register: done
@@ -50,6 +50,6 @@
       retries: 600
       delay: 1
 
-    - name: Tell its VMID
+    - name: Print the VMID
       ansible.builtin.debug:
         msg: 'VMID {{ free.json.data }} is a clone of {{ found.json.vmid }}, version {{ found.json.version }}'

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# After a build: has Template Hub look for the new version, and waits until it is on every node where it is wanted.
+# Scans for a newly built version and waits until it is replicated to all required nodes.
 #
 #   HUB_URL=http://127.0.0.1:8080 ./wait-until-ready.sh ubuntu-24.04 20240115
 #
-# API_TOKEN: where Template Hub wants to know who asks. MINUTES: how long to wait, 60 unless told.
+# Set API_TOKEN if Template Hub requires authentication. MINUTES sets the timeout (default: 60).
 set -euo pipefail
 
 [[ $# -eq 2 ]] || { echo "usage: $0 <family> <version>" >&2; exit 2; }

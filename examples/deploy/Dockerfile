@@ -12,11 +12,11 @@ RUN npm install --global --prefix /opt/template-hub --ignore-scripts --no-audit 
 
 FROM node:24-bookworm-slim
 COPY --from=install /opt/template-hub /opt/template-hub
-# The only folder that is written to; the rest of the file system may be read-only.
+# The only directory that must be writable; the rest of the file system may be read-only.
 RUN install --directory --owner=node --group=node --mode=0700 /data
 VOLUME /data
 WORKDIR /data
-# Large installations raise the heap limit (MiB): docker run -e NODE_OPTIONS=--max-old-space-size=2048
+# For large installations, raise the heap limit (MiB): docker run -e NODE_OPTIONS=--max-old-space-size=2048
 ENV NODE_ENV=production \
     PATH=/opt/template-hub/bin:$PATH \
     HOST=0.0.0.0 \
@@ -27,6 +27,6 @@ ENV NODE_ENV=production \
 USER node
 EXPOSE 8080
 HEALTHCHECK --interval=30s --timeout=5s --start-period=30s \
-  CMD ["node", "-e", "fetch('http://127.0.0.1:8080/livez').then((answer) => process.exit(answer.ok ? 0 : 1), () => process.exit(1))"]
+  CMD ["node", "-e", "fetch('http://127.0.0.1:8080/livez').then((response) => process.exit(response.ok ? 0 : 1), () => process.exit(1))"]
 ENTRYPOINT ["template-hub"]
 CMD ["serve"]

@@ -1,5 +1,5 @@
-# In a checkout, with clusters.json beside this file and a file .env that sets API_TOKEN, SECRET_KEY and
-# POSTGRES_PASSWORD (each of them: openssl rand -hex 32):
+# Put clusters.json and .env next to this file. In .env, set API_TOKEN, SECRET_KEY and
+# POSTGRES_PASSWORD (generate each with openssl rand -hex 32). Then run this command in the checkout:
 #   docker compose -f examples/deploy/compose.yaml up --build --detach
 name: template-hub
 services:
@@ -8,9 +8,9 @@ services:
       context: ../..
       dockerfile: examples/deploy/Dockerfile
     environment:
-      API_TOKEN: ${API_TOKEN:?set it in .env, openssl rand -hex 32 makes one}
-      SECRET_KEY: ${SECRET_KEY:?set it in .env, openssl rand -hex 32 makes one}
-      DATABASE_URL: postgresql://hub:${POSTGRES_PASSWORD:?set it in .env, openssl rand -hex 32 makes one}@database:5432/hub
+      API_TOKEN: ${API_TOKEN:?generate a value with openssl rand -hex 32 and set it in .env}
+      SECRET_KEY: ${SECRET_KEY:?generate a value with openssl rand -hex 32 and set it in .env}
+      DATABASE_URL: postgresql://hub:${POSTGRES_PASSWORD:?generate a value with openssl rand -hex 32 and set it in .env}@database:5432/hub
       CLUSTERS_FILE: /run/secrets/clusters.json
     secrets:
       - clusters.json
@@ -26,7 +26,7 @@ services:
       - ALL
     security_opt:
       - no-new-privileges:true
-    # The server ends within 10 s.
+    # The server shuts down within 10 s.
     stop_grace_period: 15s
     restart: unless-stopped
   database:
@@ -34,7 +34,7 @@ services:
     environment:
       POSTGRES_USER: hub
       POSTGRES_DB: hub
-      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?set it in .env, openssl rand -hex 32 makes one}
+      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?generate a value with openssl rand -hex 32 and set it in .env}
     volumes:
       - database:/var/lib/postgresql
     healthcheck:
@@ -43,7 +43,7 @@ services:
       timeout: 5s
       retries: 12
     restart: unless-stopped
-# A file of the host: it must be readable for the container's user, whose number is 1000.
+# This host file must be readable by the container's user (UID 1000).
 secrets:
   clusters.json:
     file: ./clusters.json

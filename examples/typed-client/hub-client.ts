@@ -4,41 +4,41 @@ import { createClient } from 'graphql-sse';
 import { z } from 'zod';
 import type { Introspection } from './generated/introspection.ts';
 
-/** Writes documents: what they ask for and are answered follows from their text. */
+/** Parses a GraphQL document and infers its variable and result types. */
 export const graphql = initGraphQLTada<{
   introspection: Introspection;
-  /** BigInt is a number as long as that is exact. */
+  /** BigInt values are numbers within the safe integer range, and strings beyond it. */
   scalars: { DateTime: string; BigInt: number | string };
 }>();
 
-/** Where a Template Hub is. */
+/** Connection settings. */
 export interface HubAddress {
-  /** Without a path: `http://127.0.0.1:8080`. */
+  /** Base URL, such as `http://127.0.0.1:8080`. */
   readonly url: string;
-  /** Its API_TOKEN, where it has one. */
+  /** API token, if the server requires authentication. */
   readonly token?: string;
 }
 
-/** A Template Hub, seen from a program. */
+/** A typed GraphQL client for Template Hub. */
 export interface HubClient {
   /**
    * Sends a query or a mutation.
    *
-   * @throws {HubAnswerError} when the answer has errors. What a caller of a mutation can mend is data: `userErrors`.
+   * @throws {HubResponseError} if the response has errors. Mutations return correctable errors in `userErrors`.
    */
   request<Result, Variables>(
     document: TadaDocumentNode<Result, Variables>,
     variables: Variables,
   ): Promise<Result>;
-  /** Subscribes: each result as it comes, the present state first. Leaving the loop ends the subscription. */
+  /** Yields the current state and then each update. Leaving the loop ends the subscription. */
   watch<Result, Variables extends Record<string, unknown>>(
     document: TadaDocumentNode<Result, Variables>,
     variables: Variables,
   ): AsyncIterable<Result>;
 }
 
-/** The answer has errors: `codes` are their `extensions.code`. */
-export class HubAnswerError extends Error {
+/** A GraphQL error response. `codes` contains each error's `extensions.code`. */
+export class HubResponseError extends Error {
   readonly codes: readonly string[];
 
   constructor(errors: readonly HubError[]) {
@@ -51,7 +51,7 @@ const hubError = z.object({ message: z.string(), extensions: z.object({ code: z.
 type HubError = z.output<typeof hubError>;
 const failure = z.object({ errors: z.array(hubError).min(1) });
 
-/** Makes a client. */
+/** Creates a client that uses fetch for requests and server-sent events for subscriptions. */
 export function createHubClient({ url, token }: HubAddress): HubClient {
   const endpoint = `${url}/graphql`;
   const headers: Record<string, string> = token === undefined ? {} : { authorization: `Bearer ${token}` };
@@ -76,14 +76,14 @@ export function createHubClient({ url, token }: HubAddress): HubClient {
   };
 }
 
-/** The document only lends its type: the schema, from which it was derived, is what the server answers by. */
+/** Returns the data of a response. The document is used only to infer the result type. */
 function readResult<Result, Variables>(
   _document: TadaDocumentNode<Result, Variables>,
-  answer: unknown,
+  body: unknown,
 ): Result {
-  const failed = failure.safeParse(answer);
-  if (failed.success) throw new HubAnswerError(failed.data.errors);
-  const { data } = z.object({ data: z.looseObject({}) }).parse(answer);
+  const failed = failure.safeParse(body);
+  if (failed.success) throw new HubResponseError(failed.data.errors);
+  const { data } = z.object({ data: z.looseObject({}) }).parse(body);
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the GraphQL schema guarantees the result's shape
   return data as Result;
 }

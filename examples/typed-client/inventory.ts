@@ -36,7 +36,7 @@ const originalsQuery = graphql(
   [originalFragment],
 );
 
-/** All originals by name, page by page. */
+/** Yields all originals in name order, fetching one page at a time. */
 export async function* listOriginals(client: HubClient, pageSize = 20) {
   let after: string | null = null;
   do {
@@ -77,7 +77,7 @@ const replicateMutation = graphql(`
   }
 `);
 
-/** What a replication would do, or why none can be planned. */
+/** Returns the replication plans, or the errors that prevented planning. */
 export async function planReplication(client: HubClient, clusterId?: string) {
   const { replicate } = await client.request(replicateMutation, { input: { clusterId, dryRun: true } });
   return replicate;
@@ -95,7 +95,7 @@ const progressSubscription = graphql(`
   }
 `);
 
-/** A run from its present state to its end. */
+/** Yields the current state of a run, then updates until the run finishes. */
 export function watchRun(client: HubClient, id: string) {
   return client.watch(progressSubscription, { id });
 }

@@ -1,6 +1,6 @@
 /**
- * Writes the schema as a type, from which gql.tada derives what each document asks for and is answered:
- * `node examples/typed-client/write-types.ts`. Run it again after the schema changed.
+ * Generates the schema type from which gql.tada infers variable and result types:
+ * `node examples/typed-client/write-types.ts`. Run it again whenever the schema changes.
  */
 import { join } from 'node:path';
 import { writeSchemaType } from '../../scripts/schema-type.ts';
